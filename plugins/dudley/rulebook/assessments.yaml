@@ -4,7 +4,6 @@ clauses:
   - id: DUD-ASSESSMENT-01
     at: Outcomes for children
     topic: assessment
-    kind: rule
     says: >-
       A permanence assessment covers outcomes and stability. Stability means long-term support for the child and family, and
       the child's links and contact with parents, siblings and the wider family. Missing elements are listed.
@@ -21,98 +20,89 @@ clauses:
         - links_and_contact_parents
         - links_and_contact_siblings
         - links_and_contact_wider_family
+    rules:
+      - also: [plan_check, exceptions]
+        concerns:
+          fact: [elements, stability_elements, assessment_on, outcomes, long_term_support_needs_child_and_family,
+            links_and_contact_parents, links_and_contact_siblings, links_and_contact_wider_family]
+          absent: false
+        responsible: social_worker
+        when: {not: {fact: assessment_on, after: as_of}}
+        rule:
+          checklist:
+            given: [elements, stability_elements]
+            required: *elements
+            returns: {complete: assessment_complete, missing: missing_elements}
+        otherwise: {assessment_complete: false, missing_elements: *elements}
+        message: The assessment for permanence does not cover outcomes and every part of stability.
+        matter: permanence_assessment
+        next_step: Add the missing parts to the assessment.
+        unmet: [{result: missing_elements, flag: assessment_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
+
   - id: DUD-ASSESSMENT-02
     at: Outcomes for children
     topic: assessment
-    kind: rule
     says: The plan must refer to at least one assessment dated on or before the date of the plan. Otherwise it is flagged.
     values:
       minimum_linked_assessments: 1
       linked_by: social_worker
+    # A question with linked assessments is about a plan, even if the plan's date is not given.
+    when:
+      any:
+        - {fact: permanence_plan_on, none: false}
+        - all:
+            - {fact: permanence_plan_on, absent: true}
+            - any: [{fact: linked_assessments, absent: false}, {fact: has_permanence_plan, is: true}]
+    requires:
+      any:
+        - {fact: linked_assessments, on_or_before: permanence_plan_on}
+        - all: [{fact: permanence_plan_on, absent: true}, {fact: linked_assessments, on_or_before: as_of}]
+    after_care: true
+    flag: plan_not_linked_to_assessment
+    responsible: social_worker
+    message: The permanence plan is not linked to an earlier assessment.
+    matter: plan_assessments
+    next_step: Name the assessments on which the plan is based.
+    since: permanence_plan_on
+    long:
+      if_unknown: ignore
+      also: [plan_check, exceptions]
+      settled_by: [linked_assessments]
+      certain_when: {fact: plan_recorded_on, none: false}
+      # A list gives a plan without its day, so the start of care shows whether it is tracked.
+      drift_ends_when:
+        all:
+          - {fact: permanence_plan_on, absent: true}
+          - {fact: became_looked_after_on, before: steps_tracked_from}
+      step: once
+      rule:
+        returns: {raised: plan_not_linked_to_assessment}
+
   - id: DUD-ROUTE-01
     at: Outcomes for children
     topic: route
-    kind: rule
     says: >-
       The Access to Resources Panel considers a plan's financial package together with the other support. The plan is
       flagged if that panel has not considered its package.
     values:
       forum: access_to_resources_panel
-
-rules:
-  - clauses: [DUD-ASSESSMENT-01]
-    also: [plan_check, exceptions]
-    concerns:
-      any:
-        - {fact: elements, absent: false}
-        - {fact: stability_elements, absent: false}
-        - {fact: assessment_on, absent: false}
-        - {fact: outcomes, absent: false}
-        - {fact: long_term_support_needs_child_and_family, absent: false}
-        - {fact: links_and_contact_parents, absent: false}
-        - {fact: links_and_contact_siblings, absent: false}
-        - {fact: links_and_contact_wider_family, absent: false}
-    responsible: social_worker
-    when: {not: {fact: assessment_on, after: as_of}}
-    rule:
-      checklist:
-        given: [elements, stability_elements]
-        required: *elements
-        returns: {complete: assessment_complete, missing: missing_elements}
-    otherwise: {assessment_complete: false, missing_elements: *elements}
-    message: The assessment for permanence does not cover outcomes and every part of stability.
-    matter: permanence_assessment
-    next_step: Add the missing parts to the assessment.
-    unmet: [{result: missing_elements, flag: assessment_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
-
-  # A question with linked assessments is about a plan, even if the plan's date is not given.
-  - clauses: [DUD-ASSESSMENT-02]
-    also: [plan_check, exceptions]
-    responsible: social_worker
-    settled_by: [linked_assessments]
-    certain_when: {fact: plan_recorded_on, known: true}
-    when:
-      any:
-        - {fact: permanence_plan_on, known: true}
-        - all:
-            - {fact: permanence_plan_on, absent: true}
-            - any: [{fact: linked_assessments, absent: false}, {fact: has_permanence_plan, is: true}]
-    # A list gives a plan without its day, so the start of care shows whether it is tracked.
-    drift_ends_when:
-      all:
-        - {fact: permanence_plan_on, absent: true}
-        - {fact: became_looked_after_on, before: steps_tracked_from}
-    step: once
-    message: The permanence plan is not linked to an earlier assessment.
-    matter: plan_assessments
-    next_step: Name the assessments on which the plan is based.
-    rule:
-      must_be_recorded:
-        requires:
-          any:
-            - {fact: linked_assessments, on_or_before: permanence_plan_on}
-            - all: [{fact: permanence_plan_on, absent: true}, {fact: linked_assessments, on_or_before: as_of}]
-        flag: plan_not_linked_to_assessment
-        since: permanence_plan_on
-        returns: {raised: plan_not_linked_to_assessment}
-
-  # A plan dated later than the day asked about does not exist yet, and so has no package.
-  - clauses: [DUD-ROUTE-01]
-    also: [plan_check, exceptions]
-    settled_by: [arp_considered_on]
-    certain_when: *stored
-    responsible: social_worker
+    # A plan dated later than the day asked about does not exist yet, and so has no package.
     when:
       all:
         - {fact: financial_package, yes: true}
-        - not: {all: [{fact: permanence_plan_on, absent: false}, {fact: permanence_plan_on, known: false}]}
-    step: once
+        - not: {fact: permanence_plan_on, absent: false, recorded: false}
+    requires: {fact: arp_considered_on, yes: true}
+    flag: financial_package_not_considered_by_arp
+    responsible: social_worker
     message: The Access to Resources Panel has not considered the plan's financial package.
     matter: financial_package
     next_step: Refer the financial package to the Access to Resources Panel.
-    rule:
-      must_be_recorded:
-        requires: {fact: arp_considered_on, yes: true}
-        flag: financial_package_not_considered_by_arp
-        since: permanence_plan_on
+    since: permanence_plan_on
+    long:
+      if_unknown: ignore
+      also: [plan_check, exceptions]
+      settled_by: [arp_considered_on]
+      certain_when: *stored
+      step: once
+      rule:
         returns: {raised: financial_package_not_considered_by_arp}

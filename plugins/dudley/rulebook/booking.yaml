@@ -1,19 +1,66 @@
 # Which Monday a child is offered, and when the papers are due.
 
+facts:
+  early_panel_last_day:
+    means: The last day on which the early permanence panel can hear the child in time.
+    date: became_looked_after_on
+    offset: &panel_period 2 weeks
+    if_unknown: ignore
+
 clauses:
   - id: DUD-DEADLINE-01
     at: Notification when a child becomes looked after
     topic: deadline
-    kind: rule
     says: >-
       The panel hears a child's case within two weeks of the child becoming looked after, however the panel was notified.
     values:
       limit: {amount: 2, unit: weeks, days: 14}
       anchor: became_looked_after_on
+    rules:
+      - &two_weeks
+        also: [booking, exceptions]
+        concerns: &of_an_admission
+          all:
+            - {fact: became_looked_after_on, absent: false}
+            - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
+        when: {not: &heard_in_earlier_care {fact: early_permanence_panel_on, on_or_before: last_left_care_on}}
+        responsible: permanency_coordinator
+        step: once
+        message: The early permanence panel has not heard the child within two weeks of becoming looked after.
+        matter: early_permanence_panel
+        next_step: Book the child onto the next early permanence panel.
+        book_as: [early_permanence_consideration]
+        settled_by: [early_permanence_panel_on]
+        certain_when:
+          any:
+            - {fact: panel_date, absent: false}
+            - {all: [*stored, {fact: [notified_at, gateway_panel_date], none: false}]}
+        rule:
+          due_date:
+            from: [{fact: became_looked_after_on, offset: *panel_period}]
+            started_when: {fact: looked_after, is: true}
+            met_by: [early_permanence_panel_on, panel_date]
+            until_held: true
+            flag: early_permanence_panel_overdue
+            returns: {due: panel_due_on, within: within_limit}
+
+      # The same for a question that gives the hearing of an earlier time in care.
+      - <<: *two_weeks
+        concerns: {all: [*of_an_admission, *heard_in_earlier_care]}
+        when: *heard_in_earlier_care
+        message: The early permanence panel has not heard the child within two weeks of becoming looked after again.
+        settled_by: []
+        rule:
+          due_date:
+            from: [{fact: became_looked_after_on, offset: *panel_period}]
+            met_by: [panel_date]
+            until_held: true
+            flag: early_permanence_panel_overdue
+            returns: {due: panel_due_on, within: within_limit}
+
   - id: DUD-BOOKING-01
     at: Notification when a child becomes looked after; Achieving early permanence panel (derived)
     topic: booking
-    kind: rule
     says: >-
       A child is offered the first Monday within the two weeks whose deadline for papers has not passed when notice is
       given. If there is none, this is flagged and each Monday is listed with the reason why it is ruled out.
@@ -23,10 +70,34 @@ clauses:
       on an added date within the two weeks is not flagged if its papers can arrive in time.
     values:
       depends_on: [DUD-DEADLINE-01, DUD-SLOT-01, DUD-DEADLINE-02]
+    rules:
+      - concerns: *of_an_admission
+        responsible: permanency_coordinator
+        rule:
+          coded:
+            name: first_open_monday
+            reads: [became_looked_after_on, early_panel_last_day, notified_at, has_social_worker, booked_on, panel_date]
+            returns: [target_panel_on, panel_due_on, flag, ruled_out]
+
+      # The overview of a new child shows the Monday before it is booked.
+      - also: [routing]
+        concerns: &to_be_booked
+          all:
+            - *stored
+            - {fact: early_panel_last_day, on_or_after: as_of}
+            - {fact: panel_date, absent: true}
+            - {any: [{fact: early_permanence_panel_on, recorded: false}, *heard_in_earlier_care]}
+        when: *to_be_booked
+        responsible: permanency_coordinator
+        rule:
+          coded:
+            name: monday_to_offer
+            reads: [became_looked_after_on, early_panel_last_day, notified_at]
+            returns: [target_panel_on, panel_due_on, flag, ruled_out]
+
   - id: DUD-DEADLINE-02
     at: Achieving early permanence panel
     topic: deadline
-    kind: rule
     says: Papers for a Monday panel are due by 17:00 on the previous Wednesday. Papers that arrive at 17:00 are in time.
     reading: >-
       The guide does not cover bank holidays or late papers. A deadline on a bank holiday does not move, but an earlier time
@@ -36,10 +107,65 @@ clauses:
       weekday: wednesday
       time: '17:00'
       offset_calendar_days: -5
+    rules:
+      - clauses: [DUD-PAPERWORK-01, DUD-DEADLINE-02]
+        concerns: &awaits_referral
+          all:
+            - {fact: request_type, absent: true}
+            - {fact: early_panel_booked_for, on_or_after: as_of}
+            - {fact: referral_received_on, recorded: false}
+        when: *awaits_referral
+        responsible: social_worker
+        creates: {kind: action, code: email_referral, due: email_by, occasion: early_panel_booked_on}
+        rule:
+          cut_off: {sitting: early_panel_booked_for, at: &wednesday {weekday: wednesday, time: "17:00:00"}, returns: {due_on: email_by}}
+
+      - also: [paperwork, sittings]
+        responsible: social_worker
+        concerns: {all: [{fact: panel_date, absent: false}, {not: {fact: panel, is: fostering_panel}}]}
+        when: {any: [{fact: panel_date, none: false}, {fact: early_permanence_panel_on, recorded: false}]}
+        rule:
+          cut_off:
+            sitting: panel_date
+            at: *wednesday
+            submitted: [submitted_at]
+            submitted_in: documents
+            any_of: [legal_gateway_referral, placement_referral_form]
+            flag_late: paperwork_late
+            flag_non_working_day: non_working_day
+            returns:
+              due_at: paperwork_due_at
+              weekday: weekday
+              non_working_day: non_working_day
+              advised_due_at: advised_due_at
+              on_time: on_time
+              late: paperwork_late
+
+      # The same if the sitting is given as the date of the early permanence panel.
+      - also: [paperwork]
+        responsible: social_worker
+        concerns: {all: [{fact: panel_date, recorded: false}, {fact: submitted_at, absent: false}, {fact: early_permanence_panel_on, none: false}]}
+        when: {all: [{fact: panel_date, recorded: false}, {fact: early_permanence_panel_on, none: false}]}
+        rule:
+          cut_off:
+            sitting: early_permanence_panel_on
+            at: *wednesday
+            submitted: [submitted_at]
+            submitted_in: documents
+            any_of: [legal_gateway_referral, placement_referral_form]
+            flag_late: paperwork_late
+            flag_non_working_day: non_working_day
+            returns:
+              due_at: paperwork_due_at
+              weekday: weekday
+              non_working_day: non_working_day
+              advised_due_at: advised_due_at
+              on_time: on_time
+              late: paperwork_late
+
   - id: DUD-PAPERWORK-01
     at: Achieving early permanence panel
     topic: paperwork
-    kind: rule
     says: >-
       The social worker e-mails the Legal Gateway referral, the placement referral form or both to the panel's mailbox. At
       least one is required.
@@ -49,172 +175,34 @@ clauses:
       by: social_worker
       channel: email
       to: Achieving.Permanency@dudley.gov.uk
+    rules:
+      # The list as a person reads it, and the same as one entry with its alternatives.
+      - responsible: social_worker
+        concerns: &early_papers
+          not:
+            any:
+              - {fact: [forum, panel], is: fostering_panel}
+              - {fact: request_type, is: permanent_fostering_match}
+              - {all: [{not: *stored}, {fact: route, has: [internal_match, ifa_match]}]}
+        rule:
+          lookup:
+            rows:
+              - when:
+                  any:
+                    - {fact: documents, has: [legal_gateway_referral, placement_referral_form]}
+                    - {fact: [legal_gateway_referral, placement_referral_form], yes: true}
+                gives: {paperwork_complete: true, missing_any_of: []}
+            otherwise: {paperwork_complete: false, missing_any_of: [legal_gateway_referral, placement_referral_form]}
+        complete: [paperwork_complete]
 
-derived:
-  early_panel_last_day:
-    means: The last day on which the early permanence panel can hear the child in time.
-    date: became_looked_after_on
-    offset: &panel_period 2 weeks
-    if_unknown: ignore
-
-rules:
-  - &two_weeks
-    clauses: [DUD-DEADLINE-01]
-    also: [booking, exceptions]
-    concerns: &of_an_admission
-      all:
-        - {fact: became_looked_after_on, absent: false}
-        - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
-    when: {not: &heard_in_earlier_care {fact: early_permanence_panel_on, on_or_before: last_left_care_on}}
-    responsible: permanency_coordinator
-    step: once
-    message: The early permanence panel has not heard the child within two weeks of becoming looked after.
-    matter: early_permanence_panel
-    next_step: Book the child onto the next early permanence panel.
-    book_as: [early_permanence_consideration]
-    settled_by: [early_permanence_panel_on]
-    certain_when:
-      any:
-        - {fact: panel_date, absent: false}
-        - {all: [*stored, {any: [{fact: notified_at, known: true}, {fact: gateway_panel_date, known: true}]}]}
-    rule:
-      due_date:
-        from: [{fact: became_looked_after_on, offset: *panel_period}]
-        started_when: {fact: looked_after, is: true}
-        met_by: [early_permanence_panel_on, panel_date]
-        until_held: true
-        flag: early_permanence_panel_overdue
-        returns: {due: panel_due_on, within: within_limit}
-
-  # The same for a question that gives the hearing of an earlier time in care.
-  - <<: *two_weeks
-    concerns: {all: [*of_an_admission, *heard_in_earlier_care]}
-    when: *heard_in_earlier_care
-    message: The early permanence panel has not heard the child within two weeks of becoming looked after again.
-    settled_by: []
-    rule:
-      due_date:
-        from: [{fact: became_looked_after_on, offset: *panel_period}]
-        met_by: [panel_date]
-        until_held: true
-        flag: early_permanence_panel_overdue
-        returns: {due: panel_due_on, within: within_limit}
-
-  - clauses: [DUD-BOOKING-01]
-    concerns: *of_an_admission
-    responsible: permanency_coordinator
-    rule:
-      coded:
-        name: first_open_monday
-        reads: [became_looked_after_on, early_panel_last_day, notified_at, has_social_worker, booked_on, panel_date]
-        returns: [target_panel_on, panel_due_on, flag, ruled_out]
-
-  # The overview of a new child shows the Monday before it is booked.
-  - clauses: [DUD-BOOKING-01]
-    also: [routing]
-    concerns: &to_be_booked
-      all:
-        - *stored
-        - {fact: early_panel_last_day, on_or_after: as_of}
-        - {fact: panel_date, absent: true}
-        - {any: [{fact: early_permanence_panel_on, known: false}, *heard_in_earlier_care]}
-    when: *to_be_booked
-    responsible: permanency_coordinator
-    rule:
-      coded:
-        name: monday_to_offer
-        reads: [became_looked_after_on, early_panel_last_day, notified_at]
-        returns: [target_panel_on, panel_due_on, flag, ruled_out]
-
-  - clauses: [DUD-PAPERWORK-01, DUD-DEADLINE-02]
-    concerns: &awaits_referral
-      all:
-        - {fact: request_type, absent: true}
-        - {fact: early_panel_booked_for, on_or_after: as_of}
-        - {fact: referral_received_on, known: false}
-    when: *awaits_referral
-    responsible: social_worker
-    creates: {kind: action, code: email_referral, due: email_by, occasion: early_panel_booked_on}
-    rule:
-      cut_off: {sitting: early_panel_booked_for, at: &wednesday {weekday: wednesday, time: "17:00:00"}, returns: {due_on: email_by}}
-
-  - clauses: [DUD-DEADLINE-02]
-    also: [paperwork, sittings]
-    responsible: social_worker
-    concerns: {all: [{fact: panel_date, absent: false}, {not: {fact: panel, is: fostering_panel}}]}
-    when: {any: [{fact: panel_date, known: true}, {fact: early_permanence_panel_on, known: false}]}
-    rule:
-      cut_off:
-        sitting: panel_date
-        at: *wednesday
-        submitted: [submitted_at]
-        submitted_in: documents
-        any_of: [legal_gateway_referral, placement_referral_form]
-        flag_late: paperwork_late
-        flag_non_working_day: non_working_day
-        returns:
-          due_at: paperwork_due_at
-          weekday: weekday
-          non_working_day: non_working_day
-          advised_due_at: advised_due_at
-          on_time: on_time
-          late: paperwork_late
-
-  # The same if the sitting is given as the date of the early permanence panel.
-  - clauses: [DUD-DEADLINE-02]
-    also: [paperwork]
-    responsible: social_worker
-    concerns: {all: [{fact: panel_date, known: false}, {fact: submitted_at, absent: false}, {fact: early_permanence_panel_on, known: true}]}
-    when: {all: [{fact: panel_date, known: false}, {fact: early_permanence_panel_on, known: true}]}
-    rule:
-      cut_off:
-        sitting: early_permanence_panel_on
-        at: *wednesday
-        submitted: [submitted_at]
-        submitted_in: documents
-        any_of: [legal_gateway_referral, placement_referral_form]
-        flag_late: paperwork_late
-        flag_non_working_day: non_working_day
-        returns:
-          due_at: paperwork_due_at
-          weekday: weekday
-          non_working_day: non_working_day
-          advised_due_at: advised_due_at
-          on_time: on_time
-          late: paperwork_late
-
-  # The list as a person reads it, and the same as one entry with its alternatives.
-  - clauses: [DUD-PAPERWORK-01]
-    responsible: social_worker
-    concerns: &early_papers
-      not:
-        any:
-          - {fact: forum, is: fostering_panel}
-          - {fact: panel, is: fostering_panel}
-          - {fact: request_type, is: permanent_fostering_match}
-          - {all: [{not: *stored}, {any: [{fact: route, contains: internal_match}, {fact: route, contains: ifa_match}]}]}
-    rule:
-      lookup:
-        rows:
-          - when:
-              any:
-                - {fact: documents, contains: legal_gateway_referral}
-                - {fact: documents, contains: placement_referral_form}
-                - {fact: legal_gateway_referral, yes: true}
-                - {fact: placement_referral_form, yes: true}
-            gives: {paperwork_complete: true, missing_any_of: []}
-        otherwise: {paperwork_complete: false, missing_any_of: [legal_gateway_referral, placement_referral_form]}
-    complete: [paperwork_complete]
-
-  - clauses: [DUD-PAPERWORK-01]
-    responsible: social_worker
-    concerns: *early_papers
-    rule:
-      checklist:
-        given: [documents]
-        required: [{any_of: [legal_gateway_referral, placement_referral_form], by: social_worker}]
-        returns: {required: required_documents, missing: missing_documents}
-    unmet:
-      - result: missing_documents
-        flag: paperwork_incomplete
-        when: {all: [*stored, {fact: panel_date, before: {fact: as_of, offset: 5 calendar_days}}]}
+      - responsible: social_worker
+        concerns: *early_papers
+        rule:
+          checklist:
+            given: [documents]
+            required: [{any_of: [legal_gateway_referral, placement_referral_form], by: social_worker}]
+            returns: {required: required_documents, missing: missing_documents}
+        unmet:
+          - result: missing_documents
+            flag: paperwork_incomplete
+            when: {all: [*stored, {fact: panel_date, before: {fact: as_of, offset: 5 calendar_days}}]}

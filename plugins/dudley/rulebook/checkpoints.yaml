@@ -1,10 +1,36 @@
 # Deadlines that run from the panel and from the second review.
 
+facts:
+  second_listed_review_on:
+    means: The day of the listed review with the number 2.
+    first: review_on
+    of: reviews
+    where: [{member: review_number, is: 2}]
+    planned: true
+    if_unknown: ignore
+  second_review_held_on:
+    means: The day of the second review, from the list of reviews or from the review that the question is about.
+    first_of:
+      - second_listed_review_on
+      - when: {all: [{fact: review_on, none: false}, {any: [{fact: review_number, absent: true}, {fact: review_number, is: 2}]}]}
+        fact: review_on
+    if_unknown: ignore
+  sgo_referral_listed_on:
+    means: The day of the referral form among the papers.
+    first: [completed_on, sent_on, received_on, received_at]
+    of: documents
+    where:
+      - {member: document, is: sgo_referral_form}
+      - {fact: sgo_referral_sent_on, yes: false}
+      - {fact: send_sgo_referral_form, yes: false}
+      - not: {fact: actions_done, has: send_sgo_referral_form}
+      - {fact: documents, has: sgo_referral_form}
+    if_unknown: ignore
+
 clauses:
   - id: DUD-DEADLINE-03
     at: Achieving early permanence panel
     topic: deadline
-    kind: rule
     says: >-
       The first permanence planning meeting is held within six weeks of the early permanence panel. The panel sets the date.
     reading: >-
@@ -13,10 +39,77 @@ clauses:
     values:
       limit: {amount: 6, unit: weeks, days: 42}
       anchor: early_permanence_panel_on
+    rules:
+      # Only the early permanence panel starts this clock; a sitting of another panel does not.
+      - &six_weeks
+        also: [decision, exceptions]
+        concerns: &after_the_panel
+          all:
+            - {any: [{fact: early_permanence_panel_on, absent: false}, {fact: panel, is: early_permanence_panel}]}
+            - not: {fact: early_permanence_panel_on, on_or_before: last_left_care_on}
+            - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
+        when: {fact: planning_meeting_set_for, absent: true}
+        responsible: permanency_coordinator
+        settled_by: [first_planning_meeting_on]
+        certain_when: &meeting_told
+          any:
+            - {fact: [planning_meeting_on, meeting_date, meeting_on], absent: false}
+            - {all: [*stored, {not: {fact: early_panel_is_history, is: true}}, {fact: [panel_hearings, outcome], none: false}]}
+        step: once
+        message: The first permanence planning meeting was not held within six weeks of the early permanence panel.
+        matter: planning_meeting
+        next_step: Hold the first permanence planning meeting.
+        rule:
+          due_date:
+            from:
+              - {fact: early_permanence_panel_on, offset: 6 weeks}
+              - {fact: panel_date, offset: 6 weeks}
+            met_by: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on]
+            flag: first_planning_meeting_overdue
+            returns: {due: first_planning_meeting_due_on, within: first_planning_meeting_within_limit}
+
+      - also: [decision]
+        concerns: &sets_the_day {all: [*stored, {fact: request_type, is: early_permanence_consideration}]}
+        when: *sets_the_day
+        responsible: permanency_coordinator
+        message: The day set for the first planning meeting is more than six weeks after the panel.
+        rule:
+          must_be_recorded:
+            requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: 6 weeks}}}
+            flag: permanence_planning_meeting_late
+
+      # The date in the panel's record is only planned. A recorded meeting shows that it was held.
+      - <<: *six_weeks
+        concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
+        when: *meeting_set
+        settled_by: []
+        next_step: Hold the first permanence planning meeting, and record it.
+        rule:
+          due_date:
+            from: [{fact: early_permanence_panel_on, offset: 6 weeks}, {fact: panel_date, offset: 6 weeks}]
+            met_by: [last_planning_meeting_on]
+            flag: first_planning_meeting_overdue
+            returns: {due: first_planning_meeting_due_on}
+
+      - <<: *six_weeks
+        when:
+          any:
+            - {fact: early_permanence_panel_on, on_or_before: as_of}
+            - {all: [{fact: early_permanence_panel_on, recorded: false}, {fact: panel_date, on_or_before: as_of}]}
+        step: once
+        message: The early permanence panel has heard the child, and the first planning meeting has no date.
+        matter: planning_meeting
+        next_step: Set a date for the first permanence planning meeting.
+        rule:
+          must_be_recorded:
+            requires: {fact: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on], none: false}
+            flag: first_planning_meeting_date_missing
+            since: early_permanence_panel_on
+            returns: {raised: first_planning_meeting_date_missing}
+
   - id: DUD-DEADLINE-04
     at: Outcomes from meeting, Special guardianship
     topic: deadline
-    kind: rule
     says: >-
       Within five working days of the second review, the child's social worker completes the special guardianship referral
       and sends it to the special guardianship team manager.
@@ -29,10 +122,42 @@ clauses:
       to: sgo_team_manager
       limit: {amount: 5, unit: working_days}
       anchor: second_statutory_review_on
+    rules:
+      # Only the second review starts this clock, and only special guardianship needs a referral.
+      - also: [follow_up, exceptions]
+        concerns: {any: [{fact: [option, plan_determined], is: special_guardianship}, {fact: sgo_referral_sent_on, absent: false}]}
+        responsible: social_worker
+        settled_by: [sgo_referral_sent_on]
+        certain_when: {any: [{fact: [send_sgo_referral_form, actions_done], absent: false},
+          {fact: guardianship_chosen_on, on_or_before: second_statutory_review_on}]}
+        drift_ends_when: {fact: sgo_referral_sent_on, yes: true}
+        step: once
+        message: The special guardianship referral has not gone to the team manager within five working days of the second review.
+        matter: special_guardianship_referral
+        next_step: Send the referral form to the team manager for special guardianship.
+        when:
+          any:
+            - {fact: current_plan, is: special_guardianship}
+            - {all: [{fact: current_plan, absent: true}, {not: {fact: option, is_not: special_guardianship}}]}
+        rule:
+          due_date:
+            from:
+              - {fact: second_statutory_review_on, offset: &referral_period 5 working_days}
+              - {fact: second_review_held_on, offset: *referral_period}
+            met_by: [sgo_referral_sent_on, send_sgo_referral_form, sgo_referral_listed_on]
+            met_in: [{list: actions_done, any_of: [send_sgo_referral_form]}]
+            met_when:
+              any:
+                - {fact: [sgo_referral_sent_on, send_sgo_referral_form], yes: true}
+                - {fact: actions_done, has: send_sgo_referral_form}
+                - {fact: documents, has: sgo_referral_form}
+            flag: sgo_referral_overdue
+            returns: {due: referral_due_on, late: referral_late}
+        otherwise: {referral_due_on: null, referral_late: false}
+
   - id: DUD-CHECKPOINT-01
     at: Outcomes from meeting, Special guardianship
     topic: checkpoint
-    kind: rule
     says: >-
       If the plan is special guardianship, the second statutory review recommends it. A missing recommendation is flagged,
       and so is one made at another review.
@@ -41,161 +166,22 @@ clauses:
       instead.
     values:
       at_review_number: 2
-
-derived:
-  second_listed_review_on:
-    means: The day of the listed review with the number 2.
-    first: review_on
-    of: reviews
-    where: [{member: review_number, is: 2}]
-    planned: true
-    if_unknown: ignore
-  second_review_held_on:
-    means: The day of the second review, from the list of reviews or from the review that the question is about.
-    first_of:
-      - second_listed_review_on
-      - when: {all: [{fact: review_on, known: true}, {any: [{fact: review_number, absent: true}, {fact: review_number, is: 2}]}]}
-        fact: review_on
-    if_unknown: ignore
-  sgo_referral_listed_on:
-    means: The day of the referral form among the papers.
-    first: [completed_on, sent_on, received_on, received_at]
-    of: documents
-    where:
-      - {member: document, is: sgo_referral_form}
-      - {fact: sgo_referral_sent_on, yes: false}
-      - {fact: send_sgo_referral_form, yes: false}
-      - not: {fact: actions_done, contains: send_sgo_referral_form}
-      - {fact: documents, contains: sgo_referral_form}
-    if_unknown: ignore
-
-rules:
-  # Only the early permanence panel starts this clock; a sitting of another panel does not.
-  - &six_weeks
-    clauses: [DUD-DEADLINE-03]
-    also: [decision, exceptions]
-    concerns: &after_the_panel
-      all:
-        - {any: [{fact: early_permanence_panel_on, absent: false}, {fact: panel, is: early_permanence_panel}]}
-        - not: {fact: early_permanence_panel_on, on_or_before: last_left_care_on}
-        - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
-    when: {fact: planning_meeting_set_for, absent: true}
-    responsible: permanency_coordinator
-    settled_by: [first_planning_meeting_on]
-    certain_when: &meeting_told
-      any:
-        - {fact: planning_meeting_on, absent: false}
-        - {fact: meeting_date, absent: false}
-        - {fact: meeting_on, absent: false}
-        - {all: [*stored, {not: {fact: early_panel_is_history, is: true}}, {any: [{fact: panel_hearings, known: true}, {fact: outcome, known: true}]}]}
-    step: once
-    message: The first permanence planning meeting was not held within six weeks of the early permanence panel.
-    matter: planning_meeting
-    next_step: Hold the first permanence planning meeting.
-    rule:
-      due_date:
-        from:
-          - {fact: early_permanence_panel_on, offset: 6 weeks}
-          - {fact: panel_date, offset: 6 weeks}
-        met_by: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on]
-        flag: first_planning_meeting_overdue
-        returns: {due: first_planning_meeting_due_on, within: first_planning_meeting_within_limit}
-
-  - clauses: [DUD-DEADLINE-03]
-    also: [decision]
-    concerns: &sets_the_day {all: [*stored, {fact: request_type, is: early_permanence_consideration}]}
-    when: *sets_the_day
-    responsible: permanency_coordinator
-    message: The day set for the first planning meeting is more than six weeks after the panel.
-    rule:
-      must_be_recorded:
-        requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: 6 weeks}}}
-        flag: permanence_planning_meeting_late
-
-  # The date in the panel's record is only planned. A recorded meeting shows that it was held.
-  - <<: *six_weeks
-    concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
-    when: *meeting_set
-    settled_by: []
-    next_step: Hold the first permanence planning meeting, and record it.
-    rule:
-      due_date:
-        from: [{fact: early_permanence_panel_on, offset: 6 weeks}, {fact: panel_date, offset: 6 weeks}]
-        met_by: [last_planning_meeting_on]
-        flag: first_planning_meeting_overdue
-        returns: {due: first_planning_meeting_due_on}
-
-  - <<: *six_weeks
-    when:
-      any:
-        - {fact: early_permanence_panel_on, on_or_before: as_of}
-        - {all: [{fact: early_permanence_panel_on, known: false}, {fact: panel_date, on_or_before: as_of}]}
-    step: once
-    message: The early permanence panel has heard the child, and the first planning meeting has no date.
-    matter: planning_meeting
-    next_step: Set a date for the first permanence planning meeting.
-    rule:
-      must_be_recorded:
-        requires:
-          any:
-            - {fact: first_planning_meeting_on, known: true}
-            - {fact: planning_meeting_on, known: true}
-            - {fact: meeting_date, known: true}
-            - {fact: meeting_on, known: true}
-        flag: first_planning_meeting_date_missing
-        since: early_permanence_panel_on
-        returns: {raised: first_planning_meeting_date_missing}
-
-  # Only the second review starts this clock, and only special guardianship needs a referral.
-  - clauses: [DUD-DEADLINE-04]
-    also: [follow_up, exceptions]
-    concerns: {any: [{fact: option, is: special_guardianship}, {fact: plan_determined, is: special_guardianship}, {fact: sgo_referral_sent_on, absent: false}]}
-    responsible: social_worker
-    settled_by: [sgo_referral_sent_on]
-    certain_when: {any: [{fact: send_sgo_referral_form, absent: false}, {fact: actions_done, absent: false},
-      {fact: guardianship_chosen_on, on_or_before: second_statutory_review_on}]}
-    drift_ends_when: {fact: sgo_referral_sent_on, yes: true}
-    step: once
-    message: The special guardianship referral has not gone to the team manager within five working days of the second review.
-    matter: special_guardianship_referral
-    next_step: Send the referral form to the team manager for special guardianship.
-    when:
-      any:
-        - {fact: current_plan, is: special_guardianship}
-        - {all: [{fact: current_plan, absent: true}, {not: {fact: option, is_not: special_guardianship}}]}
-    rule:
-      due_date:
-        from:
-          - {fact: second_statutory_review_on, offset: &referral_period 5 working_days}
-          - {fact: second_review_held_on, offset: *referral_period}
-        met_by: [sgo_referral_sent_on, send_sgo_referral_form, sgo_referral_listed_on]
-        met_in: [{list: actions_done, any_of: [send_sgo_referral_form]}]
-        met_when:
-          any:
-            - {fact: sgo_referral_sent_on, yes: true}
-            - {fact: send_sgo_referral_form, yes: true}
-            - {fact: actions_done, contains: send_sgo_referral_form}
-            - {fact: documents, contains: sgo_referral_form}
-        flag: sgo_referral_overdue
-        returns: {due: referral_due_on, late: referral_late}
-    otherwise: {referral_due_on: null, referral_late: false}
-
-  - clauses: [DUD-CHECKPOINT-01]
-    also: [exceptions]
-    concerns:
-      all:
-        - {any: [{fact: option, absent: false}, {fact: plan_determined, absent: false}]}
-        - {not: {fact: current_plan, is_not: special_guardianship}}
-    responsible: social_worker
-    drift_ends_when: {any: [{fact: sgo_recommendation_on, yes: true}, {fact: sgo_recommendations, at_least: 1}]}
-    step: once
-    message: Special guardianship is the plan, but the second review did not recommend it.
-    matter: special_guardianship_recommendation
-    next_step: Ask the next review for a recommendation on special guardianship.
-    rule:
-      coded:
-        name: sgo_recommendation
-        reads: [option, plan_determined, second_statutory_review_on, review_on, review_number, reviews, reviews_known_from, sgo_recommendations,
-          sgo_recommendation_on, sgo_recommendation, sgo_recommendation_review_number, recommend_at_second_review, actions_done,
-          recommended_on, recommended_by, matched_on, ratified_on, ratified_by, fostering_panel_on, guardianship_chosen_on]
-        returns: [flags]
+    rules:
+      - also: [exceptions]
+        concerns:
+          all:
+            - {fact: [option, plan_determined], absent: false}
+            - {not: {fact: current_plan, is_not: special_guardianship}}
+        responsible: social_worker
+        drift_ends_when: {any: [{fact: sgo_recommendation_on, yes: true}, {fact: sgo_recommendations, at_least: 1}]}
+        step: once
+        message: Special guardianship is the plan, but the second review did not recommend it.
+        matter: special_guardianship_recommendation
+        next_step: Ask the next review for a recommendation on special guardianship.
+        rule:
+          coded:
+            name: sgo_recommendation
+            reads: [option, plan_determined, second_statutory_review_on, review_on, review_number, reviews, reviews_known_from, sgo_recommendations,
+              sgo_recommendation_on, sgo_recommendation, sgo_recommendation_review_number, recommend_at_second_review, actions_done,
+              recommended_on, recommended_by, matched_on, ratified_on, ratified_by, fostering_panel_on, guardianship_chosen_on]
+            returns: [flags]

@@ -1,5 +1,7 @@
 # Who these rules belong to.
 
+format: 2
+
 council:
   code: dudley
   name: Dudley Metropolitan Borough Council

@@ -33,7 +33,6 @@ clauses:
   - id: DUD-GUIDANCE-01
     at: Title and opening note
     topic: guidance
-    kind: data
     says: >-
       The rules name the guide that they implement and the fuller strategy behind it, so that each answer can be traced to
       both.
@@ -51,8 +50,6 @@ clauses:
       strategy_pages: {fostering: 16, adoption: 12, special_guardianship: 17}
   - id: DUD-GUIDANCE-02
     at: Whole document
-    topic: guidance
-    kind: text
     says: The guide has no rule on these points, and none is added here.
     values:
       silent_on:

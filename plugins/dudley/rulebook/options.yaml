@@ -4,7 +4,6 @@ clauses:
   - id: DUD-OPTION-01
     at: Identifying the right Permanence Plan, Options
     topic: option
-    kind: data
     says: The guide compares three groups of permanence options.
     held_in:
       - codes: {list: options, codes: [child_arrangements, special_guardianship, adoption, permanent_fostering]}
@@ -19,7 +18,6 @@ clauses:
   - id: DUD-OPTION-02
     at: Identifying the right Permanence Plan, Options table, column 1
     topic: option
-    kind: text
     says: These factors favour a Child Arrangements Order or a Special Guardianship Order.
     values:
       options: [child_arrangements, special_guardianship]
@@ -31,7 +29,6 @@ clauses:
   - id: DUD-OPTION-03
     at: Identifying the right Permanence Plan, Options table, column 2
     topic: option
-    kind: text
     says: These factors favour adoption.
     values:
       options: [adoption]
@@ -43,7 +40,6 @@ clauses:
   - id: DUD-OPTION-04
     at: Identifying the right Permanence Plan, Options table, column 3
     topic: option
-    kind: text
     says: These factors favour permanent fostering.
     values:
       options: [permanent_fostering]

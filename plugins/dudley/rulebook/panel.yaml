@@ -4,7 +4,6 @@ clauses:
   - id: DUD-SLOT-01
     at: Achieving early permanence panel
     topic: slot
-    kind: rule
     says: The panel sits on Mondays. There is no sitting on a bank holiday, and that date is shown as skipped.
     reading: >-
       The guide only refers to a Monday panel. Weekly sittings are inferred from the weekly admissions list and the two-week
@@ -14,10 +13,18 @@ clauses:
       weekday: monday
       every: {amount: 1, unit: weeks}
       bank_holidays: England and Wales
+    rules:
+      # A sitting on another day is reported as information only.
+      - severity: information
+        rule:
+          sitting_calendar:
+            flag_date: off_pattern_panel_date
+            flag_skipped: true
+            returns: {dates: panel_dates, skipped: skipped_dates, status: status, flags: flags}
+
   - id: DUD-MEMBERSHIP-01
     at: Achieving early permanence panel
     topic: membership
-    kind: data
     says: Eight roles are represented on the panel.
     reading: The guide does not say who votes and who supports the panel, so all eight are treated equally.
     held_in:
@@ -35,18 +42,26 @@ clauses:
         - court_progression_manager
         - adoption_team_manager
         - permanency_coordinator
+
   - id: DUD-QUORUM-01
     at: Achieving early permanence panel (silent)
     topic: quorum
-    kind: rule
     says: The panel has no quorum. A sitting is never refused because of attendance, but absent roles are listed.
     reading: The guide is silent, so attendance is only reported.
     values:
       quorum_number: null
+    rules:
+      - concerns: {not: {fact: panel, is: fostering_panel}}
+        rule:
+          checklist:
+            given: [present, attended]
+            required: *members
+            returns: {there: represented, missing: missing_roles}
+        states: {quorum_number: null}
+
   - id: DUD-CHAIR-01
     at: Achieving early permanence panel (silent)
     topic: chair
-    kind: data
     says: The guide does not name a chair. The person who chaired is recorded.
     reading: Anyone present may chair.
     held_in:
@@ -77,22 +92,3 @@ panels:
     on_bank_holiday: keep
     papers: not_said
     request_types: [permanent_fostering_match]
-
-rules:
-  # A sitting on another day is reported as information only.
-  - clauses: [DUD-SLOT-01]
-    severity: information
-    rule:
-      sitting_calendar:
-        flag_date: off_pattern_panel_date
-        flag_skipped: true
-        returns: {dates: panel_dates, skipped: skipped_dates, status: status, flags: flags}
-
-  - clauses: [DUD-QUORUM-01]
-    concerns: {not: {fact: panel, is: fostering_panel}}
-    rule:
-      checklist:
-        given: [present, attended]
-        required: *members
-        returns: {there: represented, missing: missing_roles}
-    states: {quorum_number: null}

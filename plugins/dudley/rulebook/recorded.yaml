@@ -13,8 +13,8 @@ recorded:
 
   # Notice, booking and papers.
   - {fact: notified_at, from: follow_up, where: {code: [give_panel_date, invite_to_panel]}, since: became_looked_after_on, member: date}
-  - {fact: early_panel_booked_on, from: booking, where: &listed {request_type: early_permanence_consideration, status: listed}, member: date}
-  - {fact: early_panel_booked_for, from: booking, where: *listed, member: panel_date}
+  - {from: booking, where: {request_type: early_permanence_consideration, status: listed},
+     facts: {early_panel_booked_on: date, early_panel_booked_for: panel_date}}
   - fact: referral_received_on
     completes: [email_referral]
     from: paper
@@ -22,22 +22,18 @@ recorded:
     member: date
 
   # The panel's record may come with its decision. The day that it sets for the meeting does not show that the meeting was held.
-  - {fact: options_discussed, from: decision}
-  - {fact: next_steps, from: decision}
+  - {from: decision, facts: {options_discussed: {}, next_steps: {}}}
   - {fact: plan_determined, from: decision, unless: &no_plan {postponed: true, outcome: not_agreed}}
   - {fact: plan_not_agreed, from: decision, where: {outcome: not_agreed}, member: plan_determined}
   - {fact: early_panel_is_history, from: decision, where: {request_type: early_permanence_consideration}, member: history}
-  - {fact: first_planning_meeting_on, from: decision}
-  - {fact: planning_meeting_set_for, from: decision, member: first_planning_meeting_on}
+  - {from: decision, facts: {first_planning_meeting_on: {}, planning_meeting_set_for: first_planning_meeting_on}}
   - {fact: planning_meeting_set_for, from: form, member: first_planning_meeting_on}
 
   # The plan.
-  - {fact: option, from: form, member: plan_determined}
-  - {fact: option, from: decision, unless: *no_plan, member: plan_determined}
+  - {from: form, facts: {option: plan_determined, current_plan: plan_determined}}
+  - {from: decision, unless: *no_plan, facts: {option: plan_determined, current_plan: plan_determined}}
   - {fact: plan_recorded_on, from: care_event, where: {kind: permanence_plan}, take: first, member: date}
   - {fact: linked_assessments, from: form, where: {basis_of_plan: true}, dated_by: assessment_on, take: first, member: assessment_on}
-  - {fact: current_plan, from: form, member: plan_determined}
-  - {fact: current_plan, from: decision, unless: *no_plan, member: plan_determined}
   - {fact: current_plan, from: decision, where: {history: true}, unless: *no_plan, member: option}
   - {fact: current_plan, from: care_event, where: {kind: permanence_plan, ended_on: null}, member: option}
   - {fact: fostering_chosen_on, from: decision, where: {plan_determined: permanent_fostering}, unless: *no_plan, take: first, member: date}

@@ -1,6 +1,6 @@
 # Which record shows a step of a match. A completed task says that the step was taken as the guide describes it; a form says how.
 
-derived:
+facts:
   match_tasks_on: {means: "The last work on a match, or a later move, after which it begins again.", latest: [match_work_on, placement_started_on], if_unknown: ignore}
 
 recorded:
@@ -28,62 +28,51 @@ recorded:
   - {fact: match_work_on, from: form, where: {form: [early_permanence_record, carer_talk, matching_meeting_report, family_finding_record]}, member: date}
 
   # The talk with the carer, and the matching meeting.
-  - {fact: explored_on, from: form, dated_by: talked_on, since: match_counts_from, member: talked_on}
-  - {fact: explored_by, from: form, dated_by: talked_on, since: match_counts_from, member: workers}
-  - {fact: topics, from: form, dated_by: talked_on, since: match_counts_from, member: talked_about}
+  - {from: form, dated_by: talked_on, since: match_counts_from,
+     facts: {explored_on: talked_on, explored_by: workers, topics: talked_about}}
   - {fact: topics_not_applicable, from: form, where: {transfer_ruled_out: true}, dated_by: talked_on, since: match_counts_from, value: [transfer_to_council]}
   - {fact: explored_on, from: follow_up, where: {code: [explore_sgo_with_carer, explore_sgo_and_transfer_with_carer]}, since: match_counts_from, member: date}
-  - {fact: explored_by, from: follow_up, where: {code: explore_sgo_with_carer}, since: match_counts_from, value: [social_worker]}
-  - {fact: topics, from: follow_up, where: {code: explore_sgo_with_carer}, since: match_counts_from, value: [special_guardianship]}
-  - {fact: explored_by, from: follow_up, where: {code: explore_sgo_and_transfer_with_carer}, since: match_counts_from, value: [social_worker, fostering_permanency_worker]}
-  - {fact: topics, from: follow_up, where: {code: explore_sgo_and_transfer_with_carer}, since: match_counts_from, value: [special_guardianship, transfer_to_council]}
+  - {from: follow_up, where: {code: explore_sgo_with_carer}, since: match_counts_from,
+     facts: {explored_by: {value: [social_worker]}, topics: {value: [special_guardianship]}}}
+  - {from: follow_up, where: {code: explore_sgo_and_transfer_with_carer}, since: match_counts_from,
+     facts: {explored_by: {value: [social_worker, fostering_permanency_worker]}, topics: {value: [special_guardianship, transfer_to_council]}}}
   - {fact: matching_meeting_on, from: follow_up, where: {code: arrange_matching_meeting}, since: match_counts_from, member: date}
-  - {fact: matching_meeting_on, from: form, dated_by: met_on, since: match_counts_from, member: met_on}
+  - {from: form, dated_by: met_on, since: match_counts_from,
+     facts: {matching_meeting_on: met_on, matching_meeting_chair: chair, complex_case: marked_complex}}
   - {fact: matching_meeting_on, from: paper, where: {document: matching_meeting_report}, since: match_counts_from, value: true}
-  - {fact: matching_meeting_chair, from: form, dated_by: met_on, since: match_counts_from, member: chair}
-  - {fact: complex_case, from: form, dated_by: met_on, since: match_counts_from, member: marked_complex}
 
   # The funding for agency carers.
   - {fact: fee_reduction_requested_on, from: follow_up, where: {code: request_fee_reduction}, since: match_counts_from, member: date}
-  - {fact: business_case_completed_on, from: follow_up, where: {code: complete_and_send_arp_referral}, since: match_counts_from, member: date}
-  - {fact: business_case_sent_on, from: follow_up, where: {code: complete_and_send_arp_referral}, since: match_counts_from, member: date}
+  - {from: follow_up, where: {code: complete_and_send_arp_referral}, since: match_counts_from,
+     facts: {business_case_completed_on: date, business_case_sent_on: date}}
   - {fact: head_of_service_lac_signed_on, from: follow_up, where: {code: head_of_service_lac_sign_off}, since: match_counts_from, member: date}
   - {fact: chief_officer_signed_on, from: follow_up, where: {code: chief_officer_sign_off}, since: match_counts_from, member: date}
   - {fact: business_case_completed_on, from: paper, where: {document: arp_business_case}, since: match_counts_from, member: date}
-  - {fact: business_case_sent_on, from: paper, where: {document: arp_business_case, approved_by: &heads [head_of_service_lac, head_of_service]}, since: match_counts_from, member: date}
-  - {fact: head_of_service_lac_signed_on, from: paper, where: {document: arp_business_case, approved_by: *heads}, since: match_counts_from, member: date}
+  - {from: paper, where: {document: arp_business_case, approved_by: [head_of_service_lac, head_of_service]}, since: match_counts_from,
+     facts: {business_case_sent_on: date, head_of_service_lac_signed_on: date}}
   - {fact: chief_officer_signed_on, from: paper, where: {document: arp_business_case, approved_by: chief_officer}, since: match_counts_from, member: date}
 
   # Family finding. Its result leads to one of the other two routes.
-  - {fact: family_finding_began_on, from: form, dated_by: began_on, since: match_counts_from, member: began_on}
-  - {fact: route, from: form, dated_by: began_on, since: match_counts_from, value: [family_finding]}
+  - {from: form, dated_by: began_on, since: match_counts_from,
+     facts: {family_finding_began_on: began_on, route: {value: [family_finding]},
+       pen_picture_created_on: picture_made_on, pen_picture_by: picture_made_by, pen_picture_sent_on: picture_sent_on,
+       active_internal_carers: own_carers, pen_picture_sent_to: own_carers_reached, internal_search_result: own_carers_result,
+       permission_on: allowed_on, given_by: allowed_by, permission_form: allowed_in_writing,
+       permission_emailed_to_placements_on: copy_to_placements_on,
+       search_start: outside_search_from, responses_collated_on: replies_gathered_on}}
   - {fact: route, from: form, unless: &not_to_both {replies_to_social_worker_on: null, replies_to_permanency_worker_on: null}, dated_by: began_on, since: match_counts_from, value: [ifa_match]}
   - {fact: route, from: form, where: {own_carers_result: internal_carer_found}, dated_by: began_on, since: match_counts_from, value: [internal_match]}
-  - {fact: route, from: follow_up, where: {code: pass_responses_to_workers}, since: match_counts_from, value: [ifa_match]}
-  - {fact: pen_picture_created_on, from: form, dated_by: began_on, since: match_counts_from, member: picture_made_on}
-  - {fact: pen_picture_by, from: form, dated_by: began_on, since: match_counts_from, member: picture_made_by}
-  - {fact: pen_picture_sent_on, from: form, dated_by: began_on, since: match_counts_from, member: picture_sent_on}
-  - {fact: active_internal_carers, from: form, dated_by: began_on, since: match_counts_from, member: own_carers}
-  - {fact: pen_picture_sent_to, from: form, dated_by: began_on, since: match_counts_from, member: own_carers_reached}
-  - {fact: internal_search_result, from: form, dated_by: began_on, since: match_counts_from, member: own_carers_result}
-  - {fact: permission_on, from: form, dated_by: began_on, since: match_counts_from, member: allowed_on}
-  - {fact: given_by, from: form, dated_by: began_on, since: match_counts_from, member: allowed_by}
-  - {fact: permission_form, from: form, dated_by: began_on, since: match_counts_from, member: allowed_in_writing}
-  - {fact: permission_emailed_to_placements_on, from: form, dated_by: began_on, since: match_counts_from, member: copy_to_placements_on}
-  - {fact: search_start, from: form, dated_by: began_on, since: match_counts_from, member: outside_search_from}
-  - {fact: responses_collated_on, from: form, dated_by: began_on, since: match_counts_from, member: replies_gathered_on}
   - {fact: responses_passed_to, from: form, unless: {replies_to_social_worker_on: null}, dated_by: began_on, since: match_counts_from, value: [social_worker]}
   - {fact: responses_passed_to, from: form, unless: {replies_to_permanency_worker_on: null}, dated_by: began_on, since: match_counts_from, value: [fostering_permanency_worker]}
-  - {fact: responses_passed_to, from: form, unless: *not_to_both, dated_by: began_on, since: match_counts_from, value: &both [social_worker, fostering_permanency_worker]}
-  - {fact: responses_passed_on, from: form, unless: *not_to_both, dated_by: began_on, since: match_counts_from, member: replies_to_social_worker_on}
-  - {fact: pen_picture_created_on, from: follow_up, where: {code: create_pen_picture}, since: match_counts_from, member: date}
-  - {fact: pen_picture_by, from: follow_up, where: {code: create_pen_picture}, since: match_counts_from, value: *both}
-  - {fact: pen_picture_sent_on, from: follow_up, where: {code: send_pen_picture_to_internal_carers}, since: match_counts_from, member: date}
-  - {fact: pen_picture_sent_to, from: follow_up, where: {code: send_pen_picture_to_internal_carers}, since: match_counts_from, value: all}
-  - {fact: permission_on, from: follow_up, where: {code: obtain_external_search_permission}, since: match_counts_from, member: date}
-  - {fact: permission_form, from: follow_up, where: {code: obtain_external_search_permission}, since: match_counts_from, value: written}
-  - {fact: given_by, from: follow_up, where: {code: obtain_external_search_permission}, since: match_counts_from, value: service_manager}
+  - {from: form, unless: *not_to_both, dated_by: began_on, since: match_counts_from,
+     facts: {responses_passed_to: {value: &both [social_worker, fostering_permanency_worker]}, responses_passed_on: replies_to_social_worker_on}}
+  - {from: follow_up, where: {code: create_pen_picture}, since: match_counts_from,
+     facts: {pen_picture_created_on: date, pen_picture_by: {value: *both}}}
+  - {from: follow_up, where: {code: send_pen_picture_to_internal_carers}, since: match_counts_from,
+     facts: {pen_picture_sent_on: date, pen_picture_sent_to: {value: all}}}
+  - {from: follow_up, where: {code: obtain_external_search_permission}, since: match_counts_from,
+     facts: {permission_on: date, permission_form: {value: written}, given_by: {value: service_manager}}}
   - {fact: permission_emailed_to_placements_on, from: follow_up, where: {code: send_permission_to_placements_team}, since: match_counts_from, member: date}
   - {fact: responses_collated_on, from: follow_up, where: {code: external_search_and_collate_responses}, since: match_counts_from, member: date}
-  - {fact: responses_passed_on, from: follow_up, where: {code: pass_responses_to_workers}, since: match_counts_from, member: date}
-  - {fact: responses_passed_to, from: follow_up, where: {code: pass_responses_to_workers}, since: match_counts_from, value: *both}
+  - {from: follow_up, where: {code: pass_responses_to_workers}, since: match_counts_from,
+     facts: {responses_passed_on: date, responses_passed_to: {value: *both}, route: {value: [ifa_match]}}}

@@ -5,7 +5,6 @@ clauses:
     at: Notification when a child becomes looked after; Achieving early permanence panel; Single track plan of long-term
       fostering
     topic: role
-    kind: data
     says: The guide uses several names for some roles. Each role has one code here.
     reading: Any title with "permanence" or "permanency" and "worker" means the fostering service's permanency worker.
       If the guide only says Service Manager, either of the two on the panel is accepted.

@@ -6,24 +6,22 @@ rules:
       all:
         - &to_do
           all:
-            - {fact: match_work_on, known: true}
+            - {fact: match_work_on, none: false}
             - {fact: request_type, absent: true}
             - not: {any: [{fact: match_final, is: true}, {fact: single_track, is: false}]}
             - any:
-                - &booked {fact: match_booked_on, known: true}
+                - &booked {fact: match_booked_on, none: false}
                 - {all: [{fact: current_plan, is: permanent_fostering}, {not: {fact: matched, is: true}}]}
                 - {all: [{fact: match_final, is: false}, {not: {fact: current_plan, is_not: permanent_fostering}}]}
         - &own_carers
           any:
-            - {fact: route, contains: internal_match}
+            - {fact: route, has: internal_match}
             - all:
                 - {fact: provider_type, is: in_house}
                 - &by_placement
                   not:
                     any:
-                      - {fact: route, contains: internal_match}
-                      - {fact: route, contains: ifa_match}
-                      - {fact: route, contains: family_finding}
+                      - {fact: route, has: [internal_match, ifa_match, family_finding]}
                       - {fact: carer_identified, is: false}
     when: *with_own_carers
     creates: &tasks {kind: action, occasion: match_tasks_on}
@@ -32,7 +30,7 @@ rules:
         actions:
           - action: explore_sgo_with_carer
             responsible: social_worker
-            when: {not: &talked {all: [{fact: explored_by, contains: social_worker}, {fact: topics, contains: special_guardianship}]}}
+            when: {not: &talked {all: [{fact: explored_by, has: social_worker}, {fact: topics, has: special_guardianship}]}}
           - &meeting {action: arrange_matching_meeting, responsible: fostering_permanency_worker, when: {not: &met {fact: matching_meeting_on, yes: true}}}
           - {action: schedule_fostering_panel, responsible: fostering_permanency_worker, responsible_assumed: true, when: {all: [*talked, *met, {not: *booked}]}}
           - &bundle
@@ -43,22 +41,15 @@ rules:
                 - *booked
                 - {fact: bundle_assembled_on, yes: false}
                 - not:
-                    all:
-                      - {fact: bundle_papers, contains: matching_meeting_report}
-                      - {fact: bundle_papers, contains: fostering_permanency_assessment_report}
-                      - {fact: bundle_papers, contains: foster_home_review}
-                      - {fact: bundle_papers, contains: form_f_assessment}
-                      - {fact: bundle_papers, contains: dbs_checks}
-                      - {fact: bundle_papers, contains: medicals}
-                      - {fact: bundle_papers, contains: risk_assessment}
-                      - {fact: bundle_papers, contains: references}
-                      - {fact: bundle_papers, contains: motivation_questionnaire}
+                    fact: bundle_papers
+                    has_all: [matching_meeting_report, fostering_permanency_assessment_report, foster_home_review,
+                      form_f_assessment, dbs_checks, medicals, risk_assessment, references, motivation_questionnaire]
 
   - clauses: [DUD-ROUTE-06]
     concerns: &with_an_agency
       all:
         - *to_do
-        - &agency {any: [{fact: route, contains: ifa_match}, {all: [{fact: provider_type, is: ifa}, *by_placement]}]}
+        - &agency {any: [{fact: route, has: ifa_match}, {all: [{fact: provider_type, is: ifa}, *by_placement]}]}
     when: *with_an_agency
     creates: *tasks
     rule:
@@ -70,8 +61,8 @@ rules:
               not: &talked_together
                 all:
                   - *talked
-                  - {fact: explored_by, contains: fostering_permanency_worker}
-                  - any: [{fact: topics, contains: transfer_to_council}, {fact: topics_not_applicable, contains: transfer_to_council}]
+                  - {fact: explored_by, has: fostering_permanency_worker}
+                  - {fact: [topics, topics_not_applicable], has: transfer_to_council}
           - *meeting
           - action: request_fee_reduction
             responsible: social_worker
@@ -95,10 +86,10 @@ rules:
       all:
         - *to_do
         - any:
-            - {fact: route, contains: family_finding}
+            - {fact: route, has: family_finding}
             - all:
-                - {fact: route, known: false}
-                - any: [{fact: carer_identified, is: false}, {all: [{fact: provider_type, absent: false}, {fact: provider_type, known: false}]}]
+                - {fact: route, recorded: false}
+                - any: [{fact: carer_identified, is: false}, {fact: provider_type, absent: false, recorded: false}]
     when: *searching
     creates: *tasks
     rule:
@@ -112,7 +103,7 @@ rules:
             responsible: fostering_permanency_worker
             responsible_assumed: true
             with: {form: family_finding_record}
-            when: {all: [*circulated, {fact: internal_search_result, known: false}]}
+            when: {all: [*circulated, {fact: internal_search_result, recorded: false}]}
           - action: obtain_external_search_permission
             responsible: social_worker
             when: {all: [{fact: internal_search_result, is: no_internal_resource}, {not: &allowed {fact: permission_on, yes: true}}]}
@@ -140,7 +131,7 @@ rules:
     next_step: Ask commissioning to request a lower fee.
     rule:
       must_be_recorded:
-        requires: {any: [*fee_asked, {fact: steps_done, contains: request_fee_reduction}]}
+        requires: {any: [*fee_asked, {fact: steps_done, has: request_fee_reduction}]}
         flag: fee_reduction_not_requested
 
   - clauses: [DUD-DECISION-03]
@@ -155,8 +146,8 @@ rules:
       must_be_recorded:
         requires:
           all:
-            - {any: [*head_signed, {fact: signatures, contains: head_of_service_lac}]}
-            - {any: [*chief_signed, {fact: signatures, contains: chief_officer}]}
+            - {any: [*head_signed, {fact: signatures, has: head_of_service_lac}]}
+            - {any: [*chief_signed, {fact: signatures, has: chief_officer}]}
         flag: arp_sign_off_missing
 
   # The other steps that come before the booking have clauses, and so findings, of their own.
@@ -171,7 +162,7 @@ rules:
     next_step: Arrange the matching meeting.
     rule:
       must_be_recorded:
-        requires: {any: [*met, {fact: steps_done, contains: arrange_matching_meeting}]}
+        requires: {any: [*met, {fact: steps_done, has: arrange_matching_meeting}]}
         flag: matching_meeting_missing
 
   - <<: *meeting_first

@@ -1,79 +1,11 @@
 # Further requirements if the plan is adoption: the adoption team, the adoption plan and the deadlines.
 
-clauses:
-- id: ERY-ROLE-01
-  at: "List B, item 3"
-  topic: role
-  kind: rule
-  says: >-
-    If the plan is adoption, the adoption team is consulted from the early stages of planning, and a member of the team is
-    invited to the review that endorses the plan.
-  reading: >-
-    The procedure sets no date for the early stages. Consultation by the date of the plan is in time, and so is an
-    invitation by the day of the review.
-  capability: checkpoints
-
-- id: ERY-FORM-01
-  at: "List D (procedure), step 5"
-  topic: form
-  kind: rule
-  says: >-
-    When adoption is being considered, the adoption referral form is sent to the adoption team. The Adoption Team Manager is
-    invited to send a representative to the review that will endorse the plan.
-  reading: >-
-    This applies as soon as adoption is considered, whether or not it becomes the plan. The procedure sets no time limit, so
-    the flags are raised immediately.
-  values:
-    form_from: adoption_panel_clerk
-    sent_to: [adoption_team_manager]
-
-- id: ERY-PAPERWORK-01
-  at: "List B, item 3"
-  topic: paperwork
-  kind: rule
-  says: If the plan is adoption, a separate adoption plan is attached to the Care Plan.
-  reading: >-
-    The deadline is in ERY-DEADLINE-03. If no core group meeting is recorded, the flag is raised from the day after the
-    review that endorsed adoption.
-
-- id: ERY-DEADLINE-03
-  at: "List D (procedure), step 9"
-  topic: deadline
-  kind: rule
-  says: >-
-    The social worker writes the adoption plan, with help from the adoption link worker, within two weeks of the core
-    group's first meeting.
-  values:
-    deadline: { anchor: first_core_group_meeting_on, offset: 14, unit: calendar_days }
-    responsible: social_worker
-    helped_by: adoption_link_worker
-
-- id: ERY-DISTRIBUTION-02
-  at: "List D (procedure), step 9"
-  topic: distribution
-  kind: rule
-  says: The adoption plan is sent to every member of the core group and to the reviewing officer.
-  reading: >-
-    The procedure sets no time limit. The flag is raised as soon as there is a plan that has not been sent to all of them.
-  values:
-    document: adoption_plan
-    recipients: [adoption_core_group_members, independent_reviewing_officer]
-
-- id: ERY-DEADLINE-04
-  at: "List D (procedure), step 9, second para"
-  topic: deadline
-  kind: rule
-  says: An adoption case is presented to the Adoption Panel or the Agency Decision Maker within two months of the review.
-  reading: This is the review that endorsed adoption, normally the second.
-  values:
-    deadline: { anchor: endorsing_review_on, offset: 2, unit: calendar_months }
-
-derived:
+facts:
   adoption_plan_recipient_names:
     means: Who was sent the adoption plan, by name or else by role.
     all: [name, role, entry]
     of: [sent_to, adoption_plan_sent_to]
-    where: &sent [ { any: [ { member: sent_on, absent: true }, { member: sent_on, known: true } ] } ]
+    where: &sent [ { any: [ { member: sent_on, absent: true }, { member: sent_on, none: false } ] } ]
     if_unknown: ignore
   adoption_plan_recipient_roles:
     means: Who was sent the adoption plan, by role.
@@ -84,11 +16,8 @@ derived:
   sent_to_whole_core_group:
     means: Whether the adoption plan was sent to the core group as a whole.
     holds:
-      any:
-        - { fact: adoption_plan_recipient_roles, contains: adoption_core_group_members }
-        - { fact: adoption_plan_recipient_roles, contains: adoption_core_group }
-        - { fact: adoption_plan_recipient_roles, contains: core_group }
-        - { fact: adoption_plan_recipient_roles, contains: core_group_members }
+      fact: adoption_plan_recipient_roles
+      has: [adoption_core_group_members, adoption_core_group, core_group, core_group_members]
     if_unknown: ignore
   core_group_without_plan:
     means: The core group, if it was not sent the adoption plan and its members are unknown.
@@ -108,7 +37,7 @@ derived:
             - { member: role, among: adoption_plan_recipient_names }
             - { member: entry, among: adoption_plan_recipient_names }
             - { member: entry, among: adoption_plan_recipient_roles }
-            - all: [ { member: name, known: false }, { member: role, among: adoption_plan_recipient_roles } ]
+            - all: [ { member: name, recorded: false }, { member: role, among: adoption_plan_recipient_roles } ]
     if_unknown: ignore
   reviewing_officer_short_name:
     means: The council's short name for the reviewing officer.
@@ -120,9 +49,9 @@ derived:
       - when:
           not:
             any:
-              - { fact: adoption_plan_recipient_roles, contains: independent_reviewing_officer }
+              - { fact: adoption_plan_recipient_roles, has: independent_reviewing_officer }
               - { fact: adoption_plan_recipient_roles, among: reviewing_officer_short_name }
-              - { fact: core_group_members_without_plan, contains: independent_reviewing_officer }
+              - { fact: core_group_members_without_plan, has: independent_reviewing_officer }
         value: independent_reviewing_officer
     if_unknown: ignore
   people_without_adoption_plan:
@@ -130,169 +59,221 @@ derived:
     entries: [core_group_without_plan, core_group_members_without_plan, reviewing_officer_without_plan]
     if_unknown: ignore
 
-rules:
-  - clauses: [ERY-ROLE-01]
-    also: [exceptions]
-    when: { all: [ { fact: option, is: adoption }, { fact: permanence_plan_on, known: true } ] }
+clauses:
+- id: ERY-ROLE-01
+  at: "List B, item 3"
+  topic: role
+  says: >-
+    If the plan is adoption, the adoption team is consulted from the early stages of planning, and a member of the team is
+    invited to the review that endorses the plan.
+  reading: >-
+    The procedure sets no date for the early stages. Consultation by the date of the plan is in time, and so is an
+    invitation by the day of the review.
+  capability: checkpoints
+  when: { all: [ { fact: option, is: adoption }, { fact: permanence_plan_on, none: false } ] }
+  requires:
+    any:
+      - { fact: adoption_team_consulted_on, on_or_before: permanence_plan_on }
+      - { fact: adoption_team_consulted_on, on_or_before: adoption_chosen_on }
+  after_care: true
+  flag: adoption_team_not_consulted
+  responsible: social_worker
+  message: The adoption team was not consulted by the time the plan for adoption was made.
+  matter: adoption_team
+  next_step: Consult the adoption team, and note the day on the referral.
+  since: permanence_plan_on
+  long:
+    if_unknown: ignore
     certain_when: &plan_on_record { fact: has_recorded_plan, is: true }
-    drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: adoption_team_consulted_on, known: true } ] }
-    matter: adoption_team
-    next_step: Consult the adoption team, and note the day on the referral.
+    drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: adoption_team_consulted_on, none: false } ] }
     settled_by: [adoption_team_consulted_on]
-    responsible: social_worker
-    message: The adoption team was not consulted by the time the plan for adoption was made.
-    rule:
-      must_be_recorded:
-        requires:
-          any:
-            - { fact: adoption_team_consulted_on, on_or_before: permanence_plan_on }
-            - { fact: adoption_team_consulted_on, on_or_before: adoption_chosen_on }
-        flag: adoption_team_not_consulted
-        since: permanence_plan_on
-  - clauses: [ERY-ROLE-01]
-    when:
-      all:
-        - { fact: option, is: adoption }
-        - { fact: endorsing_review_on, known: true }
-        - &no_other_option_endorsed
-          not:
-            any:
-              - { fact: option_endorsed, is_not: adoption }
-              # The review endorsed an earlier plan.
-              - all: [ { fact: permanence_plan_on, on_or_before: endorsing_review_on }, { fact: endorsing_review_on, before: option_chosen_on } ]
-    certain_when: *plan_on_record
-    settled_by: [adoption_representative_invited_on]
-    responsible: social_worker
-    message: No one from the adoption team was invited to the review that endorsed the plan.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_representative_invited_on, on_or_before: endorsing_review_on }
-        flag: adoption_representative_not_invited
-        since: endorsing_review_on
+  rules:
+    - when:
+        all:
+          - { fact: option, is: adoption }
+          - { fact: endorsing_review_on, none: false }
+          - &no_other_option_endorsed
+            not:
+              any:
+                - { fact: option_endorsed, is_not: adoption }
+                # The review endorsed an earlier plan.
+                - all: [ { fact: permanence_plan_on, on_or_before: endorsing_review_on }, { fact: endorsing_review_on, before: option_chosen_on } ]
+      certain_when: *plan_on_record
+      settled_by: [adoption_representative_invited_on]
+      responsible: social_worker
+      message: No one from the adoption team was invited to the review that endorsed the plan.
+      rule:
+        must_be_recorded:
+          requires: { fact: adoption_representative_invited_on, on_or_before: endorsing_review_on }
+          flag: adoption_representative_not_invited
+          since: endorsing_review_on
 
-  - clauses: [ERY-FORM-01]
+- id: ERY-FORM-01
+  at: "List D (procedure), step 5"
+  topic: form
+  says: >-
+    When adoption is being considered, the adoption referral form is sent to the adoption team. The Adoption Team Manager is
+    invited to send a representative to the review that will endorse the plan.
+  reading: >-
+    This applies as soon as adoption is considered, whether or not it becomes the plan. The procedure sets no time limit, so
+    the flags are raised immediately.
+  values:
+    form_from: adoption_panel_clerk
+    sent_to: [adoption_team_manager]
+  when: &adoption_thought_of
+    any:
+      - { fact: adoption_being_considered, is: true }
+      - all: [ { fact: adoption_being_considered, absent: true }, { fact: option, is: adoption } ]
+  requires: { fact: adoption_referral_form_sent_on, none: false }
+  after_care: true
+  flag: adoption_referral_form_missing
+  responsible: social_worker
+  message: Adoption is being considered, and the adoption team has not been sent the referral form.
+  matter: adoption_team
+  next_step: Send the adoption referral form to the adoption team.
+  long:
+    if_unknown: ignore
     also: [checkpoints, exceptions]
-    when: &adoption_thought_of
-      any:
-        - { fact: adoption_being_considered, is: true }
-        - all: [ { fact: adoption_being_considered, absent: true }, { fact: option, is: adoption } ]
     settled_by: [adoption_referral_form_sent_on]
     certain_when: &considered_on_record { all: [ { fact: has_social_worker, absent: false }, { fact: adoption_being_considered, is: true } ] }
     drift_ends_when: &not_on_record { any: [ { not: *considered_on_record }, { fact: has_recorded_plan, is: false } ] }
-    matter: adoption_team
-    next_step: Send the adoption referral form to the adoption team.
-    responsible: social_worker
-    message: Adoption is being considered, and the adoption team has not been sent the referral form.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_referral_form_sent_on, known: true }
-        flag: adoption_referral_form_missing
-  - clauses: [ERY-FORM-01]
-    also: [checkpoints, exceptions]
-    when: *adoption_thought_of
-    settled_by: [adoption_team_manager_invited_on]
-    certain_when: *considered_on_record
-    drift_ends_when: *not_on_record
-    matter: adoption_team
-    next_step: Invite the Adoption Team Manager to send a representative to the review.
-    responsible: social_worker
-    message: Adoption is being considered, and the Adoption Team Manager has not been asked to send a representative to the review.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_team_manager_invited_on, known: true }
-        flag: adoption_team_manager_not_invited
+  rules:
+    - also: [checkpoints, exceptions]
+      when: *adoption_thought_of
+      settled_by: [adoption_team_manager_invited_on]
+      certain_when: *considered_on_record
+      drift_ends_when: *not_on_record
+      matter: adoption_team
+      next_step: Invite the Adoption Team Manager to send a representative to the review.
+      responsible: social_worker
+      message: Adoption is being considered, and the Adoption Team Manager has not been asked to send a representative to the review.
+      rule:
+        must_be_recorded:
+          requires: { fact: adoption_team_manager_invited_on, none: false }
+          flag: adoption_team_manager_not_invited
 
-  - clauses: [ERY-PAPERWORK-01]
-    also: [checkpoints, exceptions]
-    when: { all: [ { fact: option, is: adoption }, *no_other_option_endorsed ] }
-    drift_ends_when: *no_plan_on_record
-    matter: adoption_plan
-    next_step: Write the adoption plan with the adoption link worker.
-    settled_by: [adoption_plan_on]
-    certain_when:
-      any:
-        - *plan_on_record
-        - { fact: adoption_plan, absent: false }
-        - { fact: adoption_plan_attached, absent: false }
-        - { fact: care_plan_addenda, absent: false }
-    responsible: social_worker
-    message: No adoption plan is attached to the Care Plan.
-    rule:
-      due_date:
-        from:
-          - { fact: first_core_group_meeting_on, offset: 14 calendar_days }
-          - { fact: adoption_endorsed_on, offset: 0 calendar_days }
-          - { fact: endorsing_review_on, offset: 0 calendar_days }
-        met_when:
-          all:
-            - any:
-                - { fact: adoption_plan_on, known: true }
-                - { fact: adoption_plan_attached, yes: true }
-                - { fact: adoption_plan, yes: true }
-                - { fact: documents, contains: adoption_plan }
-                - { fact: care_plan_addenda, contains: adoption_plan }
-            - not: { all: [ { fact: care_plan_addenda, absent: false }, { not: { fact: care_plan_addenda, contains: adoption_plan } } ] }
-            - not: { all: [ { fact: adoption_plan_attached, absent: false }, { fact: adoption_plan_attached, yes: false } ] }
-        flag: adoption_plan_missing
+- id: ERY-PAPERWORK-01
+  at: "List B, item 3"
+  topic: paperwork
+  says: If the plan is adoption, a separate adoption plan is attached to the Care Plan.
+  reading: >-
+    The deadline is in ERY-DEADLINE-03. If no core group meeting is recorded, the flag is raised from the day after the
+    review that endorsed adoption.
+  rules:
+    - also: [checkpoints, exceptions]
+      when: { all: [ { fact: option, is: adoption }, *no_other_option_endorsed ] }
+      drift_ends_when: *no_plan_on_record
+      matter: adoption_plan
+      next_step: Write the adoption plan with the adoption link worker.
+      settled_by: [adoption_plan_on]
+      certain_when:
+        any:
+          - *plan_on_record
+          - { fact: [adoption_plan, adoption_plan_attached, care_plan_addenda], absent: false }
+      responsible: social_worker
+      message: No adoption plan is attached to the Care Plan.
+      rule:
+        due_date:
+          from:
+            - { fact: first_core_group_meeting_on, offset: 14 calendar_days }
+            - { fact: adoption_endorsed_on, offset: 0 calendar_days }
+            - { fact: endorsing_review_on, offset: 0 calendar_days }
+          met_when:
+            all:
+              - any:
+                  - { fact: adoption_plan_on, none: false }
+                  - { fact: [adoption_plan_attached, adoption_plan], yes: true }
+                  - { fact: [documents, care_plan_addenda], has: adoption_plan }
+              - not: { all: [ { fact: care_plan_addenda, absent: false }, { not: { fact: care_plan_addenda, has: adoption_plan } } ] }
+              - not: { fact: adoption_plan_attached, absent: false, yes: false }
+          flag: adoption_plan_missing
 
+- id: ERY-DEADLINE-03
+  at: "List D (procedure), step 9"
+  topic: deadline
+  says: >-
+    The social worker writes the adoption plan, with help from the adoption link worker, within two weeks of the core
+    group's first meeting.
+  values:
+    deadline: { anchor: first_core_group_meeting_on, offset: 14, unit: calendar_days }
+    responsible: social_worker
+    helped_by: adoption_link_worker
   # A core group meeting implies that the plan is adoption, unless another option is named.
-  - clauses: [ERY-DEADLINE-03]
-    also: [exceptions]
-    when: { not: { fact: option, is_not: adoption } }
+  when: { not: { fact: option, is_not: adoption } }
+  due:
+    within: 14 calendar_days
+    of: first_core_group_meeting_on
+    met_by: adoption_plan_on
+    earlier_counts: true
+  after_care: true
+  responsible: social_worker
+  message: There is no adoption plan, over two weeks after the core group's first meeting.
+  matter: adoption_plan
+  next_step: Write the adoption plan with the adoption link worker.
+  long:
+    if_unknown: ignore
     settled_by: [option, adoption_plan_on]
     certain_when: *plan_on_record
-    responsible: social_worker
-    message: There is no adoption plan, over two weeks after the core group's first meeting.
-    matter: adoption_plan
-    next_step: Write the adoption plan with the adoption link worker.
+    step: null
     rule:
-      due_date:
-        from: [{ fact: first_core_group_meeting_on, offset: 14 calendar_days }]
-        met_by: [adoption_plan_on]
-        flag: adoption_plan_overdue
-        returns: { due: due_date, status: status, non_working_day: non_working_day }
+      returns: { due: due_date, status: status, non_working_day: non_working_day }
 
-  - clauses: [ERY-DISTRIBUTION-02]
-    also: [exceptions]
-    concerns: { any: [ { fact: adoption_plan_on, known: true }, { fact: adoption_plan, yes: true } ] }
-    when:
-      any:
-        - { fact: adoption_plan_on, known: true }
-        - all: [ { fact: adoption_plan_on, absent: true }, { fact: adoption_plan, yes: true } ]
-        - all: [ { fact: adoption_plan_on, absent: true }, { fact: adoption_plan, absent: true }, { fact: sent_to, known: true } ]
+- id: ERY-DISTRIBUTION-02
+  at: "List D (procedure), step 9"
+  topic: distribution
+  says: The adoption plan is sent to every member of the core group and to the reviewing officer.
+  reading: >-
+    The procedure sets no time limit. The flag is raised as soon as there is a plan that has not been sent to all of them.
+  values:
+    document: adoption_plan
+    recipients: [adoption_core_group_members, independent_reviewing_officer]
+  when:
+    any:
+      - { fact: adoption_plan_on, none: false }
+      - all: [ { fact: adoption_plan_on, absent: true }, { fact: adoption_plan, yes: true } ]
+      - all: [ { fact: adoption_plan_on, absent: true }, { fact: adoption_plan, absent: true }, { fact: sent_to, none: false } ]
+  requires: { fact: people_without_adoption_plan, recorded: false }
+  after_care: true
+  flag: adoption_plan_not_circulated
+  responsible: social_worker
+  message: The adoption plan has not been sent to everyone who must receive it.
+  matter: adoption_plan
+  next_step: Send the adoption plan to the core group and the reviewing officer.
+  long:
+    if_unknown: ignore
+    concerns: { any: [ { fact: adoption_plan_on, none: false }, { fact: adoption_plan, yes: true } ] }
     settled_by: [sent_to]
     certain_when: { fact: adoption_plan_sent_to, absent: false }
     drift_ends_when: *no_plan_on_record
-    matter: adoption_plan
-    next_step: Send the adoption plan to the core group and the reviewing officer.
-    responsible: social_worker
-    message: The adoption plan has not been sent to everyone who must receive it.
     creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients, occasion: adoption_plan_on }
     repeats: { missing_recipients: people_without_adoption_plan }
-    rule:
-      must_be_recorded:
-        requires: { fact: people_without_adoption_plan, known: false }
-        flag: adoption_plan_not_circulated
     otherwise: { missing_recipients: [] }
 
-  - clauses: [ERY-DEADLINE-04]
-    also: [exceptions]
-    concerns: { fact: option, is: adoption }
-    when: { all: [ { not: { fact: option, is_not: adoption } }, *no_other_option_endorsed ] }
-    settled_by: [option, presented_to_adoption_panel_or_adm_on]
-    certain_when: { fact: adoption_endorsed_on, known: true }
-    drift_ends_when: { fact: shobpa_decision, is: true }
-    step: once
-    responsible: social_worker
-    message: The case has not been presented to the Adoption Panel or the Agency Decision Maker, over two months after the review.
-    matter: adoption_decision
-    next_step: Present the case to the Adoption Panel or the Agency Decision Maker.
-    rule:
-      due_date:
-        # A later review that endorses adoption again does not restart the two months.
-        from:
-          - { fact: adoption_endorsed_on, offset: 2 calendar_months }
-          - { fact: endorsing_review_on, offset: 2 calendar_months }
-        met_by: [presented_to_adoption_panel_or_adm_on]
-        flag: adoption_presentation_overdue
-        returns: { due: due_date, status: status, non_working_day: non_working_day }
+- id: ERY-DEADLINE-04
+  at: "List D (procedure), step 9, second para"
+  topic: deadline
+  says: An adoption case is presented to the Adoption Panel or the Agency Decision Maker within two months of the review.
+  reading: This is the review that endorsed adoption, normally the second.
+  values:
+    deadline: { anchor: endorsing_review_on, offset: 2, unit: calendar_months }
+  rules:
+    - also: [exceptions]
+      concerns: { fact: option, is: adoption }
+      when: { all: [ { not: { fact: option, is_not: adoption } }, *no_other_option_endorsed ] }
+      settled_by: [option, presented_to_adoption_panel_or_adm_on]
+      certain_when: { fact: adoption_endorsed_on, none: false }
+      drift_ends_when: { fact: shobpa_decision, is: true }
+      step: once
+      responsible: social_worker
+      message: The case has not been presented to the Adoption Panel or the Agency Decision Maker, over two months after the review.
+      matter: adoption_decision
+      next_step: Present the case to the Adoption Panel or the Agency Decision Maker.
+      rule:
+        due_date:
+          # A later review that endorses adoption again does not restart the two months.
+          from:
+            - { fact: adoption_endorsed_on, offset: 2 calendar_months }
+            - { fact: endorsing_review_on, offset: 2 calendar_months }
+          met_by: [presented_to_adoption_panel_or_adm_on]
+          flag: adoption_presentation_overdue
+          returns: { due: due_date, status: status, non_working_day: non_working_day }

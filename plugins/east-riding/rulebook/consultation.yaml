@@ -4,7 +4,6 @@ clauses:
 - id: ERY-MEETING-01
   at: "List B, item 2"
   topic: checkpoint
-  kind: rule
   says: >-
     The child and the parents or guardian are consulted about the plan. Unless a return home is clearly achievable, so are
     the extended family, the current carers and other people who are important to the child, such as a previous carer.
@@ -14,11 +13,51 @@ clauses:
   values:
     always: [child, parent_or_guardian]
     unless_reunification_clearly_achievable: [extended_family_member, current_carer, other_significant_person]
+  rules:
+    - also: [plan_check, exceptions]
+      concerns:
+        any:
+          - &plan_on_record { fact: has_recorded_plan, is: true }
+          # Every stored child has a list of consultations, which is empty until they begin.
+          - &consultation_begun
+            any:
+              - { fact: consulted, yes: true }
+              - all: [ { fact: consulted, absent: false }, &not_stored { fact: has_social_worker, absent: true } ]
+          - { fact: reunification_clearly_achievable, absent: false }
+      drift_ends_when: &no_plan_on_record { not: *plan_on_record }
+      matter: consultation
+      next_step: Consult everyone who is missing, and record it.
+      settled_by: [consulted, reunification_clearly_achievable]
+      # Without the child or the parents it is always incomplete.
+      certain_when:
+        any:
+          - *plan_on_record
+          - any:
+              - not: { fact: consulted, has: child }
+              - not: { fact: consulted, has: [parent_or_guardian, parent, guardian, mother, father] }
+      responsible: social_worker
+      rule:
+        checklist:
+          given: [consulted, not_applicable_consultees]
+          required:
+            - child
+            - item: parent_or_guardian
+              any_of: [parent_or_guardian, parent, guardian, mother, father, person_with_parental_responsibility]
+            - item: extended_family_member
+              when: &not_plainly_going_home { not: { fact: reunification_clearly_achievable, is: true } }
+              any_of: [extended_family_member, extended_family, grandparent, grandmother, grandfather, aunt, uncle]
+            - item: current_carer
+              when: *not_plainly_going_home
+              any_of: [current_carer, current_carers, carer, carers, foster_carer, foster_carers]
+            - item: other_significant_person
+              when: *not_plainly_going_home
+              any_of: [other_significant_person, other_significant_people, previous_carer, previous_carers, family_friend]
+          flag: consultation_incomplete
+          returns: { missing: missing_consultees }
 
 - id: ERY-ACTION-01
   at: "List D (procedure), step 2"
   topic: action
-  kind: rule
   says: >-
     The social worker discusses permanence with each parent and each other person with parental responsibility, explains the
     options, and asks for and records their views.
@@ -29,22 +68,54 @@ clauses:
     for_each: [parent, person_with_parental_responsibility]
     requires: [discussed_on, options_explained, view_recorded]
     responsible: social_worker
+  rules:
+    # Person by person: src/rules/parents_views.rs.
+    - also: [plan_check, exceptions]
+      drift_ends_when: *no_plan_on_record
+      matter: consultation
+      next_step: Explain the options to each parent, and record their view.
+      concerns:
+        any:
+          - all: [ { fact: persons, absent: false }, { any: [ *not_stored, *plan_on_record, { fact: persons, yes: true } ] } ]
+          - { fact: [options_explained, view_recorded], absent: false }
+      responsible: social_worker
+      message: A parent, or another person with parental responsibility, has no recorded view on the plan.
+      rule:
+        coded:
+          name: parents_views
+          reads: [persons, person, discussed_on, options_explained, view_recorded, view_not_obtained_reason, has_social_worker]
+          returns: [missing_persons]
 
 - id: ERY-ACTION-02
   at: "List D (procedure), step 3"
   topic: action
-  kind: rule
   says: >-
     The social worker consults the child in a way and at a time that suit the child's age and development, and clearly
     records the child's wishes and feelings on the case file.
   values:
     requires: [consulted_on, method, views_recorded]
     responsible: social_worker
+  rules:
+    - also: [plan_check, exceptions]
+      drift_ends_when: *no_plan_on_record
+      matter: consultation
+      next_step: Ask the child, and record the child's wishes and feelings.
+      concerns:
+        any:
+          - *plan_on_record
+          - all: [ { not: *not_stored }, { fact: consulted, has: child } ]
+          - { fact: [consulted_on, method], absent: false }
+          - { fact: views_recorded, is: false }
+      responsible: social_worker
+      rule:
+        checklist:
+          required: [consulted_on, method, views_recorded]
+          flag: child_views_missing
+          returns: { missing: missing_fields }
 
 - id: ERY-ACTION-03
   at: "List D (procedure), step 4"
   topic: action
-  kind: data
   says: >-
     If a return home is impossible or unlikely, other people are consulted as appropriate, especially anyone who might offer
     a permanent home.
@@ -57,127 +128,36 @@ clauses:
 - id: ERY-DISTRIBUTION-01
   at: "List D (procedure), step 7"
   topic: distribution
-  kind: rule
   says: Everyone who was consulted is informed of the proposed plan and asked for comments.
   values:
     responsible: social_worker
+  rules:
+    # Person by person: src/rules/consultees_told.rs.
+    - also: [exceptions]
+      concerns: *consultation_begun
+      drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, recorded: false } ] }
+      matter: proposed_plan
+      next_step: Inform everyone who was consulted of the plan, and ask for comments.
+      responsible: social_worker
+      settled_by: [notified]
+      certain_when: { fact: sent_to, absent: false }
+      message: Not everyone who was consulted has been informed of the proposed plan.
+      creates:
+        kind: distribution
+        code: proposed_plan
+        if_given: missing_recipients
+        occasion: plan_to_send_on
+        when: { any: [ { fact: plan_to_send_on, absent: true }, { fact: latest_plan_on, none: false } ] }
+      rule:
+        coded:
+          name: consultees_told
+          reads: [consulted, notified, sent_to, adoption_plan_on, has_social_worker]
+          returns: [missing_recipients]
 
 - id: ERY-RECORD-13
   at: "List D (procedure), step 7"
-  topic: record
-  kind: data
   says: Comments on the proposed plan are kept on the child's file.
   values:
     fields: [from, received_on, comment]
   held_in:
     - form: { form: plan_feedback, fields: [from, receivedOn, comment] }
-
-rules:
-  - clauses: [ERY-MEETING-01]
-    also: [plan_check, exceptions]
-    concerns:
-      any:
-        - &plan_on_record { fact: has_recorded_plan, is: true }
-        # Every stored child has a list of consultations, which is empty until they begin.
-        - &consultation_begun
-          any:
-            - { fact: consulted, yes: true }
-            - all: [ { fact: consulted, absent: false }, &not_stored { fact: has_social_worker, absent: true } ]
-        - { fact: reunification_clearly_achievable, absent: false }
-    drift_ends_when: &no_plan_on_record { not: *plan_on_record }
-    matter: consultation
-    next_step: Consult everyone who is missing, and record it.
-    settled_by: [consulted, reunification_clearly_achievable]
-    # Without the child or the parents it is always incomplete.
-    certain_when:
-      any:
-        - *plan_on_record
-        - any:
-            - not: { fact: consulted, contains: child }
-            - not:
-                any:
-                  - { fact: consulted, contains: parent_or_guardian }
-                  - { fact: consulted, contains: parent }
-                  - { fact: consulted, contains: guardian }
-                  - { fact: consulted, contains: mother }
-                  - { fact: consulted, contains: father }
-    responsible: social_worker
-    rule:
-      checklist:
-        given: [consulted, not_applicable_consultees]
-        required:
-          - child
-          - item: parent_or_guardian
-            any_of: [parent_or_guardian, parent, guardian, mother, father, person_with_parental_responsibility]
-          - item: extended_family_member
-            when: &not_plainly_going_home { not: { fact: reunification_clearly_achievable, is: true } }
-            any_of: [extended_family_member, extended_family, grandparent, grandmother, grandfather, aunt, uncle]
-          - item: current_carer
-            when: *not_plainly_going_home
-            any_of: [current_carer, current_carers, carer, carers, foster_carer, foster_carers]
-          - item: other_significant_person
-            when: *not_plainly_going_home
-            any_of: [other_significant_person, other_significant_people, previous_carer, previous_carers, family_friend]
-        flag: consultation_incomplete
-        returns: { missing: missing_consultees }
-
-  # Person by person: src/rules/parents_views.rs.
-  - clauses: [ERY-ACTION-01]
-    also: [plan_check, exceptions]
-    drift_ends_when: *no_plan_on_record
-    matter: consultation
-    next_step: Explain the options to each parent, and record their view.
-    concerns:
-      any:
-        - all: [ { fact: persons, absent: false }, { any: [ *not_stored, *plan_on_record, { fact: persons, yes: true } ] } ]
-        - { fact: options_explained, absent: false }
-        - { fact: view_recorded, absent: false }
-    responsible: social_worker
-    message: A parent, or another person with parental responsibility, has no recorded view on the plan.
-    rule:
-      coded:
-        name: parents_views
-        reads: [persons, person, discussed_on, options_explained, view_recorded, view_not_obtained_reason, has_social_worker]
-        returns: [missing_persons]
-
-  - clauses: [ERY-ACTION-02]
-    also: [plan_check, exceptions]
-    drift_ends_when: *no_plan_on_record
-    matter: consultation
-    next_step: Ask the child, and record the child's wishes and feelings.
-    concerns:
-      any:
-        - *plan_on_record
-        - all: [ { not: *not_stored }, { fact: consulted, contains: child } ]
-        - { fact: consulted_on, absent: false }
-        - { fact: method, absent: false }
-        - { fact: views_recorded, is: false }
-    responsible: social_worker
-    rule:
-      checklist:
-        required: [consulted_on, method, views_recorded]
-        flag: child_views_missing
-        returns: { missing: missing_fields }
-
-  # Person by person: src/rules/consultees_told.rs.
-  - clauses: [ERY-DISTRIBUTION-01]
-    also: [exceptions]
-    concerns: *consultation_begun
-    drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, known: false } ] }
-    matter: proposed_plan
-    next_step: Inform everyone who was consulted of the plan, and ask for comments.
-    responsible: social_worker
-    settled_by: [notified]
-    certain_when: { fact: sent_to, absent: false }
-    message: Not everyone who was consulted has been informed of the proposed plan.
-    creates:
-      kind: distribution
-      code: proposed_plan
-      if_given: missing_recipients
-      occasion: plan_to_send_on
-      when: { any: [ { fact: plan_to_send_on, absent: true }, { fact: latest_plan_on, known: true } ] }
-    rule:
-      coded:
-        name: consultees_told
-        reads: [consulted, notified, sent_to, adoption_plan_on, has_social_worker]
-        returns: [missing_recipients]

@@ -1,5 +1,7 @@
 # The council, the edition of its policy, and the points that the policy does not cover.
 
+format: 2
+
 council:
   code: east-riding
   name: East Riding of Yorkshire Council
@@ -51,8 +53,6 @@ silent:
 clauses:
 - id: ERY-RECORD-14
   at: "Document foot"
-  topic: record
-  kind: data
   says: The rules name the edition of the procedure that they implement, so that each answer can be traced to it.
   values:
     version: v8

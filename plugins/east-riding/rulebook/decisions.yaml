@@ -4,7 +4,6 @@ clauses:
 - id: ERY-DECISION-02
   at: 'Public page "Permanency Panel", business list, items 1 and 3'
   topic: decision
-  kind: rule
   says: >-
     The panel makes recommendations or gives advice. The Head of Children's Social Care decides whether the council supports
     an application.
@@ -23,76 +22,70 @@ clauses:
     decision_maker: [head_of_childrens_social_care]
     decisions: [supported, not_supported]
     error: [outcome_not_allowed, decision_maker_not_authorised]
-
-rules:
-  # The panel's recommendation or advice.
-  - clauses: [ERY-DECISION-02]
-    when:
-      not: &the_heads_own
+  rules:
+    # The panel's recommendation or advice.
+    - when:
+        not: &the_heads_own
+          all:
+            - { fact: decided_by, is: head_of_childrens_social_care }
+            - not:
+                fact: request_type
+                is: [special_guardianship_support, child_arrangements_support, permanence_option_advice]
+      rule:
+        closed_list:
+          fact: outcome
+          allowed: [recommend_support, recommend_not_support, advice_given]
+          allowed_by:
+            fact: request_type
+            lists:
+              special_guardianship_application: [recommend_support, recommend_not_support]
+              child_arrangements_application: [recommend_support, recommend_not_support]
+              special_guardianship_support: [advice_given]
+              child_arrangements_support: [advice_given]
+              permanence_option_advice: [advice_given]
+          error: outcome_not_allowed
+          returns: { accepted: accepted, error: error }
+    # The Head's decision, recorded with the recommendation or separately.
+    - when: *the_heads_own
+      rule:
+        closed_list:
+          fact: outcome
+          allowed: [recommend_support, recommend_not_support, supported, not_supported]
+          error: outcome_not_allowed
+          returns: { accepted: accepted, error: error }
+    - rule:
+        closed_list:
+          fact: decision
+          allowed: [supported, not_supported]
+          error: outcome_not_allowed
+          returns: { accepted: accepted, error: error }
+    # Advice needs no decision after it.
+    - when:
+        any:
+          - { fact: request_type, recorded: false }
+          - { fact: request_type, is: [special_guardianship_application, child_arrangements_application] }
+          - { fact: decision, none: false }
+      rule:
+        closed_list:
+          fact: decided_by
+          allowed: [head_of_childrens_social_care]
+          needed_when: { fact: decision, none: false }
+          error: decision_maker_not_authorised
+          returns: { accepted: accepted, error: error }
+    # A stored recommendation waits for the Head, also if it was sent as the item's decision.
+    - also: [follow_up]
+      concerns: &only_recommended
         all:
-          - { fact: decided_by, is: head_of_childrens_social_care }
-          - not:
-              fact: request_type
-              one_of: [special_guardianship_support, child_arrangements_support, permanence_option_advice]
-    rule:
-      closed_list:
-        fact: outcome
-        allowed: [recommend_support, recommend_not_support, advice_given]
-        allowed_by:
-          fact: request_type
-          lists:
-            special_guardianship_application: [recommend_support, recommend_not_support]
-            child_arrangements_application: [recommend_support, recommend_not_support]
-            special_guardianship_support: [advice_given]
-            child_arrangements_support: [advice_given]
-            permanence_option_advice: [advice_given]
-        error: outcome_not_allowed
-        returns: { accepted: accepted, error: error }
-  # The Head's decision, recorded with the recommendation or separately.
-  - clauses: [ERY-DECISION-02]
-    when: *the_heads_own
-    rule:
-      closed_list:
-        fact: outcome
-        allowed: [recommend_support, recommend_not_support, supported, not_supported]
-        error: outcome_not_allowed
-        returns: { accepted: accepted, error: error }
-  - clauses: [ERY-DECISION-02]
-    rule:
-      closed_list:
-        fact: decision
-        allowed: [supported, not_supported]
-        error: outcome_not_allowed
-        returns: { accepted: accepted, error: error }
-  # Advice needs no decision after it.
-  - clauses: [ERY-DECISION-02]
-    when:
-      any:
-        - { fact: request_type, known: false }
-        - { fact: request_type, one_of: [special_guardianship_application, child_arrangements_application] }
-        - { fact: decision, known: true }
-    rule:
-      closed_list:
-        fact: decided_by
-        allowed: [head_of_childrens_social_care]
-        needed_when: { fact: decision, known: true }
-        error: decision_maker_not_authorised
-        returns: { accepted: accepted, error: error }
-  # A stored recommendation waits for the Head, also if it was sent as the item's decision.
-  - clauses: [ERY-DECISION-02]
-    also: [follow_up]
-    concerns: &only_recommended
-      all:
-        - { fact: has_social_worker, absent: false }
-        - { fact: outcome, one_of: [recommend_support, recommend_not_support] }
-        - not: { fact: decision, known: true }
-        - not: { fact: decided_by, is: head_of_childrens_social_care }
-    when: *only_recommended
-    responsible: head_of_childrens_social_care
-    message: The panel has recommended, and the Head of Children's Social Care decides.
-    rule:
-      create_actions:
-        actions:
-          - action: obtain_decision
-            responsible: head_of_childrens_social_care
-            with: { operation: recordDecision }
+          - { fact: has_social_worker, absent: false }
+          - { fact: outcome, is: [recommend_support, recommend_not_support] }
+          - { fact: decision, none: true }
+          - not: { fact: decided_by, is: head_of_childrens_social_care }
+      when: *only_recommended
+      responsible: head_of_childrens_social_care
+      message: The panel has recommended, and the Head of Children's Social Care decides.
+      rule:
+        create_actions:
+          actions:
+            - action: obtain_decision
+              responsible: head_of_childrens_social_care
+              with: { operation: recordDecision }

@@ -4,7 +4,6 @@ clauses:
 - id: ERY-OPTION-01
   at: "List A, item 1, bullet 1"
   topic: option
-  kind: data
   says: The child returns home to the birth parents.
   values: { option: return_home, order_in_list: 1 }
   held_in:
@@ -13,7 +12,6 @@ clauses:
 - id: ERY-OPTION-02
   at: "List A, item 1, bullet 2"
   topic: option
-  kind: data
   says: The child lives with relatives or family friends.
   values: { option: family_and_friends, order_in_list: 2 }
   held_in:
@@ -22,7 +20,6 @@ clauses:
 - id: ERY-OPTION-03
   at: "List A, item 1, bullet 3"
   topic: option
-  kind: data
   says: The child is adopted.
   values: { option: adoption, order_in_list: 3 }
   held_in:
@@ -31,7 +28,6 @@ clauses:
 - id: ERY-OPTION-04
   at: "List A, item 1, bullet 4"
   topic: option
-  kind: data
   says: The child lives with the same foster carers for the long term.
   values: { option: permanent_fostering, order_in_list: 4 }
   held_in:
@@ -40,7 +36,6 @@ clauses:
 - id: ERY-OPTION-05
   at: "List A, item 1, bullet 5"
   topic: option
-  kind: data
   says: The young person lives in residential care until independence.
   values: { option: residential, order_in_list: 5 }
   held_in:
@@ -49,7 +44,6 @@ clauses:
 - id: ERY-OPTION-06
   at: "List A, item 1, bullet 6"
   topic: option
-  kind: data
   says: The child lives with foster carers who may go on to adopt, or in another early permanence placement.
   values: { option: early_permanence, order_in_list: 6 }
   held_in:
@@ -58,7 +52,6 @@ clauses:
 - id: ERY-OPTION-07
   at: "List A, item 1 with List B, item 4"
   topic: option
-  kind: rule
   says: >-
     A plan chooses one of the six options. Special Guardianship and Child Arrangements are not options but legal orders that
     secure a plan.
@@ -70,11 +63,17 @@ clauses:
     orders: [care_order, adoption_order, child_arrangements_order, special_guardianship_order]
     orders_closed: false
     error: option_not_in_policy
+  rules:
+    - rule:
+        closed_list:
+          fact: option
+          allowed: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
+          error: option_not_in_policy
+          returns: { accepted: accepted, error: error }
 
 - id: ERY-ORDER-01
   at: "List B, item 4"
   topic: order
-  kind: rule
   says: >-
     If a child is to live with another family and adoption is not appropriate, the council considers whether to support the
     carer's application for Special Guardianship or Child Arrangements. It records the outcome and the reasons.
@@ -82,11 +81,38 @@ clauses:
   values:
     options: [family_and_friends, permanent_fostering]
     orders: [child_arrangements_order, special_guardianship_order]
+  # A yes is enough, unless the outcome or the reasons are known to be missing.
+  when:
+    all:
+      - { fact: option, is: [family_and_friends, permanent_fostering] }
+      - { fact: adoption_considered_appropriate, is: false }
+  requires:
+    all:
+      - any:
+          - { fact: cao_sgo_support_considered, yes: true }
+          - all:
+              - { fact: cao_sgo_support_considered, absent: true }
+              - { fact: cao_sgo_support_outcome, none: false }
+      - not: { fact: cao_sgo_support_outcome, absent: false, recorded: false }
+      - not: { fact: cao_sgo_support_reasons, absent: false, recorded: false }
+  after_care: true
+  flag: cao_sgo_consideration_missing
+  responsible: social_worker
+  message: >-
+    Adoption is not appropriate for this child, and there is no record of whether the council would support the carer's
+    application for Special Guardianship or Child Arrangements.
+  matter: carers_order
+  next_step: Consider whether to support an application by the carer, and record why.
+  long:
+    if_unknown: ignore
+    also: [checkpoints, exceptions]
+    settled_by: [cao_sgo_support_considered]
+    certain_when: { fact: has_recorded_plan, is: true }
+    drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
 
 - id: ERY-ORDER-02
   at: "List B, item 4"
   topic: order
-  kind: data
   says: >-
     Either order gives the carer parental responsibility and the placement some legal security. The child is then no longer
     looked after.
@@ -97,41 +123,3 @@ clauses:
   held_in:
     - fact: { fact: legal_orders, codes: [child_arrangements_order, special_guardianship_order] }
     - values: { names: [orders] }
-
-rules:
-  - clauses: [ERY-OPTION-07]
-    rule:
-      closed_list:
-        fact: option
-        allowed: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
-        error: option_not_in_policy
-        returns: { accepted: accepted, error: error }
-
-  # A yes is enough, unless the outcome or the reasons are known to be missing.
-  - clauses: [ERY-ORDER-01]
-    also: [checkpoints, exceptions]
-    when:
-      all:
-        - { fact: option, one_of: [family_and_friends, permanent_fostering] }
-        - { fact: adoption_considered_appropriate, is: false }
-    settled_by: [cao_sgo_support_considered]
-    certain_when: { fact: has_recorded_plan, is: true }
-    responsible: social_worker
-    drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
-    matter: carers_order
-    next_step: Consider whether to support an application by the carer, and record why.
-    message: >-
-      Adoption is not appropriate for this child, and there is no record of whether the council would support the carer's
-      application for Special Guardianship or Child Arrangements.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - any:
-                - { fact: cao_sgo_support_considered, yes: true }
-                - all:
-                    - { fact: cao_sgo_support_considered, absent: true }
-                    - { fact: cao_sgo_support_outcome, known: true }
-            - not: { all: [ { fact: cao_sgo_support_outcome, absent: false }, { fact: cao_sgo_support_outcome, known: false } ] }
-            - not: { all: [ { fact: cao_sgo_support_reasons, absent: false }, { fact: cao_sgo_support_reasons, known: false } ] }
-        flag: cao_sgo_consideration_missing

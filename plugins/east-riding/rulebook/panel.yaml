@@ -1,183 +1,6 @@
 # The Permanency Panel: its business, its people and its meetings.
 
-clauses:
-- id: ERY-ROLE-03
-  at: 'Public page "Permanency Panel", para 1'
-  topic: role
-  kind: text
-  says: >-
-    The panel gives an independent view from a range of perspectives. It checks the quality of social workers'
-    recommendations to court on Special Guardianship or Child Arrangements for a looked-after child.
-
-- id: ERY-MEMBERSHIP-01
-  at: 'Public page "Permanency Panel", para 2'
-  topic: membership
-  kind: rule
-  says: >-
-    The Permanency Panel has the same members as the Adoption Panel. They are appointed to both together, on the same terms.
-  values: { members: adoption_panel }
-
-- id: ERY-MEMBERSHIP-02
-  at: 'Public page "Terms of Reference of the Adoption Panel", items 1-2'
-  topic: membership
-  kind: data
-  says: >-
-    Membership is not fixed and can differ between meetings. Members come from a central list: adoption social workers with
-    three years' post-qualifying experience, medical advisers, specialists in fields such as education, culture or
-    children's mental health, and people with personal experience of adoption. There may be two Vice Chairs, preferably
-    independent.
-  reading: This applies to the Permanency Panel through ERY-MEMBERSHIP-01. The quorum could not be read in the source.
-  values:
-    central_list: [adoption_social_worker, medical_adviser, specialist_member, adoption_experience_member]
-    adoption_social_worker_min_years: 3
-    deputy_chairs_max: 2
-    fixed_membership: false
-  held_in:
-    - posts: { panel: permanence_panel, roles: [adoption_social_worker, medical_adviser, specialist_member, adoption_experience_member, deputy_chair] }
-    - values: { names: [adoption_social_worker_min_years, deputy_chairs_max, fixed_membership] }
-
-- id: ERY-CHAIR-01
-  at: 'Public page "Permanency Panel", para 3'
-  topic: chair
-  kind: rule
-  says: The Chair and Vice Chairs of the Adoption Panel hold the same posts on the Permanency Panel.
-  reading: The Adoption Panel's Chair, or otherwise one of its Vice Chairs, chairs the meeting. Any other chair is flagged.
-  values: { chair: chair, deputy_chair: deputy_chair }
-
-- id: ERY-CHAIR-02
-  at: 'Public page "Terms of Reference of the Adoption Panel", items 1 and 3'
-  topic: chair
-  kind: rule
-  says: >-
-    The chair must not be employed by the council while in post or in the twelve months before. An independent member must
-    not be employed by the children's service in the same period.
-  reading: >-
-    The source's list of excluded people, which includes relatives, is cut off, so only employment is checked. Employment
-    that ended on or after the first day of the twelve months is too recent. If its end date is unknown, it is assumed to
-    continue and the flag is marked as uncertain.
-  values:
-    chair_not_employed_by: council
-    independent_member_not_employed_by: children_families_and_schools_service
-    window: { anchor: appointed_on, offset: -12, unit: calendar_months }
-
-- id: ERY-ROLE-05
-  at: 'Public page "Permanency Panel", business list, item 1'
-  topic: role
-  kind: data
-  says: >-
-    The panel considers the summary of findings for the court on a Special Guardianship application for a looked-after
-    child, and recommends whether to support the application.
-  values: { request_type: special_guardianship_application, function: recommend }
-  held_in:
-    - requests: { panel: permanence_panel, types: [special_guardianship_application] }
-
-- id: ERY-ROLE-06
-  at: 'Public page "Permanency Panel", business list, item 2'
-  topic: role
-  kind: data
-  says: The panel advises on Special Guardianship support, including a regular allowance.
-  values: { request_type: special_guardianship_support, function: advise }
-  held_in:
-    - requests: { panel: permanence_panel, types: [special_guardianship_support] }
-
-- id: ERY-ROLE-07
-  at: 'Public page "Permanency Panel", business list, item 3'
-  topic: role
-  kind: data
-  says: >-
-    If a statutory review is in favour of a Child Arrangements application, the panel considers the report and recommends
-    whether to support the application.
-  values: { request_type: child_arrangements_application, function: recommend, requires_review_endorsement: true }
-  held_in:
-    - requests: { panel: permanence_panel, types: [child_arrangements_application] }
-
-- id: ERY-ROLE-08
-  at: 'Public page "Permanency Panel", business list, item 4'
-  topic: role
-  kind: data
-  says: The panel advises on allowances for a Child Arrangements Order.
-  values: { request_type: child_arrangements_support, function: advise }
-  held_in:
-    - requests: { panel: permanence_panel, types: [child_arrangements_support] }
-
-- id: ERY-ROLE-09
-  at: 'Public page "Permanency Panel", business list, item 5'
-  topic: role
-  kind: data
-  says: The panel advises on the most suitable permanence option for any looked-after child who is referred to it.
-  values: { request_type: permanence_option_advice, function: advise }
-  held_in:
-    - requests: { panel: permanence_panel, types: [permanence_option_advice] }
-
-- id: ERY-ROLE-04
-  at: 'Public page "Permanency Panel", business list'
-  topic: role
-  kind: rule
-  says: >-
-    The panel hears only five types of request: applications for Special Guardianship and for Child Arrangements, support
-    for each of them, and advice on the permanence option.
-  reading: >-
-    It does not hear Staying Put, placement moves or fostering matches. Advice on the option is available for every
-    looked-after child.
-  values:
-    request_types:
-      - special_guardianship_application
-      - special_guardianship_support
-      - child_arrangements_application
-      - child_arrangements_support
-      - permanence_option_advice
-
-- id: ERY-CHECKPOINT-08
-  at: 'Public page "Permanency Panel", business list, item 3'
-  topic: checkpoint
-  kind: rule
-  says: >-
-    A Child Arrangements application comes to panel only after a statutory review has endorsed a Care Plan that supports it.
-  reading: A review on the day of the panel is in time.
-  values: { request_type: child_arrangements_application }
-
-- id: ERY-FREQUENCY-02
-  at: 'Public page "Permanency Panel", last sentence visible'
-  topic: frequency
-  kind: rule
-  says: The panel meets in every calendar month.
-  values: { minimum: 1, unit: calendar_months }
-
-- id: ERY-FREQUENCY-03
-  at: 'Public page "Permanency Panel", last sentence visible'
-  topic: meeting
-  kind: rule
-  says: The panel normally meets straight after the Adoption Panel, as a separate meeting.
-  reading: >-
-    This means on the same day, once the Adoption Panel has ended. Any other date or time is accepted and shown as
-    information, because the source says "normally". If a time is unknown, only the date is checked.
-  capability: sittings
-
-panels:
-  # Meetings have no fixed dates, and there is no deadline for papers.
-  - code: permanence_panel
-    clauses: [ERY-FREQUENCY-02, ERY-FREQUENCY-03, ERY-ROLE-04]
-    sits: as_called
-    on_bank_holiday: keep
-    papers: not_said
-    chair: [chair, deputy_chair]
-    # Membership is not fixed: each meeting draws on the central list.
-    members:
-      - { role: chair, part: core, clauses: [ERY-CHAIR-01, ERY-CHAIR-02] }
-      - { role: deputy_chair, part: core, clauses: [ERY-CHAIR-01, ERY-MEMBERSHIP-02] }
-      - { role: independent_member, part: core, clauses: [ERY-CHAIR-02] }
-      - { role: adoption_social_worker, part: core, clauses: [ERY-MEMBERSHIP-02] }
-      - { role: medical_adviser, part: core, clauses: [ERY-MEMBERSHIP-02] }
-      - { role: specialist_member, part: core, clauses: [ERY-MEMBERSHIP-02] }
-      - { role: adoption_experience_member, part: core, clauses: [ERY-MEMBERSHIP-02] }
-    request_types:
-      - special_guardianship_application
-      - special_guardianship_support
-      - child_arrangements_application
-      - child_arrangements_support
-      - permanence_option_advice
-
-derived:
+facts:
   permanence_panel_meeting_members:
     means: The members named with the meeting of the Permanency Panel, if there is no separate list.
     all: members
@@ -247,11 +70,11 @@ derived:
           - all:
               - { member: role, is: chair }
               - not: { member: name, among: listed_adoption_chairs }
-              - any: [ { member: name, known: true }, { fact: listed_adoption_chairs, known: false } ]
+              - any: [ { member: name, none: false }, { fact: listed_adoption_chairs, recorded: false } ]
           - all:
               - { member: role, is: deputy_chair }
               - not: { member: name, among: listed_adoption_deputy_chairs }
-              - any: [ { member: name, known: true }, { fact: listed_adoption_deputy_chairs, known: false } ]
+              - any: [ { member: name, none: false }, { fact: listed_adoption_deputy_chairs, recorded: false } ]
     planned: true
     if_unknown: ignore
   adoption_meeting_deputy_chairs:
@@ -282,116 +105,270 @@ derived:
     of: chair
     if_unknown: ignore
 
-rules:
-  # The panels can only be compared if both lists are known.
-  - clauses: [ERY-MEMBERSHIP-01]
-    concerns:
-      any:
-        - { fact: adoption_panel_members, absent: false }
-        - { fact: permanence_panel_members, absent: false }
-        - all: [ { fact: adoption_panel, absent: false }, { fact: permanence_panel, absent: false } ]
-    message: The Permanency Panel and the Adoption Panel do not have the same members.
-    when:
-      all:
-        - any: [ { fact: permanence_panel_members, absent: false }, { fact: permanence_panel_meetings_with_members, at_least: 1 } ]
-        - any: [ { fact: adoption_panel_members, absent: false }, { fact: adoption_panel_meetings_with_members, at_least: 1 } ]
-    repeats: { only_on_permanence_panel: names_only_on_permanence_panel, only_on_adoption_panel: names_only_on_adoption_panel }
-    rule:
-      must_be_recorded:
-        requires: { all: [ { fact: names_only_on_permanence_panel, known: false }, { fact: names_only_on_adoption_panel, known: false } ] }
-        flag: membership_differs_from_adoption_panel
+clauses:
+- id: ERY-ROLE-03
+  at: 'Public page "Permanency Panel", para 1'
+  topic: role
+  says: >-
+    The panel gives an independent view from a range of perspectives. It checks the quality of social workers'
+    recommendations to court on Special Guardianship or Child Arrangements for a looked-after child.
 
-  - clauses: [ERY-CHAIR-01]
-    message: The person in the chair is not the Chair or a Vice Chair of the Adoption Panel.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - { fact: other_chairs_appointed, at_most: 0 }
-            - any:
-                - { fact: person_in_chair, known: false }
-                - { fact: person_in_chair, among: adoption_chair_names }
-                - fact: person_in_chair
-                  one_of: [adoption_panel_chair, adoption_panel_deputy_chair, adoption_panel_vice_chair, chair, deputy_chair,
-                    panel_chair, vice_chair]
-                # A name can only be checked if the Adoption Panel's chairs are known. A role can always be checked.
-                - all: [ { fact: adoption_chair_names, known: false }, { fact: role_in_chair, known: false } ]
-        flag: chair_not_as_policy
+- id: ERY-MEMBERSHIP-01
+  at: 'Public page "Permanency Panel", para 2'
+  topic: membership
+  says: >-
+    The Permanency Panel has the same members as the Adoption Panel. They are appointed to both together, on the same terms.
+  values: { members: adoption_panel }
+  rules:
+    # The panels can only be compared if both lists are known.
+    - concerns:
+        any:
+          - { fact: [adoption_panel_members, permanence_panel_members], absent: false }
+          - all: [ { fact: adoption_panel, absent: false }, { fact: permanence_panel, absent: false } ]
+      message: The Permanency Panel and the Adoption Panel do not have the same members.
+      when:
+        all:
+          - any: [ { fact: permanence_panel_members, absent: false }, { fact: permanence_panel_meetings_with_members, at_least: 1 } ]
+          - any: [ { fact: adoption_panel_members, absent: false }, { fact: adoption_panel_meetings_with_members, at_least: 1 } ]
+      repeats: { only_on_permanence_panel: names_only_on_permanence_panel, only_on_adoption_panel: names_only_on_adoption_panel }
+      rule:
+        must_be_recorded:
+          requires: { all: [ { fact: names_only_on_permanence_panel, recorded: false }, { fact: names_only_on_adoption_panel, recorded: false } ] }
+          flag: membership_differs_from_adoption_panel
 
-  # Person by person: src/rules/independence.rs.
-  - clauses: [ERY-CHAIR-02]
-    message: The chair or an independent member has current or recent employment that rules out the appointment.
-    rule:
-      coded:
-        name: independence
-        reads:
-          - appointments
-          - employment_declaration_forms
-          - panel_role
-          - appointed_on
-          - employed_by
-          - employed_by_council
-          - employment_ended_on
-          - employment_started_on
+- id: ERY-MEMBERSHIP-02
+  at: 'Public page "Terms of Reference of the Adoption Panel", items 1-2'
+  topic: membership
+  says: >-
+    Membership is not fixed and can differ between meetings. Members come from a central list: adoption social workers with
+    three years' post-qualifying experience, medical advisers, specialists in fields such as education, culture or
+    children's mental health, and people with personal experience of adoption. There may be two Vice Chairs, preferably
+    independent.
+  reading: This applies to the Permanency Panel through ERY-MEMBERSHIP-01. The quorum could not be read in the source.
+  values:
+    central_list: [adoption_social_worker, medical_adviser, specialist_member, adoption_experience_member]
+    adoption_social_worker_min_years: 3
+    deputy_chairs_max: 2
+    fixed_membership: false
+  held_in:
+    - posts: { panel: permanence_panel, roles: [adoption_social_worker, medical_adviser, specialist_member, adoption_experience_member, deputy_chair] }
+    - values: { names: [adoption_social_worker_min_years, deputy_chairs_max, fixed_membership] }
 
-  - clauses: [ERY-ROLE-04]
+- id: ERY-CHAIR-01
+  at: 'Public page "Permanency Panel", para 3'
+  topic: chair
+  says: The Chair and Vice Chairs of the Adoption Panel hold the same posts on the Permanency Panel.
+  reading: The Adoption Panel's Chair, or otherwise one of its Vice Chairs, chairs the meeting. Any other chair is flagged.
+  values: { chair: chair, deputy_chair: deputy_chair }
+  rules:
+    - message: The person in the chair is not the Chair or a Vice Chair of the Adoption Panel.
+      rule:
+        must_be_recorded:
+          requires:
+            all:
+              - { fact: other_chairs_appointed, at_most: 0 }
+              - any:
+                  - { fact: person_in_chair, recorded: false }
+                  - { fact: person_in_chair, among: adoption_chair_names }
+                  - fact: person_in_chair
+                    is: [adoption_panel_chair, adoption_panel_deputy_chair, adoption_panel_vice_chair, chair, deputy_chair,
+                      panel_chair, vice_chair]
+                  # A name can only be checked if the Adoption Panel's chairs are known. A role can always be checked.
+                  - all: [ { fact: adoption_chair_names, recorded: false }, { fact: role_in_chair, recorded: false } ]
+          flag: chair_not_as_policy
+
+- id: ERY-CHAIR-02
+  at: 'Public page "Terms of Reference of the Adoption Panel", items 1 and 3'
+  topic: chair
+  says: >-
+    The chair must not be employed by the council while in post or in the twelve months before. An independent member must
+    not be employed by the children's service in the same period.
+  reading: >-
+    The source's list of excluded people, which includes relatives, is cut off, so only employment is checked. Employment
+    that ended on or after the first day of the twelve months is too recent. If its end date is unknown, it is assumed to
+    continue and the flag is marked as uncertain.
+  values:
+    chair_not_employed_by: council
+    independent_member_not_employed_by: children_families_and_schools_service
+    window: { anchor: appointed_on, offset: -12, unit: calendar_months }
+  rules:
+    # Person by person: src/rules/independence.rs.
+    - message: The chair or an independent member has current or recent employment that rules out the appointment.
+      rule:
+        coded:
+          name: independence
+          reads:
+            - appointments
+            - employment_declaration_forms
+            - panel_role
+            - appointed_on
+            - employed_by
+            - employed_by_council
+            - employment_ended_on
+            - employment_started_on
+
+- id: ERY-ROLE-05
+  at: 'Public page "Permanency Panel", business list, item 1'
+  topic: role
+  says: >-
+    The panel considers the summary of findings for the court on a Special Guardianship application for a looked-after
+    child, and recommends whether to support the application.
+  values: { request_type: special_guardianship_application, function: recommend }
+  held_in:
+    - requests: { panel: permanence_panel, types: [special_guardianship_application] }
+
+- id: ERY-ROLE-06
+  at: 'Public page "Permanency Panel", business list, item 2'
+  topic: role
+  says: The panel advises on Special Guardianship support, including a regular allowance.
+  values: { request_type: special_guardianship_support, function: advise }
+  held_in:
+    - requests: { panel: permanence_panel, types: [special_guardianship_support] }
+
+- id: ERY-ROLE-07
+  at: 'Public page "Permanency Panel", business list, item 3'
+  topic: role
+  says: >-
+    If a statutory review is in favour of a Child Arrangements application, the panel considers the report and recommends
+    whether to support the application.
+  values: { request_type: child_arrangements_application, function: recommend, requires_review_endorsement: true }
+  held_in:
+    - requests: { panel: permanence_panel, types: [child_arrangements_application] }
+
+- id: ERY-ROLE-08
+  at: 'Public page "Permanency Panel", business list, item 4'
+  topic: role
+  says: The panel advises on allowances for a Child Arrangements Order.
+  values: { request_type: child_arrangements_support, function: advise }
+  held_in:
+    - requests: { panel: permanence_panel, types: [child_arrangements_support] }
+
+- id: ERY-ROLE-09
+  at: 'Public page "Permanency Panel", business list, item 5'
+  topic: role
+  says: The panel advises on the most suitable permanence option for any looked-after child who is referred to it.
+  values: { request_type: permanence_option_advice, function: advise }
+  held_in:
+    - requests: { panel: permanence_panel, types: [permanence_option_advice] }
+
+- id: ERY-ROLE-04
+  at: 'Public page "Permanency Panel", business list'
+  topic: role
+  says: >-
+    The panel hears only five types of request: applications for Special Guardianship and for Child Arrangements, support
+    for each of them, and advice on the permanence option.
+  reading: >-
+    It does not hear Staying Put, placement moves or fostering matches. Advice on the option is available for every
+    looked-after child.
+  values:
+    request_types:
+      - special_guardianship_application
+      - special_guardianship_support
+      - child_arrangements_application
+      - child_arrangements_support
+      - permanence_option_advice
+  rules:
+    - also: [booking]
+      rule:
+        closed_list:
+          fact: request_type
+          allowed:
+            - special_guardianship_application
+            - special_guardianship_support
+            - child_arrangements_application
+            - child_arrangements_support
+            - permanence_option_advice
+          error: request_type_not_panel_business
+          returns: { accepted: accepted, error: error }
+
+- id: ERY-CHECKPOINT-08
+  at: 'Public page "Permanency Panel", business list, item 3'
+  topic: checkpoint
+  says: >-
+    A Child Arrangements application comes to panel only after a statutory review has endorsed a Care Plan that supports it.
+  reading: A review on the day of the panel is in time.
+  values: { request_type: child_arrangements_application }
+  about: booking
+  when: { fact: request_type, is: child_arrangements_application }
+  requires:
+    all:
+      - any:
+          - { fact: endorsing_review_on, on_or_before: panel_date }
+          - all: [ { fact: panel_date, recorded: false }, { fact: endorsing_review_on, none: false } ]
+      # A review that endorsed another plan does not support the application.
+      - any:
+          - { fact: option_endorsed, absent: true }
+          - all:
+              - { fact: option_endorsed, is: [family_and_friends, permanent_fostering] }
+              - any: [ { fact: legal_orders, absent: true }, { fact: legal_orders, has: child_arrangements_order } ]
+  flag: review_endorsement_missing
+  responsible: social_worker
+  message: No statutory review has endorsed a Care Plan that supports the Child Arrangements application.
+  long:
+    if_unknown: ignore
     also: [booking]
-    rule:
-      closed_list:
-        fact: request_type
-        allowed:
-          - special_guardianship_application
-          - special_guardianship_support
-          - child_arrangements_application
-          - child_arrangements_support
-          - permanence_option_advice
-        error: request_type_not_panel_business
-        returns: { accepted: accepted, error: error }
-
-  - clauses: [ERY-CHECKPOINT-08]
-    also: [booking]
-    when: { fact: request_type, is: child_arrangements_application }
     settled_by: [endorsing_review_on]
     certain_when: { fact: has_recorded_plan, is: true }
-    responsible: social_worker
-    message: No statutory review has endorsed a Care Plan that supports the Child Arrangements application.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - any:
-                - { fact: endorsing_review_on, on_or_before: panel_date }
-                - all: [ { fact: panel_date, known: false }, { fact: endorsing_review_on, known: true } ]
-            # A review that endorsed another plan does not support the application.
-            - any:
-                - { fact: option_endorsed, absent: true }
-                - all:
-                    - { fact: option_endorsed, one_of: [family_and_friends, permanent_fostering] }
-                    - any: [ { fact: legal_orders, absent: true }, { fact: legal_orders, contains: child_arrangements_order } ]
-        flag: review_endorsement_missing
 
-  - clauses: [ERY-FREQUENCY-02]
-    concerns: { fact: panel_dates, absent: false }
-    settled_by: [panel_dates]
-    rule:
-      every_month: { events: panel_dates, flag: no_panel_in_month, returns: months_without_panel }
+- id: ERY-FREQUENCY-02
+  at: 'Public page "Permanency Panel", last sentence visible'
+  topic: frequency
+  says: The panel meets in every calendar month.
+  values: { minimum: 1, unit: calendar_months }
+  rules:
+    - concerns: { fact: panel_dates, absent: false }
+      settled_by: [panel_dates]
+      rule:
+        every_month: { events: panel_dates, flag: no_panel_in_month, returns: months_without_panel }
 
-  # Compares the date and time with the Adoption Panel's: src/rules/after_adoption_panel.rs.
-  - clauses: [ERY-FREQUENCY-03]
-    severity: information
-    message: The meeting does not come straight after one of the Adoption Panel.
-    rule:
-      coded:
-        name: after_adoption_panel
-        reads:
-          - panel_date
-          - permanence_panel_on
-          - meeting_on
-          - meeting_date
-          - starts_at
-          - adoption_panel
-          - permanence_panel
-          - adoption_panel_meeting_forms
-          - adoption_panel_on
-          - adoption_panel_starts_at
-          - adoption_panel_ends_at
+- id: ERY-FREQUENCY-03
+  at: 'Public page "Permanency Panel", last sentence visible'
+  topic: meeting
+  says: The panel normally meets straight after the Adoption Panel, as a separate meeting.
+  reading: >-
+    This means on the same day, once the Adoption Panel has ended. Any other date or time is accepted and shown as
+    information, because the source says "normally". If a time is unknown, only the date is checked.
+  capability: sittings
+  rules:
+    # Compares the date and time with the Adoption Panel's: src/rules/after_adoption_panel.rs.
+    - severity: information
+      message: The meeting does not come straight after one of the Adoption Panel.
+      rule:
+        coded:
+          name: after_adoption_panel
+          reads:
+            - panel_date
+            - permanence_panel_on
+            - meeting_on
+            - meeting_date
+            - starts_at
+            - adoption_panel
+            - permanence_panel
+            - adoption_panel_meeting_forms
+            - adoption_panel_on
+            - adoption_panel_starts_at
+            - adoption_panel_ends_at
+
+panels:
+  # Meetings have no fixed dates, and there is no deadline for papers.
+  - code: permanence_panel
+    clauses: [ERY-FREQUENCY-02, ERY-FREQUENCY-03, ERY-ROLE-04]
+    sits: as_called
+    on_bank_holiday: keep
+    papers: not_said
+    chair: [chair, deputy_chair]
+    # Membership is not fixed: each meeting draws on the central list.
+    members:
+      - { role: chair, clauses: [ERY-CHAIR-01, ERY-CHAIR-02] }
+      - { role: deputy_chair, clauses: [ERY-CHAIR-01, ERY-MEMBERSHIP-02] }
+      - { role: independent_member, clauses: [ERY-CHAIR-02] }
+      - { role: adoption_social_worker, clauses: [ERY-MEMBERSHIP-02] }
+      - { role: medical_adviser, clauses: [ERY-MEMBERSHIP-02] }
+      - { role: specialist_member, clauses: [ERY-MEMBERSHIP-02] }
+      - { role: adoption_experience_member, clauses: [ERY-MEMBERSHIP-02] }
+    request_types:
+      - special_guardianship_application
+      - special_guardianship_support
+      - child_arrangements_application
+      - child_arrangements_support
+      - permanence_option_advice

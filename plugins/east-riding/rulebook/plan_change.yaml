@@ -1,34 +1,24 @@
 # A change of the permanence plan, and which plan is current until a review endorses it.
 
-clauses:
-- id: ERY-DECISION-01
-  at: "List D (procedure), step 11"
-  topic: decision
-  kind: rule
-  says: A new plan replaces the current one only after a statutory review has discussed and endorsed it.
-  reading: >-
-    Until then the change is recorded as proposed and the earlier plan remains current. A review held before the change was
-    proposed cannot endorse it.
-
-derived:
+facts:
   later_plan_on:
     means: The date of a recorded plan that was made after the endorsing review and has another option.
     first_of:
       - when:
           all:
-            - { fact: option_endorsed, known: true }
+            - { fact: option_endorsed, none: false }
             - not: { fact: option_endorsed, among: option }
             - { fact: endorsing_review_on, before: latest_plan_on }
         fact: latest_plan_on
     if_unknown: ignore
   replaced_option:
     means: The earlier option, if the plan already names the new one.
-    first_of: [ previous_option, { when: { fact: later_plan_on, known: true }, fact: option_endorsed } ]
+    first_of: [ previous_option, { when: { fact: later_plan_on, none: false }, fact: option_endorsed } ]
     if_unknown: ignore
   option_before_change:
     means: The option that applies until the change is endorsed.
     first_of:
-      - when: &already_in_plan { all: [ { fact: replaced_option, known: true }, { fact: proposed_option, known: false } ] }
+      - when: &already_in_plan { all: [ { fact: replaced_option, none: false }, { fact: proposed_option, recorded: false } ] }
         fact: replaced_option
       - option
       - replaced_option
@@ -51,7 +41,7 @@ derived:
     first_of:
       - when:
           all:
-            - any: [ { fact: plan_change_on, known: true }, { fact: planned_change_on, known: false } ]
+            - any: [ { fact: plan_change_on, none: false }, { fact: planned_change_on, recorded: false } ]
             - not: { fact: option_named_in_change, among: option_before_change }
         fact: option_named_in_change
     if_unknown: ignore
@@ -59,15 +49,15 @@ derived:
     means: Whether a change has been proposed. A change with a date counts even if its option is unknown.
     holds:
       any:
-        - { fact: option_after_change, known: true }
-        - all: [ { fact: plan_change_on, known: true }, { fact: proposed_option, absent: true }, { fact: option_named_in_change, known: false } ]
+        - { fact: option_after_change, none: false }
+        - all: [ { fact: plan_change_on, none: false }, { fact: proposed_option, absent: true }, { fact: option_named_in_change, recorded: false } ]
     if_unknown: ignore
   plan_change_endorsed:
     means: Whether a review endorsed the change on or after the day on which it was proposed.
     holds:
       all:
         - { fact: plan_change_proposed, is: true }
-        - { fact: endorsing_review_on, known: true }
+        - { fact: endorsing_review_on, none: false }
         - not: { fact: endorsing_review_on, before: plan_change_on }
         - not: { fact: plan_endorsed, is: false }
     if_unknown: ignore
@@ -76,35 +66,36 @@ derived:
     first_of: [ { when: { fact: plan_change_endorsed, is: true }, fact: option_after_change }, option_before_change ]
     if_unknown: ignore
 
-rules:
-  - clauses: [ERY-DECISION-01]
-    also: [plan_check, exceptions]
-    responsible: independent_reviewing_officer
-    drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
-    matter: plan_change
-    next_step: Bring the changed plan to a statutory review.
-    concerns: &a_change
-      any:
-        - { fact: proposed_option, known: true }
-        - { fact: previous_option, known: true }
-        - { fact: change_on, known: true }
-        - { fact: option_endorsed, known: true }
-    settled_by: [endorsing_review_on]
-    certain_when: { fact: plan_endorsed, is: false }
-    message: A change of the permanence plan is proposed, and no statutory review has endorsed it yet.
-    repeats: { current_option: option_in_force }
-    rule:
-      lookup:
-        rows:
-          - when: { fact: plan_change_endorsed, is: true }
-            gives: { status: ratified }
-          - when: { fact: plan_change_proposed, is: true }
-            gives: { status: proposed }
-            flag: plan_change_not_endorsed
-        since: plan_change_on
-  - clauses: [ERY-DECISION-01]
-    also: [plan_check, exceptions]
-    concerns: *a_change
-    when: { fact: option_after_change, known: true }
-    repeats: { proposed_option: option_after_change }
-    rule: { lookup: { rows: [] } }
+clauses:
+- id: ERY-DECISION-01
+  at: "List D (procedure), step 11"
+  topic: decision
+  says: A new plan replaces the current one only after a statutory review has discussed and endorsed it.
+  reading: >-
+    Until then the change is recorded as proposed and the earlier plan remains current. A review held before the change was
+    proposed cannot endorse it.
+  rules:
+    - also: [plan_check, exceptions]
+      responsible: independent_reviewing_officer
+      drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
+      matter: plan_change
+      next_step: Bring the changed plan to a statutory review.
+      concerns: &a_change { fact: [proposed_option, previous_option, change_on, option_endorsed], none: false }
+      settled_by: [endorsing_review_on]
+      certain_when: { fact: plan_endorsed, is: false }
+      message: A change of the permanence plan is proposed, and no statutory review has endorsed it yet.
+      repeats: { current_option: option_in_force }
+      rule:
+        lookup:
+          rows:
+            - when: { fact: plan_change_endorsed, is: true }
+              gives: { status: ratified }
+            - when: { fact: plan_change_proposed, is: true }
+              gives: { status: proposed }
+              flag: plan_change_not_endorsed
+          since: plan_change_on
+    - also: [plan_check, exceptions]
+      concerns: *a_change
+      when: { fact: option_after_change, none: false }
+      repeats: { proposed_option: option_after_change }
+      rule: { lookup: { rows: [] } }

@@ -29,25 +29,20 @@ facts:
 
 recorded:
 # The plan
-- { fact: latest_plan_on, member: date, <<: &plan { from: care_event, where: { kind: permanence_plan } } }
-- { fact: has_recorded_plan, value: true, <<: *plan }
-- { fact: has_recorded_plan, value: true, from: form, where: { form: care_plan } }
-- { fact: option_written, member: option, <<: *plan }
-- { fact: plan_orders, member: orders, <<: *plan }
-- { fact: plan_timescale, member: timescale, <<: *plan }
-- { fact: care_plan_is_current, value: true, from: form, where: { form: care_plan } }
-- { fact: first_amended_on, take: first, member: amended_on, dated_by: amended_on, from: form, where: { form: care_plan } }
-- { fact: first_amended_on, take: first, member: date, from: form, where: { form: care_plan, amended_on: null } }
-- { fact: permanence_plan_on, take: first, member: amended_on, dated_by: amended_on, from: form, where: { form: care_plan },
-    unless: { how_achieved: null } }
-- { fact: permanence_plan_on, take: first, member: date, from: form, where: { form: care_plan, amended_on: null },
-    unless: { how_achieved: null } }
+- { <<: &plan { from: care_event, where: { kind: permanence_plan } },
+    facts: { latest_plan_on: date, has_recorded_plan: { value: true }, option_written: option, plan_orders: orders,
+      plan_timescale: timescale } }
+- { from: form, where: { form: care_plan }, facts: { has_recorded_plan: { value: true }, care_plan_is_current: { value: true } } }
+- { from: form, where: { form: care_plan }, take: first, member: amended_on, dated_by: amended_on,
+    facts: { first_amended_on: {}, permanence_plan_on: { unless: { how_achieved: null } } } }
+- { from: form, where: { form: care_plan, amended_on: null }, take: first, member: date,
+    facts: { first_amended_on: {}, permanence_plan_on: { unless: { how_achieved: null } } } }
 - { fact: endorsed_by_role, value: [team_manager], from: follow_up, where: { code: endorse_permanence_plan }, since: latest_plan_on }
 - { fact: twin_track, value: true, from: form, where: { form: parallel_plan, ended_on: null } }
 - { fact: twin_track, value: false, from: form, where: { form: parallel_plan }, unless: { ended_on: null } }
-- { fact: rehabilitation_plan_with_timescales, member: rehabilitation_plan, from: form, where: { form: parallel_plan } }
-- { fact: alternative_plan_elements, member: alternative_plan, from: form, where: { form: parallel_plan } }
-- { fact: parents_informed_of_parallel_plans_on, member: parents_told_on, from: form, where: { form: parallel_plan } }
+- { from: form, where: { form: parallel_plan },
+    facts: { rehabilitation_plan_with_timescales: rehabilitation_plan, alternative_plan_elements: alternative_plan,
+      parents_informed_of_parallel_plans_on: parents_told_on } }
 
 # A plan for another family that is not adoption implies that adoption is not appropriate. Naming a carer's order shows that it was considered.
 - { fact: adoption_considered_appropriate, value: false, <<: *plan,
@@ -73,9 +68,8 @@ recorded:
 - { fact: reunification_clearly_achievable, value: false, dated_by: happened_on, from: form,
     where: { form: plan_event, event_kind: [parents_unlikely_to_change, plan_not_achievable] } }
 - { fact: consulted, take: all, members: { role: consultee, not_applicable: nobody }, from: form, where: { form: plan_consultation } }
-- { fact: consulted_on, member: talked_on, <<: &child { from: form, where: { form: plan_consultation, consultee: child } } }
-- { fact: method, member: how, <<: *child }
-- { fact: views_recorded, value: true, <<: *child, unless: { their_views: null } }
+- { from: form, where: { form: plan_consultation, consultee: child },
+    facts: { consulted_on: talked_on, method: how, views_recorded: { value: true, unless: { their_views: null } } } }
 - fact: persons
   take: all
   from: form
@@ -94,13 +88,10 @@ recorded:
 # Reviews
 - { fact: latest_review_on, member: date, from: care_event, where: { kind: review }, since: became_looked_after_on }
 - { completes: [hold_early_review], from: care_event, where: { kind: review } }
-- fact: endorsing_review_on
-  <<: &endorsing { from: form, where: { form: review_record }, unless: { endorsed_option: null }, dated_by: held_on,
+- <<: &endorsing { from: form, where: { form: review_record }, unless: { endorsed_option: null }, dated_by: held_on,
     member: held_on }
-- { fact: option_endorsed, <<: *endorsing, member: endorsed_option }
-- { fact: option, <<: *endorsing, member: endorsed_option }
-- { fact: first_endorsed_on, take: first, <<: *endorsing, since: second_statutory_review_on }
-- { fact: plan_reviewed_on, <<: *endorsing }
+  facts: { endorsing_review_on: held_on, option_endorsed: endorsed_option, option: endorsed_option,
+    first_endorsed_on: { take: first, since: second_statutory_review_on }, plan_reviewed_on: held_on }
 - { fact: plan_reviewed_on, <<: *endorsing, where: { form: review_record, discussed_plan: true }, unless: {} }
 - { fact: adoption_plan_reviewed_on, <<: *endorsing, where: { form: review_record, discussed_adoption_plan: true }, unless: {} }
 - { fact: latest_record_on, <<: *endorsing, unless: {} }
@@ -114,11 +105,10 @@ recorded:
 - { fact: adoption_being_considered, value: false, <<: *plan }
 - { fact: adoption_being_considered, value: true, <<: *plan, where: { kind: permanence_plan, option: [adoption, early_permanence] } }
 - { fact: adoption_being_considered, value: true, <<: *plan, where: { kind: permanence_plan, contingency: adoption } }
-- { fact: adoption_being_considered, value: true, <<: &referral { from: form, where: { form: adoption_referral } } }
-- { fact: adoption_team_consulted_on, take: first, member: team_consulted_on, <<: *referral }
-- { fact: adoption_referral_form_sent_on, member: referred_on, <<: *referral }
-- { fact: adoption_team_manager_invited_on, member: manager_invited_on, <<: *referral }
-- { fact: adoption_representative_invited_on, take: first, member: manager_invited_on, <<: *referral }
+- { from: form, where: { form: adoption_referral },
+    facts: { adoption_being_considered: { value: true }, adoption_team_consulted_on: { take: first, member: team_consulted_on },
+      adoption_referral_form_sent_on: referred_on, adoption_team_manager_invited_on: manager_invited_on,
+      adoption_representative_invited_on: { take: first, member: manager_invited_on } } }
 - { fact: first_core_group_meeting_on, take: first, where: { form: adoption_core_group_meeting },
     <<: &meeting { from: form, member: held_on, dated_by: held_on } }
 - { fact: adoption_plan_on, take: first, member: written_on, dated_by: written_on, from: form, where: { form: adoption_plan } }
@@ -128,5 +118,5 @@ recorded:
 
 # The Permanency Panel
 - { fact: applications_heard, take: all, member: request_type, from: recommendation, where: { postponed: false } }
-- { fact: applications_heard, take: all, member: request_type, from: decision, where: { postponed: false, outside_panel: false } }
-- { fact: last_heard_on, member: panel_date, from: decision, where: { postponed: false, outside_panel: false } }
+- { from: decision, where: { postponed: false, outside_panel: false },
+    facts: { applications_heard: { take: all, member: request_type }, last_heard_on: panel_date } }

@@ -1,101 +1,6 @@
 # The second statutory review: when it is due, what it does with the plan, and what its record contains.
 
-clauses:
-- id: ERY-DEADLINE-01
-  at: "List B, item 1 and List D (procedure), step 8"
-  topic: deadline
-  kind: rule
-  says: The second statutory review is held within four months of the child coming into care.
-  values:
-    deadline: { anchor: became_looked_after_on, offset: 4, unit: calendar_months }
-
-- id: ERY-PAPERWORK-02
-  at: "List D (procedure), step 8"
-  topic: paperwork
-  kind: rule
-  says: The social worker brings the amended Care Plan, which includes the permanence plan, to the second review.
-  values:
-    document: care_plan
-    responsible: social_worker
-
-- id: ERY-CHECKPOINT-02
-  at: "List C, item 1 and List D (procedure), step 8"
-  topic: checkpoint
-  kind: rule
-  says: The second statutory review discusses and endorses the permanence plan.
-  reading: >-
-    If the review endorses a different plan, this counts once the Care Plan is amended to match, on or after the day of the
-    review.
-
-- id: ERY-RECORD-07
-  at: "List C, item 1, bullet 1"
-  topic: record
-  kind: data
-  says: The review record lists who attended and took part.
-  values: { record: review_record, field: attendees }
-  held_in:
-    - form: { form: review_record, fields: [attendees] }
-
-- id: ERY-RECORD-08
-  at: "List C, item 1, bullet 2"
-  topic: record
-  kind: data
-  says: The review record lists who was consulted but did not attend, with a summary of their views.
-  values: { record: review_record, field: consulted_not_present }
-  held_in:
-    - form: { form: review_record, fields: [consultedNotPresent] }
-
-- id: ERY-RECORD-09
-  at: "List C, item 1, bullet 3"
-  topic: record
-  kind: data
-  says: The review record lists the options that were considered.
-  values: { record: review_record, field: options_considered }
-  held_in:
-    - form: { form: review_record, fields: [optionsConsidered] }
-
-- id: ERY-RECORD-10
-  at: "List C, item 1, bullet 4"
-  topic: record
-  kind: data
-  says: The review record gives the reasons for the chosen option.
-  values: { record: review_record, field: reasons_for_option }
-  held_in:
-    - form: { form: review_record, fields: [reasonsForOption] }
-
-- id: ERY-RECORD-11
-  at: "List C, item 1, bullet 5"
-  topic: record
-  kind: data
-  says: The review record states what weight was given to the views of the child and of others.
-  values: { record: review_record, field: weight_given_to_views }
-  held_in:
-    - form: { form: review_record, fields: [weightGivenToViews] }
-
-- id: ERY-RECORD-12
-  at: "List C, item 1, bullet 6"
-  topic: record
-  kind: data
-  says: The review record states who disagreed, and with what.
-  values: { record: review_record, field: disagreements }
-  held_in:
-    - form: { form: review_record, fields: [disagreements] }
-
-- id: ERY-RECORD-02
-  at: "List C, item 1 and List D (procedure), step 8"
-  topic: record
-  kind: rule
-  says: The record of the review that endorses the plan must contain all six entries.
-  reading: >-
-    Step 8 refers to a numbered point that is no longer in the procedure, so this list is used. For absent consultees and
-    for disagreements, "none", no or an empty list counts as an entry.
-  capability: plan_check
-  values:
-    record: review_record
-    required_fields:
-      [attendees, consulted_not_present, options_considered, reasons_for_option, weight_given_to_views, disagreements]
-
-derived:
+facts:
   second_review_last_day:
     means: The last day for the second statutory review.
     date: became_looked_after_on
@@ -121,7 +26,7 @@ derived:
     means: The date of the latest review in the list that has a number.
     last: review_on
     of: reviews
-    where: [ { member: review_number, known: true } ]
+    where: [ { member: review_number, none: false } ]
     if_unknown: ignore
   review_numbered_two_on:
     means: The date of the review in the list that has the number 2.
@@ -133,8 +38,8 @@ derived:
     means: The date of the second review, from its own fact, from the review in the question, or from the list.
     first_of:
       - { when: { fact: second_statutory_review_on, absent: false }, fact: second_statutory_review_on }
-      - { when: { all: [ { fact: review_number, is: 2 }, { fact: review_on, known: true } ] }, fact: review_on }
-      - { when: { fact: last_numbered_review_on, known: true }, fact: review_numbered_two_on }
+      - { when: { all: [ { fact: review_number, is: 2 }, { fact: review_on, none: false } ] }, fact: review_on }
+      - { when: { fact: last_numbered_review_on, none: false }, fact: review_numbered_two_on }
       # Records that begin after the second review was due do not show which review was the first.
       - when: { any: [ { fact: reviews_known_from, absent: true }, { fact: first_listed_review_on, on_or_before: second_review_last_day } ] }
         fact: second_listed_review_on
@@ -144,205 +49,266 @@ derived:
     holds:
       all:
         - { fact: second_statutory_review_on, absent: true }
-        - { fact: second_review_held_on, known: false }
+        - { fact: second_review_held_on, recorded: false }
         - any:
             - { fact: last_listed_review_on, after: last_numbered_review_on }
-            - all: [ { fact: last_numbered_review_on, known: false }, { fact: second_listed_review_on, known: true } ]
+            - all: [ { fact: last_numbered_review_on, recorded: false }, { fact: second_listed_review_on, none: false } ]
     if_unknown: ignore
 
-rules:
-  - clauses: [ERY-DEADLINE-01]
-    also: [exceptions]
+clauses:
+- id: ERY-DEADLINE-01
+  at: "List B, item 1 and List D (procedure), step 8"
+  topic: deadline
+  says: The second statutory review is held within four months of the child coming into care.
+  values:
+    deadline: { anchor: became_looked_after_on, offset: 4, unit: calendar_months }
+  when: { fact: second_review_undated, is: false }
+  due:
+    within: *second_review_period
+    of: became_looked_after_on
+    started_when: { all: [ { fact: looked_after, is: true }, { fact: became_looked_after_on, absent: true } ] }
+    met_by: second_review_held_on
+  after_care: true
+  flag: second_review_overdue
+  responsible: independent_reviewing_officer
+  message: The child has been in care for over four months without a second statutory review.
+  matter: statutory_review
+  next_step: Hold the second statutory review.
+  long:
+    if_unknown: ignore
     settled_by: [second_statutory_review_on]
     # A list that starts on the first day in care is complete.
     certain_when:
       all:
         - { fact: reviews, absent: false }
         - { fact: reviews_known_from, absent: true }
-    responsible: independent_reviewing_officer
-    message: The child has been in care for over four months without a second statutory review.
-    matter: statutory_review
-    next_step: Hold the second statutory review.
-    when: { fact: second_review_undated, is: false }
-    rule:
-      due_date:
-        from: &from_start_of_care [{ fact: became_looked_after_on, offset: *second_review_period }]
-        started_when: { all: [ { fact: looked_after, is: true }, { fact: became_looked_after_on, absent: true } ] }
-        met_by: [second_review_held_on]
-        flag: second_review_overdue
-        returns: { due: due_date, status: status, non_working_day: non_working_day }
     otherwise: { status: not_known }
-  # If the date of the second review is unknown, the due date is still returned.
-  - clauses: [ERY-DEADLINE-01]
-    also: [exceptions]
-    concerns: &undated { fact: second_review_undated, is: true }
-    when: *undated
+    step: null
     rule:
-      due_date:
-        from: *from_start_of_care
-        returns: { due: due_date, non_working_day: non_working_day }
+      returns: { due: due_date, status: status, non_working_day: non_working_day }
+  rules:
+    # If the date of the second review is unknown, the due date is still returned.
+    - also: [exceptions]
+      concerns: &undated { fact: second_review_undated, is: true }
+      when: *undated
+      rule:
+        due_date:
+          from: [{ fact: became_looked_after_on, offset: *second_review_period }]
+          returns: { due: due_date, non_working_day: non_working_day }
 
-  - clauses: [ERY-PAPERWORK-02]
+- id: ERY-PAPERWORK-02
+  at: "List D (procedure), step 8"
+  topic: paperwork
+  says: The social worker brings the amended Care Plan, which includes the permanence plan, to the second review.
+  values:
+    document: care_plan
+    responsible: social_worker
+  when: { fact: second_statutory_review_on, none: false }
+  requires:
+    all:
+      - any:
+          - { fact: first_amended_on, on_or_before: second_statutory_review_on }
+          - all: [ { fact: amended_on, on_or_before: second_statutory_review_on }, { not: { fact: care_plan_is_current, is: false } } ]
+      - not: { fact: care_plan_includes_permanence_plan, absent: false, yes: false }
+  flag: amended_care_plan_missing
+  responsible: social_worker
+  message: The Care Plan was not amended by the second review to include the permanence plan.
+  matter: care_plan
+  next_step: Amend the Care Plan so that it includes the permanence plan.
+  since: second_statutory_review_on
+  long:
+    if_unknown: ignore
     also: [checkpoints, exceptions]
-    when: { fact: second_statutory_review_on, known: true }
     settled_by: [amended_on]
     certain_when:
       any:
         - &plan_on_record { fact: has_recorded_plan, is: true }
-        - all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ]
+        - { fact: care_plan_includes_permanence_plan, absent: false, yes: false }
     step: once
-    drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: first_amended_on, known: true } ] }
-    matter: care_plan
-    next_step: Amend the Care Plan so that it includes the permanence plan.
-    responsible: social_worker
-    message: The Care Plan was not amended by the second review to include the permanence plan.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - any:
-                - { fact: first_amended_on, on_or_before: second_statutory_review_on }
-                - all: [ { fact: amended_on, on_or_before: second_statutory_review_on }, { not: { fact: care_plan_is_current, is: false } } ]
-            - not: { all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ] }
-        flag: amended_care_plan_missing
-        since: second_statutory_review_on
+    drift_ends_when: { any: [ &no_plan_on_record { not: *plan_on_record }, { fact: first_amended_on, none: false } ] }
+  rules:
+    # The same if the second review is identified by its number.
+    - also: [checkpoints]
+      when:
+        all:
+          - { fact: second_statutory_review_on, absent: true }
+          - { fact: review_number, is: 2 }
+          - { fact: review_on, none: false }
+      settled_by: [amended_on]
+      certain_when: { fact: care_plan_includes_permanence_plan, absent: false, yes: false }
+      responsible: social_worker
+      message: The Care Plan was not amended by the second review to include the permanence plan.
+      rule:
+        must_be_recorded:
+          requires:
+            all:
+              - { fact: amended_on, on_or_before: review_on }
+              - not: { fact: care_plan_includes_permanence_plan, absent: false, yes: false }
+          flag: amended_care_plan_missing
+          since: review_on
 
-  # The same if the second review is identified by its number.
-  - clauses: [ERY-PAPERWORK-02]
-    also: [checkpoints]
-    when:
-      all:
-        - { fact: second_statutory_review_on, absent: true }
-        - { fact: review_number, is: 2 }
-        - { fact: review_on, known: true }
-    settled_by: [amended_on]
-    certain_when: { all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ] }
-    responsible: social_worker
-    message: The Care Plan was not amended by the second review to include the permanence plan.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - { fact: amended_on, on_or_before: review_on }
-            - not: { all: [ { fact: care_plan_includes_permanence_plan, absent: false }, { fact: care_plan_includes_permanence_plan, yes: false } ] }
-        flag: amended_care_plan_missing
-        since: review_on
-
-  - clauses: [ERY-CHECKPOINT-02]
-    also: [exceptions]
-    when: { fact: second_statutory_review_on, known: true }
+- id: ERY-CHECKPOINT-02
+  at: "List C, item 1 and List D (procedure), step 8"
+  says: The second statutory review discusses and endorses the permanence plan.
+  reading: >-
+    If the review endorses a different plan, this counts once the Care Plan is amended to match, on or after the day of the
+    review.
+  when: { fact: second_statutory_review_on, none: false }
+  requires:
+    all:
+      - any:
+          - all: [ { fact: plan_discussed, yes: true }, { fact: plan_endorsed, yes: true } ]
+          - { fact: first_endorsed_on, on_or_before: second_statutory_review_on }
+          # It was endorsed at that review, and no fact contradicts this.
+          - all:
+              - { fact: endorsing_review_on, on_or_before: second_statutory_review_on, on_or_after: second_statutory_review_on }
+              - not: { fact: plan_discussed, is: false }
+              - not: { fact: plan_endorsed, is: false }
+          # The review endorsed a different plan.
+          - all: [ { fact: plan_discussed, yes: true }, { fact: different_plan_endorsed, is: true } ]
+      - any:
+          - not: { fact: different_plan_endorsed, is: true }
+          - { fact: amended_on, on_or_after: second_statutory_review_on }
+          - { fact: care_plan_amended_to_match, yes: true }
+  after_care: true
+  flag: plan_not_endorsed_at_second_review
+  responsible: independent_reviewing_officer
+  message: The second statutory review did not both discuss and endorse the permanence plan.
+  matter: plan_endorsement
+  next_step: Have a statutory review endorse the plan, and enter its record.
+  since: second_statutory_review_on
+  long:
+    if_unknown: ignore
     step: once
-    responsible: independent_reviewing_officer
-    drift_ends_when: { any: [ *no_plan_on_record, { fact: first_endorsed_on, known: true } ] }
-    matter: plan_endorsement
-    next_step: Have a statutory review endorse the plan, and enter its record.
+    drift_ends_when: { any: [ *no_plan_on_record, { fact: first_endorsed_on, none: false } ] }
     settled_by: [plan_discussed, plan_endorsed]
     certain_when:
       any:
         - *plan_on_record
-        - all: [ { fact: plan_discussed, absent: false }, { fact: plan_discussed, yes: false } ]
-        - all: [ { fact: plan_endorsed, absent: false }, { fact: plan_endorsed, yes: false } ]
+        - { fact: [plan_discussed, plan_endorsed], absent: false, yes: false }
         - { fact: endorsing_review_on, after: second_statutory_review_on }
-    message: The second statutory review did not both discuss and endorse the permanence plan.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - any:
-                - all: [ { fact: plan_discussed, yes: true }, { fact: plan_endorsed, yes: true } ]
-                - { fact: first_endorsed_on, on_or_before: second_statutory_review_on }
-                # It was endorsed at that review, and no fact contradicts this.
-                - all:
-                    - { fact: endorsing_review_on, on_or_before: second_statutory_review_on }
-                    - { fact: endorsing_review_on, on_or_after: second_statutory_review_on }
-                    - not: { fact: plan_discussed, is: false }
-                    - not: { fact: plan_endorsed, is: false }
-                # The review endorsed a different plan.
-                - all: [ { fact: plan_discussed, yes: true }, { fact: different_plan_endorsed, is: true } ]
-            - any:
-                - not: { fact: different_plan_endorsed, is: true }
-                - { fact: amended_on, on_or_after: second_statutory_review_on }
-                - { fact: care_plan_amended_to_match, yes: true }
-        flag: plan_not_endorsed_at_second_review
-        since: second_statutory_review_on
+  rules:
+    # The record of the second review endorses an option that differs from the recorded plan.
+    - also: [exceptions]
+      when:
+        all:
+          - *plan_on_record
+          - { fact: option_endorsed, none: false }
+          - { fact: endorsing_review_on, on_or_after: second_statutory_review_on, on_or_before: second_statutory_review_on }
+          - { fact: latest_plan_on, on_or_before: endorsing_review_on }
+      responsible: social_worker
+      message: The second statutory review endorsed a plan that differs from the one on record.
+      matter: plan_endorsement
+      next_step: Record the plan that the review endorsed.
+      rule:
+        must_be_recorded:
+          requires:
+            any:
+              - { fact: option_endorsed, among: option_written }
+              - all: [ { fact: option_endorsed, is: &adopters [adoption, early_permanence] }, { fact: option_written, is: *adopters } ]
+          flag: plan_not_endorsed_at_second_review
+          since: endorsing_review_on
 
-  # The record of the second review endorses an option that differs from the recorded plan.
-  - clauses: [ERY-CHECKPOINT-02]
-    also: [exceptions]
-    when:
-      all:
-        - *plan_on_record
-        - { fact: option_endorsed, known: true }
-        - { fact: endorsing_review_on, on_or_after: second_statutory_review_on, on_or_before: second_statutory_review_on }
-        - { fact: latest_plan_on, on_or_before: endorsing_review_on }
-    responsible: social_worker
-    message: The second statutory review endorsed a plan that differs from the one on record.
-    matter: plan_endorsement
-    next_step: Record the plan that the review endorsed.
-    rule:
-      must_be_recorded:
-        requires:
-          any:
-            - { fact: option_endorsed, among: option_written }
-            - all: [ { fact: option_endorsed, one_of: &adopters [adoption, early_permanence] }, { fact: option_written, one_of: *adopters } ]
-        flag: plan_not_endorsed_at_second_review
-        since: endorsing_review_on
+    # The same if the second review is identified by its number, or only its outcome is given.
+    - concerns: { fact: review_number, is: 2 }
+      when:
+        all:
+          - { fact: second_statutory_review_on, absent: true }
+          - any:
+              - all: [ { fact: review_number, is: 2 }, { fact: review_on, none: false } ]
+              - all: [ { fact: review_number, is: 2 }, { fact: review_on, absent: true } ]
+              - all: [ { fact: review_number, absent: true }, { fact: review_on, absent: true } ]
+          - { fact: [plan_discussed, plan_endorsed], absent: false }
+      settled_by: [plan_discussed, plan_endorsed]
+      certain_when: { fact: [plan_discussed, plan_endorsed], absent: false, yes: false }
+      message: The second statutory review did not both discuss and endorse the permanence plan.
+      rule:
+        must_be_recorded:
+          requires:
+            all:
+              - { fact: plan_discussed, yes: true }
+              - any: [ { fact: plan_endorsed, yes: true }, { fact: different_plan_endorsed, is: true } ]
+              - any:
+                  - not: { fact: different_plan_endorsed, is: true }
+                  - { fact: amended_on, on_or_after: review_on }
+                  - all: [ { fact: review_on, absent: true }, { fact: amended_on, none: false } ]
+                  - { fact: care_plan_amended_to_match, yes: true }
+          flag: plan_not_endorsed_at_second_review
+          since: review_on
 
-  # The same if the second review is identified by its number, or only its outcome is given.
-  - clauses: [ERY-CHECKPOINT-02]
-    concerns: { fact: review_number, is: 2 }
-    when:
-      all:
-        - { fact: second_statutory_review_on, absent: true }
-        - any:
-            - all: [ { fact: review_number, is: 2 }, { fact: review_on, known: true } ]
-            - all: [ { fact: review_number, is: 2 }, { fact: review_on, absent: true } ]
-            - all: [ { fact: review_number, absent: true }, { fact: review_on, absent: true } ]
-        - any: [ { fact: plan_discussed, absent: false }, { fact: plan_endorsed, absent: false } ]
-    settled_by: [plan_discussed, plan_endorsed]
-    certain_when:
-      any:
-        - all: [ { fact: plan_discussed, absent: false }, { fact: plan_discussed, yes: false } ]
-        - all: [ { fact: plan_endorsed, absent: false }, { fact: plan_endorsed, yes: false } ]
-    message: The second statutory review did not both discuss and endorse the permanence plan.
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - { fact: plan_discussed, yes: true }
-            - any: [ { fact: plan_endorsed, yes: true }, { fact: different_plan_endorsed, is: true } ]
-            - any:
-                - not: { fact: different_plan_endorsed, is: true }
-                - { fact: amended_on, on_or_after: review_on }
-                - all: [ { fact: review_on, absent: true }, { fact: amended_on, known: true } ]
-                - { fact: care_plan_amended_to_match, yes: true }
-        flag: plan_not_endorsed_at_second_review
-        since: review_on
+- id: ERY-RECORD-07
+  at: "List C, item 1, bullet 1"
+  says: The review record lists who attended and took part.
+  values: { record: review_record, field: attendees }
+  held_in:
+    - form: { form: review_record, fields: [attendees] }
 
-  - clauses: [ERY-RECORD-02]
-    also: [follow_up, exceptions]
-    responsible: independent_reviewing_officer
-    drift_ends_when: *no_plan_on_record
-    matter: review_record
-    next_step: Complete the record of the review that endorsed the plan.
-    concerns:
-      any:
-        - { fact: review_record, absent: false }
-        - { fact: attendees, absent: false }
-        - { fact: consulted_not_present, absent: false }
-        - { fact: options_considered, absent: false }
-        - { fact: reasons_for_option, absent: false }
-        - { fact: weight_given_to_views, absent: false }
-        - { fact: disagreements, absent: false }
-    rule:
-      checklist:
-        given: [review_record]
-        required:
-          - attendees
-          - { item: consulted_not_present, none_will_do: true }
-          - options_considered
-          - reasons_for_option
-          - weight_given_to_views
-          - { item: disagreements, none_will_do: true }
-        flag: review_record_incomplete
-        returns: { missing: missing_fields }
+- id: ERY-RECORD-08
+  at: "List C, item 1, bullet 2"
+  says: The review record lists who was consulted but did not attend, with a summary of their views.
+  values: { record: review_record, field: consulted_not_present }
+  held_in:
+    - form: { form: review_record, fields: [consultedNotPresent] }
+
+- id: ERY-RECORD-09
+  at: "List C, item 1, bullet 3"
+  says: The review record lists the options that were considered.
+  values: { record: review_record, field: options_considered }
+  held_in:
+    - form: { form: review_record, fields: [optionsConsidered] }
+
+- id: ERY-RECORD-10
+  at: "List C, item 1, bullet 4"
+  says: The review record gives the reasons for the chosen option.
+  values: { record: review_record, field: reasons_for_option }
+  held_in:
+    - form: { form: review_record, fields: [reasonsForOption] }
+
+- id: ERY-RECORD-11
+  at: "List C, item 1, bullet 5"
+  says: The review record states what weight was given to the views of the child and of others.
+  values: { record: review_record, field: weight_given_to_views }
+  held_in:
+    - form: { form: review_record, fields: [weightGivenToViews] }
+
+- id: ERY-RECORD-12
+  at: "List C, item 1, bullet 6"
+  says: The review record states who disagreed, and with what.
+  values: { record: review_record, field: disagreements }
+  held_in:
+    - form: { form: review_record, fields: [disagreements] }
+
+- id: ERY-RECORD-02
+  at: "List C, item 1 and List D (procedure), step 8"
+  topic: record
+  says: The record of the review that endorses the plan must contain all six entries.
+  reading: >-
+    Step 8 refers to a numbered point that is no longer in the procedure, so this list is used. For absent consultees and
+    for disagreements, "none", no or an empty list counts as an entry.
+  capability: plan_check
+  values:
+    record: review_record
+    required_fields:
+      [attendees, consulted_not_present, options_considered, reasons_for_option, weight_given_to_views, disagreements]
+  rules:
+    - also: [follow_up, exceptions]
+      responsible: independent_reviewing_officer
+      drift_ends_when: *no_plan_on_record
+      matter: review_record
+      next_step: Complete the record of the review that endorsed the plan.
+      concerns:
+        fact: [review_record, attendees, consulted_not_present, options_considered, reasons_for_option,
+          weight_given_to_views, disagreements]
+        absent: false
+      rule:
+        checklist:
+          given: [review_record]
+          required:
+            - attendees
+            - { item: consulted_not_present, none_will_do: true }
+            - options_considered
+            - reasons_for_option
+            - weight_given_to_views
+            - { item: disagreements, none_will_do: true }
+          flag: review_record_incomplete
+          returns: { missing: missing_fields }

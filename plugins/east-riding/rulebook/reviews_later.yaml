@@ -1,72 +1,13 @@
 # Statutory reviews after the second, and the events that can bring one forward.
 
-clauses:
-- id: ERY-FREQUENCY-01
-  at: "List C, item 2"
-  topic: frequency
-  kind: rule
-  says: After the second review, statutory reviews are usually held every six months.
-  reading: >-
-    The procedure says "interviews" but means intervals. The flag is a warning because it says "usually". The six months run
-    from the latest known review, including an early one. A review (review_on) is checked against the previous one only if
-    that date is given (previous_review_on), and only for six months after the review.
-  capability: checkpoints
-  values:
-    deadline: { anchor: previous_review_on, offset: 6, unit: calendar_months }
-
-- id: ERY-CHECKPOINT-03
-  at: "List C, item 2 and List D (procedure), step 11"
-  topic: checkpoint
-  kind: rule
-  says: Each later statutory review reconsiders the permanence plan, and the adoption plan if there is one.
-  reading: This applies from the third review. An adoption plan dated after the review is ignored.
-
-- id: ERY-MEETING-02
-  at: "List C, item 2"
-  topic: meeting
-  kind: rule
-  says: If the plan turns out not to be achievable and new objectives are needed, a review is held early.
-  reading: >-
-    The procedure sets no time limit. The flag stays until a review is held after the day of that finding; a planned review
-    does not clear it. The procedure does not say who calls the review, so the reviewing officer is assumed.
-  values:
-    trigger: plan_not_achievable_on
-    action: hold_early_review
-    responsible: independent_reviewing_officer
-    responsible_assumed: true
-
-- id: ERY-ROLE-02
-  at: "List D (procedure), step 11"
-  topic: role
-  kind: data
-  says: The reviewing officer (CISRO) monitors the child's progress towards permanence.
-  reading: The procedure spells out the title in two ways. Both mean the same role.
-  values: { role: independent_reviewing_officer, called: CISRO }
-  held_in:
-    - codes: { list: roles, codes: [independent_reviewing_officer] }
-
-- id: ERY-ACTION-04
-  at: "List D (procedure), step 11"
-  topic: action
-  kind: rule
-  says: >-
-    The social worker informs the reviewing officer of any significant event or setback affecting the plan, so that an early
-    review can be considered.
-  reading: >-
-    The procedure sets no time limit. The flag is raised from the day of the event until the reviewing officer is informed.
-    A notification dated before the event does not count.
-  values:
-    events: [significant_event, setback]
-    responsible: social_worker
-
-derived:
+facts:
   # The six months apply from the second review on. review_number is the number of the review under review_on or, if there
   # is none, of the previous review. Without a number, both reviews count.
   previous_review_counts:
     means: Whether the previous review is the second or a later one.
     holds:
       any:
-        - { fact: review_number, known: false }
+        - { fact: review_number, recorded: false }
         - { fact: review_number, at_least: 3 }
         - all: [ { fact: review_number, is: 2 }, { fact: review_on, absent: true } ]
     if_unknown: ignore
@@ -92,8 +33,8 @@ derived:
             # Another source may add a later review without its number.
             - { fact: last_listed_review_on, after: last_numbered_review_on }
             - all:
-                - { fact: last_numbered_review_on, known: false }
-                - any: [ { fact: second_listed_review_on, known: true }, { fact: last_listed_review_on, after: second_review_last_day } ]
+                - { fact: last_numbered_review_on, recorded: false }
+                - any: [ { fact: second_listed_review_on, none: false }, { fact: last_listed_review_on, after: second_review_last_day } ]
         fact: last_listed_review_on
       - last_numbered_later_review_on
     if_unknown: ignore
@@ -110,7 +51,7 @@ derived:
     first_of:
       - when:
           all:
-            - { fact: counted_previous_review_on, known: true }
+            - { fact: counted_previous_review_on, none: false }
             - { fact: review_in_question_on, after: earlier_review_on }
             - { fact: as_of, on_or_before: { fact: review_in_question_on, offset: &review_period 6 calendar_months } }
         fact: review_in_question_on
@@ -118,7 +59,7 @@ derived:
   review_interval_starts_on:
     means: The date of the review from which the next one is counted.
     first_of:
-      - { when: { fact: review_meeting_due_date_on, known: true }, fact: earlier_review_on }
+      - { when: { fact: review_meeting_due_date_on, none: false }, fact: earlier_review_on }
       - { when: { fact: review_in_question_on, after: earlier_review_on }, fact: review_in_question_on }
       - earlier_review_on
       - review_in_question_on
@@ -129,152 +70,183 @@ derived:
     planned: true
     if_unknown: ignore
 
-rules:
-  - clauses: [ERY-FREQUENCY-01]
-    also: [exceptions]
-    when: { not: { fact: looked_after, is: false } }
-    responsible: independent_reviewing_officer
-    message: The last statutory review was over six months ago.
-    matter: statutory_review
-    next_step: Hold the statutory review.
-    settled_by: [review_on]
-    # It is certain if the question covers later reviews, without a gap after the last one that counts.
-    certain_when:
-      all:
-        - any: [ { fact: review_list_starts_on, known: false }, { fact: review_interval_starts_on, on_or_after: review_list_starts_on } ]
-        - any:
-            - { fact: next_review_on, absent: false }
-            - { fact: previous_review_on, absent: false }
-            - { fact: last_review_on, absent: false }
-            - { fact: reviews, absent: false }
-    rule:
-      due_date:
-        # The latest of these is review_interval_starts_on. The others are listed so that the evidence names them.
-        from:
-          - { fact: review_interval_starts_on, offset: *review_period }
-          - { fact: previous_review_on, offset: *review_period }
-          - { fact: second_statutory_review_on, offset: *review_period }
-          - { fact: early_review_on, offset: *review_period }
-          - { fact: last_review_on, offset: *review_period }
-        latest: true
-        met_by: [review_meeting_due_date_on]
-        # Only the first review has been held.
-        ends_when: { all: [ { fact: review_interval_starts_on, known: false }, { fact: previous_review_counts, is: false } ] }
-        flag: next_review_overdue
-        returns: { due: next_review_due_on, status: status, non_working_day: non_working_day }
-    otherwise: { next_review_due_on: null, status: not_applicable }
+clauses:
+- id: ERY-FREQUENCY-01
+  at: "List C, item 2"
+  topic: frequency
+  says: After the second review, statutory reviews are usually held every six months.
+  reading: >-
+    The procedure says "interviews" but means intervals. The flag is a warning because it says "usually". The six months run
+    from the latest known review, including an early one. A review (review_on) is checked against the previous one only if
+    that date is given (previous_review_on), and only for six months after the review.
+  capability: checkpoints
+  values:
+    deadline: { anchor: previous_review_on, offset: 6, unit: calendar_months }
+  rules:
+    - also: [exceptions]
+      when: { not: { fact: looked_after, is: false } }
+      responsible: independent_reviewing_officer
+      message: The last statutory review was over six months ago.
+      matter: statutory_review
+      next_step: Hold the statutory review.
+      settled_by: [review_on]
+      # It is certain if the question covers later reviews, without a gap after the last one that counts.
+      certain_when:
+        all:
+          - any: [ { fact: review_list_starts_on, recorded: false }, { fact: review_interval_starts_on, on_or_after: review_list_starts_on } ]
+          - { fact: [next_review_on, previous_review_on, last_review_on, reviews], absent: false }
+      rule:
+        due_date:
+          # The latest of these is review_interval_starts_on. The others are listed so that the evidence names them.
+          from:
+            - { fact: review_interval_starts_on, offset: *review_period }
+            - { fact: previous_review_on, offset: *review_period }
+            - { fact: second_statutory_review_on, offset: *review_period }
+            - { fact: early_review_on, offset: *review_period }
+            - { fact: last_review_on, offset: *review_period }
+          latest: true
+          met_by: [review_meeting_due_date_on]
+          # Only the first review has been held.
+          ends_when: { all: [ { fact: review_interval_starts_on, recorded: false }, { fact: previous_review_counts, is: false } ] }
+          flag: next_review_overdue
+          returns: { due: next_review_due_on, status: status, non_working_day: non_working_day }
+      otherwise: { next_review_due_on: null, status: not_applicable }
 
-  - clauses: [ERY-CHECKPOINT-03]
+- id: ERY-CHECKPOINT-03
+  at: "List C, item 2 and List D (procedure), step 11"
+  says: Each later statutory review reconsiders the permanence plan, and the adoption plan if there is one.
+  reading: This applies from the third review. An adoption plan dated after the review is ignored.
+  when: &a_later_review
+    all:
+      - any:
+          - { fact: review_number, at_least: 3 }
+          - all:
+              - { fact: review_number, absent: true }
+              - { fact: [permanence_plan_reviewed, adoption_plan_reviewed], absent: false }
+              - not: { fact: review_on, on_or_before: second_statutory_review_on }
+      - any: [ { fact: review_on, absent: true }, { fact: review_on, none: false } ]
+  requires: { fact: permanence_plan_reviewed, yes: true }
+  after_care: true
+  flag: permanence_plan_not_reviewed
+  message: The review did not look at the permanence plan again.
+  since: review_on
+  long:
+    if_unknown: ignore
     also: [plan_check]
-    when: &a_later_review
-      all:
-        - any:
-            - { fact: review_number, at_least: 3 }
-            - all:
-                - { fact: review_number, absent: true }
-                - any: [ { fact: permanence_plan_reviewed, absent: false }, { fact: adoption_plan_reviewed, absent: false } ]
-                - not: { fact: review_on, on_or_before: second_statutory_review_on }
-        - any: [ { fact: review_on, absent: true }, { fact: review_on, known: true } ]
     settled_by: [permanence_plan_reviewed]
-    message: The review did not look at the permanence plan again.
-    rule:
-      must_be_recorded:
-        requires: { fact: permanence_plan_reviewed, yes: true }
-        flag: permanence_plan_not_reviewed
-        since: review_on
-  - clauses: [ERY-CHECKPOINT-03]
-    also: [plan_check]
-    when:
-      all:
-        - *a_later_review
-        - any: [ { fact: adoption_plan_on, known: true }, { fact: adoption_plan, yes: true } ]
-        - not: { fact: adoption_plan_on, after: review_on }
-    settled_by: [adoption_plan_reviewed]
-    message: The review did not look at the adoption plan again.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_plan_reviewed, yes: true }
-        flag: adoption_plan_not_reviewed
-        since: review_on
+  rules:
+    - also: [plan_check]
+      when:
+        all:
+          - *a_later_review
+          - any: [ { fact: adoption_plan_on, none: false }, { fact: adoption_plan, yes: true } ]
+          - not: { fact: adoption_plan_on, after: review_on }
+      settled_by: [adoption_plan_reviewed]
+      message: The review did not look at the adoption plan again.
+      rule:
+        must_be_recorded:
+          requires: { fact: adoption_plan_reviewed, yes: true }
+          flag: adoption_plan_not_reviewed
+          since: review_on
 
-  # The same for the latest review among a child's records, once there is a plan to look at.
-  - &latest_review
-    clauses: [ERY-CHECKPOINT-03]
-    also: [plan_check, exceptions]
-    when: &a_later_review_on_record
-      all:
-        - { fact: has_recorded_plan, is: true }
-        - { fact: latest_review_on, on_or_after: permanence_plan_on }
-        - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
-        - { fact: permanence_plan_reviewed, absent: true }
-    step: once
+    # The same for the latest review among a child's records, once there is a plan to look at.
+    - &latest_review
+      also: [plan_check, exceptions]
+      when: &a_later_review_on_record
+        all:
+          - { fact: has_recorded_plan, is: true }
+          - { fact: latest_review_on, on_or_after: permanence_plan_on }
+          - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
+          - { fact: permanence_plan_reviewed, absent: true }
+      step: once
+      responsible: independent_reviewing_officer
+      message: No record of the latest review says that it looked at the permanence plan again.
+      matter: review_record
+      next_step: Review the plan, and enter the record of the review.
+      rule:
+        must_be_recorded:
+          requires: { fact: plan_reviewed_on, on_or_after: latest_review_on }
+          flag: permanence_plan_not_reviewed
+          since: latest_review_on
+    - <<: *latest_review
+      when: { all: [ *a_later_review_on_record, { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
+      message: No record of the latest review says that it looked at the adoption plan again.
+      rule:
+        must_be_recorded:
+          requires: { fact: adoption_plan_reviewed_on, on_or_after: latest_review_on }
+          flag: adoption_plan_not_reviewed
+          since: latest_review_on
+
+- id: ERY-MEETING-02
+  at: "List C, item 2"
+  topic: meeting
+  says: If the plan turns out not to be achievable and new objectives are needed, a review is held early.
+  reading: >-
+    The procedure sets no time limit. The flag stays until a review is held after the day of that finding; a planned review
+    does not clear it. The procedure does not say who calls the review, so the reviewing officer is assumed.
+  values:
+    trigger: plan_not_achievable_on
+    action: hold_early_review
     responsible: independent_reviewing_officer
-    message: No record of the latest review says that it looked at the permanence plan again.
-    matter: review_record
-    next_step: Review the plan, and enter the record of the review.
-    rule:
-      must_be_recorded:
-        requires: { fact: plan_reviewed_on, on_or_after: latest_review_on }
-        flag: permanence_plan_not_reviewed
-        since: latest_review_on
-  - <<: *latest_review
-    when: { all: [ *a_later_review_on_record, { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
-    message: No record of the latest review says that it looked at the adoption plan again.
-    rule:
-      must_be_recorded:
-        requires: { fact: adoption_plan_reviewed_on, on_or_after: latest_review_on }
-        flag: adoption_plan_not_reviewed
-        since: latest_review_on
-
-  - clauses: [ERY-MEETING-02]
-    also: [exceptions]
-    when: { fact: plan_not_achievable_on, known: true }
+    responsible_assumed: true
+  when: { fact: plan_not_achievable_on, none: false }
+  requires: &held_since
+    fact: [review_on, next_review_on, early_review_on, last_review_on, previous_review_on, endorsing_review_on,
+      second_statutory_review_on, reviews]
+    after: plan_not_achievable_on
+  after_care: true
+  flag: early_review_required
+  responsible: independent_reviewing_officer
+  message: The plan was found not to be achievable, and no review has been held since.
+  matter: statutory_review
+  next_step: Hold an early review to set new objectives.
+  since: plan_not_achievable_on
+  long:
+    if_unknown: ignore
     settled_by: [review_on]
-    certain_when:
-      any:
-        - { fact: last_review_on, absent: false }
-        - { fact: previous_review_on, absent: false }
-        - { fact: early_review_on, absent: false }
-        - { fact: reviews, absent: false }
-    responsible: independent_reviewing_officer
-    message: The plan was found not to be achievable, and no review has been held since.
-    matter: statutory_review
-    next_step: Hold an early review to set new objectives.
-    rule:
-      must_be_recorded:
-        requires: &held_since
-          any:
-            - { fact: review_on, after: plan_not_achievable_on }
-            - { fact: next_review_on, after: plan_not_achievable_on }
-            - { fact: early_review_on, after: plan_not_achievable_on }
-            - { fact: last_review_on, after: plan_not_achievable_on }
-            - { fact: previous_review_on, after: plan_not_achievable_on }
-            - { fact: endorsing_review_on, after: plan_not_achievable_on }
-            - { fact: second_statutory_review_on, after: plan_not_achievable_on }
-            - { fact: reviews, after: plan_not_achievable_on }
-        flag: early_review_required
-        since: plan_not_achievable_on
-  - clauses: [ERY-MEETING-02]
-    also: [follow_up]
-    when: { all: [ { fact: plan_not_achievable_on, known: true }, { not: *held_since } ] }
-    message: Hold a statutory review early.
-    rule:
-      create_actions:
-        actions:
-          - { action: hold_early_review, responsible: independent_reviewing_officer, responsible_assumed: true }
-        returns: actions
+    certain_when: { fact: [last_review_on, previous_review_on, early_review_on, reviews], absent: false }
+  rules:
+    - also: [follow_up]
+      when: { all: [ { fact: plan_not_achievable_on, none: false }, { not: *held_since } ] }
+      message: Hold a statutory review early.
+      rule:
+        create_actions:
+          actions:
+            - { action: hold_early_review, responsible: independent_reviewing_officer, responsible_assumed: true }
+          returns: actions
 
-  # Event by event: src/rules/reviewing_officer_told.rs.
-  - clauses: [ERY-ACTION-04]
-    also: [exceptions]
+- id: ERY-ROLE-02
+  at: "List D (procedure), step 11"
+  topic: role
+  says: The reviewing officer (CISRO) monitors the child's progress towards permanence.
+  reading: The procedure spells out the title in two ways. Both mean the same role.
+  values: { role: independent_reviewing_officer, called: CISRO }
+  held_in:
+    - codes: { list: roles, codes: [independent_reviewing_officer] }
+
+- id: ERY-ACTION-04
+  at: "List D (procedure), step 11"
+  topic: action
+  says: >-
+    The social worker informs the reviewing officer of any significant event or setback affecting the plan, so that an early
+    review can be considered.
+  reading: >-
+    The procedure sets no time limit. The flag is raised from the day of the event until the reviewing officer is informed.
+    A notification dated before the event does not count.
+  values:
+    events: [significant_event, setback]
     responsible: social_worker
-    step: once
-    message: The reviewing officer has not been informed of a significant event or setback.
-    matter: reviewing_officer_informed
-    next_step: Inform the reviewing officer of what has happened.
-    rule:
-      coded:
-        name: reviewing_officer_told
-        reads: [events, trigger, event_on, significant_event_on, setback_on, independent_reviewing_officer_informed_on,
-          has_social_worker]
-        returns: [events]
+  rules:
+    # Event by event: src/rules/reviewing_officer_told.rs.
+    - also: [exceptions]
+      responsible: social_worker
+      step: once
+      message: The reviewing officer has not been informed of a significant event or setback.
+      matter: reviewing_officer_informed
+      next_step: Inform the reviewing officer of what has happened.
+      rule:
+        coded:
+          name: reviewing_officer_told
+          reads: [events, trigger, event_on, significant_event_on, setback_on, independent_reviewing_officer_informed_on,
+            has_social_worker]
+          returns: [events]

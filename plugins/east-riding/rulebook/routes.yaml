@@ -1,21 +1,54 @@
 # Which forum a plan goes to.
 
+derived:
+  orders_sought_by_carer:
+    means: The number of Child Arrangements or Special Guardianship Orders in the plan for which the carer applies.
+    count: legal_orders
+    where:
+      - any:
+          - { member: order, is: &carers_orders [child_arrangements_order, special_guardianship_order] }
+          - { member: entry, is: *carers_orders }
+      - any:
+          - member: applicant
+            is: &carers [aunt, carer, current_carer, extended_family_member, family_friend, foster_carer, grandfather,
+              grandmother, grandparent, other_significant_person, previous_carer, sibling, uncle]
+          - all: [ { member: applicant, recorded: false }, { fact: applicant, is: *carers } ]
+          - all: [ { member: applicant, recorded: false }, { fact: applicant, recorded: false }, { not: { fact: carer_applies, is: false } } ]
+    if_unknown: ignore
+
 clauses:
 - id: ERY-ROUTE-01
   at: "List B, item 3 and List D (procedure), step 9"
   topic: route
-  kind: rule
   says: A plan for adoption goes to the Adoption Panel or to the Agency Decision Maker.
   reading: >-
     Other procedures decide which of the two, so either is accepted. A child with a plan for adoption may still come to the
     Permanency Panel for advice on the option.
   values:
     forum: [adoption_panel, adoption_agency_decision_maker]
+  rules:
+    - also: [booking]
+      when: { fact: option, is: adoption }
+      message: A plan for adoption goes to the Adoption Panel or the Agency Decision Maker and not to another forum.
+      rule:
+        lookup:
+          rows:
+            - when:
+                all:
+                  - any:
+                      - all: [ { fact: forum, none: false }, { not: { fact: forum, has: adoption_panel } } ]
+                      - all: [ { fact: forum, recorded: false }, { fact: panel, is_not: adoption_panel } ]
+                  - not: { fact: forum, has: adoption_agency_decision_maker }
+                  - not: { fact: panel, is: adoption_agency_decision_maker }
+                  - not: { fact: request_type, is: permanence_option_advice }
+              gives: { required_forum: [adoption_panel, adoption_agency_decision_maker] }
+              flag: wrong_forum
+          otherwise: { required_forum: [adoption_panel, adoption_agency_decision_maker] }
+      otherwise: { required_forum: [] }
 
 - id: ERY-ROUTE-02
   at: "List B, item 4 and List D (procedure), step 10"
   topic: route
-  kind: rule
   says: >-
     A plan that depends on the carer applying for a Child Arrangements Order or a Special Guardianship Order goes to the
     Permanency Panel.
@@ -25,11 +58,43 @@ clauses:
   values:
     orders: [child_arrangements_order, special_guardianship_order]
     required_forum: [permanence_panel]
+  rules:
+    - rule:
+        lookup:
+          rows:
+            - when: { fact: orders_sought_by_carer, at_least: 1 }
+              gives: { required_forum: [permanence_panel] }
+          otherwise: { required_forum: [] }
+    - also: [exceptions]
+      when:
+        all:
+          - any: [ { fact: endorsing_review_on, none: false }, { fact: plan_endorsed, is: true } ]
+          - not: { fact: option_endorsed, is: [return_home, adoption, residential, early_permanence] }
+      certain_when: { fact: option_endorsed, none: false }
+      drift_ends_when: { fact: has_recorded_plan, is: false }
+      settled_by: [presented_to_permanence_panel_on]
+      responsible: social_worker
+      step: once
+      message: The plan depends on an order that the carer applies for, and the Permanency Panel has not considered it.
+      matter: carers_order_panel
+      next_step: Present the plan to the Permanency Panel.
+      book_as: [special_guardianship_application, child_arrangements_application]
+      rule:
+        must_be_recorded:
+          requires:
+            any:
+              - { fact: orders_sought_by_carer, at_most: 0 }
+              # The server gives the date of the last hearing under these two names, even if it was about another request.
+              - all: [ { fact: presented_to_permanence_panel_on, none: false }, { not: { fact: presented_to_permanence_panel_on, among: last_heard_on } } ]
+              - all: [ { fact: presented_at_panel_on, none: false }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
+              - all: [ { fact: legal_orders, has: child_arrangements_order }, { fact: applications_heard, has: child_arrangements_application } ]
+              - all: [ { fact: legal_orders, has: special_guardianship_order }, { fact: applications_heard, has: special_guardianship_application } ]
+          flag: permanence_panel_presentation_missing
+          since: endorsing_review_on
 
 - id: ERY-ROUTE-03
   at: "Whole document (silence)"
   topic: route
-  kind: data
   says: >-
     The procedure names no panel for a return home, residential care, or long-term fostering without an order for the carer.
     The statutory review endorses these plans.
@@ -40,75 +105,3 @@ clauses:
     required_forum: []
   held_in:
     - values: { names: [options, required_forum] }
-
-derived:
-  orders_sought_by_carer:
-    means: The number of Child Arrangements or Special Guardianship Orders in the plan for which the carer applies.
-    count: legal_orders
-    where:
-      - any:
-          - { member: order, one_of: &carers_orders [child_arrangements_order, special_guardianship_order] }
-          - { member: entry, one_of: *carers_orders }
-      - any:
-          - member: applicant
-            one_of: &carers [aunt, carer, current_carer, extended_family_member, family_friend, foster_carer, grandfather,
-              grandmother, grandparent, other_significant_person, previous_carer, sibling, uncle]
-          - all: [ { member: applicant, known: false }, { fact: applicant, one_of: *carers } ]
-          - all: [ { member: applicant, known: false }, { fact: applicant, known: false }, { not: { fact: carer_applies, is: false } } ]
-    if_unknown: ignore
-
-rules:
-  - clauses: [ERY-ROUTE-01]
-    also: [booking]
-    when: { fact: option, is: adoption }
-    message: A plan for adoption goes to the Adoption Panel or the Agency Decision Maker and not to another forum.
-    rule:
-      lookup:
-        rows:
-          - when:
-              all:
-                - any:
-                    - all: [ { fact: forum, known: true }, { not: { fact: forum, contains: adoption_panel } } ]
-                    - all: [ { fact: forum, known: false }, { fact: panel, is_not: adoption_panel } ]
-                - not: { fact: forum, contains: adoption_agency_decision_maker }
-                - not: { fact: panel, is: adoption_agency_decision_maker }
-                - not: { fact: request_type, is: permanence_option_advice }
-            gives: { required_forum: [adoption_panel, adoption_agency_decision_maker] }
-            flag: wrong_forum
-        otherwise: { required_forum: [adoption_panel, adoption_agency_decision_maker] }
-    otherwise: { required_forum: [] }
-
-  - clauses: [ERY-ROUTE-02]
-    rule:
-      lookup:
-        rows:
-          - when: { fact: orders_sought_by_carer, at_least: 1 }
-            gives: { required_forum: [permanence_panel] }
-        otherwise: { required_forum: [] }
-  - clauses: [ERY-ROUTE-02]
-    also: [exceptions]
-    when:
-      all:
-        - any: [ { fact: endorsing_review_on, known: true }, { fact: plan_endorsed, is: true } ]
-        - not: { fact: option_endorsed, one_of: [return_home, adoption, residential, early_permanence] }
-    certain_when: { fact: option_endorsed, known: true }
-    drift_ends_when: { fact: has_recorded_plan, is: false }
-    settled_by: [presented_to_permanence_panel_on]
-    responsible: social_worker
-    step: once
-    message: The plan depends on an order that the carer applies for, and the Permanency Panel has not considered it.
-    matter: carers_order_panel
-    next_step: Present the plan to the Permanency Panel.
-    book_as: [special_guardianship_application, child_arrangements_application]
-    rule:
-      must_be_recorded:
-        requires:
-          any:
-            - { fact: orders_sought_by_carer, at_most: 0 }
-            # The server gives the date of the last hearing under these two names, even if it was about another request.
-            - all: [ { fact: presented_to_permanence_panel_on, known: true }, { not: { fact: presented_to_permanence_panel_on, among: last_heard_on } } ]
-            - all: [ { fact: presented_at_panel_on, known: true }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
-            - all: [ { fact: legal_orders, contains: child_arrangements_order }, { fact: applications_heard, contains: child_arrangements_application } ]
-            - all: [ { fact: legal_orders, contains: special_guardianship_order }, { fact: applications_heard, contains: special_guardianship_application } ]
-        flag: permanence_panel_presentation_missing
-        since: endorsing_review_on
