@@ -154,6 +154,10 @@ const CORRECTED: &[(&str, &str)] = &[
     ),
     ("law", "Life(A, Enters); Life(C, Enters); Merge(A, C); UndoMerge"),
     (
+        "somerset",
+        "Use(B, Files); Life(A, Enters); Life(B, Enters); Book(B); Merge(B, A); Hear; UndoMerge",
+    ),
+    (
         "law",
         "Use(A, Files); Use(B, Files); SiblingsEnter; Merge(A, B); Life(B, Review); Wait(100); UndoMerge",
     ),

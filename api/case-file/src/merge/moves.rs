@@ -58,6 +58,25 @@ pub(super) async fn records(
     Ok(())
 }
 
+/// Takes out of the minutes a name that the remaining case had only through the merge.
+pub(super) async fn rename(
+    unit: &mut Unit<'_>,
+    merged_name: &str,
+    case: &Case,
+) -> Result<(), ServiceError> {
+    for before in minutes_of_case(unit.tx, unit.council, case.id).await? {
+        let mut minutes = before.clone();
+        let items = minutes.content.items.iter_mut();
+        for item in items.filter(|it| it.case_id == case.id && it.child_name == merged_name) {
+            item.child_name = case.full_name();
+        }
+        if minutes != before {
+            unit.update(minutes, None).await?;
+        }
+    }
+    Ok(())
+}
+
 async fn store<R, T: Audited + Update<R>>(
     unit: &mut Unit<'_>,
     record: T,

@@ -169,7 +169,7 @@ pub async fn undo(
         let parting = Parting::of(unit, into, &duplicate, today).await?;
         let back = choice::for_undo(&own, &(&merge.moved | &parting.created(&own)))?;
         let restored = parting.events(&mut own, &other, &back)?;
-        let mut case = parting.case(&case)?;
+        let (merged_name, mut case) = (case.full_name(), parting.case(&case)?);
         let mut duplicate = protection::restrict(unit, duplicate, &case).await?;
         let moved = async {
             moves::records(unit, &own, &duplicate, &back).await?;
@@ -194,6 +194,7 @@ pub async fn undo(
         protection::share(unit, (&case, &merge.case), &own, &other).await?;
         protection::share(unit, (&duplicate, &merge.duplicate), &other, &own).await?;
         part(&mut case, &mut duplicate, &merge, last)?;
+        moves::rename(unit, &merged_name, &case).await?;
         parting.keep_open(&mut case, &own);
         parting.keep_open(&mut duplicate, &other);
         parting.note_missed_imports(unit, [&mut case, &mut duplicate], merge.at).await?;
