@@ -24,9 +24,10 @@ use crate::model::step::{Child, Route};
 const ABOUT_THE_PAST: &[&str] = &[
     // The 13 weeks in care can be in several periods.
     "ENG-PATHWAY-01",
-    // A meeting follows the breakdown of a permanent placement.
-    "BRA-CHECKPOINT-07",
 ];
+
+/// The clauses that name the end of a long-term foster placement: a disruption meeting, and a new clock for the next match.
+const AFTER_A_MATCH: &[&str] = &["BRA-CHECKPOINT-07", "DER-BOOKING-01"];
 
 pub struct Copies {
     server: Server,
@@ -51,9 +52,13 @@ impl Copies {
         let (copied, mut faults) = (Findings::read(&self.server).await?, Vec::new());
         let actions = driver.server.list(Clerk, "/actions?status=completed").await?;
         for (child, [whole, other_past]) in ids {
-            let is_present = |it: &Value| {
-                items(&it["clauses"]).iter().all(|it| !ABOUT_THE_PAST.contains(&text(it)))
-            };
+            let events = world.stored.cases[&child].life.events();
+            let had_match = events
+                .iter()
+                .any(|it| it["details"]["placement"] == "U4" && !it["endedOn"].is_null());
+            let naming = [ABOUT_THE_PAST, if had_match { AFTER_A_MATCH } else { &[] }].concat();
+            let is_present =
+                |it: &Value| items(&it["clauses"]).iter().all(|it| !naming.contains(&text(it)));
             faults.extend(differences(
                 Symptom::PastCounts,
                 child,
