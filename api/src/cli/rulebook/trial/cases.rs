@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use chrono::TimeDelta;
+use permanence_core::condition::Condition;
 use permanence_core::contract::{fact, origin};
 use permanence_core::evaluator::Verdict;
 use permanence_core::facts::{FactType, FactValue};
-use permanence_core::mechanism::Mechanism;
+use permanence_core::mechanism::{Context, Mechanism};
 use permanence_core::rulebook::{Clause, IfUnknown, Panel, Rule};
 use permanence_core::{Capability, FactName, Facts, Question};
 use serde_json::json;
@@ -107,6 +108,12 @@ impl<'a> Cases<'a> {
                 self.noun
             )
         })
+    }
+
+    /// Whether a condition of the clause holds in a case, if that can be known.
+    pub fn settled(&self, condition: &Condition, question: &Question) -> Option<bool> {
+        let question = self.trial.policy.with_derived(self.rules.iter().copied(), question);
+        condition.settled(&Context::new(self.trial.policy, question.as_of, &question.facts))
     }
 
     /// One case for each invented child, with what the clause does.

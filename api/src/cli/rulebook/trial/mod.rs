@@ -82,7 +82,8 @@ impl<'a> Trial<'a> {
             cases.lack().or(unknown.filter(|_| cases.is_short)).or_else(|| fault(&cases, &results)),
         );
         if tried.warnings.is_empty() && cases.is_about_children {
-            tried.warnings.extend(mostly_unknown(&cases.round(Mode::WithoutEntries)?));
+            let unentered = cases.round(Mode::WithoutEntries)?;
+            tried.warnings.extend(mostly_unknown(&cases, &unentered));
         }
         Ok(tried)
     }
@@ -100,7 +101,7 @@ pub(super) fn is_technical(name: &FactName) -> bool {
         "asked_at",
     ];
     const PARTS: [&str; 5] =
-        ["tracked_from", "_known_", "_unknown_until", "_in_this_care", "papers_that_count_"];
+        ["tracked_from", "_known_", "_unknown_until", "_in_this_care", "_that_count_"];
     OF_THE_CALENDAR.iter().chain(&Context::PERIOD).any(|it| name == it)
         || PARTS.iter().any(|part| name.as_str().contains(part))
 }

@@ -145,10 +145,11 @@ pub(super) fn worded(value: &FactValue) -> String {
     match value {
         _ if !value.is_answered() => "none".to_owned(),
         FactValue::List(entries) => entries.iter().map(worded).collect::<Vec<_>>().join(", "),
-        FactValue::Record(members) => {
-            let main = members.values().rfind(|it| it.as_code().is_some());
-            main.or(members.values().next_back()).map(worded).unwrap_or_default()
-        }
+        FactValue::Record(members) => match members.get(fact::ROLE).or(members.get(fact::DOCUMENT))
+        {
+            Some(main) => worded(main),
+            None => members.values().map(worded).collect::<Vec<_>>().join(" "),
+        },
         _ => value.to_json().to_string().replace('"', ""),
     }
 }

@@ -6,7 +6,7 @@ use permanence_core::FactName;
 use permanence_core::code::snake;
 use permanence_core::condition::Condition;
 use permanence_core::evaluator::Verdict;
-use permanence_core::mechanism::{Context, Mechanism};
+use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::Rule;
 
 use super::cases::Cases;
@@ -16,11 +16,7 @@ use super::{CHILDREN, Results, count, is_unknown};
 pub(super) fn fault(cases: &Cases<'_>, results: &Results) -> Option<String> {
     let never = |is: fn(&Verdict) -> bool| count(results, is) == 0;
     let can_be = |condition: &Condition, wanted: bool| {
-        results.iter().any(|(question, _)| {
-            let question = cases.trial.policy.with_derived(cases.rules.iter().copied(), question);
-            condition.settled(&Context::new(cases.trial.policy, question.as_of, &question.facts))
-                == Some(wanted)
-        })
+        results.iter().any(|(question, _)| cases.settled(condition, question) == Some(wanted))
     };
     let whole = cases.rules.iter().filter_map(|rule| rule.when.as_ref());
     let mut parts = whole.clone().flat_map(parts);
@@ -89,11 +85,19 @@ pub(super) fn names<'a>(facts: impl IntoIterator<Item = &'a FactName>) -> String
 }
 
 /// A warning if the clause puts many children under missing data, and hardly any on the list.
-pub(super) fn mostly_unknown(results: &Results) -> Option<String> {
-    let (unknown, fired) = (count(results, is_unknown), count(results, |it| it.fires));
-    (unknown * 4 >= results.len() && fired * 10 <= unknown).then(|| {
+pub(super) fn mostly_unknown(cases: &Cases<'_>, results: &Results) -> Option<String> {
+    let unknown = results.iter().filter(|(question, verdict)| {
+        let mut whens = cases
+            .rules
+            .iter()
+            .filter(|it| cases.is_short && it.flag().is_some())
+            .flat_map(|it| &it.when);
+        is_unknown(verdict) || whens.any(|when| cases.settled(when, question).is_none())
+    });
+    let (unknown, fired) = (unknown.count(), count(results, |it| it.fires));
+    (unknown * 4 >= results.len() && count(results, is_unknown) > 0 && fired * 10 <= unknown).then(|| {
         format!(
-            "it cannot be known for {unknown} of {CHILDREN} invented children, because their records lack {}. They would be under missing data. To count a fact that is not recorded as no, add recorded: true to its test.",
+            "it cannot be known for {unknown} of {CHILDREN} invented children, because their records lack {}. When it is due, they are under missing data. To count a fact that is not recorded as no, add recorded: true to its test.",
             missing(results)
         )
     })
