@@ -79,7 +79,7 @@ fn each_fact_has_its_origin() {
         ("exception", "recommended_on", "panel records"),
         ("exception", "panel_decisions", "panel records"),
         ("exception", "complex_needs", "entered by hand"),
-        ("booking", "complex_needs", "sent with the booking"),
+        ("booking", "complex_needs", "entered by hand, or sent with the booking"),
         ("quorum", "present", "the sitting or its attendance"),
     ] {
         let policy = policy(topic, needs(fact, "flag"));

@@ -80,7 +80,8 @@ async fn a_restriction_that_is_brought_back_admits_no_former_worker() {
         path + "/restriction",
         json!({ "restricted": true, "people": ["next"], "reason": "A relative." }),
     );
-    server.by(HEAD).put(&path, body).ok().await;
+    let version = server.by(HEAD).version(&path).await;
+    server.by(HEAD).put(&path, body).if_match(&version).ok().await;
     server.kill();
     std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
 
