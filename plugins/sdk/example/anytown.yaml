@@ -110,6 +110,7 @@ clauses:
       of: final_hearing_on
       met_by: life_story_on
       earlier_counts: true
+      not_earlier_than: 2 years
       if_not_recorded: overdue
       started_when: { fact: legal_status, is: interim_care_order }
 

@@ -83,6 +83,27 @@ const ANSWERS: &[(&str, &str, &str)] = &[
         "became_looked_after_on: 2026-02-02",
         "missing: [second_statutory_review_on]",
     ),
+    // What starts a clock does not meet it, and nor does an earlier round.
+    (
+        BACK,
+        "agreed_at_board: [2026-03-10], heard_at_board: [2026-03-10]",
+        "status: overdue, due_on: 2026-06-02",
+    ),
+    (
+        BACK,
+        "agreed_at_board: [2026-03-10], heard_at_board: [2026-03-10, 2026-06-02]",
+        "status: completed_on_time",
+    ),
+    (
+        RENEWED,
+        "placement_started_on: 2026-06-29, planning_meetings: [2026-05-31]",
+        "status: overdue",
+    ),
+    (
+        RENEWED,
+        "placement_started_on: 2026-06-29, planning_meetings: [2026-06-01]",
+        "status: completed_on_time",
+    ),
     // No file shows meetings.
     (
         "requires: { fact: planning_meetings, at_least: 1 }",
@@ -126,13 +147,19 @@ const ANSWERS: &[(&str, &str, &str)] = &[
 
 const NO_REVIEW: &str =
     "became_looked_after_on: 2026-02-02, first_statutory_review_on: null, planning_meetings: []";
+const BACK: &str = "due: { within: 12 weeks, of: agreed_on, met_by: { heard_at: board } }";
+const RENEWED: &str =
+    "due: { by: placement_started_on, not_earlier_than: 4 weeks, met_by: planning_meetings }";
 const DATED: &str = "effective_from: 2026-06-01, clocks: new, due: { within: 2 weeks, of: placement_started_on, met_by: planning_meetings }";
 
 #[test]
 fn the_words_that_the_warnings_name_mean_what_they_say() {
     for (keys, facts, expect) in ANSWERS {
         let text = format!(
-            "{THREE_LINES}facts: {{ last_move_on: {{ means: The last move., last: moved_on, of: placement_moves }} }}
+            "{THREE_LINES}panels: {{ board: {{ hears: staying_put }} }}
+facts:
+  last_move_on: {{ means: The last move., last: moved_on, of: placement_moves }}
+  agreed_on: {{ means: The last agreement., last: date, of: agreed_at_board }}
 clauses: [{{ id: ANY-01, says: A rule., {keys}, examples: [{{ as_of: 2026-07-01, facts: {{ {facts} }}, expect: {{ {expect} }} }}] }}]"
         );
         let outcome = compiled(&text).unwrap().run_examples();

@@ -32,6 +32,7 @@ facts: [
   has_permanence_plan, option, option_chosen_on, permanence_plan_on, fallback_options,
   planning_meetings, single_assessment_completed_on, panel_decisions, recommended_on,
   panel_date, chair, present, request_type, requested_by, booked_on, documents, legal_advice, outcome, decided_on, decided_by,
+  decided_outside_panel,
   ]
 
 before_codes: |

@@ -1,6 +1,7 @@
 //! A deadline.
 
 mod met;
+mod window;
 
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::{Condition, Test};
@@ -34,8 +35,10 @@ pub(super) struct Due {
     then_every: Option<Offset>,
     /// What meets it: a date, a list of dates such as `planning_meetings`, or a hearing. One of several is enough.
     met_by: Many<Either<FactName, Hearing>>,
-    /// Whether it is also met by something before the day of `of`. Default: a single date of this period of care is; a hearing, a list or a last time is not.
+    /// Whether it is also met by something before the day of `of`. Default: yes, but with `within` not by a hearing or an entry of a list.
     earlier_counts: Option<bool>,
+    /// It is met only by something at most this long before `of` or `by`, so that an earlier round does not count.
+    not_earlier_than: Option<Offset>,
     /// What it means that `met_by` is not recorded for an imported child; for a child who is kept here it is overdue. Default: `unknown`.
     #[serde(default)]
     if_not_recorded: NotRecorded,
@@ -108,11 +111,13 @@ impl Expansion<'_> {
                 }
             }
         }
+        let counting: Vec<String> =
+            met.facts.iter().map(|it| self.counting(it.clone(), due, anchor, source)).collect();
         let parameters = json!({
             "from": from,
             "started_when": due.started_when.clone().or_else(|| self.started_when(anchor)),
-            "met_by": met.facts,
-            "since_start": !due.earlier_counts.unwrap_or(!met.recurs || within.is_none()),
+            "met_by": counting,
+            "since_start": !due.earlier_counts.unwrap_or(!met.recurs || within.is_none() || due.not_earlier_than.is_some()),
             "then_every": then_every,
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });

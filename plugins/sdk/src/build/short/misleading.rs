@@ -61,6 +61,19 @@ impl Expansion<'_> {
             let text = "a rule does not see this date until it has come, so nothing is due before it. Add planned: true to the fact.";
             self.draft.report.warn(&of.at, text);
         }
+        let is_entered = |date: &Node| {
+            self.own_fact(date.word().unwrap_or_default())
+                .is_some_and(|it| it.get("type").is_some())
+        };
+        if let Some(met) =
+            clock.get("met_by").filter(|it| it.word().is_none_or(|name| self.recurs(name)))
+            && clock.get("before").and(clock.get("of")).or(clock.get("by")).is_some_and(is_entered)
+            && clock.get("not_earlier_than").is_none()
+            && clock.get("earlier_counts").and_then(Node::word) != Some("true")
+        {
+            let text = "say how old a hearing or a meeting may be, or an old one also meets each later date. Add not_earlier_than with a period, or earlier_counts: true.";
+            self.draft.report.warn(&met.at, text);
+        }
         let tested = clause.get("when").map(Node::all).unwrap_or_default();
         if let Some(of) = clock.get("of").filter(|of| of.word() == Some(fact::PERMANENCE_PLAN_ON))
             && tested.iter().any(|it| it.word() == Some(fact::OPTION))

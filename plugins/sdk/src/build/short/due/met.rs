@@ -73,7 +73,14 @@ impl Expansion<'_> {
                         due.earlier_counts == Some(true),
                         source,
                     ));
-                    let step = format!("Book the child onto the {}.", panel.label().to_lowercase());
+                    let name = self
+                        .files
+                        .iter()
+                        .find_map(|it| it.get("panels")?.get(panel.as_str())?.get("name")?.word());
+                    let step = format!(
+                        "Book the child onto the {}.",
+                        name.unwrap_or(&panel.label().to_lowercase())
+                    );
                     first = first.or(Some((
                         format!("not_{kind}_at_{panel}"),
                         Some(step),
@@ -266,7 +273,12 @@ impl Expansion<'_> {
         }
         let fact = json!({ "type": { "list": "date" }, "means": format!("{means}.") });
         if self.implied_fact(&name, Node::from_json(fact, &source.at)) {
-            let since = (!is_ever).then_some("became_looked_after_on");
+            // A scope that the council gives to the request replaces the period of care.
+            let scoped = self.files.iter().filter_map(|file| file.get("scopes")?.get("requests"));
+            let has_scope = scoped
+                .flat_map(Node::all)
+                .any(|it| types.iter().any(|own| it.word() == Some(own.as_str())));
+            let since = (!is_ever && !has_scope).then_some("became_looked_after_on");
             for from in ["decision", "recommendation"] {
                 // The decision may go against the recommendation.
                 if from == "recommendation" && kind == AGREED {

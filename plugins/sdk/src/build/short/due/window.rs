@@ -1,0 +1,71 @@
+//! Which entries of a list can meet a deadline: not the one that started it, and none from an earlier round.
+
+use permanence_core::FactName;
+use permanence_core::contract::fact;
+use permanence_core::facts::FactType;
+use serde_json::{Value, json};
+
+use super::{Due, Expansion, backwards};
+use crate::build::yaml::Node;
+
+/// The panel and the types of request in the name of a list of hearings.
+fn hearing(name: &str) -> Option<(&str, &str)> {
+    let rest = name.strip_prefix("heard_at_").or(name.strip_prefix("agreed_at_"))?;
+    Some(rest.split_once("_for_").unwrap_or((rest, "")))
+}
+
+impl Expansion<'_> {
+    /// The fact that meets a deadline, or a derived one with only those of its days that count.
+    pub(super) fn counting(
+        &mut self,
+        met: String,
+        due: &Due,
+        anchor: &FactName,
+        source: &Node,
+    ) -> String {
+        let members = self.type_of(&met).map(|kind| kind.members()).unwrap_or_default();
+        let day = members
+            .iter()
+            .find(|(_, kind)| **kind == FactType::Date)
+            .map_or("date", |it| it.0.as_str());
+        let only = match self.positive(due.not_earlier_than, source) {
+            Some(period) => {
+                json!({ "member": day, "on_or_after": { "fact": anchor, "offset": backwards(period) } })
+            }
+            None if due.within.is_some()
+                && due.earlier_counts != Some(true)
+                && self.starts(&met, anchor) =>
+            {
+                json!({ "member": day, "after": anchor })
+            }
+            None => return met,
+        };
+        let name = format!("days_that_count_{}", self.draft.rulebook.derived.len() + 1);
+        let days = json!({ "means": format!("The days of {met} that can meet a deadline."), "all": day, "of": met, "where": [only] });
+        let node = |value: Value| Node::from_json(value, &source.at);
+        self.draft.define("derived", &node(json!(name)), &node(days));
+        name
+    }
+
+    /// Whether the date to count from is itself the day of an entry of this list.
+    fn starts(&self, met: &str, anchor: &FactName) -> bool {
+        let Some(derived) = self.own_fact(anchor.as_str()).filter(|it| it.get("offset").is_none())
+        else {
+            return false;
+        };
+        let Some(list) = derived.get("of").and_then(Node::word) else { return false };
+        match (hearing(met), hearing(list)) {
+            (Some((panel, types)), Some((same, own))) => {
+                panel == same && (types.is_empty() || types.contains(own))
+            }
+            (Some((_, types)), None) if list == fact::PANEL_DECISIONS => {
+                types.is_empty()
+                    || derived
+                        .all()
+                        .iter()
+                        .any(|it| types.split("_or_").any(|one| it.word() == Some(one)))
+            }
+            _ => met == list,
+        }
+    }
+}
