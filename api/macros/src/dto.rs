@@ -4,9 +4,11 @@ use proc_macro2::TokenStream;
 use quote::{format_ident, quote};
 use syn::parse::Parser;
 use syn::punctuated::Punctuated;
-use syn::{Attribute, Field, Fields, Ident, Item, ItemEnum, ItemStruct, Token, Type};
+use syn::{Attribute, Field, Fields, Ident, Item, ItemEnum, ItemStruct, Meta, Token, Type};
 
+use crate::conversion::{self, Arguments};
 use crate::rule::{Bound, Rule};
+use crate::types::{inner, outer};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Kind {
@@ -42,11 +44,13 @@ impl Kind {
 }
 
 pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
-    let words = Punctuated::<Ident, Token![,]>::parse_terminated.parse2(attribute)?;
+    let words = Punctuated::<Meta, Token![,]>::parse_terminated.parse2(attribute)?;
     let mut kind = Kind::Output;
     let mut paged = false;
+    let mut from = Arguments::new();
     for word in &words {
-        match word.to_string().as_str() {
+        match word.path().require_ident()?.to_string().as_str() {
+            "from" => from = word.require_list()?.parse_args_with(Arguments::parse_terminated)?,
             "input" => kind = Kind::Input,
             "both" => kind = Kind::Both,
             "query" => kind = Kind::Query,
@@ -54,15 +58,15 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
             "code" => kind = Kind::Code,
             "paged" => paged = true,
             _ => {
-                return Err(syn::Error::new(
-                    word.span(),
-                    "expected input, both, query, path or code, or query with paged",
+                return Err(syn::Error::new_spanned(
+                    word,
+                    "expected from(..), input, both, query, path or code, or query with paged",
                 ));
             }
         }
     }
     match syn::parse2(item)? {
-        Item::Struct(item) if kind != Kind::Code => structure(kind, paged, item),
+        Item::Struct(item) if kind != Kind::Code => structure(kind, paged, &from, item),
         Item::Enum(item) if kind == Kind::Code => code(item),
         other => Err(syn::Error::new_spanned(
             other,
@@ -121,7 +125,12 @@ fn code(mut item: ItemEnum) -> syn::Result<TokenStream> {
     })
 }
 
-fn structure(kind: Kind, paged: bool, mut item: ItemStruct) -> syn::Result<TokenStream> {
+fn structure(
+    kind: Kind,
+    paged: bool,
+    from: &Arguments,
+    mut item: ItemStruct,
+) -> syn::Result<TokenStream> {
     let name = item.ident.clone();
     let mut statics = TokenStream::new();
     let Fields::Named(fields) = &mut item.fields else {
@@ -134,6 +143,7 @@ fn structure(kind: Kind, paged: bool, mut item: ItemStruct) -> syn::Result<Token
         statics.extend(bounds(kind, &name, field)?);
     }
     if kind.is_written() {
+        statics.extend(conversion::implement(&name, from, &mut fields.named)?);
         statics.extend(crate::discloses::implement(&name, &mut fields.named));
     }
     let derives = [
@@ -354,25 +364,6 @@ pub(crate) fn documentation(attributes: &[Attribute]) -> Vec<String> {
         })
         .map(|line| line.strip_prefix(' ').unwrap_or(&line).trim_end().to_owned())
         .collect()
-}
-
-fn outer(ty: &Type) -> Option<String> {
-    match ty {
-        Type::Path(path) => path.path.segments.last().map(|segment| segment.ident.to_string()),
-        _ => None,
-    }
-}
-
-fn inner(ty: &Type) -> Option<Type> {
-    let Type::Path(path) = ty else { return None };
-    let syn::PathArguments::AngleBracketed(arguments) = &path.path.segments.last()?.arguments
-    else {
-        return None;
-    };
-    arguments.args.iter().find_map(|argument| match argument {
-        syn::GenericArgument::Type(ty) => Some(ty.clone()),
-        _ => None,
-    })
 }
 
 /// Converts `HeadOfService` to `head_of_service`, like serde.

@@ -8,10 +8,12 @@
 //! This crate is internal to the server, and any release may change its public items. Only the paths of
 //! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
+mod conversion;
 mod discloses;
 mod dto;
 mod op;
 mod rule;
+mod types;
 
 use proc_macro::TokenStream;
 
@@ -45,6 +47,10 @@ pub fn op(attribute: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// Constraints on a field are declared once, for the validation and the schema:
 /// `#[rule(len(1, 200))]`, `#[rule(items(0, 50))]`, `#[rule(range(1, 5))]`, `#[rule(pattern = "^[A-Z]+$")]`, `#[rule(nested)]`.
+///
+/// `#[dto(from(person: &Person))]` also implements `From<&Person>`; with further arguments it writes a function `new`.
+/// Each member is a copy of the one with the same name in the first argument, unless `#[value(..)]` gives an expression for it.
+/// A `String` is copied with `to_string`, a type whose name ends in `View` from a reference, and any other with `into`.
 ///
 /// A response is recorded as a read of each case that it names in a member `case_id`, or in one that is marked `#[case]`.
 #[proc_macro_attribute]

@@ -6,7 +6,7 @@ use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::problem::{Problem, ProblemCode};
-use permanence_http::values::{codes, kept, texts};
+use permanence_http::values::{codes, kept};
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Operations, Page, Patch,
     Path, Query, Reply, Routes, Tagged,
@@ -187,7 +187,7 @@ impl Clearable for PersonUpdate {
 }
 
 /// A person whom records refer to.
-#[dto]
+#[dto(from(person: &Person))]
 pub struct PersonView {
     /// Unique id.
     pub id: Uuid,
@@ -231,33 +231,12 @@ pub struct PersonView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updatePerson"]))]
+    #[value(operations(true))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
-}
-
-impl From<&Person> for PersonView {
-    fn from(person: &Person) -> Self {
-        Self {
-            id: person.id.into(),
-            reference: person.reference.clone(),
-            name: person.name.clone(),
-            kind: person.kind,
-            roles: texts(&person.roles),
-            team: person.team.clone(),
-            email: person.email.clone(),
-            phone: person.phone.clone(),
-            note: person.note.clone(),
-            left_on: person.left_on,
-            external_refs: person.external_refs.clone(),
-            daily_summary: person.daily_summary,
-            operations: operations(true),
-            created_at: person.created_at,
-            updated_at: person.updated_at,
-        }
-    }
 }
 
 /// List people

@@ -1,0 +1,24 @@
+//! Reads the type of a member as it is written.
+
+use syn::Type;
+
+/// `Option` for `Option<Uuid>`.
+pub(crate) fn outer(ty: &Type) -> Option<String> {
+    match ty {
+        Type::Path(path) => path.path.segments.last().map(|segment| segment.ident.to_string()),
+        _ => None,
+    }
+}
+
+/// `Uuid` for `Option<Uuid>`.
+pub(crate) fn inner(ty: &Type) -> Option<Type> {
+    let Type::Path(path) = ty else { return None };
+    let syn::PathArguments::AngleBracketed(arguments) = &path.path.segments.last()?.arguments
+    else {
+        return None;
+    };
+    arguments.args.iter().find_map(|argument| match argument {
+        syn::GenericArgument::Type(ty) => Some(ty.clone()),
+        _ => None,
+    })
+}
