@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::rulebook::{Panel, Policy};
-use permanence_core::{Answer, Capability, Effect, FactName, Facts, Finding};
+use permanence_core::{Answer, Capability, CouncilCode, Effect, FactName, Facts, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
-use permanence_store::StoreError;
+use permanence_store::{Conn, StoreError};
 
 use crate::calendar::Calendar;
 use crate::fact_sheet::{not_accepted, read_accepted};
@@ -30,6 +30,15 @@ impl CouncilContext {
     #[must_use]
     pub fn work(&self) -> Work {
         self.services.work(&self.caller)
+    }
+
+    /// Looks records of the council up by their keys; see [`Store::read`](permanence_store::Store::read).
+    pub async fn read<T: Send + 'static>(
+        &self,
+        work: impl AsyncFnOnce(&mut Conn, &CouncilCode) -> Result<T, StoreError>,
+    ) -> Result<T, ServiceError> {
+        let read = async |conn: &mut Conn| work(conn, &self.caller.council).await;
+        Ok(self.services.store.read(read).await?)
     }
 
     /// Runs a long computation, such as the evaluation of many children, where it delays no other request.

@@ -10,6 +10,7 @@ use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
 use crate::audit::changed::note_changed;
+use crate::pages::{one_more, page};
 use crate::{Audited, Caller, Creation, Idempotent, ServiceError, Subject};
 
 /// Checks whether a request applies to this version of a record.
@@ -70,6 +71,17 @@ impl Work {
     ) -> Result<T, ServiceError> {
         let Self { store, caller, .. } = self;
         store.list(async move |conn: &mut Conn| work(conn, &caller).await).await.map_err(E::into)
+    }
+
+    /// Reads a page of a list; `rows` is told how many rows to query. Also returns the key of the last row, if another page follows.
+    pub async fn page<R: Send + 'static, K>(
+        self,
+        limit: u16,
+        key: impl FnOnce(&R) -> K,
+        rows: impl AsyncFnOnce(&mut Conn, &Caller, i64) -> Result<Vec<R>, StoreError> + Send + 'static,
+    ) -> Result<(Vec<R>, Option<K>), ServiceError> {
+        let found = self.list(async move |conn, caller| rows(conn, caller, one_more(limit)).await);
+        Ok(page(found.await?, limit, key))
     }
 }
 

@@ -76,6 +76,14 @@ macro_rules! on {
 
 pub use on;
 
+/// The rows of a query, as [`on!`] loads them, or a [`StoreError`](crate::StoreError).
+#[macro_export]
+macro_rules! load {
+    ($conn:expr, $query:expr) => {
+        $crate::on!($conn, load($query)).map_err($crate::StoreError::from)
+    };
+}
+
 impl Conn {
     /// The connection; also available through [`Tx`].
     #[must_use]

@@ -22,6 +22,7 @@ pub mod coverage;
 pub mod cursor_keys;
 pub mod error;
 pub mod files;
+mod filters;
 pub mod idempotency;
 pub mod ids;
 pub mod keyed;
@@ -47,6 +48,7 @@ use futures_util::future::LocalBoxFuture;
 
 pub use conn::{Conn, Tx};
 pub use error::StoreError;
+pub use filters::Filters;
 pub use location::Location;
 pub use locked::Locked;
 pub use prepared::Prepared;

@@ -7,7 +7,6 @@ use permanence_core::Code;
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, distinct};
 use permanence_service::external::service::claim_in_txn;
-use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
 };
@@ -109,9 +108,7 @@ fn check_roles(context: &CouncilContext, roles: &[Code]) -> Result<(), ServiceEr
 }
 
 pub async fn get(context: &CouncilContext, id: PersonId) -> Result<Person, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| person_get(conn, council, id).await;
-    let found = context.services.store.read(read).await?;
+    let found = context.read(async |conn, council| person_get(conn, council, id).await).await?;
     found.filter(|person| may_see(context, person.kind)).ok_or(ServiceError::NotFound)
 }
 
@@ -155,13 +152,11 @@ pub async fn list(
             return Ok((Vec::new(), None));
         }
     }
-    let people = context
-        .work()
-        .list(async move |conn, caller| {
-            person_list(conn, &caller.council, &filter, after.as_ref(), one_more(limit)).await
-        })
-        .await?;
-    Ok(page(people, limit, |person| (folded(Some(&person.name)), person.id)))
+    let key = |person: &Person| (folded(Some(&person.name)), person.id);
+    let page = context.work().page(limit, key, async move |conn, caller, rows| {
+        person_list(conn, &caller.council, &filter, after.as_ref(), rows).await
+    });
+    page.await
 }
 
 /// Updates a person.

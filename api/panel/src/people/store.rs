@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::PersonId;
 use permanence_store::keyset::after;
 use permanence_store::schema::people;
-use permanence_store::{Conn, StoreError, code_fields, on, row};
+use permanence_store::{Conn, Filters as _, StoreError, code_fields, load, row};
 
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
 
@@ -38,15 +38,13 @@ pub async fn person_list_known(
     if ids.is_empty() && references.is_empty() {
         return Ok(Vec::new());
     }
-    Ok(on!(
+    load!(
         conn,
-        load(
-            people::table
-                .filter(people::council.eq(council.as_str()))
-                .filter(people::id.eq_any(ids).or(people::reference.eq_any(references)))
-                .select(Person::as_select())
-        )
-    )?)
+        people::table
+            .filter(people::council.eq(council.as_str()))
+            .filter(people::id.eq_any(ids).or(people::reference.eq_any(references)))
+            .select(Person::as_select())
+    )
 }
 
 pub async fn person_list(
@@ -58,31 +56,18 @@ pub async fn person_list(
 ) -> Result<Vec<Person>, StoreError> {
     use people::dsl;
     let kind: Vec<&str> = filter.kind.iter().map(|kind| kind.as_str()).collect();
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = dsl::people
-                .filter(dsl::council.eq(council.as_str()))
-                .order((dsl::name_key.asc(), dsl::id.asc()))
-                .select(Person::as_select())
-                .limit(limit)
-                .into_boxed::<Db>();
-            if let Some(reference) = &filter.reference {
-                query = query.filter(dsl::reference.eq(reference));
-            }
-            if !kind.is_empty() {
-                query = query.filter(dsl::kind.eq_any(&kind));
-            }
-            if !filter.team.is_empty() {
-                query = query.filter(dsl::team.eq_any(&filter.team));
-            }
-            if let Some(day) = filter.active_on {
-                query = query.filter(dsl::left_on.is_null().or(dsl::left_on.ge(day)));
-            }
-            if let Some((name, id)) = last {
-                query = query.filter(after((dsl::name_key, dsl::id), (name, id)));
-            }
-            query
-        })
-    )?)
+        dsl::people
+            .filter(dsl::council.eq(council.as_str()))
+            .order((dsl::name_key.asc(), dsl::id.asc()))
+            .select(Person::as_select())
+            .limit(limit)
+            .into_boxed::<Db>()
+            .filter_some(filter.reference.as_ref(), |it| dsl::reference.eq(it))
+            .filter_if(!kind.is_empty(), dsl::kind.eq_any(&kind))
+            .filter_if(!filter.team.is_empty(), dsl::team.eq_any(&filter.team))
+            .filter_some(filter.active_on, |day| dsl::left_on.is_null().or(dsl::left_on.ge(day)))
+            .filter_some(last, |(name, id)| after((dsl::name_key, dsl::id), (name, id)))
+    )
 }
