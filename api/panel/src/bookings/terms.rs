@@ -24,16 +24,19 @@ fn due_on(policy: &Policy, panel: &str, held_on: NaiveDate) -> Option<NaiveDate>
 }
 
 /// The edition for what is booked on a day for a sitting: the one in force on that day. A new edition does not reach a sitting
-/// whose papers it would make due before it began.
+/// whose papers it would make due before it began. The sitting's own edition applies if it gives more time, so that the deadline
+/// which the sitting shows is never too late.
 pub(crate) fn edition_for<'a>(
     context: &'a CouncilContext,
     booked_on: NaiveDate,
     (panel, held_on): (&str, NaiveDate),
 ) -> Result<&'a Policy, ServiceError> {
     let policy = context.policy(booked_on)?;
-    if policy.panel(Some(panel)).is_none() {
-        // A panel that a later edition adds can be booked ahead.
-        return context.policy(held_on.max(booked_on));
+    let of_sitting = context.policy(held_on.max(booked_on))?;
+    let deadlines = due_on(policy, panel, held_on).zip(due_on(of_sitting, panel, held_on));
+    // A panel that a later edition adds can be booked ahead.
+    if policy.panel(Some(panel)).is_none() || deadlines.is_some_and(|(own, shown)| own < shown) {
+        return Ok(of_sitting);
     }
     let eve = policy.rulebook.edition.effective_from.and_then(|day| day.pred_opt());
     let Some((eve, due)) = eve.zip(due_on(policy, panel, held_on)) else { return Ok(policy) };

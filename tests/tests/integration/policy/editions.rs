@@ -221,20 +221,28 @@ on_both_databases!(
     }
 
     async fn a_new_edition_does_not_move_the_deadline_of_a_booking(database: &TestDatabase) {
-        let mut new = edition("2026", json!({ "effective_from": "2026-03-01" }), "4 weeks", false);
-        new["panels"][0]["papers"]["on"] = json!("-14 calendar_days");
-        let library = library(vec![edition("2024", json!({}), "4 weeks", false), new]);
-        let app = server(database, &library, "2026-02-20T09:30:00Z").await;
-        let clerk = app.client("anytown", Role::PanelAdministrator);
-        let (case, sitting) =
-            (clerk.case("CH-1").id().await, clerk.sitting("2026-03-10").id().await);
-        let booking = clerk.booking(&case, &sitting, "permanent_fostering_match").id().await;
-        drop(app);
+        assert_deadline_after_change(database, "-14 calendar_days", "2026-03-03").await;
+    }
 
-        let app = server(database, &library, "2026-03-02T09:30:00Z").await;
-        let booking = head(&app).get(&format!("/bookings/{booking}")).ok().await;
-        let sitting = head(&app).get(&format!("/sittings/{sitting}")).ok().await;
-        assert_eq!(booking["dates"][0]["on"], "2026-03-03", "{booking}");
-        assert_eq!(sitting["sitting"]["dates"][0]["on"], "2026-03-03", "{sitting}");
+    async fn a_booking_gets_the_later_deadline_that_its_sitting_shows(database: &TestDatabase) {
+        assert_deadline_after_change(database, "-4 calendar_days", "2026-03-06").await;
     }
 );
+
+/// Books a case while papers are due 7 days before a sitting, and reads it after that period has changed.
+async fn assert_deadline_after_change(database: &TestDatabase, period: &str, due_on: &str) {
+    let mut new = edition("2026", json!({ "effective_from": "2026-03-01" }), "4 weeks", false);
+    new["panels"][0]["papers"]["on"] = json!(period);
+    let library = library(vec![edition("2024", json!({}), "4 weeks", false), new]);
+    let app = server(database, &library, "2026-02-20T09:30:00Z").await;
+    let clerk = app.client("anytown", Role::PanelAdministrator);
+    let (case, sitting) = (clerk.case("CH-1").id().await, clerk.sitting("2026-03-10").id().await);
+    let booking = clerk.booking(&case, &sitting, "permanent_fostering_match").id().await;
+    drop(app);
+
+    let app = server(database, &library, "2026-03-02T09:30:00Z").await;
+    let booking = head(&app).get(&format!("/bookings/{booking}")).ok().await;
+    let sitting = head(&app).get(&format!("/sittings/{sitting}")).ok().await;
+    assert_eq!(booking["dates"][0]["on"], due_on, "{booking}");
+    assert_eq!(sitting["sitting"]["dates"][0]["on"], due_on, "{sitting}");
+}
