@@ -7,6 +7,7 @@ panels:
 
 facts:
   is_disabled: { type: boolean, means: The child is disabled. }
+  is_urgent: { type: boolean, means: The admission was urgent. }
 
 clauses:
   - id: TRY-RARE
@@ -16,6 +17,8 @@ clauses:
   - { id: TRY-LATER, says: fine, when: { fact: became_looked_after_on, after: 2030-01-01 }, due: *heard }
   - { id: TRY-RETURNS, says: fine, due: { within: 6 calendar_months, of: placement_order_on, met_by: placed_for_adoption_on } }
   - { id: TRY-RECORDED, says: fine, when: { fact: is_disabled, recorded: true, is: true }, due: *heard }
+  - { id: TRY-ASKED, says: fine, when: { fact: is_urgent, is: true }, due: *heard }
+  - { id: TRY-ASKS, says: fine, requires: { fact: is_urgent, recorded: true } }
   - { id: TRY-UNKNOWN, says: their records lack is_disabled, when: { fact: is_disabled, is: true }, due: *heard }
   - { id: TRY-AGE, says: its condition on age never holds, when: { fact: age, at_least: 16, at_most: 15 }, due: *heard }
   - { id: TRY-CODES, says: its condition on option never holds, when: { fact: option, is: adoption, is_not: adoption }, due: *heard }

@@ -10,6 +10,7 @@ const MISLEADING: &[(&str, &str, &str)] = &[
         "has_all",
     ),
     ("of: match_agreed_on", "of: permanence_plan_on", "Write option_chosen_on"),
+    ("of: match_agreed_on", "of: placement_started_on", "earlier_counts: false"),
     ("of: match_agreed_on", "of: review_on", "last: review_on, of: reviews"),
     ("of: match_agreed_on", "of: adoption_plan_on", "no record gives adoption_plan_on"),
     ("    responsible: iro_manager", "    effective_from: 2026-01-01", "clocks: new"),

@@ -21,7 +21,7 @@ use crate::cli::Failure;
 pub(super) enum Mode {
     /// Those that no invented life has, such as the fields of forms and what staff enter by hand.
     Usual,
-    /// The same, but staff have entered nothing by hand.
+    /// The same, but staff have entered by hand only what another clause asks for.
     WithoutEntries,
     /// The same as usual, in lives that are varied.
     Varied,
@@ -116,6 +116,19 @@ impl<'a> Cases<'a> {
         condition.settled(&Context::new(self.trial.policy, question.as_of, &question.facts))
     }
 
+    /// Whether another clause requires the fact, so that staff are asked for it.
+    fn is_asked_for(&self, name: &FactName) -> bool {
+        let mut required = BTreeSet::new();
+        for rule in self.trial.policy.rules_about_children() {
+            if let Mechanism::MustBeRecorded(must) = &rule.rule
+                && !rule.clauses.contains(&self.clause.id)
+            {
+                must.requires.facts(&mut required);
+            }
+        }
+        required.contains(name)
+    }
+
     /// One case for each invented child, with what the clause does.
     pub fn round(&mut self, mode: Mode) -> Result<Vec<(Question, Verdict)>, Failure> {
         let Trial { policy, survey, children, .. } = self.trial;
@@ -134,7 +147,9 @@ impl<'a> Cases<'a> {
         drawn.retain(|name| match mode {
             _ if is_technical(name) || is_of_lives(name) => false,
             Mode::Usual => !is_answer(name),
-            Mode::WithoutEntries => !is_answer(name) && !origin(policy, name).is_by_hand(),
+            Mode::WithoutEntries => {
+                !is_answer(name) && (!origin(policy, name).is_by_hand() || self.is_asked_for(name))
+            }
             Mode::Varied => true,
         });
         let (kept, mut results) = (&self.reads - &drawn, Vec::new());

@@ -33,7 +33,7 @@ pub(super) fn fault(cases: &Cases<'_>, results: &Results) -> Option<String> {
     if let Some(asked) = cases.rules.iter().find_map(|rule| demand(rule)) {
         if never(|it| it.fires) {
             return Some(format!(
-                "it never fires, because every case that it applies to meets it by {asked}, or it stops applying before it is due."
+                "it never fires, because every case that it applies to meets it by {asked}, or it stops applying before it is due. In a deadline, see whether of and met_by are swapped."
             ));
         }
         // The step that meets a deadline can also end the clause.
@@ -97,7 +97,7 @@ pub(super) fn mostly_unknown(cases: &Cases<'_>, results: &Results) -> Option<Str
     let (unknown, fired) = (unknown.count(), count(results, |it| it.fires));
     (unknown * 4 >= results.len() && count(results, is_unknown) > 0 && fired * 10 <= unknown).then(|| {
         format!(
-            "it cannot be known for {unknown} of {CHILDREN} invented children, because their records lack {}. When it is due, they are under missing data. To count a fact that is not recorded as no, add recorded: true to its test.",
+            "if staff enter nothing by hand, it cannot be known for {unknown} of {CHILDREN} invented children, because their records lack {}. When it is due, they are under missing data. If staff are to enter the fact for each child, keep this clause, and add one that asks for it: requires: {{ fact: …, recorded: true }}. If they enter only a yes, add recorded: true to the test here; it then never lists a child without the fact.",
             missing(results)
         )
     })

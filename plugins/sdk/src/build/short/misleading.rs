@@ -1,6 +1,7 @@
 //! Words that are valid, but seldom mean what their author expects. Each gets a warning that names the right one.
 
 use chrono::NaiveDate;
+use permanence_core::FactName;
 use permanence_core::contract::{Origin, fact};
 use permanence_core::facts::closest_word;
 use permanence_core::statute;
@@ -13,6 +14,9 @@ use crate::build::yaml::Node;
 /// The facts that a booking gets only once it exists.
 const AFTER_BOOKING: [&str; 5] =
     [fact::DOCUMENTS, fact::LEGAL_ADVICE, fact::PRESENT, fact::ATTENDED, fact::CHAIR];
+
+/// The dates that start a clock again at each move.
+const MOVES: [&str; 2] = [fact::PLACEMENT_STARTED_ON, "last_move_on"];
 
 impl Expansion<'_> {
     pub(super) fn warn_of_clause(&mut self, clause: &Node) {
@@ -72,6 +76,16 @@ impl Expansion<'_> {
             && clock.get("earlier_counts").and_then(Node::word) != Some("true")
         {
             let text = "say how old a hearing or a meeting may be, or an old one also meets each later date. Add not_earlier_than with a period, or earlier_counts: true.";
+            self.draft.report.warn(&met.at, text);
+        }
+        let start = clock.get("within").and(clock.get("of")).and_then(Node::word);
+        if let Some(met) = clock.get("met_by").filter(|_| clock.get("earlier_counts").is_none())
+            && start.is_some_and(|start| MOVES.contains(&start))
+            && met
+                .typed()
+                .is_ok_and(|it: FactName| self.is_single_date(&it) && !self.recurs(it.as_str()))
+        {
+            let text = "a date from before the move also meets this deadline. Add earlier_counts: false, or true if that is meant.";
             self.draft.report.warn(&met.at, text);
         }
         let tested = clause.get("when").map(Node::all).unwrap_or_default();

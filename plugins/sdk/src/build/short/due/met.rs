@@ -178,7 +178,7 @@ impl Expansion<'_> {
     }
 
     /// Whether a date can be left over from an earlier period of care.
-    fn is_single_date(&self, fact: &FactName) -> bool {
+    pub(in crate::build::short) fn is_single_date(&self, fact: &FactName) -> bool {
         let has_scope = self.own_fact(fact.as_str()).is_some_and(|it| it.get("scope").is_some());
         !has_scope
             && !self.is_imported(fact.as_str())
