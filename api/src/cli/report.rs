@@ -3,6 +3,7 @@
 mod earlier;
 mod page;
 mod sheets;
+mod steps;
 pub(super) mod work;
 
 use std::io::Write;

@@ -28,7 +28,10 @@ pub(super) fn settle(
     leave_out_untracked(rule, question, answer);
     if let Some(limit) = limit {
         let now = Context::new(policy, question.as_of, &question.facts);
-        answer.findings.iter_mut().for_each(|finding| silence::settle(&now, rule, finding));
+        for finding in &mut answer.findings {
+            silence::settle(&now, rule, finding);
+            silence::doubt_if_never_recorded(&now, rule, finding);
+        }
         let mut is_of_records = last_day::is_of_records(&question.facts);
         if let Some(last) = last_day::of(question, &limit.reads) {
             is_of_records = true;

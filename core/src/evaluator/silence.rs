@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use crate::code::{FactName, snake};
 use crate::contract::fact;
 use crate::evaluation::{Certainty, Finding};
-use crate::facts::FactType;
+use crate::facts::{FactType, FactValue};
 use crate::mechanism::{Context, Mechanism};
-use crate::rulebook::Rule;
+use crate::rulebook::{Rule, Step};
 use crate::vocabulary::Supplier;
 
 /// Removes the doubt of a finding about steps that would be on record if they had been taken.
@@ -17,7 +17,9 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     if finding.missing.is_empty() || was_due_before {
         return;
     }
-    let steps = steps(context, rule);
+    let mut steps: BTreeSet<FactName> =
+        meeting(rule).iter().flat_map(|name| context.would_settle(name)).collect();
+    steps.retain(|name| is_step(context, name) && context.is_absent(name));
     finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
     if finding.missing.is_empty() {
         let mut anchors = finding.evidence.keys().filter_map(|it| FactName::new(snake(it)).ok());
@@ -26,25 +28,54 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     }
 }
 
-/// The dates that would meet a rule, and that the care history does not give.
-fn steps(context: &Context<'_>, rule: &Rule) -> BTreeSet<FactName> {
+/// Makes a finding unknown if its step is on record for no child. The lack of a record then proves nothing.
+pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, finding: &mut Finding) {
+    let on_record = context.facts().list(Step::ON_RECORD);
+    if rule.step.is_none() || on_record.is_empty() {
+        return;
+    }
+    let sources = |name: &FactName| match context.policy().dictionary().derived_from(name.as_str())
+    {
+        Some(from) => from.to_vec(),
+        None => vec![name.clone()],
+    };
+    let mut steps: BTreeSet<FactName> = meeting(rule).iter().flat_map(sources).collect();
+    steps.retain(|name| is_step(context, name) && *name != Step::TRACKED_FROM);
+    if let Mechanism::DueDate(due) = &rule.rule {
+        // A derived step may read the day from which its time limit runs.
+        let starts: BTreeSet<FactName> = due.from.iter().flat_map(|it| sources(&it.fact)).collect();
+        if !steps.is_subset(&starts) {
+            steps.retain(|name| !starts.contains(name));
+        }
+    }
+    let is_recorded = |name: &FactName| on_record.contains(&FactValue::Text(name.to_string()));
+    if !steps.is_empty() && !steps.iter().any(is_recorded) {
+        finding.certainty = Certainty::CannotBeKnown;
+        finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
+        finding.missing.extend(steps.iter().map(FactName::camel));
+    }
+}
+
+/// The facts that would meet a rule.
+fn meeting(rule: &Rule) -> BTreeSet<FactName> {
     let mut named: BTreeSet<FactName> = rule.settled_by.iter().cloned().collect();
     match &rule.rule {
         Mechanism::DueDate(due) => named.extend(due.met_facts().cloned()),
         Mechanism::MustBeRecorded(must) => must.requires.facts(&mut named),
         _ => {}
     }
+    named
+}
+
+/// Whether a fact has dates that the care history does not give.
+fn is_step(context: &Context<'_>, name: &FactName) -> bool {
     let dictionary = context.policy().dictionary();
-    let is_step = |name: &FactName| {
-        dictionary.get(name.as_str()).is_some_and(|fact| has_days(&fact.kind))
-            && context.is_absent(name)
-            && *name != fact::REVIEW_ON
-            && !matches!(
-                dictionary.vocabulary().supplier(name.as_str()),
-                Some(Supplier::Case | Supplier::CareHistory)
-            )
-    };
-    named.iter().flat_map(|name| context.would_settle(name)).filter(is_step).collect()
+    dictionary.get(name.as_str()).is_some_and(|fact| has_days(&fact.kind))
+        && *name != fact::REVIEW_ON
+        && !matches!(
+            dictionary.vocabulary().supplier(name.as_str()),
+            Some(Supplier::Case | Supplier::CareHistory)
+        )
 }
 
 fn has_days(kind: &FactType) -> bool {

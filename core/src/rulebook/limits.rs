@@ -26,6 +26,8 @@ pub enum Step {
 impl Step {
     /// The fact with the day from which a council tracks its steps.
     pub const TRACKED_FROM: &'static str = "steps_tracked_from";
+    /// The fact with the names of the facts that any child has. If it is given, no other step is taken as tracked.
+    pub const ON_RECORD: &'static str = "steps_on_record";
 }
 
 /// A rule on due dates or drift.

@@ -97,7 +97,7 @@ impl Sheet<'_> {
         if name == fact::OPTION && !said.value.is_null() {
             return Ok(said.source == FROM_TABLE || entered_on(said) <= self.as_of);
         }
-        if is_not_yet(&told.value) {
+        if is_not_yet(&told.value) || told.value.as_array().is_some_and(Vec::is_empty) {
             return Ok(false);
         }
         // A table is a picture of one day: it must not hide what users record, and its "none" must not hide anything.

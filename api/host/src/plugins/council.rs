@@ -34,6 +34,7 @@ pub struct Council {
     plugin: PluginIdentity,
     handle: Option<Arc<Handle>>,
     steps_tracked_from: OnceLock<NaiveDate>,
+    steps_on_record: OnceLock<FactValue>,
 }
 
 /// Identifies the library or rulebook file that assessed a record; stored with every decision.
@@ -83,7 +84,15 @@ impl Council {
         let policy = Arc::new(policy);
         let schemas = Arc::new(Schemas::new(Arc::clone(&policy)));
         let (document, handle) = (document.into(), handle.map(Arc::new));
-        Self { schemas, policy, document, plugin, handle, steps_tracked_from: OnceLock::new() }
+        Self {
+            schemas,
+            policy,
+            document,
+            plugin,
+            handle,
+            steps_tracked_from: OnceLock::new(),
+            steps_on_record: OnceLock::new(),
+        }
     }
 
     /// The same rules and code, ready for the settings of another configuration.
@@ -95,6 +104,7 @@ impl Council {
             plugin: self.plugin.clone(),
             handle: self.handle.clone(),
             steps_tracked_from: OnceLock::new(),
+            steps_on_record: OnceLock::new(),
         }
     }
 
@@ -111,6 +121,12 @@ impl Council {
     /// Sets the day from which the council's own process steps are tracked in stored cases. The first call counts.
     pub fn track_steps_from(&self, day: NaiveDate) {
         self.steps_tracked_from.get_or_init(|| day);
+    }
+
+    /// Limits the tracked steps to those that these facts show. The first call counts.
+    pub fn track_only(&self, facts: impl IntoIterator<Item = FactName>) {
+        let names = facts.into_iter().map(|name| FactValue::Text(name.to_string()));
+        self.steps_on_record.get_or_init(|| FactValue::List(names.collect()));
     }
 
     pub fn has_tracking_day(&self) -> bool {
@@ -168,6 +184,11 @@ impl Council {
             && let Ok(name) = FactName::new(Step::TRACKED_FROM)
         {
             facts.insert(name, FactValue::Date(*day));
+        }
+        if let Some(names) = self.steps_on_record.get()
+            && let Ok(name) = FactName::new(Step::ON_RECORD)
+        {
+            facts.insert(name, names.clone());
         }
         let edition = self
             .policy

@@ -29,7 +29,7 @@ use permanence_store::{CaseScope, Store, migrations};
 use serde_json::Value;
 use tokio::signal::unix::{SignalKind, signal};
 
-use super::{Options, Problem, Report, first_problems};
+use super::{Options, Problem, Report, first_problems, steps};
 use crate::cli::remote::{Content, FileToSend};
 use crate::cli::{Failure, import};
 
@@ -189,26 +189,10 @@ async fn report(options: &Options, context: &CouncilContext) -> Result<Report, F
         problems.retain(|it| !it.issue.file.as_deref().is_some_and(is_own));
     }
     require_children(&result, &problems)?;
-    // Without a record of any step, the lack of one proves nothing.
-    let has_steps =
-        |it: &Section| matches!(it.table, Some(Table::Decisions | Table::Facts)) && it.used > 0;
-    match options.steps_tracked_from {
-        Some(day) if result.sections.iter().any(has_steps) => {
-            context.council.track_steps_from(day);
-            writeln!(
-                stderr(),
-                "From {day}, every hearing, meeting or other step that the tables lack counts as not done."
-            )?;
-        }
-        Some(_) => writeln!(
-            stderr(),
-            "--steps-tracked-from has no effect: no file has the council's own steps."
-        )?,
-        None => {}
-    }
+    let as_of = options.as_of.unwrap_or_else(|| context.services.today());
+    steps::track(context, options.steps_tracked_from, &result.sections, as_of).await?;
     writeln!(stderr(), "Checking the time limits of each child ...")?;
-    let mut question =
-        WeeklyQuestion::on(options.as_of.unwrap_or_else(|| context.services.today()));
+    let mut question = WeeklyQuestion::on(as_of);
     question.window.weeks = options.weeks;
     Ok(Report {
         policy: context.policy(question.window.as_of)?.clone(),

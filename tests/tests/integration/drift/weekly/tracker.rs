@@ -300,3 +300,28 @@ fn a_step_that_no_file_shows_is_one_sentence_and_old_data_is_named_under_a_polic
             .contains("SOM-TRACKER-01")
     );
 }
+
+#[test]
+fn only_the_kinds_of_step_that_a_table_shows_are_judged() {
+    let folder = folder();
+    let mut new = Command::new(library("permanence"));
+    new.args(["rulebook", "new", "anytown"]).current_dir(&folder);
+    assert!(new.output().unwrap().status.success());
+    for (table, judged) in [
+        ("reference,fact,value\nD01,shobpaDecisionOn,01/11/2023\n", [false, false]),
+        ("reference,fact,value\nD01,planningMeetings,05/06/2023\n", [true, false]),
+        ("reference,decidedOn,outcome\nD01,05/09/2023,agreed\n", [false, true]),
+    ] {
+        std::fs::write(folder.path().join("in/steps.csv"), table).unwrap();
+        let printed = report(
+            &folder,
+            "--rulebook anytown.yaml --steps-tracked-from 2023-01-01 --as-of 2026-03-02 --out week.csv",
+        );
+        assert!(!printed.contains("has no effect"), "{printed}");
+        let list = std::fs::read_to_string(folder.path().join("week.csv")).unwrap();
+        for (clause, is_judged) in ["ANY-MEETING-01", "ANY-PLAN-01"].into_iter().zip(judged) {
+            assert_eq!(list.contains(clause), is_judged, "{clause}: {table}{printed}");
+            assert!(is_judged || printed.matches(clause).count() == 1, "{clause}: {printed}");
+        }
+    }
+}
