@@ -15,7 +15,7 @@ use crate::retention::{self, Retention};
 use crate::views_people::CasePersonEntry;
 
 /// The child whom a record is about.
-#[dto]
+#[dto(from(case: &Case))]
 pub struct ChildName {
     /// The council's reference for the case.
     #[rule(len(1, 100))]
@@ -31,18 +31,8 @@ pub struct ChildName {
     pub family_name: Option<String>,
 }
 
-impl From<&Case> for ChildName {
-    fn from(case: &Case) -> Self {
-        Self {
-            reference: case.reference.clone(),
-            given_name: case.given_name.clone(),
-            family_name: case.family_name.clone(),
-        }
-    }
-}
-
 /// A child's case.
-#[dto]
+#[dto(from(case: &Case))]
 pub struct CaseView {
     /// Unique id.
     #[case]
@@ -92,6 +82,7 @@ pub struct CaseView {
     pub source: String,
     /// Ids of the case in other systems.
     #[rule(items(0, 1000))]
+    #[value(case.external_refs())]
     pub external_refs: Vec<ExternalRef>,
     /// Whether the case is hidden from everyone without access to it.
     #[schema(example = false)]
@@ -99,55 +90,31 @@ pub struct CaseView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateCase", "createBooking"]))]
+    #[value(operations(case))]
     pub operations: Operations,
     /// The case into which this one was merged.
+    #[value(merged_into(case).map(Into::into))]
     pub merged_into_id: Option<Uuid>,
     /// The duplicates that were merged into this case, the latest at the end.
     #[rule(items(0, 1000))]
+    #[value(duplicates(case).iter().map(|it| it.id.into()).collect())]
     pub duplicate_ids: Vec<Uuid>,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
     /// How long the case must be kept. In a list it is null, unless `disposalDueOn` or `adopted` filters the list.
+    #[value(None)]
     pub retention: Option<CaseRetention>,
     /// The child's people, the social worker first.
     #[rule(items(0, 100))]
+    #[value(case_people::of(case).into_iter().map(Into::into).collect())]
     pub people: Vec<CasePersonEntry>,
     /// Version, to send as `If-Match` when changing the case.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
+    #[value(ETag::version(case.version).as_str().to_owned())]
     pub etag: String,
-}
-
-impl From<&Case> for CaseView {
-    fn from(case: &Case) -> Self {
-        Self {
-            id: case.id.into(),
-            reference: case.reference.clone(),
-            given_name: case.given_name.clone(),
-            family_name: case.family_name.clone(),
-            date_of_birth: case.date_of_birth,
-            sex: case.sex.clone(),
-            social_worker: case.social_worker.clone(),
-            team: case.team.clone(),
-            service: case.service.clone(),
-            status: case.status,
-            closed_on: case.closed_on,
-            closed_reason: case.closed_reason.clone(),
-            source: case.source.clone(),
-            external_refs: case.external_refs(),
-            restricted: case.restricted,
-            operations: operations(case),
-            merged_into_id: merged_into(case).map(Into::into),
-            duplicate_ids: duplicates(case).iter().map(|it| it.id.into()).collect(),
-            created_at: case.created_at,
-            updated_at: case.updated_at,
-            retention: None,
-            people: case_people::of(case).into_iter().map(Into::into).collect(),
-            etag: ETag::version(case.version).as_str().to_owned(),
-        }
-    }
 }
 
 impl CaseView {
@@ -158,12 +125,7 @@ impl CaseView {
     /// The current state of the case, with its retention and its version.
     pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
         let retention = retention::service::get(services, caller, case).await?;
-        Ok(Self::tagged_with(case, &retention))
-    }
-
-    /// The same for a case whose retention is known.
-    pub(crate) fn tagged_with(case: &Case, retention: &Retention) -> Tagged<Self> {
-        Tagged::with_tag(Self::new(case, retention), tag(case, retention))
+        Ok(Tagged::with_tag(Self::new(case, &retention), tag(case, &retention)))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::dto;
-use permanence_http::{Operations, Tagged};
+use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::access::record::WITH_POST;
 use permanence_service::rights::Right;
 use uuid::Uuid;
@@ -11,7 +11,7 @@ use super::record::CaseAccess;
 use super::service::Restriction;
 
 /// Access of a person to a restricted case, or their exclusion from a case.
-#[dto]
+#[dto(from(access: &CaseAccess))]
 pub struct CaseAccessView {
     /// Unique id.
     pub id: Uuid,
@@ -32,6 +32,7 @@ pub struct CaseAccessView {
     /// The caller who gave it, by the `sub` claim of their token.
     #[rule(len(1, 500))]
     #[schema(example = "head-2")]
+    #[value(access.granted_by.trim_start_matches(WITH_POST).to_owned())]
     pub granted_by: String,
     /// End of the access; null if it is open-ended.
     pub until_at: Option<DateTime<Utc>>,
@@ -40,14 +41,17 @@ pub struct CaseAccessView {
     /// Version, to send as `If-Match` when taking the access back.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
+    #[value(ETag::version(access.version).as_str().to_owned())]
     pub etag: String,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["revokeCaseAccess"]))]
+    #[value(operations(access))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Whether it counts only while the case names the person.
+    #[value(access.ends_with_post())]
     pub ends_with_post: bool,
 }
 
@@ -74,30 +78,6 @@ pub struct CaseRestriction {
     pub readers: Vec<String>,
 }
 
-impl From<&CaseAccess> for CaseAccessView {
-    fn from(access: &CaseAccess) -> Self {
-        Self {
-            id: access.id.into(),
-            case_id: access.case_id.into(),
-            person: access.person.clone(),
-            reason: access.reason.clone(),
-            emergency: access.emergency,
-            excluded: access.excluded,
-            granted_by: access.granted_by.trim_start_matches(WITH_POST).to_owned(),
-            ends_with_post: access.ends_with_post(),
-            until_at: access.until_at,
-            revoked_at: access.revoked_at,
-            etag: permanence_http::ETag::version(access.version).as_str().to_owned(),
-            operations: Operations::of([(
-                "revokeCaseAccess",
-                Right::AccessManage,
-                access.revoked_at.is_none(),
-            )]),
-            created_at: access.created_at,
-        }
-    }
-}
-
 pub(super) fn shown(restriction: &Restriction, readers: Vec<String>) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
     let (exclusions, access) =
@@ -111,4 +91,8 @@ pub(super) fn shown(restriction: &Restriction, readers: Vec<String>) -> Tagged<C
         readers,
     };
     Tagged::computed(view, case.version)
+}
+
+fn operations(access: &CaseAccess) -> Operations {
+    Operations::of([("revokeCaseAccess", Right::AccessManage, access.revoked_at.is_none())])
 }

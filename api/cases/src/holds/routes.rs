@@ -52,7 +52,7 @@ pub struct HoldCreate {
 }
 
 /// An order not to remove data.
-#[dto]
+#[dto(from(hold: &Hold, today: NaiveDate))]
 pub struct HoldView {
     /// Unique id.
     pub id: Uuid,
@@ -63,9 +63,11 @@ pub struct HoldView {
     #[schema(example = "An inquiry has asked for the records.")]
     pub reason: String,
     /// Last day; null if it lasts until it is released.
+    #[value(hold.until_on)]
     pub until: Option<NaiveDate>,
     /// Whether it applies today.
     #[schema(example = true)]
+    #[value(hold.is_in_force(today))]
     pub in_force: bool,
     /// The caller who placed it.
     #[rule(len(1, 500))]
@@ -80,32 +82,15 @@ pub struct HoldView {
     /// Its version, for `If-Match`.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
+    #[value(ETag::version(hold.version).as_str().to_owned())]
     pub etag: String,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["releaseHold"]))]
+    #[value(Operations::of([("releaseHold", Right::RetentionManage, hold.is_in_force(today))]))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
-}
-
-impl HoldView {
-    fn new(hold: &Hold, today: NaiveDate) -> Self {
-        let in_force = hold.is_in_force(today);
-        Self {
-            id: hold.id.into(),
-            case_id: hold.case_id.map(Into::into),
-            reason: hold.reason.clone(),
-            until: hold.until_on,
-            in_force,
-            placed_by: hold.placed_by.clone(),
-            released_by: hold.released_by.clone(),
-            released_at: hold.released_at,
-            etag: ETag::version(hold.version).as_str().to_owned(),
-            operations: Operations::of([("releaseHold", Right::RetentionManage, in_force)]),
-            created_at: hold.created_at,
-        }
-    }
 }
 
 /// Place a hold

@@ -29,11 +29,12 @@ pub enum FindingChange {
 }
 
 /// One of the two policies.
-#[dto]
+#[dto(from(side: &Side))]
 pub struct ComparedSide {
     /// Council code.
     #[rule(len(1, 80))]
     #[schema(example = "anytown")]
+    #[value(side.council.code().to_string())]
     pub council: String,
     /// The edition that was evaluated.
     #[rule(len(1, 80))]
@@ -42,7 +43,7 @@ pub struct ComparedSide {
 }
 
 /// A finding that differs between the two policies; each side cites its own clauses.
-#[dto]
+#[dto(from(difference: Difference))]
 pub struct FindingDifference {
     /// Code of the finding, or of a group of codes that differ only in name.
     #[rule(len(1, 80))]
@@ -51,13 +52,15 @@ pub struct FindingDifference {
     /// How it differs under the other policy.
     pub change: FindingChange,
     /// The finding under this council's policy; null for `appears`.
+    #[value(difference.own)]
     pub own: Option<Finding>,
     /// The finding under the other policy; null for `vanishes`.
+    #[value(difference.other)]
     pub other: Option<Finding>,
 }
 
 /// A date result that differs between the two policies.
-#[dto]
+#[dto(from(day: DayDiffers))]
 pub struct DayDifference {
     /// Name of the result.
     #[rule(len(1, 80))]
@@ -70,13 +73,14 @@ pub struct DayDifference {
 }
 
 /// A date with the clauses that produced it.
-#[dto]
+#[dto(from(day: NamedDay))]
 pub struct ComparedDay {
     /// The date.
     pub on: NaiveDate,
     /// Local time with its offset, if the result is a date and time.
     #[rule(len(1, 40))]
     #[schema(example = "2026-03-05T13:00:00+00:00")]
+    #[value(day.at)]
     pub local_time: Option<String>,
     /// Clauses that produced it.
     #[rule(items(0, 200))]
@@ -122,7 +126,7 @@ pub struct CodeComparison {
 }
 
 /// A case whose findings differ.
-#[dto]
+#[dto(from(case: CaseCompared))]
 pub struct CaseComparison {
     /// Id of the case.
     pub case_id: Uuid,
@@ -132,6 +136,7 @@ pub struct CaseComparison {
     pub reference: String,
     /// Findings that differ.
     #[rule(items(1, 1000))]
+    #[value(views(case.findings.differences))]
     pub differences: Vec<FindingDifference>,
 }
 
@@ -253,12 +258,6 @@ fn unread(facts: Unread) -> Vec<UnreadFact> {
     facts.into_iter().map(|(fact, code)| UnreadFact { fact, code }).collect()
 }
 
-impl From<&Side> for ComparedSide {
-    fn from(side: &Side) -> Self {
-        Self { council: side.council.code().to_string(), edition: side.edition.clone() }
-    }
-}
-
 impl From<Change> for FindingChange {
     fn from(change: Change) -> Self {
         match change {
@@ -266,43 +265,6 @@ impl From<Change> for FindingChange {
             Change::Vanishes => Self::Vanishes,
             Change::Moves => Self::Moves,
             Change::Changes => Self::Changes,
-        }
-    }
-}
-
-impl From<Difference> for FindingDifference {
-    fn from(difference: Difference) -> Self {
-        Self {
-            code: difference.code.to_string(),
-            change: difference.change.into(),
-            own: difference.own,
-            other: difference.other,
-        }
-    }
-}
-
-impl From<DayDiffers> for DayDifference {
-    fn from(day: DayDiffers) -> Self {
-        Self {
-            name: day.name,
-            own: day.own.map(ComparedDay::from),
-            other: day.other.map(ComparedDay::from),
-        }
-    }
-}
-
-impl From<NamedDay> for ComparedDay {
-    fn from(day: NamedDay) -> Self {
-        Self { on: day.on, local_time: day.at, clauses: texts(&day.clauses) }
-    }
-}
-
-impl From<CaseCompared> for CaseComparison {
-    fn from(case: CaseCompared) -> Self {
-        Self {
-            case_id: *case.case_id.as_uuid(),
-            reference: case.reference,
-            differences: views(case.findings.differences),
         }
     }
 }

@@ -6,7 +6,6 @@ use permanence_cases::views::ChildName;
 use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::{Code, Effect, Finding};
 use permanence_http::Operations;
-use permanence_http::values::texts;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
@@ -16,7 +15,7 @@ use uuid::Uuid;
 use super::record::{ExceptionReport, ExceptionReportStatus, SignOff, Signature};
 
 /// An exception report on an overdue child.
-#[dto]
+#[dto(from(report: &ExceptionReport, names: &Names))]
 pub struct ExceptionReportView {
     /// Unique id.
     pub id: Uuid,
@@ -54,24 +53,30 @@ pub struct ExceptionReportView {
     /// Warnings on the signatures: `post_not_held` and `signature_not_counted`.
     #[rule(items(0, 200))]
     #[schema(example = json!([]))]
+    #[value(warnings(report))]
     pub findings: Vec<Finding>,
     /// Edition of the policy that produced the finding.
     #[rule(len(1, 80))]
     #[schema(example = "1")]
+    #[value(report.judged_by.edition.clone())]
     pub edition: String,
     /// Id of the council's plugin.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
+    #[value(report.judged_by.plugin_id.clone())]
     pub plugin: String,
     /// SHA-256 of the plugin.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    #[value(report.judged_by.plugin_digest.clone())]
     pub plugin_sha256: String,
     /// The child.
+    #[value(names.case(report.case_id).map(ChildName::from))]
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["signOffExceptionReport"]))]
+    #[value(operations(report))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
@@ -80,7 +85,7 @@ pub struct ExceptionReportView {
 }
 
 /// A signature on a report.
-#[dto]
+#[dto(from(signature: &Signature))]
 pub struct SignatureView {
     /// Role that signed.
     #[rule(len(1, 80))]
@@ -99,13 +104,15 @@ pub struct SignatureView {
     /// The post, if that user does not hold it.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
+    #[value(OnBehalfView::all(&signature.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Whether it counts. One person's signatures never count for two posts.
+    #[value(!signature.set_aside)]
     pub counts: bool,
 }
 
 /// The policy's answer on the signatures of a report.
-#[dto]
+#[dto(from(sign_off: &SignOff))]
 pub struct SignOffView {
     /// Roles that still have to sign.
     #[rule(items(0, 50))]
@@ -118,37 +125,6 @@ pub struct SignOffView {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-EXCEPTION-09"]))]
     pub clauses: Vec<String>,
-}
-
-impl ExceptionReportView {
-    pub fn new(report: &ExceptionReport, names: &Names) -> Self {
-        Self {
-            id: report.id.into(),
-            case_id: report.case_id.into(),
-            code: report.code.to_string(),
-            clauses: texts(&report.clauses),
-            finding: report.finding.clone(),
-            as_of: report.as_of,
-            reasons: report.reasons.clone(),
-            plan: report.plan.clone(),
-            accepted_until: report.accepted_until,
-            status: report.status,
-            signatures: report.signatures.iter().map(SignatureView::from).collect(),
-            sign_off: (&report.sign_off).into(),
-            findings: warnings(report),
-            edition: report.judged_by.edition.clone(),
-            plugin: report.judged_by.plugin_id.clone(),
-            plugin_sha256: report.judged_by.plugin_digest.clone(),
-            child: names.case(report.case_id).map(ChildName::from),
-            operations: Operations::of([(
-                "signOffExceptionReport",
-                Right::ExceptionsWrite,
-                report.status.after(ExceptionReportMove::Sign).is_some(),
-            )]),
-            created_at: report.created_at,
-            updated_at: report.updated_at,
-        }
-    }
 }
 
 /// The warnings on the signatures of a report, with the clauses that ask for them.
@@ -169,25 +145,7 @@ fn warnings(report: &ExceptionReport) -> Vec<Finding> {
     report.signatures.iter().filter(stands).filter_map(warning).collect()
 }
 
-impl From<&Signature> for SignatureView {
-    fn from(signature: &Signature) -> Self {
-        Self {
-            role: signature.role.to_string(),
-            name: signature.name.clone(),
-            signed_at: signature.signed_at,
-            recorded_by: signature.recorded_by.clone(),
-            on_behalf: OnBehalfView::all(&signature.on_behalf),
-            counts: !signature.set_aside,
-        }
-    }
-}
-
-impl From<&SignOff> for SignOffView {
-    fn from(sign_off: &SignOff) -> Self {
-        Self {
-            missing: texts(&sign_off.missing),
-            results: Value::Object(sign_off.results.clone()),
-            clauses: texts(&sign_off.clauses),
-        }
-    }
+fn operations(report: &ExceptionReport) -> Operations {
+    let can_be_signed = report.status.after(ExceptionReportMove::Sign).is_some();
+    Operations::of([("signOffExceptionReport", Right::ExceptionsWrite, can_be_signed)])
 }

@@ -10,7 +10,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, created, once};
-use permanence_http::values::{optional_code, texts};
+use permanence_http::values::optional_code;
 use permanence_http::{
     About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query,
     Reply, Routes, Tagged,
@@ -72,7 +72,7 @@ pub struct ListTrackerEntries {
 }
 
 /// A section of a tracker.
-#[dto]
+#[dto(from(section: &SectionCount))]
 pub struct TrackerSectionView {
     /// Tracker.
     #[rule(len(1, 80))]
@@ -162,21 +162,6 @@ pub struct TrackerEntryUpdate {
 
 impl Clearable for TrackerEntryUpdate {
     const MEMBERS: Members = Members { open: &["/content/*"], ..Members::NONE };
-}
-
-impl From<&SectionCount> for TrackerSectionView {
-    fn from(section: &SectionCount) -> Self {
-        Self {
-            tracker: section.tracker.to_string(),
-            tracker_title: section.tracker_title.clone(),
-            section: section.section.as_ref().map(ToString::to_string),
-            title: section.title.clone(),
-            lead: texts(&section.lead),
-            clauses: texts(&section.clauses),
-            entries: section.entries,
-            schema: Value::Object(section.schema.clone()),
-        }
-    }
 }
 
 /// List tracker sections

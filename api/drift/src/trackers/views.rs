@@ -15,7 +15,7 @@ use uuid::Uuid;
 use super::record::{Feedback, Move, TrackerEntry};
 
 /// A child's entry on a tracker.
-#[dto]
+#[dto(from(entry: &TrackerEntry, names: &Names))]
 pub struct TrackerEntryView {
     /// Unique id.
     pub id: Uuid,
@@ -53,23 +53,29 @@ pub struct TrackerEntryView {
     /// Edition of the policy that last checked the entry.
     #[rule(len(1, 80))]
     #[schema(example = "1")]
+    #[value(entry.judged_by.edition.clone())]
     pub edition: String,
     /// Id of the council's plugin.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
+    #[value(entry.judged_by.plugin_id.clone())]
     pub plugin: String,
     /// SHA-256 of the plugin.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    #[value(entry.judged_by.plugin_digest.clone())]
     pub plugin_sha256: String,
     /// What the council's rules on tracking say about the entry today. Null in lists, after the child has left, and if the
     /// council's plugin fails.
+    #[value(None)]
     pub check: Option<Assessment>,
     /// The child.
+    #[value(names.case(entry.case_id).map(ChildName::from))]
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateTrackerEntry", "transferTrackerEntry"]))]
+    #[value(operations(entry))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
@@ -78,7 +84,7 @@ pub struct TrackerEntryView {
 }
 
 /// Feedback on a child in a section.
-#[dto]
+#[dto(from(feedback: &Feedback))]
 pub struct TrackerFeedbackView {
     /// Date.
     pub given_on: NaiveDate,
@@ -89,6 +95,7 @@ pub struct TrackerFeedbackView {
     /// That post, if a user who does not hold it recorded the feedback.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
+    #[value(OnBehalfView::all(&feedback.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Text.
     #[rule(len(1, 20000))]
@@ -97,7 +104,7 @@ pub struct TrackerFeedbackView {
 }
 
 /// A move on a tracker.
-#[dto]
+#[dto(from(moved: &Move))]
 pub struct TrackerMoveView {
     /// Date.
     pub moved_on: NaiveDate,
@@ -133,60 +140,10 @@ pub struct TrackerMoveView {
     pub findings: Vec<Finding>,
 }
 
-impl TrackerEntryView {
-    pub fn new(entry: &TrackerEntry, names: &Names) -> Self {
-        Self {
-            id: entry.id.into(),
-            case_id: entry.case_id.into(),
-            tracker: entry.tracker.to_string(),
-            section: entry.section.as_ref().map(ToString::to_string),
-            lead: entry.lead.as_ref().map(ToString::to_string),
-            joined_on: entry.joined_on,
-            added_by: entry.added_by.as_ref().map(ToString::to_string),
-            left_on: entry.left_on,
-            content: Value::Object(entry.content.clone()),
-            feedback: entry.feedback.iter().map(TrackerFeedbackView::from).collect(),
-            moves: entry.moves.iter().map(TrackerMoveView::from).collect(),
-            edition: entry.judged_by.edition.clone(),
-            plugin: entry.judged_by.plugin_id.clone(),
-            plugin_sha256: entry.judged_by.plugin_digest.clone(),
-            check: None,
-            child: names.case(entry.case_id).map(ChildName::from),
-            operations: Operations::of([
-                ("updateTrackerEntry", Right::TrackersWrite, true),
-                ("recordTrackerFeedback", Right::TrackersWrite, true),
-                ("transferTrackerEntry", Right::TrackersWrite, entry.left_on.is_none()),
-            ]),
-            created_at: entry.created_at,
-            updated_at: entry.updated_at,
-        }
-    }
-}
-
-impl From<&Feedback> for TrackerFeedbackView {
-    fn from(feedback: &Feedback) -> Self {
-        Self {
-            given_on: feedback.given_on,
-            given_by: feedback.given_by.to_string(),
-            on_behalf: OnBehalfView::all(&feedback.on_behalf),
-            text: feedback.text.clone(),
-        }
-    }
-}
-
-impl From<&Move> for TrackerMoveView {
-    fn from(one: &Move) -> Self {
-        let text = |code: &Option<permanence_core::Code>| code.as_ref().map(ToString::to_string);
-        Self {
-            moved_on: one.moved_on,
-            from_section: text(&one.from_section),
-            to_section: text(&one.to_section),
-            from_lead: text(&one.from_lead),
-            to_lead: text(&one.to_lead),
-            meeting_on: one.meeting_on,
-            reason: one.reason.clone(),
-            edition: one.edition.clone(),
-            findings: one.findings.clone(),
-        }
-    }
+fn operations(entry: &TrackerEntry) -> Operations {
+    Operations::of([
+        ("updateTrackerEntry", Right::TrackersWrite, true),
+        ("recordTrackerFeedback", Right::TrackersWrite, true),
+        ("transferTrackerEntry", Right::TrackersWrite, entry.left_on.is_none()),
+    ])
 }

@@ -82,7 +82,7 @@ pub struct OverdueChild {
 }
 
 /// A reason for which a child is on a list: the findings of law and policy on one matter.
-#[dto]
+#[dto(from(reason: &Reason, list: ListKind, as_of: NaiveDate, policy: &Policy))]
 pub struct OverdueReason {
     /// The reason in one sentence. On the list `resolved` it is that of the day `since`.
     #[rule(len(1, 4000))]
@@ -93,6 +93,7 @@ pub struct OverdueReason {
     #[schema(example = json!(["ENG-PLAN-01", "ANY-EXCEPTION-01"]))]
     pub clauses: Vec<String>,
     /// Where the main finding comes from.
+    #[value(Basis::of(reason))]
     pub basis: Basis,
     /// What the findings are about.
     #[rule(len(1, 80))]
@@ -106,22 +107,27 @@ pub struct OverdueReason {
     pub due_on: Option<NaiveDate>,
     /// Days from `dueOn` to the day of the list; null unless the matter is known to be overdue.
     #[schema(example = 42)]
+    #[value(reason.days_overdue(as_of).filter(|_| shows_delay(list)))]
     pub days_overdue: Option<u32>,
     /// How sure the delay is; null on the list `due_soon`.
+    #[value((list != ListKind::DueSoon).then_some(reason.certainty))]
     pub certainty: Option<Certainty>,
     /// The last day of the imported data behind it. What happened later is not known.
     pub known_to: Option<NaiveDate>,
     /// What to do; null on the list `resolved`.
     #[rule(len(1, 4000))]
     #[schema(example = "Agree a permanence plan and record it.")]
+    #[value((list != ListKind::Resolved).then(|| reason.next_step.clone()))]
     pub next_step: Option<String>,
     /// The role that owns the next step: the one that the rule names, otherwise the social worker.
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
+    #[value(owner(reason).to_owned())]
     pub responsible_role: String,
     /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
     #[rule(items(0, 50))]
     #[schema(example = json!(["exception_report"]))]
+    #[value(texts(policy.requests_to_book(&reason.clauses, Some(&reason.matter))))]
     pub request_types: Vec<String>,
     /// The facts that would settle it.
     #[rule(items(0, 200))]
@@ -140,27 +146,10 @@ impl OverdueChild {
         names: &Names,
     ) -> Self {
         let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
-        let is_late = matches!(
-            list,
-            ListKind::Overdue | ListKind::New | ListKind::Accepted | ListKind::WaitingLongest
-        );
+        let report = ("createExceptionReport", Right::ExceptionsWrite, shows_delay(list));
+        let worker_name = case.social_worker.as_deref().and_then(|it| names.by_reference(it));
         let progress = row.child.tracked.progress.as_ref();
-        let view = |reason: &Reason| OverdueReason {
-            message: reason.message.clone(),
-            clauses: texts(&reason.clauses),
-            basis: Basis::of(reason),
-            matter: reason.matter.to_string(),
-            code: reason.code.to_string(),
-            due_on: reason.due_on,
-            days_overdue: reason.days_overdue(as_of).filter(|_| is_late),
-            certainty: (list != ListKind::DueSoon).then_some(reason.certainty),
-            known_to: reason.known_to,
-            next_step: (list != ListKind::Resolved).then(|| reason.next_step.clone()),
-            responsible_role: owner(reason).to_owned(),
-            request_types: texts(policy.requests_to_book(&reason.clauses, Some(&reason.matter))),
-            missing: reason.missing.clone(),
-            accepted_until: reason.accepted_until,
-        };
+        let view = |reason: &Reason| OverdueReason::new(reason, list, as_of, policy);
         Self {
             case_id: case.id.into(),
             reference: case.reference.clone(),
@@ -171,19 +160,11 @@ impl OverdueChild {
             placement_type: child.placement.as_ref().map(ToString::to_string),
             team: case.team.clone(),
             social_worker: case.social_worker.clone(),
-            social_worker_name: case
-                .social_worker
-                .as_deref()
-                .and_then(|it| names.by_reference(it))
-                .map(str::to_owned),
+            social_worker_name: worker_name.map(str::to_owned),
             reason: view(row.main),
             further_reasons: row.further.iter().copied().map(view).collect(),
             is_new: lists.since.map(|_| row.is_new),
-            operations: Operations::of([(
-                "createExceptionReport",
-                Right::ExceptionsWrite,
-                is_late,
-            )]),
+            operations: Operations::of([report]),
             stage: progress.map(|it| it.stage),
             stage_since: progress.and_then(|it| it.since),
             in_care_since: progress.and_then(|it| it.in_care_since),
@@ -192,4 +173,11 @@ impl OverdueChild {
             last_review_on: progress.and_then(|it| it.last_review_on),
         }
     }
+}
+
+fn shows_delay(list: ListKind) -> bool {
+    matches!(
+        list,
+        ListKind::Overdue | ListKind::New | ListKind::Accepted | ListKind::WaitingLongest
+    )
 }
