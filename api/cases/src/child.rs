@@ -61,15 +61,9 @@ pub async fn child_load(
 
 /// Loads the child of a case within the caller's scope.
 pub async fn child_of(context: &CouncilContext, case_id: CaseId) -> Result<Child, ServiceError> {
-    let caller = &context.caller;
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            child_load(conn, &caller.council, &caller.scope, case_id).await
-        })
-        .await?;
-    found.ok_or(ServiceError::NotFound)
+    let scope = &context.caller.scope;
+    let found = context.read(async |conn, council| child_load(conn, council, scope, case_id).await);
+    found.await?.ok_or(ServiceError::NotFound)
 }
 
 /// Loads a record and the child it belongs to. `get` reads the record; `case_of` returns the id of its case.
@@ -78,19 +72,12 @@ pub async fn with_child<R: Send + 'static>(
     get: impl AsyncFnOnce(&mut Conn, &CouncilCode) -> Result<Option<R>, StoreError>,
     case_of: impl FnOnce(&R) -> CaseId,
 ) -> Result<(R, Child), ServiceError> {
-    let caller = &context.caller;
-    let found = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let Some(record) = get(conn, &caller.council).await? else {
-                return Ok(None);
-            };
-            let child = child_load(conn, &caller.council, &caller.scope, case_of(&record)).await?;
-            Ok::<_, StoreError>(child.map(|child| (record, child)))
-        })
-        .await?;
-    found.ok_or(ServiceError::NotFound)
+    let found = context.read(async |conn, council| {
+        let Some(record) = get(conn, council).await? else { return Ok(None) };
+        let child = child_load(conn, council, &context.caller.scope, case_of(&record)).await?;
+        Ok(child.map(|child| (record, child)))
+    });
+    found.await?.ok_or(ServiceError::NotFound)
 }
 
 /// Loads the records of many cases, in the order of `cases`.

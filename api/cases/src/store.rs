@@ -10,7 +10,7 @@ use permanence_service::case_people;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};
 use permanence_store::{
-    CaseScope, Conn, Document, Locked, Row as _, StoreError, Tx, on, row, within_scope,
+    CaseScope, Conn, Document, Locked, Row as _, StoreError, Tx, load, on, row, within_scope,
 };
 
 use crate::merged::merged_into;
@@ -65,15 +65,9 @@ pub async fn case_list_by_index_keys(
     let key = || diesel::dsl::sql::<Text>("lower(ltrim(reference, '0'))");
     let mut found = Vec::new();
     for chunk in keys.chunks(1_000) {
-        let rows: Vec<CaseRow> = on!(
-            conn,
-            load(
-                cases::table
-                    .filter(cases::council.eq(council.as_str()))
-                    .filter(key().eq_any(chunk))
-                    .select(CaseRow::as_select())
-            )
-        )?;
+        let of_council = cases::table.filter(cases::council.eq(council.as_str()));
+        let matching = of_council.filter(key().eq_any(chunk));
+        let rows: Vec<CaseRow> = load!(conn, matching.select(CaseRow::as_select()))?;
         found.extend(CaseRow::records(rows).into_iter().filter(|case| merged_into(case).is_none()));
     }
     Ok(found)

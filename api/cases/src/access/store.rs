@@ -6,7 +6,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseAccessId;
 use permanence_store::schema::case_access;
-use permanence_store::{Conn, StoreError, on, page_by_id};
+use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id};
 
 use super::record::{AccessFilter, CaseAccess};
 
@@ -24,26 +24,13 @@ pub async fn case_access_list(
     limit: i64,
 ) -> Result<Vec<CaseAccess>, StoreError> {
     use case_access::dsl;
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = page_by_id!(case_access, CaseAccess, council, after, limit);
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(dsl::case_id.eq(case_id));
-            }
-            if let Some(person) = &filter.person {
-                query = query.filter(dsl::person.eq(person));
-            }
-            if let Some(emergency) = filter.emergency {
-                query = query.filter(dsl::emergency.eq(emergency));
-            }
-            if let Some(excluded) = filter.excluded {
-                query = query.filter(dsl::excluded.eq(excluded));
-            }
-            if !filter.hidden.is_empty() {
-                query = query.filter(dsl::case_id.ne_all(&filter.hidden));
-            }
-            query
-        })
-    )?)
+        page_by_id!(case_access, CaseAccess, council, after, limit)
+            .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
+            .filter_some(filter.person.as_ref(), |person| dsl::person.eq(person))
+            .filter_some(filter.emergency, |it| dsl::emergency.eq(it))
+            .filter_some(filter.excluded, |it| dsl::excluded.eq(it))
+            .filter_if(!filter.hidden.is_empty(), dsl::case_id.ne_all(&filter.hidden))
+    )
 }

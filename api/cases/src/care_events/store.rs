@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{CareEventId, CaseId};
 use permanence_store::schema::care_events;
-use permanence_store::{Conn, Document, StoreError, of_cases, on, row};
+use permanence_store::{Conn, Document, Filters as _, StoreError, load, of_cases, page_by_id, row};
 
 use super::record::CareEvent;
 
@@ -22,6 +22,7 @@ row! {
         read { details: details.0 }
     }
     create_all care_event_create_in_txn;
+    get care_event_find(CareEventId);
     update care_event_update_in_txn;
     update_all care_event_update_all_in_txn;
     of_cases care_event_list_with_withdrawn(by case_id, id);
@@ -34,26 +35,7 @@ pub async fn care_event_get(
     case_id: CaseId,
     id: CareEventId,
 ) -> Result<Option<CareEvent>, StoreError> {
-    Ok(on!(
-        conn,
-        get_result(
-            care_events::table
-                .find((council.as_str(), id))
-                .filter(care_events::case_id.eq(case_id))
-                .select(CareEvent::as_select())
-        )
-    )
-    .optional()?)
-}
-
-/// The event with this id, in any case.
-pub(super) async fn care_event_find(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    id: CareEventId,
-) -> Result<Option<CareEvent>, StoreError> {
-    let row = care_events::table.find((council.as_str(), id));
-    Ok(on!(conn, get_result(row.select(CareEvent::as_select()))).optional()?)
+    Ok(care_event_find(conn, council, id).await?.filter(|event| event.case_id == case_id))
 }
 
 /// Lists the events of a case in the order in which they were recorded.
@@ -65,25 +47,12 @@ pub async fn care_event_list(
     after: Option<CareEventId>,
     limit: i64,
 ) -> Result<Vec<CareEvent>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = care_events::table
-                .filter(care_events::council.eq(council.as_str()))
-                .filter(care_events::case_id.eq(case_id))
-                .order(care_events::id.asc())
-                .limit(limit)
-                .select(CareEvent::as_select())
-                .into_boxed::<Db>();
-            if !kinds.is_empty() {
-                query = query.filter(care_events::kind.eq_any(kinds));
-            }
-            if let Some(after) = after {
-                query = query.filter(care_events::id.gt(after));
-            }
-            query
-        })
-    )?)
+        page_by_id!(care_events, CareEvent, council, after, limit)
+            .filter(care_events::case_id.eq(case_id))
+            .filter_if(!kinds.is_empty(), care_events::kind.eq_any(kinds))
+    )
 }
 
 /// Lists the events of several cases that are not withdrawn, grouped by case.

@@ -8,7 +8,7 @@ use permanence_core::{CouncilCode, FactName};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;
 use permanence_store::schema::case_facts;
-use permanence_store::{Conn, Row as _, StoreError, Tx, of_cases, on, row};
+use permanence_store::{Conn, Row as _, StoreError, Tx, load, of_cases, on, row};
 
 use super::record::CaseFact;
 
@@ -26,15 +26,8 @@ pub async fn case_fact_get(
     case_id: CaseId,
     name: &FactName,
 ) -> Result<Option<CaseFact>, StoreError> {
-    Ok(on!(
-        conn,
-        get_result(
-            case_facts::table
-                .find((council.as_str(), case_id, name.as_str()))
-                .select(CaseFact::as_select())
-        )
-    )
-    .optional()?)
+    let stored = case_facts::table.find((council.as_str(), case_id, name.as_str()));
+    Ok(on!(conn, get_result(stored.select(CaseFact::as_select()))).optional()?)
 }
 
 /// Lists the facts of a case, sorted by name.
@@ -46,19 +39,13 @@ pub async fn case_fact_list(
     limit: i64,
 ) -> Result<Vec<CaseFact>, StoreError> {
     let after = after.map_or("", FactName::as_str);
-    Ok(on!(
-        conn,
-        load(
-            case_facts::table
-                .filter(case_facts::council.eq(council.as_str()))
-                .filter(case_facts::case_id.eq(case_id))
-                .filter(case_facts::withdrawn_on.is_null())
-                .filter(case_facts::name.gt(after))
-                .order(case_facts::name.asc())
-                .limit(limit)
-                .select(CaseFact::as_select())
-        )
-    )?)
+    let in_force = case_facts::table
+        .filter(case_facts::council.eq(council.as_str()))
+        .filter(case_facts::case_id.eq(case_id))
+        .filter(case_facts::withdrawn_on.is_null())
+        .filter(case_facts::name.gt(after))
+        .order(case_facts::name.asc());
+    load!(conn, in_force.limit(limit).select(CaseFact::as_select()))
 }
 
 /// Lists all facts of several cases, grouped by case.
@@ -96,10 +83,8 @@ pub async fn case_fact_put_in_txn(
     let said = CaseFact { version: before + 1, ..fact };
     let count = if before == 0 {
         let row = CaseFact::insertion(council, &said)?;
-        on!(
-            tx,
-            execute(diesel::insert_into(case_facts::table).values(row).on_conflict_do_nothing())
-        )?
+        let insert = diesel::insert_into(case_facts::table).values(row);
+        on!(tx, execute(insert.on_conflict_do_nothing()))?
     } else {
         let stored = case_facts::table
             .find((council.as_str(), said.case_id, said.name.as_str()))

@@ -5,8 +5,8 @@
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
-use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;
 use permanence_store::schema::source_facts;
 use permanence_store::{Row as _, StoreError, Tx, on, row};
@@ -31,16 +31,8 @@ pub async fn source_facts_replace_in_txn(
     lists: &[ListedFacts],
 ) -> Result<(), StoreError> {
     for chunk in lists.chunks(1_000) {
-        let mut names: Vec<(&str, &str)> =
-            chunk.iter().map(|list| (list.source.as_str(), list.list.as_str())).collect();
-        names.sort_unstable();
-        names.dedup();
-        for (source, list) in names {
-            let of_list: Vec<CaseId> = chunk
-                .iter()
-                .filter(|it| (it.source.as_str(), it.list.as_str()) == (source, list))
-                .map(|it| it.case_id)
-                .collect();
+        let cases = chunk.iter().map(|it| ((it.source.as_str(), it.list.as_str()), it.case_id));
+        for ((source, list), of_list) in cases.into_group_map().into_iter().sorted() {
             let old = source_facts::table
                 .filter(source_facts::council.eq(council.as_str()))
                 .filter(source_facts::case_id.eq_any(&of_list))

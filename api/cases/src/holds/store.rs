@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_service::in_force;
 use permanence_store::ids::{CaseId, HoldId};
 use permanence_store::schema::holds;
-use permanence_store::{Conn, StoreError, on, page_by_id, row};
+use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id, row};
 
 use super::record::{Hold, HoldFilter};
 
@@ -34,22 +34,14 @@ pub async fn hold_list(
     after: Option<HoldId>,
     limit: i64,
 ) -> Result<Vec<Hold>, StoreError> {
-    Ok(on!(
+    let of_council = holds::case_id.is_null();
+    load!(
         conn,
-        load({
-            let mut query = page_by_id!(holds, Hold, council, after, limit);
-            if let Some(cases) = &filter.cases {
-                query = query.filter(holds::case_id.is_null().or(holds::case_id.eq_any(cases)));
-            }
-            if let Some(day) = filter.in_force_on {
-                query = query.filter(in_force!(day));
-            }
-            if !hidden.is_empty() {
-                query = query.filter(holds::case_id.is_null().or(holds::case_id.ne_all(hidden)));
-            }
-            query
-        })
-    )?)
+        page_by_id!(holds, Hold, council, after, limit)
+            .filter_some(filter.cases.as_ref(), |ids| of_council.or(holds::case_id.eq_any(ids)))
+            .filter_some(filter.in_force_on, |day| in_force!(day))
+            .filter_if(!hidden.is_empty(), of_council.or(holds::case_id.ne_all(hidden)))
+    )
 }
 
 /// A hold on the council or on one of these cases. Name a case together with its duplicates.

@@ -1,4 +1,4 @@
-//! Reads the little of each case that decides on whose lists it is.
+//! Reads the columns of each case that decide whose lists include it.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
@@ -6,7 +6,7 @@ use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};
-use permanence_store::{CaseScope, Conn, Moment, StoreError, on, within_scope};
+use permanence_store::{CaseScope, Conn, Filters as _, Moment, StoreError, load, within_scope};
 
 /// What the cases of a group have in common. Most callers see all of them or none.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -32,29 +32,14 @@ pub(super) async fn filed_cases(
     only: Option<&[CaseId]>,
 ) -> Result<Vec<(CaseId, Kind, Filed)>, StoreError> {
     type Shared = (Option<String>, String, bool);
-    type Row = (CaseId, Shared, Option<String>, Option<NaiveDate>, Moment, Moment);
-    let rows: Vec<Row> = on!(
-        conn,
-        load({
-            let mut query = cases::table
-                .filter(cases::council.eq(council.as_str()))
-                .order((cases::team, cases::status, cases::restricted))
-                .select((
-                    cases::id,
-                    (cases::team, cases::status, cases::restricted),
-                    cases::social_worker,
-                    cases::closed_on,
-                    cases::created_at,
-                    cases::updated_at,
-                ))
-                .into_boxed::<Db>();
-            if let Some(ids) = only {
-                query = query.filter(cases::id.eq_any(ids));
-            }
-            query
-        })
-    )?;
-    let read = |(id, (team, status, is_restricted), worker, closed_on, created, updated): Row| {
+    type Row = (CaseId, Shared, (Option<String>, Option<NaiveDate>, Moment, Moment));
+    let shared = (cases::team, cases::status, cases::restricted);
+    let own = (cases::social_worker, cases::closed_on, cases::created_at, cases::updated_at);
+    let of_council = cases::table.filter(cases::council.eq(council.as_str()));
+    let all = of_council.order(shared).select((cases::id, shared, own));
+    let rows: Vec<Row> =
+        load!(conn, all.into_boxed::<Db>().filter_some(only, |ids| cases::id.eq_any(ids)))?;
+    let read = |(id, (team, status, is_restricted), (worker, closed_on, created, updated)): Row| {
         let kind = Kind { team, is_open: status == CaseStatus::Open.as_str(), is_restricted };
         let (created_at, updated_at) = (created.utc(), updated.utc());
         (id, kind, Filed { worker, closed_on, created_at, updated_at })
@@ -68,5 +53,5 @@ pub(super) async fn heard_cases(
     council: &CouncilCode,
     scope: &CaseScope,
 ) -> Result<Vec<CaseId>, StoreError> {
-    Ok(on!(conn, load(within_scope!(@heard council, scope)))?)
+    load!(conn, within_scope!(@heard council, scope))
 }

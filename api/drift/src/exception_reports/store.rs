@@ -9,7 +9,7 @@ use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::ExceptionReportId;
 use permanence_store::schema::exception_reports;
 use permanence_store::{
-    CaseScope, Conn, StoreError, code_fields, on, page_by_id, row, within_scope,
+    CaseScope, Conn, Filters as _, StoreError, code_fields, load, page_by_id, row, within_scope,
 };
 
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter};
@@ -47,18 +47,11 @@ pub async fn exception_report_list(
 ) -> Result<Vec<ExceptionReport>, StoreError> {
     use exception_reports::dsl;
     let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
-    Ok(on!(
-        conn,
-        load({
-            let mut query = page_by_id!(exception_reports, ExceptionReport, council, after, limit);
-            within_scope!(query, council, scope, case: dsl::case_id);
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(dsl::case_id.eq(case_id));
-            }
-            if !status.is_empty() {
-                query = query.filter(dsl::status.eq_any(&status));
-            }
-            query
-        })
-    )?)
+    load!(conn, {
+        let mut query = page_by_id!(exception_reports, ExceptionReport, council, after, limit);
+        within_scope!(query, council, scope, case: dsl::case_id);
+        query
+            .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
+            .filter_if(!status.is_empty(), dsl::status.eq_any(&status))
+    })
 }

@@ -8,7 +8,9 @@ use permanence_core::{Code, CouncilCode};
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::{CaseId, TrackerEntryId};
 use permanence_store::schema::tracker_entries;
-use permanence_store::{CaseScope, Conn, StoreError, on, page_by_id, row, within_scope};
+use permanence_store::{
+    CaseScope, Conn, Filters as _, StoreError, load, page_by_id, row, within_scope,
+};
 
 use super::record::{EntryFilter, TrackerEntry};
 
@@ -43,26 +45,15 @@ pub async fn tracker_entry_list(
 ) -> Result<Vec<TrackerEntry>, StoreError> {
     use tracker_entries::dsl;
     let sections: Vec<&str> = filter.sections.iter().map(Code::as_str).collect();
-    Ok(on!(
-        conn,
-        load({
-            let mut query = page_by_id!(tracker_entries, TrackerEntry, council, after, limit);
-            within_scope!(query, council, scope, case: dsl::case_id);
-            if let Some(tracker) = &filter.tracker {
-                query = query.filter(dsl::tracker.eq(tracker.as_str()));
-            }
-            if !sections.is_empty() {
-                query = query.filter(dsl::section.eq_any(&sections));
-            }
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(dsl::case_id.eq(case_id));
-            }
-            if !filter.left {
-                query = query.filter(dsl::left_on.is_null());
-            }
-            query
-        })
-    )?)
+    load!(conn, {
+        let mut query = page_by_id!(tracker_entries, TrackerEntry, council, after, limit);
+        within_scope!(query, council, scope, case: dsl::case_id);
+        query
+            .filter_some(filter.tracker.as_ref(), |code| dsl::tracker.eq(code.as_str()))
+            .filter_if(!sections.is_empty(), dsl::section.eq_any(&sections))
+            .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
+            .filter_if(!filter.left, dsl::left_on.is_null())
+    })
 }
 
 /// Counts the entries in each section of each tracker, among the cases within the scope.
@@ -73,20 +64,14 @@ pub async fn tracker_entry_counts(
     case_id: Option<CaseId>,
 ) -> Result<Vec<(String, Option<String>, i64)>, StoreError> {
     use tracker_entries::dsl;
-    Ok(on!(
-        conn,
-        load({
-            let mut query = dsl::tracker_entries
-                .group_by((dsl::tracker, dsl::section))
-                .select((dsl::tracker, dsl::section, diesel::dsl::count_star()))
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::left_on.is_null())
-                .into_boxed::<Db>();
-            within_scope!(query, council, scope, case: dsl::case_id);
-            if let Some(case_id) = case_id {
-                query = query.filter(dsl::case_id.eq(case_id));
-            }
-            query
-        })
-    )?)
+    load!(conn, {
+        let mut query = dsl::tracker_entries
+            .group_by((dsl::tracker, dsl::section))
+            .select((dsl::tracker, dsl::section, diesel::dsl::count_star()))
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::left_on.is_null())
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope, case: dsl::case_id);
+        query.filter_some(case_id, |id| dsl::case_id.eq(id))
+    })
 }

@@ -1,6 +1,6 @@
 //! Finds the records for which work may be due.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use diesel::dsl::sql;
@@ -10,8 +10,9 @@ use permanence_core::CouncilCode;
 use permanence_core::panel::DecisionDetails;
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use permanence_store::of_cases::distinct;
 use permanence_store::schema::{bookings, cases, decisions, sittings};
-use permanence_store::{Conn, Document, Prepared, StoreError, of_cases, on};
+use permanence_store::{Conn, Document, Filters as _, Prepared, StoreError, load, of_cases};
 
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
@@ -31,7 +32,7 @@ pub(super) async fn case_ids(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<CaseId>, StoreError> {
-    Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
+    load!(conn, cases::table.filter(cases::council.eq(council.as_str())).select(cases::id))
 }
 
 /// Those of these cases that have an active booking.
@@ -50,15 +51,11 @@ pub(crate) async fn sitting_days(
     council: &CouncilCode,
     ids: &[SittingId],
 ) -> Result<HashMap<SittingId, SittingDay>, StoreError> {
-    let rows: Vec<(SittingId, NaiveDate, String)> = on!(
-        conn,
-        load(
-            sittings::table
-                .filter(sittings::council.eq(council.as_str()))
-                .filter(sittings::id.eq_any(ids))
-                .select((sittings::id, sittings::held_on, sittings::status))
-        )
-    )?;
+    let days = sittings::table
+        .filter(sittings::council.eq(council.as_str()))
+        .filter(sittings::id.eq_any(ids))
+        .select((sittings::id, sittings::held_on, sittings::status));
+    let rows: Vec<(SittingId, NaiveDate, String)> = load!(conn, days)?;
     let read = |(id, on, status): (SittingId, NaiveDate, String)| {
         Some((id, (on, SittingStatus::from_code(&status)?)))
     };
@@ -103,34 +100,26 @@ pub(super) async fn bookings_of_closed_cases(
     council: &CouncilCode,
     filter: &BookingFilter,
 ) -> Result<Vec<BookingId>, StoreError> {
-    let rows: Vec<(BookingId, SittingId, Option<NaiveDate>)> = on!(
-        conn,
-        load({
-            let of_booking =
-                cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
-            let mut query = bookings::table
-                .inner_join(cases::table.on(of_booking))
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(is_active())
-                // With the status as a parameter, PostgreSQL would plan the join for each request.
-                .filter(sql::<Bool>("cases.status = 'closed'"))
-                .order(bookings::id.asc())
-                .select((bookings::id, bookings::sitting_id, cases::closed_on))
-                .into_boxed::<Db>();
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(bookings::case_id.eq(case_id));
-            }
-            if let Some(sitting_id) = filter.sitting_id {
-                query = query.filter(bookings::sitting_id.eq(sitting_id));
-            }
-            Prepared(query)
-        })
-    )?;
+    let rows: Vec<(BookingId, SittingId, Option<NaiveDate>)> = load!(conn, {
+        let of_booking = cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
+        let query = bookings::table
+            .inner_join(cases::table.on(of_booking))
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(is_active())
+            // With the status as a parameter, PostgreSQL would plan the join for each request.
+            .filter(sql::<Bool>("cases.status = 'closed'"))
+            .order(bookings::id.asc())
+            .select((bookings::id, bookings::sitting_id, cases::closed_on))
+            .into_boxed::<Db>()
+            .filter_some(filter.case_id, |id| bookings::case_id.eq(id))
+            .filter_some(filter.sitting_id, |id| bookings::sitting_id.eq(id));
+        Prepared(query)
+    })?;
     if rows.is_empty() {
         return Ok(Vec::new());
     }
-    let sittings: BTreeSet<SittingId> = rows.iter().map(|(_, sitting, _)| *sitting).collect();
-    let days = sitting_days(conn, council, &Vec::from_iter(sittings)).await?;
+    let sittings = distinct(rows.iter().map(|(_, sitting, _)| *sitting));
+    let days = sitting_days(conn, council, &sittings).await?;
     let leaves = |(id, sitting, closed_on): (BookingId, SittingId, Option<NaiveDate>)| {
         let (held_on, status) = *days.get(&sitting)?;
         (status == SittingStatus::Scheduled && closed_on? <= held_on).then_some(id)
