@@ -261,7 +261,7 @@ impl Child {
         let accepted_to = self.coverage.tables.get(IN_CARE)?.to;
         let CaseDetails { imported, reopened, .. } = details_of(&self.case).ok()?;
         let Absence { since, last_seen } = imported.absence?;
-        let own = self.events.iter().filter(|it| Teller::of(&it.source) == Teller::Api);
+        let own = self.events_from(Teller::Api);
         let records = self.stored_records().filter(|it| {
             [RecordKind::Form, RecordKind::Booking, RecordKind::Decision].contains(&it.record.kind)
         });
@@ -286,10 +286,9 @@ impl Child {
         as_of: NaiveDate,
     ) -> Coverage {
         let days = |kind: &'static str| {
-            let events = self.events.iter();
-            let events =
-                events.filter(move |it| it.kind == kind && Teller::of(&it.source) == source);
-            events.filter_map(|it| it.started_on)
+            self.events_from(source)
+                .filter(move |it| it.kind == kind)
+                .filter_map(|it| it.started_on)
         };
         // If the child's records are behind, some may be missing before a later one.
         let years = |table: Table, last: Option<NaiveDate>| {

@@ -94,5 +94,5 @@ fn fingerprint(search: &CaseSearch) -> String {
         hash.update(part.as_deref().unwrap_or("\u{0}"));
         hash.update([0xFF]);
     }
-    hash.finalize().iter().take(12).map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(hash.finalize().split_at(12).0)
 }

@@ -108,6 +108,7 @@ pub(crate) async fn create_with(
     let work = services.work(caller);
     let mut details = serde_json::json!({});
     set_refs(&mut details, new.external_refs);
+    let default_worker = caller.scope.worker.clone().filter(|_| !caller.scope.all);
     let mut case = Case {
         id: CaseId::generate(),
         reference: new.reference,
@@ -115,11 +116,7 @@ pub(crate) async fn create_with(
         family_name: new.family_name,
         date_of_birth: new.date_of_birth,
         sex: new.sex,
-        social_worker: if caller.scope.all {
-            new.social_worker
-        } else {
-            new.social_worker.or(caller.scope.worker.clone())
-        },
+        social_worker: new.social_worker.or(default_worker),
         team: new.team,
         service: new.service,
         status: CaseStatus::Open,

@@ -77,15 +77,8 @@ pub(super) async fn readers(
 ) -> Result<Vec<String>, ServiceError> {
     let read =
         async |conn: &mut Conn| guard_of(conn, &caller.council, case.id, services.now()).await;
-    Ok(services
-        .store
-        .read(read)
-        .await?
-        .readers()
-        .into_iter()
-        .filter(|_| case.restricted)
-        .cloned()
-        .collect())
+    let guard = services.store.read(read).await?;
+    Ok(guard.readers().into_iter().filter(|_| case.restricted).cloned().collect())
 }
 
 /// Restricts a case, or ends its restriction. People who already have access keep it.
@@ -201,7 +194,7 @@ pub async fn list(
     Ok(page(found.await?, limit, |access| access.id))
 }
 
-pub(super) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseAccess {
+pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseAccess {
     CaseAccess {
         id: CaseAccessId::generate(),
         case_id,

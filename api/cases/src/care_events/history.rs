@@ -73,13 +73,8 @@ pub fn drafts(history: &CareHistory, origin: &str) -> Vec<EventDraft> {
     };
     for record in &history.episodes {
         let day = record.started_on;
-        add(
-            EPISODE,
-            Some(day),
-            record.ended_on,
-            day.to_string(),
-            details(record, &["startedOn", "endedOn"]),
-        );
+        let rest = details(record, &["startedOn", "endedOn"]);
+        add(EPISODE, Some(day), record.ended_on, day.to_string(), rest);
     }
     for record in &history.reviews {
         let day = record.held_on;
@@ -104,13 +99,8 @@ pub fn drafts(history: &CareHistory, origin: &str) -> Vec<EventDraft> {
     ] {
         for record in stretches {
             let day = record.started_on;
-            add(
-                kind,
-                Some(day),
-                record.ended_on,
-                day.to_string(),
-                details(record, &["startedOn", "endedOn"]),
-            );
+            let rest = details(record, &["startedOn", "endedOn"]);
+            add(kind, Some(day), record.ended_on, day.to_string(), rest);
         }
     }
     if let Some(day) = history.asylum_status_ends_on {

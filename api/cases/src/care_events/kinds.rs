@@ -10,11 +10,13 @@ use permanence_core::care::{
 };
 use permanence_service::Fault;
 use serde_json::{Map, Value};
+use strum::VariantArray;
 
 use super::origin::SOURCE;
 
 /// Kind of event.
 #[dto(code)]
+#[derive(VariantArray)]
 pub enum CareEventKind {
     /// A continuous period of care with one legal status and one placement.
     Episode,
@@ -47,22 +49,7 @@ pub enum CareEventKind {
 }
 
 impl CareEventKind {
-    pub const ALL: &'static [Self] = &[
-        Self::Episode,
-        Self::Review,
-        Self::PlacedForAdoption,
-        Self::Adoption,
-        Self::PreviousPermanence,
-        Self::Missing,
-        Self::SocialWorker,
-        Self::LibertyOrder,
-        Self::AsylumStatus,
-        Self::PermanencePlan,
-        Self::PlanningMeeting,
-        Self::Assessment,
-        Self::ConnectedPerson,
-        Self::Sibling,
-    ];
+    pub const ALL: &'static [Self] = Self::VARIANTS;
 
     #[must_use]
     pub fn parse(code: &str) -> Option<Self> {
@@ -146,50 +133,29 @@ pub fn faults(
     details: &Map<String, Value>,
 ) -> Vec<Fault> {
     let mut faults = Vec::new();
+    let mut add =
+        |pointer: &str, code, message: &str| faults.push(Fault::new(pointer, code, message));
     let (needs_start, may_end) = kind.days();
     if needs_start && started_on.is_none() {
-        faults.push(Fault::new(
-            "/startedOn",
-            "required",
-            "The first day is required for this kind of event.",
-        ));
+        add("/startedOn", "required", "The first day is required for this kind of event.");
     }
     if !may_end && ended_on.is_some() {
-        faults.push(Fault::new(
-            "/endedOn",
-            "not_of_this_kind",
-            "This kind of event has no last day.",
-        ));
+        add("/endedOn", "not_of_this_kind", "This kind of event has no last day.");
     }
     if started_on.zip(ended_on).is_some_and(|(first, last)| last < first) {
-        faults.push(Fault::new(
-            "/endedOn",
-            "before_start",
-            "The last day is before the first day.",
-        ));
+        add("/endedOn", "before_start", "The last day is before the first day.");
     }
     let (may, must) = kind.members();
     for name in must.iter().filter(|name| !details.contains_key(**name)) {
-        faults.push(Fault::new(
-            format!("/details/{name}"),
-            "required",
-            "This member is required for this kind of event.",
-        ));
+        let pointer = member_pointer(name);
+        add(&pointer, "required", "This member is required for this kind of event.");
     }
     for (name, value) in details.iter().filter(|(name, value)| !kind.is_unset(name, value)) {
-        let pointer = format!("/details/{}", name.replace('~', "~0").replace('/', "~1"));
+        let pointer = member_pointer(name);
         if name != "note" && name != SOURCE && !may.contains(&name.as_str()) {
-            faults.push(Fault::new(
-                pointer,
-                "not_of_this_kind",
-                "This member is not allowed for this kind of event.",
-            ));
+            add(&pointer, "not_of_this_kind", "This member is not allowed for this kind of event.");
         } else if !is_of_its_set(name, value) {
-            faults.push(Fault::new(
-                pointer,
-                "unknown_code",
-                "This is not a code of the statutory return (SSDA903).",
-            ));
+            add(&pointer, "unknown_code", "This is not a code of the statutory return (SSDA903).");
         }
     }
     faults
@@ -211,6 +177,11 @@ fn is_of_its_set(name: &str, value: &Value) -> bool {
         "end" => known::<EndReason>(code),
         _ => true,
     }
+}
+
+/// The position of a member of the details in a request.
+pub(crate) fn member_pointer(name: &str) -> String {
+    format!("/details/{}", name.replace('~', "~0").replace('/', "~1"))
 }
 
 #[cfg(test)]

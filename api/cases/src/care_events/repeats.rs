@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashSet;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::care::{CodedValue as _, EpisodeStart, Teller};
 use serde_json::Value;
 
@@ -82,8 +83,7 @@ pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
             && !imported.is_overtaken(event)
             && matches!(Teller::of(&event.source), Teller::Api | Teller::Ssda903)
     };
-    let mut ranked: Vec<&CareEvent> = events.iter().filter(is_compared).collect();
-    ranked.sort_by_key(|event| {
+    let ranked = events.iter().filter(is_compared).sorted_by_key(|event| {
         let has_ended = event.ended_on.is_some();
         let is_recorded = Teller::of(&event.source) == Teller::Api;
         Reverse((is_synced(event, imported), has_ended, is_recorded, event.id))
@@ -115,8 +115,7 @@ pub(crate) fn once_each<R: Ord>(
     events: &[CareEvent],
     rank: impl Fn(&CareEvent) -> R,
 ) -> Vec<&CareEvent> {
-    let mut ranked: Vec<&CareEvent> = events.iter().collect();
-    ranked.sort_by_key(|it| (rank(it), Teller::of(&it.source)));
+    let ranked = events.iter().sorted_by_key(|it| (rank(it), Teller::of(&it.source)));
     let mut kept: Vec<&CareEvent> = Vec::new();
     for event in ranked {
         let is_repeated = |first: &&CareEvent| {

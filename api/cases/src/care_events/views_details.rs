@@ -8,7 +8,7 @@ use permanence_service::{Fault, ServiceError};
 use serde_json::{Map, Value};
 use validator::Validate as _;
 
-use super::kinds::CareEventKind;
+use super::kinds::{CareEventKind, member_pointer};
 use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::routes::CareEventUpdate;
@@ -186,12 +186,8 @@ pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(),
     };
     for (name, value) in changes {
         if !CareEventKind::is_member(&name) {
-            let pointer = format!("/details/{}", name.replace('~', "~0").replace('/', "~1"));
-            return Err(ServiceError::invalid(
-                pointer,
-                "unknown_member",
-                "This member is unknown.",
-            ));
+            let message = "This member is unknown.";
+            return Err(ServiceError::invalid(member_pointer(&name), "unknown_member", message));
         }
         match value {
             Value::Null => details.shift_remove(&name),

@@ -5,9 +5,9 @@ mod store;
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_returns::reference_key;
-use permanence_service::audit::checkpoint::hex;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::{Conn, Store, StoreError};
 use sha2::{Digest as _, Sha256};
@@ -63,14 +63,9 @@ pub async fn fingerprint(
     let (key, imported) = (key(conn, council).await?, details_of(case)?.imported);
     let others = imported.former_references.iter().chain(&imported.other_reference);
     let synced = imported.synced.values().filter_map(|it| it.members.get("reference"));
-    let words = others
-        .chain(synced.filter(|it| **it != case.reference))
-        .chain([&case.reference])
-        .map(|reference| {
-            let (reference, birth) = digests(&key, reference, case.date_of_birth);
-            format!("{reference}/{birth}")
-        });
-    Ok(words.collect::<Vec<_>>().join(" "))
+    let references = others.chain(synced.filter(|it| **it != case.reference));
+    let all = references.chain([&case.reference]).map(|it| digests(&key, it, case.date_of_birth));
+    Ok(all.map(|(reference, birth)| format!("{reference}/{birth}")).join(" "))
 }
 
 /// A secret that every backup has, and the destruction log has not: the council's first event.
@@ -84,6 +79,7 @@ async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8>, StoreErr
 /// The mark of a date of birth is one byte: enough to tell children apart, and too little to find the date.
 fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
     let digest = Sha256::new().chain_update(key).chain_update(reference_key(reference));
-    let birth = born_on.map(|day| hex(&digest.clone().chain_update(day.to_string()).finalize()));
-    (hex(&digest.finalize()), birth.unwrap_or_default().chars().take(2).collect())
+    let birth =
+        born_on.map(|day| hex::encode(digest.clone().chain_update(day.to_string()).finalize()));
+    (hex::encode(digest.finalize()), birth.unwrap_or_default().chars().take(2).collect())
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::iter::successors;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_core::care::{
     Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, GROUPS, Teller,
     Timeline, Told, facts as care_facts,
@@ -31,7 +32,7 @@ use crate::child::Child;
 use crate::imported::{Imported, details_of};
 
 /// The sources whose records form a history of their own.
-const APART: [Teller; 3] = [Teller::Ssd, Teller::CscApi, Teller::AnnexA];
+const SEPARATE_SOURCES: [Teller; 3] = [Teller::Ssd, Teller::CscApi, Teller::AnnexA];
 
 /// What the sources of care events and lists say about a child.
 pub(super) struct Sources {
@@ -44,6 +45,10 @@ pub(super) struct Sources {
 }
 
 impl Child {
+    pub(crate) fn events_from(&self, source: Teller) -> impl Iterator<Item = &CareEvent> + Clone {
+        self.events.iter().filter(move |event| Teller::of(&event.source) == source)
+    }
+
     /// The history of the statutory return and the API, with the years that a sync covers.
     fn returned(&self, as_of: NaiveDate) -> Result<CareHistory, ServiceError> {
         let mut history = self.returned_history()?;
@@ -64,7 +69,7 @@ impl Child {
 
     /// The first day of the history that a system syncs, if one does.
     pub(super) fn synced(&self) -> Option<(NaiveDate, Imported)> {
-        self.events.iter().find(|event| Teller::of(&event.source) == Teller::Api)?;
+        self.events_from(Teller::Api).next()?;
         let imported = details_of(&self.case).ok()?.imported;
         Some((synced_from(&self.events, &imported)?, imported))
     }
@@ -86,7 +91,7 @@ impl Child {
     pub fn distinct_events(&self) -> Result<Vec<&CareEvent>, ServiceError> {
         let (furthest, overtaken) = (self.furthest(&self.returned_history()?).0, self.overtaken());
         Ok(once_each(&self.events, |event| {
-            let history = is_apart(event).then(|| Teller::of(&event.source));
+            let history = is_separate(event).then(|| Teller::of(&event.source));
             let is_overtaken = overtaken.contains(&event);
             (is_overtaken || history != furthest, !is_overtaken, history)
         }))
@@ -95,7 +100,7 @@ impl Child {
     fn returned_history(&self) -> Result<CareHistory, ServiceError> {
         let overtaken = self.overtaken();
         let events =
-            self.events.iter().filter(|event| !is_apart(event) && !overtaken.contains(event));
+            self.events.iter().filter(|event| !is_separate(event) && !overtaken.contains(event));
         // Returns say nothing about a child whom they do not contain.
         let coverage = match self.kept_by() {
             Teller::Ssda903 => Coverage::clone(&self.coverage),
@@ -123,8 +128,7 @@ impl Child {
         let returned = self.returned_history()?;
         match self.furthest(&returned) {
             (Some(by), known_to) => {
-                let events = self.events.iter().filter(|event| Teller::of(&event.source) == by);
-                Ok((self.history(events, Coverage::default())?, known_to))
+                Ok((self.history(self.events_from(by), Coverage::default())?, known_to))
             }
             (None, known_to) => Ok((returned, known_to)),
         }
@@ -135,7 +139,7 @@ impl Child {
         let coverage = &returned.coverage;
         let known_to = coverage.last_run(&coverage.episodes, NaiveDate::MAX).map(|run| run.to);
         let last_start = returned.episodes.last().map(|episode| episode.started_on);
-        let apart = self.events.iter().filter(|event| event.kind == EPISODE && is_apart(event));
+        let apart = self.events.iter().filter(|event| event.kind == EPISODE && is_separate(event));
         match apart.filter_map(|it| Some((it.known_on()?, Teller::of(&it.source)))).max() {
             Some((on, by))
                 if last_start
@@ -149,11 +153,8 @@ impl Child {
 
     /// The statutory return if it has the child and no system syncs the history, otherwise the API.
     fn kept_by(&self) -> Teller {
-        let is_returned = |event: &CareEvent| {
-            event.withdrawn_on.is_none() && Teller::of(&event.source) == Teller::Ssda903
-        };
-        let is_kept_by_return = self.events.iter().any(is_returned) && self.synced().is_none();
-        if is_kept_by_return { Teller::Ssda903 } else { Teller::Api }
+        let is_returned = self.events_from(Teller::Ssda903).any(|it| it.withdrawn_on.is_none());
+        if is_returned && self.synced().is_none() { Teller::Ssda903 } else { Teller::Api }
     }
 
     fn history<'a>(
@@ -202,24 +203,19 @@ impl Child {
         let mut accounts = Account::of_history(self.kept_by(), &returned, known_on);
         let last = furthest.episodes.last().filter(|_| self.synced().is_none());
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
-        for by in APART {
-            let of_source = || {
-                let events = self.events.iter();
-                events.filter(move |event| Teller::of(&event.source) == by)
-            };
+        for by in SEPARATE_SOURCES {
+            let events = self.events_from(by);
             // A newer table of reviews does not show where the child is.
-            let episodes =
-                of_source().filter(|event| event.kind == EPISODE).filter_map(CareEvent::known_on);
-            if let Some(known_on) =
-                episodes.max().or_else(|| of_source().filter_map(CareEvent::known_on).max())
-            {
+            let episodes = events.clone().filter(|event| event.kind == EPISODE);
+            let known_on = last_known_on(episodes).or_else(|| last_known_on(events.clone()));
+            if let Some(known_on) = known_on {
                 let coverage = self.coverage_of(by, known_on, as_of);
                 // Without episodes of their own, reviews that users recorded count in the time in care of the extract.
                 let is_only =
                     by == Teller::Ssd && returned.get(fact::BECAME_LOOKED_AFTER_ON).is_none();
                 let recorded =
-                    self.events.iter().filter(|it| is_only && is_other_review(it, of_source()));
-                let mut history = self.history(of_source().chain(recorded), coverage)?;
+                    self.events.iter().filter(|it| is_only && is_other_review(it, events.clone()));
+                let mut history = self.history(events.clone().chain(recorded), coverage)?;
                 let facts = care_facts(&history, as_of);
                 if further == Some(by) {
                     std::mem::swap(&mut history, &mut furthest);
@@ -227,8 +223,7 @@ impl Child {
                 others.push(history);
                 let mut told =
                     Account::of_history(by, &facts, known_to(&facts).unwrap_or(known_on));
-                let reviews = of_source().filter(|event| event.kind == REVIEW);
-                let drawn_on = reviews.filter_map(CareEvent::known_on).max();
+                let drawn_on = last_known_on(events.filter(|event| event.kind == REVIEW));
                 if let Some(drawn_on) = self.complete_to(by, Table::Reviews).or(drawn_on) {
                     told.iter_mut().for_each(|it| it.knows_reviews_to(drawn_on));
                 }
@@ -253,10 +248,9 @@ impl Child {
 
     /// The facts from the lists of one source; the later list takes precedence.
     fn listed_by(&self, by: Teller, as_of: NaiveDate, timeline: &Timeline) -> Option<Account> {
-        let mut lists: Vec<_> = self.listed.iter().filter(|list| list.source == by).collect();
-        lists.sort_by_key(|list| list.known_on);
+        let lists = self.listed.iter().filter(|list| list.source == by);
         let mut facts = BTreeMap::new();
-        for list in lists {
+        for list in lists.sorted_by_key(|list| list.known_on) {
             let holds = list
                 .facts
                 .iter()
@@ -280,10 +274,8 @@ impl Child {
     /// Time at which a source last added or changed a record about the child.
     pub fn brought_at(&self, by: Teller) -> DateTime<Utc> {
         let lists = self.listed.iter().filter(|list| list.source == by);
-        let events = self.events.iter();
-        let events = events.filter(|event| Teller::of(&event.source) == by);
         let moments = lists.map(|list| list.recorded_at);
-        let moments = moments.chain(events.map(|event| event.updated_at));
+        let moments = moments.chain(self.events_from(by).map(|event| event.updated_at));
         let records = self.stated.iter().filter(|record| record.source() == by);
         let moments = moments.chain(records.map(Stated::recorded_at));
         moments.max().unwrap_or(self.case.updated_at)
@@ -332,6 +324,11 @@ fn is_other_review<'a>(
 }
 
 /// Whether an event belongs to a source whose records form a separate history.
-fn is_apart(event: &CareEvent) -> bool {
+fn is_separate(event: &CareEvent) -> bool {
     !matches!(Teller::of(&event.source), Teller::Api | Teller::Ssda903)
+}
+
+/// The date of the latest extract that contained one of these events.
+fn last_known_on<'a>(events: impl Iterator<Item = &'a CareEvent>) -> Option<NaiveDate> {
+    events.filter_map(CareEvent::known_on).max()
 }

@@ -52,13 +52,12 @@ impl Child {
         let imported_to = imported.and(date(fact::RECORDS_KNOWN_TO));
         let is_taken_over = |import: &Settled| {
             // The time of a change does not count: a correction or a merge also changes an imported event.
-            let events = self.events.iter().filter(|it| Teller::of(&it.source) == import.by);
+            let events = self.events_from(import.by);
             let lists = self.listed.iter().filter(|it| it.source == import.by);
             let brought_at =
                 events.map(|it| it.created_at).chain(lists.map(|it| it.recorded_at)).max();
-            self.events.iter().any(|event| {
+            self.events_from(Teller::Api).any(|event| {
                 [EPISODE, REVIEW].contains(&event.kind.as_str())
-                    && Teller::of(&event.source) == Teller::Api
                     && event.started_on.is_some_and(|on| Some(on) > imported_to && on <= as_of)
                     && Some(event.created_at) >= brought_at
             })

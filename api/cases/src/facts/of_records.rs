@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::care::{ADULT_AGE, Account, GROUPS, Teller, Told};
 use permanence_core::code::camel;
@@ -41,8 +42,7 @@ pub(super) fn events(sheet: &Sheet<'_>) -> Account {
 /// A date on a form holds from that date on, any other value from the day on which the form was completed.
 pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
     let mut facts = Collected::new(sheet, Teller::Form);
-    let mut forms: Vec<&Named> = sheet.child.records_of(RecordKind::Form).collect();
-    forms.sort_by_key(|form| form.at);
+    let forms = sheet.child.records_of(RecordKind::Form).sorted_by_key(|form| form.at);
     for Named { record: form, .. } in forms {
         for (wire, value) in
             form.members.iter().filter(|(it, value)| *it != "form" && !value.is_null())
@@ -135,13 +135,12 @@ impl<'a> Sheet<'a> {
 
     /// The care events of a kind so far, in the order of their days.
     pub(super) fn events(&self, kind: CareEventKind) -> Vec<(NaiveDate, &'a CareEvent)> {
-        let mut events: Vec<(NaiveDate, &CareEvent)> = (self.child.events.iter())
+        (self.child.events.iter())
             .filter(|event| event.kind == kind.as_str() && event.withdrawn_on.is_none())
             .filter_map(|event| Some((event.started_on.or(event.ended_on)?, event)))
             .filter(|(on, _)| *on <= self.as_of)
-            .collect();
-        events.sort_by_key(|(on, event)| (*on, event.id));
-        events
+            .sorted_by_key(|(on, event)| (*on, event.id))
+            .collect()
     }
 
     /// Whether a value of a fact from this day belongs to a span that lasts.

@@ -13,7 +13,7 @@ use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
 
 use super::record::{CaseFact, FROM_TABLE, ListedFacts};
-use super::store::{case_fact_get, case_fact_put_in_txn};
+use super::store::case_fact_get;
 use crate::child::child_load;
 use crate::imported::SOURCE_FACTS;
 use crate::merged::unmerged_in_txn;
@@ -92,10 +92,7 @@ pub async fn put_fact(
             version: before.map_or(0, |before| before.version),
             withdrawn_on: None,
         };
-        let kept = case_fact_put_in_txn(unit.tx, unit.council, fact).await?;
-        let fact = kept.ok_or(ServiceError::Stale)?;
-        unit.audit(&fact, None)?;
-        Ok(fact)
+        unit.update(fact, None).await
     });
     stored.await
 }
@@ -119,8 +116,7 @@ pub async fn withdraw_fact(
         let found = case_fact_get(unit.tx, unit.council, case_id, &name).await?;
         let fact = current(found.filter(|fact| fact.withdrawn_on.is_none()), &admits)?;
         let fact = CaseFact { withdrawn_on: Some(today), recorded_at: unit.now, ..fact };
-        let kept = case_fact_put_in_txn(unit.tx, unit.council, fact).await?;
-        unit.audit(&kept.ok_or(ServiceError::Stale)?, Some(reason))
+        unit.update(fact, Some(reason)).await.map(drop)
     });
     withdrawn.await
 }

@@ -11,7 +11,7 @@ use super::record::{Protected, Protections, latest};
 use super::service::stored;
 use super::store::protection_positions;
 use crate::access::record::CaseAccess;
-use crate::access::service::RESTRICT;
+use crate::access::service::{NewAccess, RESTRICT, granted};
 use crate::access::store::case_access_get;
 use crate::holds::record::Hold;
 use crate::holds::store::hold_get;
@@ -118,20 +118,9 @@ impl Change {
             unit.create(&access, None).await?;
         }
         for person in self.replaced {
-            let revoked = CaseAccess {
-                id: CaseAccessId::generate(),
-                case_id,
-                person,
-                reason: "A restore brought back a post that had ended.".to_owned(),
-                emergency: false,
-                excluded: false,
-                granted_by: unit.caller.actor.id.clone(),
-                until_at: None,
-                revoked_at: Some(now),
-                version: 1,
-                created_at: now,
-                updated_at: now,
-            };
+            let reason = "A restore brought back a post that had ended.".to_owned();
+            let new = NewAccess { person, reason, until_at: None, excluded: false };
+            let revoked = CaseAccess { revoked_at: Some(now), ..granted(unit, case_id, new) };
             unit.create(&revoked, None).await?;
         }
         if self.restricted != self.stored.restricted {

@@ -225,7 +225,5 @@ fn fingerprint(body: &ComparisonRequest, two: &Two) -> String {
         hash.update(part);
         hash.update([0xFF]);
     }
-    let digest = hash.finalize();
-    let bytes = digest.iter().take(12);
-    bytes.map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(hash.finalize().split_at(12).0)
 }

@@ -145,8 +145,8 @@ pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompa
     if !refused.is_empty() {
         return Err(ServiceError::Invalid(refused));
     }
-    let own = one_by_one(&two.own, two.as_of, &two.capabilities, own).await?;
-    let other = one_by_one(&two.other, two.as_of, &two.capabilities, other).await?;
+    let own = answers_to_facts(&two.own, two.as_of, &two.capabilities, own).await?;
+    let other = answers_to_facts(&two.other, two.as_of, &two.capabilities, other).await?;
     Ok(FactsCompared {
         findings: compared(two, &own, &other)?,
         days: days(&by_name(&two.own, &own), &by_name(&two.other, &other)),
@@ -178,8 +178,8 @@ pub async fn cases(
         own.push(two.own.asked(two.as_of, facts));
         other.push(two.other.asked(two.as_of, read));
     }
-    let own = many(&two.own, &two.capabilities, own).await?;
-    let other = many(&two.other, &two.capabilities, other).await?;
+    let own = answers_to_each(&two.own, &two.capabilities, own).await?;
+    let other = answers_to_each(&two.other, &two.capabilities, other).await?;
     for ((child, own), other) in children.iter().zip(own).zip(other) {
         let findings = compared(two, &own, &other)?;
         result.count(&findings);
@@ -268,7 +268,7 @@ fn names(faults: BTreeMap<String, FactError>) -> Unread {
     faults.into_iter().map(|(name, error)| (name, error.code.to_owned())).collect()
 }
 
-async fn one_by_one(
+async fn answers_to_facts(
     side: &Side,
     as_of: NaiveDate,
     capabilities: &[Capability],
@@ -283,7 +283,7 @@ async fn one_by_one(
 }
 
 /// The answers of all capabilities for each question.
-async fn many(
+async fn answers_to_each(
     side: &Side,
     capabilities: &[Capability],
     asked: Vec<Asked>,

@@ -1,13 +1,11 @@
 //! API views of the comparison with a draft.
 
-use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::ClauseId;
 use permanence_http::values::number;
-use uuid::Uuid;
 
 use crate::weekly::changes::{
-    Changed, Changes, ClauseChange, Counts, Listed, NotComparedReason, OfClause,
+    ChangedChild, Changes, ClauseChange, ComparedChild, ComparedCount, NotComparedReason, OfClause,
 };
 
 /// What a draft would change on the weekly list, for the cases in the caller's scope.
@@ -41,32 +39,6 @@ pub struct DraftComparison {
     #[rule(items(0, 100))]
     #[schema(example = json!([]))]
     pub later_editions: Vec<String>,
-}
-
-/// A number of children with the active rules and with the draft.
-#[dto]
-pub struct ComparedCount {
-    /// With the active rules.
-    #[schema(example = 41)]
-    pub active: u32,
-    /// With the draft.
-    #[schema(example = 48)]
-    pub draft: u32,
-}
-
-/// A child who joins or leaves the list.
-#[dto]
-pub struct ComparedChild {
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// The council's own reference for the case.
-    #[rule(len(1, 100))]
-    #[schema(example = "CH-20417")]
-    pub reference: String,
-    /// The clauses under which the child is overdue: those of the draft for a child who joins, otherwise the active ones.
-    #[rule(items(0, 5000))]
-    #[schema(example = json!(["ANY-EXCEPTION-01"]))]
-    pub clauses: Vec<String>,
 }
 
 /// What changes under one clause.
@@ -111,23 +83,6 @@ pub struct ComparedMissingFact {
     pub children: ComparedCount,
 }
 
-/// A child for whom a clause changes.
-#[dto]
-pub struct ChangedChild {
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// The council's own reference for the case.
-    #[rule(len(1, 100))]
-    #[schema(example = "CH-20417")]
-    pub reference: String,
-    /// What changes.
-    pub change: ClauseChange,
-    /// The last day in time with the active rules; null if they give none.
-    pub active_due_on: Option<NaiveDate>,
-    /// The last day in time with the draft; null if it gives none.
-    pub draft_due_on: Option<NaiveDate>,
-}
-
 /// A clause that applies to no child.
 #[dto]
 pub struct SilentClause {
@@ -166,33 +121,17 @@ impl DraftComparison {
         let not_compared = changes.not_compared.into_iter();
         Self {
             cases: number(changes.cases.len()),
-            overdue: changes.overdue.into(),
-            due_soon: changes.due_soon.into(),
-            missing_data: changes.missing_data.into(),
-            joining: changes.joining.into_iter().map(ComparedChild::from).collect(),
-            leaving: changes.leaving.into_iter().map(ComparedChild::from).collect(),
+            overdue: changes.overdue,
+            due_soon: changes.due_soon,
+            missing_data: changes.missing_data,
+            joining: changes.joining,
+            leaving: changes.leaving,
             clauses: changes.clauses.into_iter().map(ClauseComparison::from).collect(),
             silent,
             not_compared: not_compared
                 .map(|(clause, reason)| ClauseNotCompared { clause: clause.to_string(), reason })
                 .collect(),
             later_editions,
-        }
-    }
-}
-
-impl From<Counts> for ComparedCount {
-    fn from(counts: Counts) -> Self {
-        Self { active: number(counts.active), draft: number(counts.draft) }
-    }
-}
-
-impl From<Listed> for ComparedChild {
-    fn from(child: Listed) -> Self {
-        Self {
-            case_id: *child.case_id.as_uuid(),
-            reference: child.reference,
-            clauses: child.clauses.iter().map(ToString::to_string).collect(),
         }
     }
 }
@@ -204,27 +143,15 @@ impl From<(ClauseId, OfClause)> for ClauseComparison {
         Self {
             clause: id.to_string(),
             applies_to: clause.applies_to.map(number),
-            overdue: clause.overdue.into(),
-            cannot_be_known: clause.unknown.into(),
+            overdue: clause.overdue,
+            cannot_be_known: clause.unknown,
             missing_facts: missing
-                .map(|(fact, children)| ComparedMissingFact { fact, children: children.into() })
+                .map(|(fact, children)| ComparedMissingFact { fact, children })
                 .collect(),
             becomes_overdue: count(ClauseChange::BecomesOverdue),
             no_longer_overdue: count(ClauseChange::NoLongerOverdue),
             moved: count(ClauseChange::DateMoves),
-            children: clause.children.into_iter().map(ChangedChild::from).collect(),
-        }
-    }
-}
-
-impl From<Changed> for ChangedChild {
-    fn from(child: Changed) -> Self {
-        Self {
-            case_id: *child.case_id.as_uuid(),
-            reference: child.reference,
-            change: child.change,
-            active_due_on: child.active_due_on,
-            draft_due_on: child.draft_due_on,
+            children: clause.children,
         }
     }
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::routes::CasePath;
 use permanence_core::evaluation::Severity;
 use permanence_core::{Answer, Certainty, Finding};
 use permanence_http::auth::{Authz, Right, scope};
@@ -24,13 +25,6 @@ use crate::weekly::views_summary::OverdueSummary;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_exceptions).add(get_exception_summary).add(list_checkpoints);
-}
-
-/// Path of a case.
-#[dto(path)]
-pub struct CheckpointPath {
-    /// Id of the case.
-    pub case_id: Uuid,
 }
 
 /// Filters of a list of findings.
@@ -265,7 +259,7 @@ async fn get_exception_summary(
 #[op(get "/v1/councils/{council}/cases/{caseId}/checkpoints", tag = "Drift", also(422, 503))]
 async fn list_checkpoints(
     who: Authz<scope::ExceptionsRead>,
-    path: Path<CheckpointPath>,
+    path: Path<CasePath>,
     query: Query<OnDay>,
 ) -> Reply<Json<Answer>> {
     let CouncilContext { services, caller, council } = &who.context()?;

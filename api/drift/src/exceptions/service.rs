@@ -2,7 +2,7 @@
 //!
 //! Nothing is stored: results are computed from the current records and the policy edition of the requested date.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
@@ -19,7 +19,7 @@ use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde::{Deserialize, Serialize};
 
-use super::store::{ReportOn, cases_after, reports_on};
+use super::store::cases_after;
 use crate::caseload::Selection;
 use crate::caseload::group::Group;
 use crate::weekly::service::WeeklyQuestion;
@@ -110,17 +110,17 @@ impl ExceptionFilter {
         let ran_out = |fits: &dyn Fn(NaiveDate) -> bool| finding.ran_out_on.is_some_and(fits);
         from.is_none_or(|from| ran_out(&|day| day >= from))
             && to.is_none_or(|to| ran_out(&|day| day <= to))
-            && (self.codes.is_empty() || self.codes.contains(&finding.code))
-            && (self.clauses.is_empty()
-                || finding.clauses.iter().any(|id| self.clauses.contains(id)))
-            && (self.certainty.is_empty() || self.certainty.contains(&finding.certainty))
-            && (self.severity.is_empty() || self.severity.contains(&finding.severity))
-            && (self.responsible.is_empty()
-                || finding
-                    .responsible_role
-                    .as_ref()
-                    .is_some_and(|role| self.responsible.contains(role)))
+            && allows(&self.codes, [&finding.code])
+            && allows(&self.clauses, &finding.clauses)
+            && allows(&self.certainty, [&finding.certainty])
+            && allows(&self.severity, [&finding.severity])
+            && allows(&self.responsible, &finding.responsible_role)
     }
+}
+
+/// Whether a filter is empty, or has one of the values.
+fn allows<'a, T: PartialEq>(filter: &'a [T], values: impl IntoIterator<Item = &'a T>) -> bool {
+    filter.is_empty() || values.into_iter().any(|value| filter.contains(value))
 }
 
 /// Counts the findings that [`exceptions`](super::listing::exceptions) lists, without identifying a child.
@@ -226,17 +226,4 @@ pub async fn caseload(
         children_load(conn, &caller.council, cases).await
     })
     .await
-}
-
-/// The exception reports on some cases, the latest first.
-pub(crate) async fn reports_of(
-    services: &Services,
-    caller: &Caller,
-    cases: Vec<CaseId>,
-) -> Result<HashMap<CaseId, Vec<ReportOn>>, ServiceError> {
-    if cases.is_empty() {
-        return Ok(HashMap::new());
-    }
-    let work = services.work(caller);
-    work.list(async move |conn, caller| reports_on(conn, &caller.council, &cases).await).await
 }

@@ -13,7 +13,9 @@ use permanence_store::ids::TrackerEntryId;
 use serde_json::{Map, Value};
 
 use super::record::{Move, TrackerEntry};
-use super::service::{child_facts, find_current, future, gone, placed, tracker_of};
+use super::service::{
+    child_facts, find_current, future_date, lead_in, tracker_of, tracker_removed,
+};
 
 /// Maximum number of moves stored with an entry.
 const MAX_MOVES: usize = 500;
@@ -67,7 +69,7 @@ pub async fn transfer(
     let today = context.services.today();
     let moved_on = transfer.moved_on.or(transfer.meeting_on).unwrap_or(today);
     if moved_on > today {
-        return Err(future("/movedOn"));
+        return Err(future_date("/movedOn"));
     }
     if moved_on < entry.joined_on {
         let message = "The date of the move is before the child joined the current section.";
@@ -94,7 +96,7 @@ pub async fn transfer(
     refuse_blocked([&answer], "/toSection")?;
     let mut findings = flags(&answer);
     if let (Some(section), true) = (&section, section != entry.section) {
-        let tracker = tracker_of(policy, Some(&entry.tracker)).ok_or_else(gone)?;
+        let tracker = tracker_of(policy, Some(&entry.tracker)).ok_or_else(tracker_removed)?;
         let known = tracker.section(section);
         findings.extend(known.and_then(|section| not_due(policy, &answer, section)));
     }
@@ -137,12 +139,12 @@ fn destination(
     let Destination::Section { section, lead } = to else {
         return Ok((None, None));
     };
-    let tracker = tracker_of(policy, Some(&entry.tracker)).ok_or_else(gone)?;
+    let tracker = tracker_of(policy, Some(&entry.tracker)).ok_or_else(tracker_removed)?;
     if let Some(lead) = lead {
         known_code(policy, "roles", "/toLead", lead)?;
     }
     let section = section.clone().or_else(|| entry.section.clone());
-    let lead = placed(tracker, "/toSection", section.as_ref(), lead.clone())?;
+    let lead = lead_in(tracker, "/toSection", section.as_ref(), lead.clone())?;
     if section == entry.section && lead == entry.lead {
         let message = "The child is already in this section with this lead.";
         return Err(ServiceError::invalid("/toSection", "no_change", message));

@@ -1,6 +1,7 @@
 //! Tracker entries: adding children to trackers, updating the content, and recording feedback.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::contract::fact;
@@ -73,14 +74,14 @@ async fn plan(
     refuse_closed(&child.case)?;
     let joined_on = new.joined_on.unwrap_or(today);
     if joined_on > today {
-        return Err(future("/joinedOn"));
+        return Err(future_date("/joinedOn"));
     }
     let policy = context.policy(joined_on)?;
     let tracker = tracker_of(policy, new.tracker.as_ref()).ok_or_else(|| {
         let message = "The council's policy has no tracker with this code.";
         ServiceError::invalid("/tracker", "unknown_code", message)
     })?;
-    let lead = placed(tracker, "/section", new.section.as_ref(), new.lead)?;
+    let lead = lead_in(tracker, "/section", new.section.as_ref(), new.lead)?;
     let roles = [("/lead", lead.as_ref()), ("/addedBy", new.added_by.as_ref())];
     for (pointer, role) in roles {
         if let Some(role) = role {
@@ -135,7 +136,7 @@ pub async fn update(
 ) -> Result<TrackerEntry, ServiceError> {
     let (before, _) = find_current(context, id, &admits).await?;
     let policy = context.policy(context.services.today())?;
-    let tracker = tracker_of(policy, Some(&before.tracker)).ok_or_else(gone)?;
+    let tracker = tracker_of(policy, Some(&before.tracker)).ok_or_else(tracker_removed)?;
     let mut after = before.clone();
     after.content = merged(after.content, content);
     if after == before {
@@ -160,7 +161,7 @@ pub async fn feed_back(
     let (mut entry, child) = find_current(context, id, &admits).await?;
     let today = context.services.today();
     if feedback.given_on > today {
-        return Err(future("/givenOn"));
+        return Err(future_date("/givenOn"));
     }
     let policy = context.policy(feedback.given_on)?;
     known_code(policy, "roles", "/givenBy", &feedback.given_by)?;
@@ -196,15 +197,11 @@ async fn find(
 }
 
 pub(crate) fn tracker_of<'a>(policy: &'a Policy, code: Option<&Code>) -> Option<&'a Tracker> {
-    let mut trackers = policy.rulebook.trackers.iter();
-    match code {
-        Some(code) => trackers.find(|tracker| tracker.code == *code),
-        None => trackers.next(),
-    }
+    policy.rulebook.trackers.iter().find(|tracker| code.is_none_or(|code| tracker.code == *code))
 }
 
 /// The lead for a child in a section: the role given, otherwise the section's lead if it has exactly one.
-pub(crate) fn placed(
+pub(crate) fn lead_in(
     tracker: &Tracker,
     pointer: &str,
     section: Option<&Code>,
@@ -221,10 +218,7 @@ pub(crate) fn placed(
         let message = "The tracker has no section with this code.";
         ServiceError::invalid(pointer, "unknown_code", message)
     })?;
-    Ok(lead.or_else(|| match known.lead.as_slice() {
-        [only] => Some(only.clone()),
-        _ => None,
-    }))
+    Ok(lead.or_else(|| known.lead.iter().exactly_one().ok().cloned()))
 }
 
 /// The facts about a child, overridden by the content of the tracker entry. Facts that each request states itself are
@@ -235,7 +229,7 @@ pub(crate) fn child_facts(
     policy: &Policy,
     as_of: NaiveDate,
 ) -> Result<FactSheet, ServiceError> {
-    const SAID_HERE: [&str; 9] = [
+    const FACTS_OF_REQUEST: [&str; 9] = [
         fact::SECTION,
         fact::FROM,
         fact::TO,
@@ -250,18 +244,18 @@ pub(crate) fn child_facts(
     known.read(content, policy.dictionary());
     let mut sheet = FactSheet::default();
     for (name, value) in known.into_facts().iter() {
-        if !SAID_HERE.contains(&name.as_str()) {
+        if !FACTS_OF_REQUEST.contains(&name.as_str()) {
             sheet.set(name.as_str(), Some(value.clone()));
         }
     }
     Ok(sheet)
 }
 
-pub(crate) fn gone() -> ServiceError {
+pub(crate) fn tracker_removed() -> ServiceError {
     ServiceError::Conflict("The council's current policy no longer has this tracker.".into())
 }
 
-pub(crate) fn future(pointer: &str) -> ServiceError {
+pub(crate) fn future_date(pointer: &str) -> ServiceError {
     let message = "The date must not be in the future.";
     ServiceError::invalid(pointer, "in_the_future", message)
 }

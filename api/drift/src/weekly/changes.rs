@@ -12,6 +12,7 @@ use permanence_core::rulebook::{Policy, Rule, Step};
 use permanence_core::weekly::Assessment;
 use permanence_core::{Certainty, ClauseId, Effect, FactName, FactValue, Finding, Question};
 use permanence_store::ids::CaseId;
+use uuid::Uuid;
 
 /// Maximum number of children that all clauses together name; the others are only counted.
 const MAX_NAMED: usize = 20_000;
@@ -38,24 +39,29 @@ pub enum NotComparedReason {
     OtherSubject,
 }
 
-/// A number of children.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct Counts {
-    pub active: usize,
-    pub draft: usize,
+/// A number of children with the active rules and with the draft.
+#[dto]
+#[derive(Default)]
+pub struct ComparedCount {
+    /// With the active rules.
+    #[schema(example = 41)]
+    pub active: u32,
+    /// With the draft.
+    #[schema(example = 48)]
+    pub draft: u32,
 }
 
 #[derive(Debug, Default)]
 pub struct Changes {
     /// All cases that were compared.
     pub cases: Vec<CaseId>,
-    pub overdue: Counts,
-    pub due_soon: Counts,
-    pub missing_data: Counts,
+    pub overdue: ComparedCount,
+    pub due_soon: ComparedCount,
+    pub missing_data: ComparedCount,
     /// The children who are overdue only with the draft.
-    pub joining: Vec<Listed>,
+    pub joining: Vec<ComparedChild>,
     /// The children who are overdue only with the active rules.
-    pub leaving: Vec<Listed>,
+    pub leaving: Vec<ComparedChild>,
     pub clauses: BTreeMap<ClauseId, OfClause>,
     pub not_compared: BTreeSet<(ClauseId, NotComparedReason)>,
     /// The clauses of the draft that should apply to some child, with the facts that they read.
@@ -67,37 +73,52 @@ pub struct Changes {
     named: usize,
 }
 
-/// A child on the list, with the clauses that put them there.
-#[derive(Debug)]
-pub struct Listed {
-    pub case_id: CaseId,
+/// A child who joins or leaves the list.
+#[dto]
+pub struct ComparedChild {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's own reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
     pub reference: String,
-    pub clauses: BTreeSet<ClauseId>,
+    /// The clauses under which the child is overdue: those of the draft for a child who joins, otherwise the active ones.
+    #[rule(items(0, 5000))]
+    #[schema(example = json!(["ANY-EXCEPTION-01"]))]
+    pub clauses: Vec<String>,
 }
 
 #[derive(Debug, Default)]
 pub struct OfClause {
     /// Number of children to whom it applies; `None` if it is not a clause of the draft about children.
     pub applies_to: Option<usize>,
-    pub overdue: Counts,
-    pub unknown: Counts,
+    pub overdue: ComparedCount,
+    pub unknown: ComparedCount,
     /// The children of `unknown`, by missing fact.
-    pub missing: BTreeMap<String, Counts>,
+    pub missing: BTreeMap<String, ComparedCount>,
     pub counts: BTreeMap<ClauseChange, usize>,
-    pub children: Vec<Changed>,
+    pub children: Vec<ChangedChild>,
 }
 
-#[derive(Debug)]
-pub struct Changed {
-    pub case_id: CaseId,
+/// A child for whom a clause changes.
+#[dto]
+pub struct ChangedChild {
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's own reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
     pub reference: String,
+    /// What changes.
     pub change: ClauseChange,
+    /// The last day in time with the active rules; null if they give none.
     pub active_due_on: Option<NaiveDate>,
+    /// The last day in time with the draft; null if it gives none.
     pub draft_due_on: Option<NaiveDate>,
 }
 
 /// A child under one of the two rulebooks.
-pub(super) struct Judged {
+pub(super) struct ChildResult {
     pub lists: Assessment,
     /// What is only not checked is no missing data.
     pub has_missing_data: bool,
@@ -105,10 +126,10 @@ pub(super) struct Judged {
     pub applying: Applying,
 }
 
-impl Counts {
+impl ComparedCount {
     fn add(&mut self, active: bool, draft: bool) {
-        self.active += usize::from(active);
-        self.draft += usize::from(draft);
+        self.active += u32::from(active);
+        self.draft += u32::from(draft);
     }
 }
 
@@ -146,7 +167,7 @@ impl Changes {
         self.unseen.retain(|fact| matches!(context.value(fact), None | Some(FactValue::None)));
     }
 
-    pub(super) fn add(&mut self, case: &Case, active: &Judged, draft: &Judged) {
+    pub(super) fn add(&mut self, case: &Case, active: &ChildResult, draft: &ChildResult) {
         self.cases.push(case.id);
         self.silent_before.retain(|id| !active.applying.contains_key(id));
         let (before, after) = (&active.lists, &draft.lists);
@@ -154,10 +175,10 @@ impl Changes {
         self.due_soon.add(!before.due_soon.is_empty(), !after.due_soon.is_empty());
         self.missing_data.add(active.has_missing_data, draft.has_missing_data);
         let (was_late, is_late) = (active.overdue(), draft.overdue());
-        let listed = |clauses: &BTreeSet<&ClauseId>| Listed {
-            case_id: case.id,
+        let listed = |clauses: &BTreeSet<&ClauseId>| ComparedChild {
+            case_id: case.id.into(),
             reference: case.reference.clone(),
-            clauses: clauses.iter().copied().cloned().collect(),
+            clauses: clauses.iter().map(ToString::to_string).collect(),
         };
         match (before.overdue.is_empty(), after.overdue.is_empty()) {
             (true, false) => self.joining.push(listed(&is_late)),
@@ -187,8 +208,8 @@ impl Changes {
             *clause.counts.entry(change).or_default() += 1;
             if self.named < MAX_NAMED {
                 self.named += 1;
-                clause.children.push(Changed {
-                    case_id: case.id,
+                clause.children.push(ChangedChild {
+                    case_id: case.id.into(),
                     reference: case.reference.clone(),
                     change,
                     active_due_on: from.or(old.first()).copied(),
@@ -210,7 +231,7 @@ impl OfClause {
     }
 }
 
-impl Judged {
+impl ChildResult {
     fn overdue(&self) -> BTreeSet<&ClauseId> {
         self.lists.overdue.iter().flat_map(|reason| &reason.clauses).collect()
     }

@@ -1,5 +1,6 @@
 //! Computes the weekly list under the active rules and under a draft. Nothing is stored.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -18,12 +19,12 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 
-use super::changes::{Changes, Judged};
+use super::changes::{Changes, ChildResult};
 use super::outlook::{ChildQuestions, questions};
 use super::service::assess;
 use super::sources::not_in_files;
-use crate::exceptions::service::{caseload, reports_of};
-use crate::exceptions::store::ReportOn;
+use crate::exceptions::service::caseload;
+use crate::exceptions::store::{ReportOn, reports_on};
 
 /// Location of the draft in a request.
 pub const POINTER: &str = "/against/draft";
@@ -38,8 +39,14 @@ const TIME_FOR_CHILD: Duration = Duration::from_millis(5);
 struct Editions {
     council: Arc<Council>,
     window: Window,
-    active: (Policy, Survey, Calendar),
-    draft: (Policy, Survey, Calendar),
+    active: Edition,
+    draft: Edition,
+}
+
+struct Edition {
+    policy: Policy,
+    survey: Survey,
+    calendar: Calendar,
 }
 
 /// Compares the open cases that are in the caller's scope and in each of `scopes`.
@@ -60,10 +67,8 @@ pub async fn compare(
     let of_draft = Calendar::of(context, &draft, &[Capability::Exceptions], as_of).await?;
     let prepare = draft::in_turn(move || {
         let changes = Changes::new(&active, &draft);
-        let [active, draft] = [(active, of_active), (draft, of_draft)].map(|(policy, calendar)| {
-            let survey = Survey::new(&policy);
-            (policy, survey, calendar)
-        });
+        let active = Edition { survey: Survey::new(&active), policy: active, calendar: of_active };
+        let draft = Edition { survey: Survey::new(&draft), policy: draft, calendar: of_draft };
         (Arc::new(Editions { council, window, active, draft }), changes)
     });
     let (editions, mut changes) = prepare.await?;
@@ -72,9 +77,7 @@ pub async fn compare(
         let children = caseload(&context.services, &context.caller, after, BATCH_SIZE).await?;
         let Some(last) = children.last() else { return Ok(changes) };
         after = Some(last.case.id);
-        let children = within(context, scopes.clone(), children).await?;
-        let ids = children.iter().map(|child| child.case.id).collect();
-        let reports = reports_of(&context.services, &context.caller, ids).await?;
+        let (children, reports) = visible_with_reports(context, scopes.clone(), children).await?;
         let editions = Arc::clone(&editions);
         let work = draft::in_turn(move || {
             for child in &children {
@@ -88,11 +91,11 @@ pub async fn compare(
     }
 }
 
-async fn within(
+async fn visible_with_reports(
     context: &CouncilContext,
     scopes: Vec<CaseScope>,
     mut children: Vec<Child>,
-) -> Result<Vec<Child>, ServiceError> {
+) -> Result<(Vec<Child>, HashMap<CaseId, Vec<ReportOn>>), ServiceError> {
     let work = context.work();
     work.list(async move |conn, caller| {
         for scope in scopes.iter().filter(|scope| **scope != caller.scope) {
@@ -100,7 +103,8 @@ async fn within(
             let visible = case_ids_within(conn, &caller.council, scope, &ids).await?;
             children.retain(|child| visible.contains(&child.case.id));
         }
-        Ok::<_, ServiceError>(children)
+        let ids: Vec<CaseId> = children.iter().map(|child| child.case.id).collect();
+        Ok::<_, ServiceError>((children, reports_on(conn, &caller.council, &ids).await?))
     })
     .await
 }
@@ -114,25 +118,18 @@ impl Editions {
         reports: &[ReportOn],
         changes: &mut Changes,
     ) -> Result<Duration, ServiceError> {
-        let judge = |(policy, survey, _): &(Policy, Survey, Calendar),
-                     asked: &ChildQuestions,
-                     findings,
-                     ahead| {
+        let judge = |edition: &Edition, asked: &ChildQuestions, findings, ahead| {
             let applying =
-                survey.of(&asked.now.question).map_err(|_| EvaluateError::ServerFault)?;
+                edition.survey.of(&asked.now.question).map_err(|_| EvaluateError::ServerFault)?;
             let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
             let lists = assess(&outlook, self.window, reports);
-            let unchecked = asked.unchecked(&outlook.findings, policy);
+            let unchecked = asked.unchecked(&outlook.findings, &edition.policy);
             let has_missing_data = lists.unknown.iter().any(|it| !unchecked.has_reason(it));
-            Ok::<_, EvaluateError>(Judged {
-                lists,
-                has_missing_data,
-                findings: outlook.findings,
-                applying,
-            })
+            let findings = outlook.findings;
+            Ok::<_, EvaluateError>(ChildResult { lists, has_missing_data, findings, applying })
         };
         let (council, window) = (&*self.council, self.window);
-        let active = questions(council, &self.active.0, &self.active.2, child, window)?;
+        let active = questions(council, &self.active.policy, &self.active.calendar, child, window)?;
         if not_in_files(child, &active.situation, window.as_of).is_some() {
             return Ok(Duration::ZERO);
         }
@@ -142,17 +139,17 @@ impl Editions {
         let before = judge(&self.active, &active, now, ahead)?;
 
         let started = Instant::now();
-        let draft = questions(council, &self.draft.0, &self.draft.2, child, window)?;
+        let draft = questions(council, &self.draft.policy, &self.draft.calendar, child, window)?;
         check_readable(&active, &draft)?;
         let [of_active, of_draft] =
             [&active, &draft].map(|it| [&it.now.question, &it.ahead.question]);
         let [now, ahead] = two(draft::findings(
             council,
-            Questions { policy: &self.active.0, questions: &of_active },
-            Questions { policy: &self.draft.0, questions: &of_draft },
+            Questions { policy: &self.active.policy, questions: &of_active },
+            Questions { policy: &self.draft.policy, questions: &of_draft },
         )?)?;
         changes.add(&child.case, &before, &judge(&self.draft, &draft, now, ahead)?);
-        changes.note_facts(&self.draft.0, &draft.now.question);
+        changes.note_facts(&self.draft.policy, &draft.now.question);
         Ok(started.elapsed())
     }
 }

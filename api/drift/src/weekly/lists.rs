@@ -5,11 +5,13 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::facts::Dictionary;
 use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Stage, Window};
 use permanence_core::{ClauseId, Code};
 use permanence_store::ids::CaseId;
+use strum::VariantArray;
 
 pub use super::missing::MissingFact;
 use super::missing::{Counts, missing_facts};
@@ -25,6 +27,7 @@ const NAMED: [ListKind; 3] = [ListKind::WaitingLongest, ListKind::Overdue, ListK
 
 /// A list of children.
 #[dto(code)]
+#[derive(VariantArray)]
 pub enum ListKind {
     /// A time limit is known to have run out.
     Overdue,
@@ -62,10 +65,10 @@ pub struct Weekly {
 /// The lists of one group of children.
 #[derive(Default)]
 pub(crate) struct Lists {
-    rows: BTreeMap<ListKind, BTreeMap<(Rank, String), Listed>>,
+    rows: BTreeMap<ListKind, BTreeMap<(Rank, String), ListedChild>>,
     missing: Counts,
     /// The children who lack a fact, also those for whom it is not checked.
-    lacking: Vec<Listed>,
+    lacking: Vec<ListedChild>,
     stages: BTreeMap<Stage, usize>,
     /// The children whom page one named on the earlier day, if that is known.
     named_before: Option<Vec<Arc<Entry>>>,
@@ -75,7 +78,7 @@ pub(crate) struct Lists {
 }
 
 #[derive(Clone)]
-struct Listed {
+struct ListedChild {
     child: Arc<Entry>,
     compared: Option<Arc<Compared>>,
 }
@@ -147,14 +150,12 @@ impl Weekly {
 
     fn sorted<'a>(
         &self,
-        all: impl Iterator<Item = &'a Listed>,
+        all: impl Iterator<Item = &'a ListedChild>,
         list: ListKind,
         keep: impl Fn(&Entry, &Reason) -> bool,
     ) -> Vec<Row<'a>> {
-        let mut rows: Vec<Row<'_>> =
-            all.filter_map(|it| it.row(list, self.window.as_of, &keep)).collect();
-        rows.sort_by_key(Row::key);
-        rows
+        let rows = all.filter_map(|it| it.row(list, self.window.as_of, &keep));
+        rows.sorted_by_key(Row::key).collect()
     }
 
     /// The children whom page one names.
@@ -207,7 +208,7 @@ impl Weekly {
         self.parts.iter().filter_map(|part| part.known_to).max()
     }
 
-    fn of(&self, list: ListKind) -> impl Iterator<Item = &BTreeMap<(Rank, String), Listed>> {
+    fn of(&self, list: ListKind) -> impl Iterator<Item = &BTreeMap<(Rank, String), ListedChild>> {
         self.parts.iter().filter_map(move |part| part.rows.get(&list))
     }
 }
@@ -218,8 +219,8 @@ impl Lists {
         for place in group.places.values() {
             let Some(child) = place.entry() else { continue };
             let compared = place.compared.get().filter(|_| compares).cloned();
-            let listed = Listed { child: Arc::clone(child), compared };
-            for list in ListKind::ALL {
+            let listed = ListedChild { child: Arc::clone(child), compared };
+            for &list in ListKind::VARIANTS {
                 if let Some(row) = listed.row(list, as_of, usual(list)) {
                     let key = (row.rank, child.case.reference.clone());
                     lists.rows.entry(list).or_default().insert(key, listed.clone());
@@ -252,27 +253,12 @@ impl Lists {
     }
 }
 
-impl ListKind {
-    const ALL: [Self; 10] = [
-        Self::Overdue,
-        Self::DueSoon,
-        Self::New,
-        Self::Resolved,
-        Self::Accepted,
-        Self::MissingData,
-        Self::NotInFiles,
-        Self::Tracker,
-        Self::WaitingLongest,
-        Self::Questions,
-    ];
-}
-
 /// Which reasons a list has: what is not checked is no missing data.
 fn usual(list: ListKind) -> impl Fn(&Entry, &Reason) -> bool {
     move |child, reason| list != ListKind::MissingData || !child.unchecked.has_reason(reason)
 }
 
-impl Listed {
+impl ListedChild {
     fn row(
         &self,
         list: ListKind,

@@ -12,7 +12,6 @@ use super::lists::{ListKind, Row};
 use super::service::{WeeklyQuestion, has_open, weekly};
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
-use super::views_summary::OverduePage;
 use crate::caseload::A_WEEK;
 
 pub fn configure(routes: &mut Routes) {
@@ -127,5 +126,5 @@ async fn list_overdue_children(
     let (names, policy) = (Names::load(&context, [], [], workers).await?, context.policy(as_of)?);
     let view = |row: &&Row<'_>| OverdueChild::new(row, list, &lists, policy, &names);
     let page = listing.complete(lists.is_complete).page(shown.iter().map(view), next)?;
-    Ok(WeeklyAnswer::Page(OverduePage::new(page, &lists)))
+    Ok(WeeklyAnswer::page(page, &lists))
 }

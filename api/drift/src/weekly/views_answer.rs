@@ -4,12 +4,18 @@ use actix_web::body::BoxBody;
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_core::rulebook::Policy;
 use permanence_http::openapi::{Answers, Sketch};
-use permanence_http::{About, Discloses, Disclosure, Heading, Overview, Restrict, Spreadsheet};
+use permanence_http::{
+    About, Discloses, Disclosure, Heading, Overview, Page, Restrict, Spreadsheet,
+};
 use permanence_service::rights::Rights;
+use serde_json::json;
+use utoipa::openapi::RefOr;
+use utoipa::openapi::schema::Schema;
 
 use super::lists::{ListKind, Weekly};
 use super::page::PageOne;
-use super::views_summary::OverduePage;
+use super::views::OverdueChild;
+use super::views_summary::OverdueSummary;
 
 pub(crate) struct FillIn;
 
@@ -28,12 +34,18 @@ impl Heading for FillIn {
 }
 
 pub(crate) enum WeeklyAnswer {
-    Page(OverduePage),
+    Page(Page<OverdueChild>),
     PageOne(About<Overview>),
     FillIn(About<Spreadsheet<FillIn>>),
 }
 
 impl WeeklyAnswer {
+    /// A page of children with the counts of all lists.
+    pub(super) fn page(mut page: Page<OverdueChild>, lists: &Weekly) -> Self {
+        page.more.insert("summary".to_owned(), json!(OverdueSummary::from(lists)));
+        Self::Page(page)
+    }
+
     pub(super) fn page_one(lists: &Weekly, policy: &Policy) -> Self {
         let earlier = lists.named_before();
         let page = PageOne { lists, policy, cautions: lists.cautions(), earlier: earlier.as_ref() };
@@ -93,7 +105,13 @@ impl Answers for WeeklyAnswer {
     const PRODUCES: &'static [&'static str] = &["application/json", "text/csv", "text/html"];
 
     fn describe(sketch: &mut Sketch) {
-        OverduePage::describe(sketch);
+        sketch.page::<OverdueChild>();
+        let summary = sketch.refer::<OverdueSummary>();
+        let page = sketch.schemas.iter_mut().find(|(name, _)| name == "OverdueChildPage");
+        if let Some((_, RefOr::T(Schema::Object(page)))) = page {
+            page.properties.insert("summary".to_owned(), summary);
+            page.required.push("summary".to_owned());
+        }
         sketch.list_also_as("text/html");
     }
 }

@@ -1,20 +1,11 @@
-//! The counts of the weekly list, and a page that carries them.
+//! The counts of the weekly list.
 
-use actix_web::body::BoxBody;
-use actix_web::{HttpRequest, HttpResponse, Responder};
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::weekly::{Rank, Stage};
-use permanence_http::openapi::{Answers, Sketch};
 use permanence_http::values::number;
-use permanence_http::{Discloses, Disclosure, Page, Restrict};
-use permanence_service::rights::Rights;
-use serde_json::json;
-use utoipa::openapi::RefOr;
-use utoipa::openapi::schema::Schema;
 
 use super::lists::{ListKind, MissingFact, Weekly};
-use super::views::OverdueChild;
 
 /// Number of children on each list, within the caller's scope; identifies no child.
 #[dto]
@@ -119,9 +110,6 @@ pub struct MissingFactCount {
     pub not_checked: u32,
 }
 
-/// A page of children with the counts of all lists.
-pub(crate) struct OverduePage(Page<OverdueChild>);
-
 impl OverdueSummary {
     /// All its numbers of children, but for the stages.
     pub(crate) fn counts_mut(&mut self) -> impl Iterator<Item = &mut u32> {
@@ -177,47 +165,6 @@ impl From<&Weekly> for OverdueSummary {
             stages: lists.stages().map(stage).collect(),
             not_checked: lists.not_checked(),
             missing_facts: lists.missing.iter().map(fact).collect(),
-        }
-    }
-}
-
-impl OverduePage {
-    pub(super) fn new(mut page: Page<OverdueChild>, lists: &Weekly) -> Self {
-        page.more.insert("summary".to_owned(), json!(OverdueSummary::from(lists)));
-        Self(page)
-    }
-}
-
-impl Responder for OverduePage {
-    type Body = BoxBody;
-
-    fn respond_to(self, request: &HttpRequest) -> HttpResponse {
-        self.0.respond_to(request)
-    }
-}
-
-impl Restrict for OverduePage {
-    fn restrict(&mut self, rights: Rights) {
-        self.0.restrict(rights);
-    }
-}
-
-impl Discloses for OverduePage {
-    fn disclose(&self, found: &mut Disclosure) {
-        self.0.disclose(found);
-    }
-}
-
-impl Answers for OverduePage {
-    const PRODUCES: &'static [&'static str] = Page::<OverdueChild>::PRODUCES;
-
-    fn describe(sketch: &mut Sketch) {
-        sketch.page::<OverdueChild>();
-        let summary = sketch.refer::<OverdueSummary>();
-        let page = sketch.schemas.iter_mut().find(|(name, _)| name == "OverdueChildPage");
-        if let Some((_, RefOr::T(Schema::Object(page)))) = page {
-            page.properties.insert("summary".to_owned(), summary);
-            page.required.push("summary".to_owned());
         }
     }
 }

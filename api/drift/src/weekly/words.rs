@@ -1,5 +1,6 @@
 //! The words that the page, the workbook and the API use for a list and its rows.
 
+use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::ClauseId;
 use permanence_core::vocabulary::Vocabulary;
@@ -46,7 +47,7 @@ impl Basis {
 }
 
 pub fn cited<'a>(clauses: impl IntoIterator<Item = &'a ClauseId>) -> String {
-    clauses.into_iter().map(ClauseId::as_str).collect::<Vec<_>>().join(", ")
+    clauses.into_iter().map(ClauseId::as_str).join(", ")
 }
 
 /// The further reasons of a row, each with its clauses.
@@ -89,11 +90,8 @@ impl Weekly {
         });
         let hidden =
             "This list is incomplete: it leaves out children whose cases are hidden from you.";
-        stale
-            .into_iter()
-            .chain(absent)
-            .chain((!self.is_complete).then(|| hidden.to_owned()))
-            .collect()
+        let incomplete = (!self.is_complete).then(|| hidden.to_owned());
+        [stale, absent, incomplete].into_iter().flatten().collect()
     }
 
     /// One sentence on what no source can show.

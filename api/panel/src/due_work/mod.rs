@@ -92,13 +92,11 @@ pub async fn catch_up(
             About::FollowUps(filter) => filter.clone(),
             _ => FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() },
         };
-        let of_council = [
-            filter.case_id.is_none(),
-            filter.booking_id.is_none(),
-            filter.sitting_id.is_none(),
-            filter.decision_id.is_none(),
-        ];
-        if of_council == [true; 4] && context.caller.scope.all {
+        let of_council = case_id.is_none()
+            && sitting_id.is_none()
+            && filter.booking_id.is_none()
+            && filter.decision_id.is_none();
+        if of_council && context.caller.scope.all {
             crate::duties::actions::settle(context, as_of).await?;
         }
         done.overdue = overdue::notify(context, &filter, as_of).await?;

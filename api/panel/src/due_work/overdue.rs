@@ -67,7 +67,7 @@ pub(super) async fn notify(
             // The action for the next period reminds of a duty. A notice about access would be hidden with its case.
             for late in page.into_iter().filter(|it| !is_duty(it) && it.code != *GIVE_ACCESS) {
                 if !claimed.contains(&(subject(&late), late.due_key)) {
-                    made += usize::from(one(context, late, OVERDUE, as_of).await?);
+                    made += usize::from(notify_once(context, late, OVERDUE, as_of).await?);
                 }
             }
             if !full {
@@ -102,7 +102,7 @@ async fn remind(
         for follow_up in page {
             let day = follow_up.remind_on.unwrap_or(as_of);
             if !claimed.contains(&(subject(&follow_up), day)) {
-                made += usize::from(one(context, follow_up, REMINDER, as_of).await?);
+                made += usize::from(notify_once(context, follow_up, REMINDER, as_of).await?);
             }
         }
         if !full {
@@ -135,7 +135,7 @@ fn subject(late: &FollowUp) -> String {
 }
 
 /// Creates the notice about a follow-up, unless another process has done so.
-async fn one(
+async fn notify_once(
     context: &CouncilContext,
     late: FollowUp,
     job: &'static str,

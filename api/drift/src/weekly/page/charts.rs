@@ -1,8 +1,8 @@
 //! The charts of page one.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 
+use itertools::Itertools as _;
 use permanence_pages::{Bar, Block};
 
 use crate::weekly::lists::{Row, Weekly};
@@ -29,11 +29,8 @@ pub(super) fn by_team(title: &str, rows: &[Row<'_>]) -> Block {
 
 /// How often each text occurs, the most frequent first.
 pub fn tally(texts: impl Iterator<Item = String>) -> Vec<(String, usize)> {
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    texts.for_each(|text| *counts.entry(text).or_default() += 1);
-    let mut counts: Vec<(String, usize)> = counts.into_iter().collect();
-    counts.sort_by_key(|(_, count)| Reverse(*count));
-    counts
+    let by_text = texts.counts().into_iter().sorted();
+    by_text.sorted_by_key(|(_, count)| Reverse(*count)).collect()
 }
 
 fn chart(title: &str, mut groups: Vec<(String, usize)>) -> Block {

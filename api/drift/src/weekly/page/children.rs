@@ -1,5 +1,6 @@
 //! The tables of children on page one.
 
+use itertools::Itertools as _;
 use permanence_core::weekly::{length, long_date};
 use permanence_core::{Certainty, Code};
 use permanence_pages::{Document, Run, Text};
@@ -35,9 +36,8 @@ impl PageOne<'_> {
             None => "age not known".to_owned(),
         };
         let is_new = self.earlier.is_some_and(|it| !it.references.contains(&case.reference));
-        let staff: Vec<&str> =
-            case.team.iter().chain(&case.social_worker).map(String::as_str).collect();
-        let mut text = titled(&case.reference, &format!("{age}\n{}", staff.join(", ")));
+        let staff = case.team.iter().chain(&case.social_worker).join(", ");
+        let mut text = titled(&case.reference, &format!("{age}\n{staff}"));
         if is_new {
             text.0.extend([Run::Break, Run::Bold("New".to_owned())]);
         }
@@ -62,14 +62,11 @@ impl PageOne<'_> {
     fn stage(&self, row: &Row<'_>) -> Text {
         let (child, progress) = (&row.child.situation, row.child.tracked.progress.as_ref());
         let codes = child.legal_status.iter().chain(&child.placement);
-        let state: Vec<String> = codes.map(|code| self.label(code.as_str())).collect();
+        let state = codes.map(|code| self.label(code.as_str())).join(", ");
         let vocabulary = self.policy.dictionary().vocabulary();
         let planned =
             progress.map(|it| format!("Plan: {}", plan(it, vocabulary))).unwrap_or_default();
-        titled(
-            progress.map_or("", |it| it.stage.label()),
-            &format!("{}\n{planned}", state.join(", ")),
-        )
+        titled(progress.map_or("", |it| it.stage.label()), &format!("{state}\n{planned}"))
     }
 
     fn reason(&self, row: &Row<'_>, with_delay: bool) -> Text {

@@ -9,7 +9,7 @@ use super::file::{File, Shared};
 use crate::follow_ups::record::{FollowUp, FollowUpState};
 
 pub(super) fn follow_people(tasks: &mut [FollowUp], file: &File, shared: &Shared) {
-    let worker = shared.worker(&file.case).filter(|person| !shared.has_left(person));
+    let worker = shared.worker(&file.case).filter(|person| !person.has_left(shared.today));
     let is_own = |task: &FollowUp| task.status == FollowUpState::Open && about(task).is_none();
     for task in tasks.iter_mut().filter(|task| is_own(task)) {
         let Some(person) = shared.people.iter().find(|it| Some(it.id) == task.assignee_id) else {
@@ -19,7 +19,7 @@ pub(super) fn follow_people(tasks: &mut [FollowUp], file: &File, shared: &Shared
         let follows = task.details().follows_worker.unwrap_or_else(|| is_for_worker(task));
         if follows && person.reference != file.case.social_worker {
             task.assignee_id = worker.map(|worker| worker.id);
-        } else if shared.has_left(person) {
+        } else if person.has_left(shared.today) {
             task.assignee_id = None;
         }
     }

@@ -67,10 +67,6 @@ impl Shared {
         case.social_worker.as_ref()?;
         self.people.iter().find(|person| person.reference == case.social_worker)
     }
-
-    pub(super) fn has_left(&self, person: &Person) -> bool {
-        person.left_on.is_some_and(|day| day < self.today)
-    }
 }
 
 /// Loads the files of those cases that can have a task.

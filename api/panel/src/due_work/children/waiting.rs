@@ -185,7 +185,7 @@ fn policy_asks(booking: &Booking, tasks: &[FollowUp], policy: &Policy) -> bool {
 /// A social worker's task is on nobody's list while the child has none.
 fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted> {
     let case = &file.case;
-    let has_left = shared.worker(case).is_some_and(|person| shared.has_left(person));
+    let has_left = shared.worker(case).is_some_and(|person| person.has_left(shared.today));
     let waits = |one: &FollowUp| {
         one.status == FollowUpState::Open
             && one.kind != FollowUpKind::Notice
