@@ -4,12 +4,13 @@ use chrono::NaiveDate;
 use permanence_core::evaluation::FollowUpKind;
 use permanence_core::panel::Due;
 use permanence_core::rulebook::Policy;
+use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::BookingId;
+use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, StoreError};
 
 use super::item::{assess, carry_out_in_txn};
-use super::memory::Memory;
+use super::memory::{PerCase, is_final, keep_final};
 use super::{Done, Extent, closed};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
@@ -67,24 +68,26 @@ pub(super) async fn settle(
     let mut memory = None;
     loop {
         let filter = filter.clone();
-        let mut page = context
-            .work()
-            .list(async move |conn, caller| {
-                booking_list_placed(conn, &caller.council, &filter, after, PAGE).await
-            })
-            .await?;
+        let read = context.work().list(async move |conn, caller| {
+            booking_list_placed(conn, &caller.council, &filter, after, PAGE).await
+        });
+        let mut page = read.await?;
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
         page.retain(|it| may_be_due(context, &it.booking, (&it.panel, it.held_on), as_of, extent));
-        let memory = match &memory {
-            Some(memory) => memory,
-            None if page.is_empty() && !full => return Ok(done),
-            None => memory.insert(Memory::of(context, as_of).await?),
-        };
-        let mut known = memory.find(page.iter().map(|placed| placed.booking.case_id).collect());
+        if page.is_empty() && !full {
+            return Ok(done);
+        }
+        // Nothing is kept for another day than today.
+        if memory.is_none() && as_of == context.services.today() {
+            let board = &context.services.settled;
+            memory = Some(PerCase::load(context, board, Cache::Bookings, as_of).await?);
+        }
+        let cases: Vec<CaseId> = page.iter().map(|placed| placed.booking.case_id).collect();
+        let mut known = memory.as_ref().map(|it| it.find(&cases)).unwrap_or_default();
         for Placed { booking, held_on, .. } in page {
             let settled = known.entry(booking.case_id).or_default();
-            if settled.contains(&booking.id) || memory.is_final(&booking) {
+            if settled.contains(&booking.id) || is_final(context, &booking) {
                 continue;
             }
             match settle_one(context, booking.id, as_of, &mut done).await {
@@ -92,7 +95,7 @@ pub(super) async fn settle(
                 Ok(false) => {
                     settled.push(booking.id);
                     if held_on < as_of && as_of == context.services.today() {
-                        memory.keep_final(&booking);
+                        keep_final(context, &booking);
                     }
                 }
                 // A case whose facts cannot be read must not keep others from being listed.
@@ -110,7 +113,9 @@ pub(super) async fn settle(
                 Err(other) => return Err(other),
             }
         }
-        memory.keep(known);
+        if let Some(memory) = &memory {
+            memory.keep(known);
+        }
         if !full {
             return Ok(done);
         }

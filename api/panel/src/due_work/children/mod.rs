@@ -22,12 +22,12 @@ use permanence_core::care::Timeline;
 use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_core::contract::record::RecordKind;
 use permanence_service::audit::kinds::Cache;
-use permanence_service::store::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use spans::Spans;
 
+use super::memory::PerCase;
 use super::own_work;
 use super::store::case_ids;
 use crate::follow_ups::record::FollowUp;
@@ -45,23 +45,16 @@ pub(super) async fn settle(
     context: &CouncilContext,
     only: Option<CaseId>,
 ) -> Result<bool, ServiceError> {
-    let (board, council) = (&context.services.followed_up, &context.caller.council);
-    let today = context.services.today();
-    let since = board.seq(council, today);
-    let (mark, ids) = context
-        .work()
-        .list(async move |conn, caller| {
-            let mark = changes_since(conn, &caller.council, since, Cache::Tasks).await?;
-            let ids = match only {
-                Some(id) => vec![id],
-                None => case_ids(conn, &caller.council).await?,
-            };
-            Ok::<_, StoreError>((mark, ids))
-        })
-        .await?;
-    let known = board.find(council, today, &mark, ids.iter().copied());
-    let unknown = ids.into_iter().zip(known).filter(|(_, known)| known.is_none());
-    let unknown: Vec<CaseId> = unknown.map(|(id, _)| id).collect();
+    let (board, today) = (&context.services.followed_up, context.services.today());
+    let memory = PerCase::load(context, board, Cache::Tasks, today).await?;
+    let mut unknown = match only {
+        Some(id) => vec![id],
+        None => {
+            context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?
+        }
+    };
+    let known = memory.find(&unknown);
+    unknown.retain(|id| !known.contains_key(id));
     let mut changed = false;
     for page in unknown.chunks(PAGE) {
         let outcomes = match settle_page(context, page).await {
@@ -71,7 +64,7 @@ pub(super) async fn settle(
         };
         changed |= !outcomes.is_empty();
         let settled = page.iter().filter(|id| !outcomes.contains(id));
-        board.keep(council, today, &mark, settled.map(|id| (*id, ())));
+        memory.keep(settled.map(|id| (*id, ())));
     }
     Ok(changed)
 }
