@@ -1,26 +1,15 @@
-//! What imports note in the details of a case, and how new the child's imported records are.
+//! What imports note in the details of a case.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
 use chrono::NaiveDate;
-use permanence_core::CouncilCode;
-use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
-use permanence_core::contract::record::RecordKind;
+use permanence_core::care::Teller;
+use permanence_returns::Behind;
 use permanence_returns::format::Table;
-use permanence_returns::{Behind, reconcile};
 use permanence_service::external::record::ExternalRef;
-use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError};
+use permanence_store::StoreError;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
-use crate::care_events::history as kind;
-use crate::care_events::record::CareEvent;
-use crate::care_events::repeats::drop_repeats;
-use crate::care_events::store::care_event_list_for_cases;
-use crate::child::Child;
-use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::record::Case;
 use crate::store_synced::SyncDays;
 
@@ -51,7 +40,7 @@ pub const SYNCED: [&str; 8] = [
 pub const CLOSED_ON: &str = "closedOn";
 pub const STATUS: &str = "status";
 
-/// Entries of [`Coverage::tables`]: the last day on which the files had every child in care, and that of one child's sync.
+/// Entries of [`Coverage::tables`](permanence_core::care::Coverage::tables): the last day on which the files had every child in care, and that of one child's sync.
 pub const IN_CARE: &str = "children_in_care";
 pub const LAST_SYNC: &str = "sync";
 
@@ -136,15 +125,6 @@ impl Imported {
         systems.filter_map(|(system, _)| days.get(system).copied()).max()
     }
 
-    /// Whether an event is from a sync that has stopped, and of a kind that the newer files have.
-    pub(crate) fn is_overtaken(&self, event: &CareEvent) -> bool {
-        [kind::EPISODE, kind::REVIEW].contains(&event.kind.as_str())
-            && self
-                .synced
-                .iter()
-                .any(|(system, it)| it.has_stopped && event.id_in(system).is_some())
-    }
-
     /// Whether a system sends this member of the case, so that files, which are older, do not change it.
     pub fn is_synced(&self, member: &str) -> bool {
         self.running_syncs().any(|(_, it)| it.members.contains_key(member))
@@ -174,18 +154,6 @@ pub fn is_imported(case: &Case) -> bool {
     Teller::of(&case.source) != Teller::Api
 }
 
-/// Whether an import has stored anything in a case.
-pub(super) async fn has_imported_records(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    id: CaseId,
-) -> Result<bool, StoreError> {
-    let events = care_event_list_for_cases(conn, council, &[id]).await?;
-    let lists = source_facts_list_for_cases(conn, council, &[id]).await?;
-    Ok(events.iter().any(|it| Teller::of(&it.source) != Teller::Api)
-        || lists.iter().any(|it| !it.is_undone()))
-}
-
 /// Remembers the reference that a user replaced, so that the next import does not create a second case with it.
 pub(super) fn keep_reference(case: &mut Case, former: &str) -> Result<(), StoreError> {
     if case.reference == former {
@@ -199,124 +167,4 @@ pub(super) fn keep_reference(case: &mut Case, former: &str) -> Result<(), StoreE
     }
     details.write(&mut case.details);
     Ok(())
-}
-
-impl Child {
-    /// Gives the stored records the last day on which their source still had them, and limits the council's coverage to
-    /// the days and the complete tables of this child. Imports do not rewrite a record only to change this day. Repeated
-    /// events are left out.
-    #[must_use]
-    pub fn dated(mut self) -> Self {
-        let imported = details_of(&self.case).unwrap_or_default().imported;
-        drop_repeats(&mut self.events, &imported);
-        let Imported { known_to: behind, complete, .. } = imported;
-        let council = &self.coverage;
-        let mut together: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for list in self.listed.iter_mut().filter(|list| !list.is_undone()) {
-            let written = json!(list.known_on);
-            list.known_on = behind.known_on(&list.list, list.known_on, council);
-            for fact in
-                list.facts.iter_mut().filter(|it| it.is_day_of_list() && it.value == written)
-            {
-                fact.value = json!(list.known_on);
-            }
-            let lists = together.entry((list.source, list.known_on)).or_default();
-            lists.push((list.list.as_str(), &mut list.facts));
-        }
-        together.into_values().for_each(reconcile);
-        for event in &mut self.events {
-            if let Some(table) = table_of(event)
-                && let Some(written) = event.known_on()
-            {
-                event.set_known_on(behind.known_on(table.name(), written, council));
-            }
-        }
-        let mut own = behind.coverage(council);
-        for name in complete.into_iter().map(Table::name) {
-            if let Some(delivery) = council.tables.get(name) {
-                let to = behind.known_on(name, delivery.to, council);
-                own.tables.insert(name.to_owned(), Delivery { to, ..*delivery });
-            }
-        }
-        for name in [IN_CARE, LAST_SYNC] {
-            own.tables.extend(council.tables.get(name).map(|it| (name.to_owned(), *it)));
-        }
-        self.coverage = Arc::new(own);
-        self
-    }
-
-    pub fn synced_on(&self) -> Option<NaiveDate> {
-        self.coverage.tables.get(LAST_SYNC).map(|it| it.to)
-    }
-
-    pub fn set_synced_on(&mut self, day: Option<NaiveDate>) {
-        if let Some(to) = day {
-            let tables = &mut Arc::make_mut(&mut self.coverage).tables;
-            tables.insert(LAST_SYNC.to_owned(), Delivery { to, drawn_on: None, dates: 0 });
-        }
-    }
-
-    /// The day since which the complete files lack a child of whom no user or system has a later record.
-    pub fn absent_since(&self) -> Option<NaiveDate> {
-        let accepted_to = self.coverage.tables.get(IN_CARE)?.to;
-        let CaseDetails { imported, reopened, .. } = details_of(&self.case).ok()?;
-        let Absence { since, last_seen } = imported.absence?;
-        let own = self.events_from(Teller::Api);
-        let records = self.stored_records().filter(|it| {
-            [RecordKind::Form, RecordKind::Booking, RecordKind::Decision].contains(&it.record.kind)
-        });
-        let days = own.filter_map(|it| it.started_on).chain(records.map(|it| it.record.date));
-        let mut days = days.chain(reopened.map(|it| it.on));
-        let is_kept = imported.is_synced(STATUS) || days.any(|day| day > last_seen);
-        (since <= accepted_to && !is_kept).then_some(since)
-    }
-
-    /// The last day up to which an extract has all of the child's records of a kind, which is named by its table in the return.
-    pub(crate) fn complete_to(&self, source: Teller, kind: Table) -> Option<NaiveDate> {
-        Some(self.coverage.tables.get(kind.in_source(source)?.name())?.to)
-    }
-
-    /// The years in which a record that is missing from an extract does not exist. `known_on` is the day of its episodes.
-    ///
-    /// They reach to `as_of`, because the facts of an extract carry its last day themselves.
-    pub(crate) fn coverage_of(
-        &self,
-        source: Teller,
-        known_on: NaiveDate,
-        as_of: NaiveDate,
-    ) -> Coverage {
-        let days = |kind: &'static str| {
-            self.events_from(source)
-                .filter(move |it| it.kind == kind)
-                .filter_map(|it| it.started_on)
-        };
-        // If the child's records are behind, some may be missing before a later one.
-        let years = |table: Table, last: Option<NaiveDate>| {
-            let is_complete = self.complete_to(source, table).is_some_and(|to| Some(to) >= last);
-            let first = days(kind::EPISODE).min().filter(|_| is_complete);
-            let year = |day| CollectionYear::holding(day).first_year();
-            let years = first.into_iter().flat_map(|first| year(first)..=year(as_of));
-            years.map(CollectionYear::starting).collect()
-        };
-        Coverage {
-            reviews: years(Table::Reviews, days(kind::REVIEW).max()),
-            adoption_decisions: years(Table::PlacedForAdoption, Some(known_on)),
-            ..Coverage::default()
-        }
-    }
-}
-
-/// The table of an extract from which an event was imported.
-fn table_of(event: &CareEvent) -> Option<Table> {
-    let source = Some(Teller::of(&event.source)).filter(|source| *source != Teller::Ssda903)?;
-    let table = match event.kind.as_str() {
-        kind::EPISODE => Table::Episodes,
-        kind::REVIEW => Table::Reviews,
-        kind::PLACED_FOR_ADOPTION => Table::PlacedForAdoption,
-        kind::PREVIOUS_PERMANENCE => Table::PreviousPermanence,
-        kind::MISSING => Table::Missing,
-        kind::SOCIAL_WORKER => Table::SocialWorkers,
-        _ => return None,
-    };
-    table.in_source(source)
 }

@@ -3,15 +3,13 @@
 //! This crate is internal to the server, and any release may change its public items. Only the paths of
 //! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
-pub mod access;
 pub mod assessment;
 pub mod care_events;
-pub mod child;
+mod care_history;
 pub mod closure;
 pub mod disposed;
 pub mod external;
 pub mod facts;
-pub mod holds;
 pub mod imported;
 pub mod merged;
 pub mod owners;
@@ -22,11 +20,15 @@ pub mod retention;
 pub mod routes;
 pub mod routes_closure;
 pub mod routes_external;
+mod routes_path;
 pub mod routes_search;
 pub mod service;
 pub mod store;
 mod store_kinds;
-pub mod store_list;
 pub mod store_synced;
 pub mod views;
 pub mod views_people;
+
+pub use facts::child;
+pub use protections::{access, holds};
+pub use store as store_list;

@@ -10,15 +10,14 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::record::Case;
-use crate::service::case_of;
-use crate::store::case_lock_in_txn;
+use crate::store::{case_lock_in_txn, case_of};
+
+pub use crate::record::{MERGED_INTO, merged_into};
 
 /// The operations in the audit log.
 pub const MERGE: &str = "mergeCases";
 pub const UNDO_MERGE: &str = "undoCaseMerge";
 
-/// The member of a duplicate's details with the id of the case into which it was merged.
-pub const MERGED_INTO: &str = "mergedInto";
 /// The member of the remaining case's details with its [`Duplicate`]s.
 pub const MERGED_FROM: &str = "mergedFrom";
 
@@ -32,11 +31,6 @@ pub struct Duplicate {
     pub external_refs: Vec<ExternalRef>,
     pub date_of_birth: Option<NaiveDate>,
     pub created_at: DateTime<Utc>,
-}
-
-#[must_use]
-pub fn merged_into(case: &Case) -> Option<CaseId> {
-    CaseId::deserialize(case.details.get(MERGED_INTO)?).ok()
 }
 
 /// The duplicates of a case; the one that was merged last is at the end.

@@ -17,11 +17,11 @@ use permanence_store::{Conn, StoreError};
 use serde::Deserialize as _;
 use serde_json::Value;
 
-use crate::care_events::origin::sync_key;
-use crate::holds::record::Hold;
+use crate::care_history::origin::sync_key;
 use crate::merged::{
     Duplicate, MERGE, UNDO_MERGE, duplicates, has_left, is_by_merge, merged_into, with_duplicates,
 };
+use crate::protections::holds::record::Hold;
 use crate::record::Case;
 use crate::store::case_remaining;
 

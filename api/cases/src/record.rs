@@ -4,7 +4,6 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 
-use crate::store::folded;
 pub use permanence_core::case::CaseStatus;
 
 pub use permanence_service::records::Case;
@@ -68,4 +67,17 @@ pub struct CasePage<'a> {
     /// Position of the last case of the previous page.
     pub after: Option<&'a CaseCursor>,
     pub limit: i64,
+}
+
+/// The member of a duplicate's details with the id of the case into which it was merged.
+pub const MERGED_INTO: &str = "mergedInto";
+
+#[must_use]
+pub fn merged_into(case: &Case) -> Option<CaseId> {
+    CaseId::deserialize(case.details.get(MERGED_INTO)?).ok()
+}
+
+/// A name in the form used for searching and sorting.
+pub fn folded(name: Option<&str>) -> String {
+    name.map(|name| name.trim().to_lowercase()).unwrap_or_default()
 }

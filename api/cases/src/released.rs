@@ -1,9 +1,20 @@
 //! Functions that only the public paths of released versions need.
 
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
 use permanence_core::CouncilCode;
+use permanence_core::care::{Account, Settled, members};
+use permanence_core::facts::Dictionary;
+use permanence_core::vocabulary::Vocabulary;
+use permanence_service::ServiceError;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
+use serde_json::{Map, Value};
 
+use crate::facts::child::Child;
+use crate::facts::record::CaseFact;
+use crate::facts::said::entered_on;
 use crate::facts::stated::Stated;
 use crate::facts::store_stated::stated_list;
 use crate::store_kinds::Absent;
@@ -15,4 +26,42 @@ pub async fn stated_list_for_cases(
     cases: &[CaseId],
 ) -> Result<Vec<(CaseId, Stated)>, StoreError> {
     stated_list(conn, council, cases, &Absent::default()).await
+}
+
+/// The server reads a [`Sheet`](crate::facts::sheet::Sheet) instead.
+impl Child {
+    /// The facts that each source reports as of a day.
+    pub fn accounts(
+        &self,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Result<Vec<Account>, ServiceError> {
+        Ok(self.sheet(dictionary, as_of)?.accounts)
+    }
+
+    /// The combined facts of all sources, in the form used by policy questions.
+    pub fn recorded_facts(
+        &self,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Result<Map<String, Value>, ServiceError> {
+        Ok(members(&self.sheet(dictionary, as_of)?.settled))
+    }
+
+    /// The facts that were set by name, and that apply.
+    pub fn said_above_records(
+        &self,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Result<Vec<&CaseFact>, ServiceError> {
+        let sheet = self.sheet(dictionary, as_of)?;
+        Ok(self.said.iter().filter(|it| sheet.said.contains(it)).collect())
+    }
+
+    /// Whether a fact that was set by name applies on the last day of these values, under the shared scopes.
+    pub fn applies(&self, said: &CaseFact, settled: &BTreeMap<String, Settled>) -> bool {
+        let as_of = settled.values().map(|it| it.told.known_on).fold(entered_on(said), Ord::max);
+        let shared = Dictionary::new(Vocabulary::shared(), &BTreeMap::new());
+        self.sheet(&shared, as_of).is_ok_and(|sheet| sheet.said.contains(&said))
+    }
 }

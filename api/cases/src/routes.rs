@@ -13,7 +13,6 @@ use permanence_http::{
 };
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Caller, ServiceError};
-use uuid::Uuid;
 
 use crate::record::{Case, CaseStatus};
 use crate::retention::service::{self as retention, RetentionFilter};
@@ -24,15 +23,10 @@ use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
 use crate::views_people::{self, CasePersonEntry};
 
+pub use crate::routes_path::CasePath;
+
 pub fn configure(routes: &mut Routes) {
     routes.add(list_cases).add(create_case).add(get_case).add(update_case);
-}
-
-/// Path of a case.
-#[dto(path)]
-pub struct CasePath {
-    /// Id of the case.
-    pub case_id: Uuid,
 }
 
 /// Filters and sort order of a list of cases.

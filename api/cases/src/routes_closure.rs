@@ -7,7 +7,7 @@ use permanence_http::outcome::admits;
 use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 
 use crate::closure;
-use crate::routes::CasePath;
+use crate::routes_path::CasePath;
 use crate::views::CaseView;
 
 pub fn configure(routes: &mut Routes) {

@@ -1,6 +1,8 @@
 //! Creating, reading and updating cases.
 
 use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, set_refs};
@@ -10,17 +12,19 @@ use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, c
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
+use crate::care_history::store::care_event_list_for_cases;
 use crate::external::with_others;
 use crate::facts::of_case::note_transfer;
-use crate::imported::{has_imported_records, is_imported, keep_reference};
+use crate::facts::store_sources::source_facts_list_for_cases;
+use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
 use crate::record::{Case, CaseStatus};
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, case_find_by_reference, case_get, case_is_visible,
-    case_list,
+    case_list, case_list_by_ids,
 };
-use crate::store_list::case_list_by_ids;
 
+pub use crate::store::case_of;
 pub use permanence_service::Admits;
 
 const IDS_IN_A_QUERY: usize = 1_000;
@@ -148,11 +152,6 @@ pub(crate) async fn create_with(
 
 pub async fn get(services: &Services, caller: &Caller, id: CaseId) -> Result<Case, ServiceError> {
     services.store.read(async |conn: &mut Conn| case_of(conn, caller, id).await).await
-}
-
-/// The case, if it is within the caller's scope.
-pub async fn case_of(conn: &mut Conn, caller: &Caller, id: CaseId) -> Result<Case, ServiceError> {
-    case_get(conn, &caller.council, &caller.scope, id).await?.ok_or(ServiceError::NotFound)
 }
 
 /// Returns those of the given cases that are within the caller's scope, in no particular order.
@@ -334,4 +333,16 @@ pub(super) async fn with_reference(
         Ok::<_, StoreError>(visible.then_some(case))
     };
     services.store.read(read).await
+}
+
+/// Whether an import has stored anything in a case.
+async fn has_imported_records(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: CaseId,
+) -> Result<bool, StoreError> {
+    let events = care_event_list_for_cases(conn, council, &[id]).await?;
+    let lists = source_facts_list_for_cases(conn, council, &[id]).await?;
+    Ok(events.iter().any(|it| Teller::of(&it.source) != Teller::Api)
+        || lists.iter().any(|it| !it.is_undone()))
 }

@@ -6,7 +6,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::kinds::CareEventKind;
 use super::record::CareEvent;
 use crate::assessment::{add_new, is_problem};
-use crate::child::child_of;
+use crate::facts::child::child_of;
 
 /// The problems that the rules on plans and routes find once the child's records have this event.
 ///

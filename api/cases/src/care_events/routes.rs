@@ -24,7 +24,7 @@ use super::service::{CareEventChange, NewCareEvent};
 use super::views::CareEventView;
 use super::views_details::{CareEventDetails, members, merge};
 use super::{check, service};
-use crate::routes::CasePath;
+use crate::routes_path::CasePath;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_care_events).add(create_care_event).add(get_care_event).add(update_care_event);

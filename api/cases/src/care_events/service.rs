@@ -18,8 +18,8 @@ use super::store::{
     care_event_create_in_txn, care_event_find, care_event_get, care_event_list,
     care_event_list_for_cases,
 };
-use crate::child::child_load;
 use crate::closure::refuse_after_closure;
+use crate::facts::child::child_load;
 use crate::merged::unmerged_in_txn;
 use crate::owners::Foreign;
 pub use crate::service::case_of;

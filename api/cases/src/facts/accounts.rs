@@ -25,10 +25,10 @@ use serde_json::{Value, json};
 
 use super::corrected;
 use super::stated::Stated;
-use crate::care_events::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW, history};
-use crate::care_events::record::CareEvent;
-use crate::care_events::repeats::{is_near, once_each, synced_from};
-use crate::child::Child;
+use crate::care_history::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW, history};
+use crate::care_history::record::CareEvent;
+use crate::care_history::repeats::{is_near, once_each, synced_from};
+use crate::facts::child::Child;
 use crate::imported::{Imported, details_of};
 
 /// The sources whose records form a history of their own.

@@ -10,9 +10,9 @@ use permanence_core::contract::record::day;
 use serde_json::{Map, Value, json};
 
 use super::sheet::Sheet;
-use crate::care_events::history::{EPISODE, REVIEW};
-use crate::care_events::kinds::CareEventKind;
-use crate::child::Child;
+use crate::care_history::history::{EPISODE, REVIEW};
+use crate::care_history::kinds::CareEventKind;
+use crate::facts::child::Child;
 
 const REVIEWS_KNOWN_TO: &str = "reviews_known_to";
 /// About when the second review is due, and with it the plan.

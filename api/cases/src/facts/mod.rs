@@ -1,16 +1,17 @@
 //! Facts about a case, named as in the council's dictionary.
 
 pub(crate) mod accounts;
+pub mod child;
 pub mod complete;
 mod corrected;
+mod coverage;
 mod found;
 pub(crate) mod of_case;
 mod of_records;
 mod on_demand;
 mod plans;
 pub mod record;
-mod released;
-mod said;
+pub(crate) mod said;
 pub mod service;
 pub mod sheet;
 pub mod stated;

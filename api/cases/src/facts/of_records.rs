@@ -15,8 +15,8 @@ use serde_json::{Map, Value, json};
 
 use super::sheet::Sheet;
 use super::stated::Named;
-use crate::care_events::kinds::CareEventKind;
-use crate::care_events::record::CareEvent;
+use crate::care_history::kinds::CareEventKind;
+use crate::care_history::record::CareEvent;
 
 pub(super) fn events(sheet: &Sheet<'_>) -> Account {
     let mut facts = Collected::new(sheet, Teller::Api);

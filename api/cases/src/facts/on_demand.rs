@@ -13,8 +13,8 @@ use permanence_core::option::PermanenceOption;
 use serde_json::{Map, Value, json};
 
 use super::sheet::Sheet;
-use crate::care_events::kinds::CareEventKind;
-use crate::care_events::record::CareEvent;
+use crate::care_history::kinds::CareEventKind;
+use crate::care_history::record::CareEvent;
 
 /// The facts that follow from those of a sheet.
 struct Wanted<'a> {

@@ -13,9 +13,9 @@ use serde_json::{Value, json};
 use super::record::{CaseFact, FROM_TABLE, ListedFacts};
 use super::said::entered_on;
 use super::sheet::Sheet;
-use crate::care_events::kinds::CareEventKind;
-use crate::care_events::record::CareEvent;
-use crate::child::Child;
+use crate::care_history::kinds::CareEventKind;
+use crate::care_history::record::CareEvent;
+use crate::facts::child::Child;
 
 impl Child {
     /// Those of imports first, and then in the order in which they were recorded.

@@ -15,13 +15,13 @@ use serde_json::Value;
 
 use super::record::{CaseFact, FROM_TABLE};
 use super::sheet::Sheet;
-use crate::child::Child;
+use crate::facts::child::Child;
 
 /// The facts with the first day of a span. A user can correct them to an earlier day.
 const STARTS: [&str; 2] = [fact::BECAME_LOOKED_AFTER_ON, fact::PLACEMENT_STARTED_ON];
 
 /// The day as of which a user stated a fact.
-pub(super) fn entered_on(said: &CaseFact) -> NaiveDate {
+pub(crate) fn entered_on(said: &CaseFact) -> NaiveDate {
     said.dated_on.unwrap_or_else(|| local_day(said.recorded_at))
 }
 

@@ -14,7 +14,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::record::{CaseFact, FROM_TABLE, ListedFacts};
 use super::store::case_fact_get;
-use crate::child::child_load;
+use crate::facts::child::child_load;
 use crate::imported::SOURCE_FACTS;
 use crate::merged::unmerged_in_txn;
 

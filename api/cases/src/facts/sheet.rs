@@ -21,7 +21,7 @@ use serde_json::{Map, Value};
 use super::complete::Completeness;
 use super::record::CaseFact;
 use super::{of_case, of_records};
-use crate::child::Child;
+use crate::facts::child::Child;
 
 /// What is known about a child as of a day.
 #[derive(Debug, Clone)]
@@ -241,7 +241,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::care_events::record::CareEvent;
+    use crate::care_history::record::CareEvent;
     use crate::record::{Case, CaseStatus};
     use permanence_store::ids::{CareEventId, CaseId};
 

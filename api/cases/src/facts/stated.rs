@@ -10,8 +10,8 @@ use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::BookingId;
 use serde_json::{Map, Value};
 
-use crate::care_events::kinds::CareEventKind;
-use crate::child::Child;
+use crate::care_history::kinds::CareEventKind;
+use crate::facts::child::Child;
 
 /// A record from which facts about a child follow.
 #[derive(Debug, Clone, PartialEq)]

@@ -10,13 +10,13 @@ use permanence_store::{Conn, StoreError};
 use super::record::{Protected, Protections, latest};
 use super::service::stored;
 use super::store::protection_positions;
-use crate::access::record::CaseAccess;
-use crate::access::service::{NewAccess, RESTRICT, granted};
-use crate::access::store::case_access_get;
-use crate::holds::record::Hold;
-use crate::holds::store::hold_get;
+use crate::protections::access::record::CaseAccess;
+use crate::protections::access::service::{NewAccess, RESTRICT, granted};
+use crate::protections::access::store::case_access_get;
+use crate::protections::holds::record::Hold;
+use crate::protections::holds::store::hold_get;
 use crate::record::Case;
-use crate::service::case_of;
+use crate::store::case_of;
 
 const REASON: &str = "Brought back after a restore, which lost the reason.";
 

@@ -6,8 +6,8 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 
-use crate::access::record::CaseAccess;
-use crate::holds::record::Hold;
+use crate::protections::access::record::CaseAccess;
+use crate::protections::holds::record::Hold;
 
 /// A case, or `None` for the whole council.
 pub type Protected = Option<CaseId>;

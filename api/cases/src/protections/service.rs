@@ -11,11 +11,11 @@ use permanence_store::{CaseScope, Conn, Store, StoreError};
 
 use super::record::{Positions, Protected, Protections, latest};
 use super::store::protection_positions;
-use crate::access::record::AccessFilter;
-use crate::access::store::case_access_list;
-use crate::holds::record::HoldFilter;
-use crate::holds::store::hold_list;
 use crate::merged::with_duplicates;
+use crate::protections::access::record::AccessFilter;
+use crate::protections::access::store::case_access_list;
+use crate::protections::holds::record::HoldFilter;
+use crate::protections::holds::store::hold_list;
 use crate::store::{case_get, case_remaining};
 
 const LOG_TARGET: &str = "permanence_api::redactions";

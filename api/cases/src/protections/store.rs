@@ -7,8 +7,8 @@ use permanence_store::schema::audit_events;
 use permanence_store::{Conn, StoreError, on};
 
 use super::record::{Positions, Protected};
-use crate::access::service::RESTRICT;
 use crate::merged::{MERGE, UNDO_MERGE};
+use crate::protections::access::service::RESTRICT;
 
 pub(super) async fn protection_positions(
     conn: &mut Conn,

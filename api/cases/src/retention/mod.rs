@@ -8,7 +8,7 @@ pub mod service;
 mod store;
 pub mod views;
 
-pub use crate::holds::service::{has_any_hold, is_on_hold};
-pub use crate::holds::store::hold_in_force;
+pub use crate::protections::holds::service::{has_any_hold, is_on_hold};
+pub use crate::protections::holds::store::hold_in_force;
 pub use record::Retention;
 pub use service::kept_until;

@@ -13,10 +13,10 @@ use permanence_store::{Conn, StoreError};
 
 use super::service::of_cases;
 use super::store::restriction_changes;
-use crate::access::service::{RESTRICT, set};
-use crate::care_events::history::EPISODE;
-use crate::care_events::store::care_event_list_for_cases;
+use crate::care_history::history::EPISODE;
+use crate::care_history::store::care_event_list_for_cases;
 use crate::merged::merged_into;
+use crate::protections::access::service::{RESTRICT, set};
 use crate::record::{Case, CaseStatus};
 
 /// The case of an adopted child that is not restricted.

@@ -13,8 +13,8 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use super::record::{Retention, is_closed_as_adopted, life};
-use crate::holds::store::hold_in_force;
 use crate::merged::{duplicates, merged_into, with_duplicates};
+use crate::protections::holds::store::hold_in_force;
 use crate::record::{Case, CaseCursor, CasePage, CaseStatus};
 use crate::service::CaseQuestion;
 use crate::store::{case_find_by_reference, case_list, case_remaining};

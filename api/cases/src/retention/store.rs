@@ -7,7 +7,7 @@ use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::audit_events;
 use permanence_store::{Conn, Moment, StoreError, on};
 
-use crate::access::service::RESTRICT;
+use crate::protections::access::service::RESTRICT;
 
 /// The times at which the restrictions of these cases were set or lifted.
 pub(super) async fn restriction_changes(

@@ -14,7 +14,7 @@ use super::record::{AccessFilter, CaseAccess};
 use super::service::NewAccess;
 use super::views::{CaseAccessView, CaseRestriction, shown};
 use super::{emergency, service};
-use crate::routes::CasePath;
+use crate::routes_path::CasePath;
 
 pub fn configure(routes: &mut Routes) {
     routes

@@ -102,7 +102,7 @@ impl CareEventKind {
     }
 
     /// Whether the details of some kind may have this member.
-    pub(super) fn is_member(name: &str) -> bool {
+    pub(crate) fn is_member(name: &str) -> bool {
         name == "note" || Self::ALL.iter().any(|kind| kind.members().0.contains(&name))
     }
 

@@ -17,7 +17,7 @@ use super::store::{case_access_get, case_access_list};
 use crate::merged::unmerged_in_txn;
 use crate::protections::service::logged;
 use crate::record::Case;
-use crate::service::case_of;
+use crate::store::case_of;
 
 pub use super::emergency::take;
 

@@ -140,3 +140,14 @@ pub(crate) fn once_each<R: Ord>(
 fn is_synced(event: &CareEvent, imported: &Imported) -> bool {
     imported.running_syncs().any(|(system, _)| event.id_in(system).is_some())
 }
+
+impl Imported {
+    /// Whether an event is from a sync that has stopped, and of a kind that the newer files have.
+    pub(crate) fn is_overtaken(&self, event: &CareEvent) -> bool {
+        [EPISODE, REVIEW].contains(&event.kind.as_str())
+            && self
+                .synced
+                .iter()
+                .any(|(system, it)| it.has_stopped && event.id_in(system).is_some())
+    }
+}

@@ -12,8 +12,8 @@ use permanence_store::ids::CaseId;
 use permanence_store::of_cases::by_case;
 use permanence_store::{CaseScope, Conn, StoreError};
 
-use crate::care_events::record::CareEvent;
-use crate::care_events::store::care_event_list_with_withdrawn;
+use crate::care_history::record::CareEvent;
+use crate::care_history::store::care_event_list_with_withdrawn;
 use crate::facts::record::{CaseFact, ListedFacts};
 use crate::facts::stated::Stated;
 use crate::facts::store::case_fact_list_for_cases;

@@ -1,0 +1,137 @@
+//! How new a child's imported records are, and which of them are complete.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
+use permanence_core::contract::record::RecordKind;
+use permanence_returns::format::Table;
+use permanence_returns::reconcile;
+use serde_json::json;
+
+use crate::care_history::history as kind;
+use crate::care_history::record::CareEvent;
+use crate::care_history::repeats::drop_repeats;
+use crate::facts::child::Child;
+use crate::imported::{Absence, CaseDetails, IN_CARE, Imported, LAST_SYNC, STATUS, details_of};
+
+impl Child {
+    /// Gives the stored records the last day on which their source still had them, and limits the council's coverage to
+    /// the days and the complete tables of this child. Imports do not rewrite a record only to change this day. Repeated
+    /// events are left out.
+    #[must_use]
+    pub fn dated(mut self) -> Self {
+        let imported = details_of(&self.case).unwrap_or_default().imported;
+        drop_repeats(&mut self.events, &imported);
+        let Imported { known_to: behind, complete, .. } = imported;
+        let council = &self.coverage;
+        let mut together: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for list in self.listed.iter_mut().filter(|list| !list.is_undone()) {
+            let written = json!(list.known_on);
+            list.known_on = behind.known_on(&list.list, list.known_on, council);
+            for fact in
+                list.facts.iter_mut().filter(|it| it.is_day_of_list() && it.value == written)
+            {
+                fact.value = json!(list.known_on);
+            }
+            let lists = together.entry((list.source, list.known_on)).or_default();
+            lists.push((list.list.as_str(), &mut list.facts));
+        }
+        together.into_values().for_each(reconcile);
+        for event in &mut self.events {
+            if let Some(table) = table_of(event)
+                && let Some(written) = event.known_on()
+            {
+                event.set_known_on(behind.known_on(table.name(), written, council));
+            }
+        }
+        let mut own = behind.coverage(council);
+        for name in complete.into_iter().map(Table::name) {
+            if let Some(delivery) = council.tables.get(name) {
+                let to = behind.known_on(name, delivery.to, council);
+                own.tables.insert(name.to_owned(), Delivery { to, ..*delivery });
+            }
+        }
+        for name in [IN_CARE, LAST_SYNC] {
+            own.tables.extend(council.tables.get(name).map(|it| (name.to_owned(), *it)));
+        }
+        self.coverage = Arc::new(own);
+        self
+    }
+
+    pub fn synced_on(&self) -> Option<NaiveDate> {
+        self.coverage.tables.get(LAST_SYNC).map(|it| it.to)
+    }
+
+    pub fn set_synced_on(&mut self, day: Option<NaiveDate>) {
+        if let Some(to) = day {
+            let tables = &mut Arc::make_mut(&mut self.coverage).tables;
+            tables.insert(LAST_SYNC.to_owned(), Delivery { to, drawn_on: None, dates: 0 });
+        }
+    }
+
+    /// The day since which the complete files lack a child of whom no user or system has a later record.
+    pub fn absent_since(&self) -> Option<NaiveDate> {
+        let accepted_to = self.coverage.tables.get(IN_CARE)?.to;
+        let CaseDetails { imported, reopened, .. } = details_of(&self.case).ok()?;
+        let Absence { since, last_seen } = imported.absence?;
+        let own = self.events_from(Teller::Api);
+        let records = self.stored_records().filter(|it| {
+            [RecordKind::Form, RecordKind::Booking, RecordKind::Decision].contains(&it.record.kind)
+        });
+        let days = own.filter_map(|it| it.started_on).chain(records.map(|it| it.record.date));
+        let mut days = days.chain(reopened.map(|it| it.on));
+        let is_kept = imported.is_synced(STATUS) || days.any(|day| day > last_seen);
+        (since <= accepted_to && !is_kept).then_some(since)
+    }
+
+    /// The last day up to which an extract has all of the child's records of a kind, which is named by its table in the return.
+    pub(crate) fn complete_to(&self, source: Teller, kind: Table) -> Option<NaiveDate> {
+        Some(self.coverage.tables.get(kind.in_source(source)?.name())?.to)
+    }
+
+    /// The years in which a record that is missing from an extract does not exist. `known_on` is the day of its episodes.
+    ///
+    /// They reach to `as_of`, because the facts of an extract carry its last day themselves.
+    pub(crate) fn coverage_of(
+        &self,
+        source: Teller,
+        known_on: NaiveDate,
+        as_of: NaiveDate,
+    ) -> Coverage {
+        let days = |kind: &'static str| {
+            self.events_from(source)
+                .filter(move |it| it.kind == kind)
+                .filter_map(|it| it.started_on)
+        };
+        // If the child's records are behind, some may be missing before a later one.
+        let years = |table: Table, last: Option<NaiveDate>| {
+            let is_complete = self.complete_to(source, table).is_some_and(|to| Some(to) >= last);
+            let first = days(kind::EPISODE).min().filter(|_| is_complete);
+            let year = |day| CollectionYear::holding(day).first_year();
+            let years = first.into_iter().flat_map(|first| year(first)..=year(as_of));
+            years.map(CollectionYear::starting).collect()
+        };
+        Coverage {
+            reviews: years(Table::Reviews, days(kind::REVIEW).max()),
+            adoption_decisions: years(Table::PlacedForAdoption, Some(known_on)),
+            ..Coverage::default()
+        }
+    }
+}
+
+/// The table of an extract from which an event was imported.
+fn table_of(event: &CareEvent) -> Option<Table> {
+    let source = Some(Teller::of(&event.source)).filter(|source| *source != Teller::Ssda903)?;
+    let table = match event.kind.as_str() {
+        kind::EPISODE => Table::Episodes,
+        kind::REVIEW => Table::Reviews,
+        kind::PLACED_FOR_ADOPTION => Table::PlacedForAdoption,
+        kind::PREVIOUS_PERMANENCE => Table::PreviousPermanence,
+        kind::MISSING => Table::Missing,
+        kind::SOCIAL_WORKER => Table::SocialWorkers,
+        _ => return None,
+    };
+    table.in_source(source)
+}
