@@ -3,9 +3,10 @@
 //! This crate is internal to the server, and any release may change its public items. Only the paths of
 //! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
-mod caseload;
 pub mod comparisons;
 pub mod exception_reports;
 pub mod exceptions;
 pub mod trackers;
 pub mod weekly;
+
+use weekly::caseload;

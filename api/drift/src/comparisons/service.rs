@@ -19,8 +19,9 @@ use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
 
+use super::changes::Changes;
+use super::draft::POINTER;
 use crate::exceptions::service::caseload;
-use crate::weekly::{self, changes::Changes, draft::POINTER};
 
 /// One of the two policies.
 #[derive(Clone)]
@@ -221,7 +222,7 @@ pub async fn draft(
     let ids = editions.editions().iter().map(|it| it.rulebook.edition.id.clone());
     let later_editions = ids.skip_while(|id| *id != edition).skip(1).collect();
     let active = two.own.policy()?.clone();
-    let changes = weekly::draft::compare(context, scopes, two.as_of, active, draft.clone()).await?;
+    let changes = super::draft::compare(context, scopes, two.as_of, active, draft.clone()).await?;
     Ok(DraftCompared { edition, later_editions, changes })
 }
 

@@ -4,7 +4,7 @@ use permanence_api_macros::dto;
 use permanence_core::ClauseId;
 use permanence_http::values::number;
 
-use crate::weekly::changes::{
+use super::changes::{
     ChangedChild, Changes, ClauseChange, ComparedChild, ComparedCount, NotComparedReason, OfClause,
 };
 

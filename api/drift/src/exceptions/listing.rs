@@ -1,6 +1,5 @@
 //! Pages of findings, in the order of cases or of time limits.
 
-use std::collections::BTreeMap;
 use std::ops::Bound;
 use std::sync::Arc;
 
@@ -11,12 +10,11 @@ use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::people::names::Names;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
-use permanence_store::ids::CaseId;
 
 use super::service::{DriftException, ExceptionCursor, ExceptionQuestion, ExceptionSort, select};
-use crate::caseload::entry::Entry;
-use crate::caseload::group::{Group, merged};
-use crate::caseload::{BATCH_SIZE, Selection};
+use crate::weekly::caseload::entry::Entry;
+use crate::weekly::caseload::group::{ByTimeLimit, Group, merged};
+use crate::weekly::caseload::{BATCH_SIZE, Selection};
 
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
@@ -70,9 +68,6 @@ pub async fn exception_page(
 }
 
 type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
-
-/// The findings of some children, each as its day in the order of the list, its case, and its place among those of the case.
-pub(crate) type ByTimeLimit = BTreeMap<(i64, CaseId, usize), Arc<Entry>>;
 
 async fn by_case(
     cases: &Selection<'_>,

@@ -2,7 +2,6 @@
 //!
 //! Nothing is stored: results are computed from the current records and the policy edition of the requested date.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
@@ -20,9 +19,11 @@ use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde::{Deserialize, Serialize};
 
 use super::store::cases_after;
-use crate::caseload::Selection;
-use crate::caseload::group::Group;
+use crate::weekly::caseload::Selection;
+use crate::weekly::caseload::group::Group;
 use crate::weekly::service::WeeklyQuestion;
+
+pub use crate::weekly::caseload::group::ExceptionCounts;
 
 /// Filter for findings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
@@ -84,17 +85,6 @@ pub struct DriftException {
     pub worker_name: Option<String>,
     /// The types of request as which the policy wants the case booked.
     pub request_types: Vec<Code>,
-}
-
-/// Number of findings for each clause.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct ExceptionCounts {
-    /// Number of open cases that were checked.
-    pub cases: usize,
-    /// Number of cases with a finding that is certain or a lower bound.
-    pub cases_with_findings: usize,
-    /// For each clause and code, the number of findings of each certainty.
-    pub counts: BTreeMap<(ClauseId, Code), BTreeMap<Certainty, usize>>,
 }
 
 impl ExceptionQuestion {

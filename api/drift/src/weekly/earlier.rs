@@ -26,7 +26,7 @@ use super::outlook::{Seen, calendar, look_at};
 use super::service::assess;
 use super::store::{Past, past_at};
 use super::tracked::Tracked;
-use crate::caseload::entry::Entry;
+use crate::weekly::caseload::entry::Entry;
 
 /// The records of a case as JSON, by kind and id.
 type Documents = BTreeMap<(String, Option<AnyId>), String>;

@@ -16,8 +16,8 @@ use strum::VariantArray;
 pub use super::missing::MissingFact;
 use super::missing::{Counts, missing_facts};
 use super::page::Named;
-pub use crate::caseload::entry::Entry;
-use crate::caseload::group::{Group, merged};
+pub use crate::weekly::caseload::entry::Entry;
+use crate::weekly::caseload::group::{Group, merged};
 
 /// The owner of a step for which no rule names a role.
 const DEFAULT_OWNER: &str = "social_worker";

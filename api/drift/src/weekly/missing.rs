@@ -10,7 +10,7 @@ use permanence_core::facts::Dictionary;
 use permanence_core::{ClauseId, Finding};
 
 use super::sources::VALID_DATA;
-use crate::caseload::entry::Entry;
+use crate::weekly::caseload::entry::Entry;
 
 /// A fact that the records of some children lack.
 pub struct MissingFact {

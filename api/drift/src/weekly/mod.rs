@@ -1,8 +1,7 @@
 //! The weekly list: one row for each child who needs action, and the lists beside it.
 
-pub mod changes;
-pub mod draft;
-pub(crate) mod earlier;
+pub(crate) mod caseload;
+mod earlier;
 pub mod lists;
 mod missing;
 pub(crate) mod outlook;
@@ -11,8 +10,8 @@ pub mod picture;
 pub mod routes;
 pub mod service;
 pub(crate) mod sources;
-mod store;
-pub(crate) mod tracked;
+pub(crate) mod store;
+mod tracked;
 pub(crate) mod unchecked;
 mod views;
 mod views_answer;

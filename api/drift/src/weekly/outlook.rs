@@ -70,7 +70,7 @@ pub(crate) fn look_at(
 }
 
 /// What the list asks about a child.
-pub(super) struct ChildQuestions {
+pub(crate) struct ChildQuestions {
     pub situation: Situation,
     /// The facts whose values the dictionary does not accept.
     pub rejected: BTreeSet<FactName>,
@@ -83,13 +83,13 @@ pub(super) struct ChildQuestions {
 }
 
 impl ChildQuestions {
-    pub(super) fn unchecked(&self, findings: &[Finding], policy: &Policy) -> Unchecked {
+    pub(crate) fn unchecked(&self, findings: &[Finding], policy: &Policy) -> Unchecked {
         self.reach.unchecked(findings, &self.rejected, policy)
     }
 }
 
 /// The questions to an edition, with the facts of its dictionary and the council's settings.
-pub(super) fn questions(
+pub(crate) fn questions(
     council: &Council,
     policy: &Policy,
     calendar: &Calendar,

@@ -12,7 +12,7 @@ use super::lists::{ListKind, Row};
 use super::service::{WeeklyQuestion, has_open, weekly};
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
-use crate::caseload::A_WEEK;
+use crate::weekly::caseload::A_WEEK;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_overdue_children);

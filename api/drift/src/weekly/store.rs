@@ -1,16 +1,19 @@
-//! Reads what has changed in a council since an earlier time.
+//! Reads what has changed in a council since an earlier time, and the exception reports on its cases.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use diesel::{ExpressionMethods as _, QueryDsl as _};
-use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
+use permanence_core::weekly::Reported;
+use permanence_core::{ClauseId, Code, CouncilCode, Finding};
+use permanence_store::columns::code;
 use permanence_store::coverage::import_coverage_at;
-use permanence_store::ids::CaseId;
-use permanence_store::schema::audit_events;
-use permanence_store::{Conn, Moment, StoreError, on};
+use permanence_store::ids::{CaseId, ExceptionReportId};
+use permanence_store::schema::{audit_events, exception_reports};
+use permanence_store::{Conn, Document, Moment, StoreError, of_cases, on};
+use serde::Deserialize;
 
 /// A council's records at an earlier time.
 pub(super) struct Past {
@@ -48,4 +51,50 @@ pub(super) async fn past_at(
     let changed = rows.into_iter().filter_map(|(id, when)| id.filter(|_| when.utc() >= at));
     let coverage = Arc::new(import_coverage_at(conn, council, at).await?);
     Ok(Some(Past { at, coverage, changed: changed.collect() }))
+}
+
+/// An exception report, as far as lists of findings need it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReportOn {
+    pub id: ExceptionReportId,
+    pub code: Code,
+    pub dates: Reported,
+    about: Topic,
+}
+
+/// What a report keeps of its finding beside the code.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
+#[serde(default)]
+struct Topic {
+    clauses: Vec<ClauseId>,
+    matter: Option<Code>,
+}
+
+impl ReportOn {
+    /// Unrelated clauses can raise findings with the same code.
+    pub(crate) fn is_about(&self, finding: &Finding) -> bool {
+        let Topic { clauses, matter } = &self.about;
+        self.code == finding.code
+            && (*matter == finding.matter || clauses.iter().any(|id| finding.clauses.contains(id)))
+    }
+}
+
+/// The reports on some cases, the latest first.
+pub async fn reports_on(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<CaseId, Vec<ReportOn>>, StoreError> {
+    use exception_reports::dsl;
+    type Row = (CaseId, ExceptionReportId, String, Document, NaiveDate, Option<NaiveDate>);
+    let columns = (dsl::case_id, dsl::id, dsl::code, dsl::finding, dsl::as_of, dsl::accepted_until);
+    let all = exception_reports::table.order(dsl::id).select(columns);
+    let rows: Vec<Row> = of_cases!(conn, council, cases, exception_reports, all);
+    let mut reports: HashMap<CaseId, Vec<ReportOn>> = HashMap::new();
+    for (case_id, id, flag, finding, on, accepted_until) in rows.into_iter().rev() {
+        let (dates, about) = (Reported { on, accepted_until }, Topic::deserialize(&finding.0)?);
+        let report = ReportOn { id, code: code(flag)?, dates, about };
+        reports.entry(case_id).or_default().push(report);
+    }
+    Ok(reports)
 }

@@ -7,7 +7,7 @@ use permanence_pages::timeline::Timeline;
 use super::outlook::Seen;
 use super::picture::picture;
 use super::service::assess;
-use crate::exceptions::store::ReportOn;
+use crate::weekly::store::ReportOn;
 
 const PLAN: &str = "permanence_plan";
 

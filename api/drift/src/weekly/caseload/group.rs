@@ -5,12 +5,11 @@ use std::collections::{BTreeMap, BinaryHeap, HashSet};
 use std::ops::Bound;
 use std::sync::{Arc, OnceLock};
 
+use permanence_core::{Certainty, ClauseId, Code};
 use permanence_store::ids::CaseId;
 
 use super::entry::Entry;
 use super::store::{Filed, Kind};
-use crate::exceptions::listing::ByTimeLimit;
-use crate::exceptions::service::ExceptionCounts;
 use crate::weekly::lists::{Compared, Lists};
 
 /// A case, with room for what follows from its records. A change gives the case a new place, so a result that was computed
@@ -40,6 +39,20 @@ pub(crate) struct Sums {
     pub(crate) lists: OnceLock<Arc<Lists>>,
     pub(crate) compared_lists: OnceLock<Arc<Lists>>,
 }
+
+/// Number of findings for each clause.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct ExceptionCounts {
+    /// Number of open cases that were checked.
+    pub cases: usize,
+    /// Number of cases with a finding that is certain or a lower bound.
+    pub cases_with_findings: usize,
+    /// For each clause and code, the number of findings of each certainty.
+    pub counts: BTreeMap<(ClauseId, Code), BTreeMap<Certainty, usize>>,
+}
+
+/// The findings of some children, each as its day in the order of the list, its case, and its place among those of the case.
+pub(crate) type ByTimeLimit = BTreeMap<(i64, CaseId, usize), Arc<Entry>>;
 
 impl Place {
     pub(crate) fn entry(&self) -> Option<&Arc<Entry>> {

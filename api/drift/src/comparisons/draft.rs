@@ -20,11 +20,11 @@ use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 
 use super::changes::{Changes, ChildResult};
-use super::outlook::{ChildQuestions, questions};
-use super::service::assess;
-use super::sources::not_in_files;
 use crate::exceptions::service::caseload;
-use crate::exceptions::store::{ReportOn, reports_on};
+use crate::weekly::outlook::{ChildQuestions, questions};
+use crate::weekly::service::assess;
+use crate::weekly::sources::not_in_files;
+use crate::weekly::store::{ReportOn, reports_on};
 
 /// Location of the draft in a request.
 pub const POINTER: &str = "/against/draft";

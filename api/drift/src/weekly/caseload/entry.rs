@@ -11,11 +11,11 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
-use crate::exceptions::store::{ReportOn, reports_on};
 use crate::weekly::earlier::was_open;
 use crate::weekly::outlook::{calendar, look_at};
 use crate::weekly::service::assess;
 use crate::weekly::sources;
+use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
 use crate::weekly::unchecked::Unchecked;
 
