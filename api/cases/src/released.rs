@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 use permanence_core::care::{Account, Settled, members};
 use permanence_core::facts::Dictionary;
 use permanence_core::vocabulary::Vocabulary;
-use permanence_service::ServiceError;
+use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
@@ -17,6 +17,8 @@ use crate::facts::record::CaseFact;
 use crate::facts::said::entered_on;
 use crate::facts::stated::Stated;
 use crate::facts::store_stated::stated_list;
+use crate::record::Case;
+use crate::service::{CaseChanges, NewCase, create_with, update_with};
 use crate::store_kinds::Absent;
 
 /// Lists the records of several cases, each with its case.
@@ -64,4 +66,24 @@ impl Child {
         let shared = Dictionary::new(Vocabulary::shared(), &BTreeMap::new());
         self.sheet(&shared, as_of).is_ok_and(|sheet| sheet.said.contains(&said))
     }
+}
+
+pub async fn create(
+    services: &Services,
+    caller: &Caller,
+    new: NewCase,
+    once: Idempotent<Case>,
+) -> Result<Creation<Case>, ServiceError> {
+    create_with(services, caller, (new, None), once).await
+}
+
+pub async fn update(
+    services: &Services,
+    caller: &Caller,
+    id: CaseId,
+    admits: Admits,
+    changes: CaseChanges,
+    why: Option<String>,
+) -> Result<Case, ServiceError> {
+    update_with(services, caller, id, admits, (changes, None), why).await
 }

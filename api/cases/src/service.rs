@@ -24,6 +24,7 @@ use crate::store::{
     case_list, case_list_by_ids,
 };
 
+pub use crate::released::{create, update};
 pub use crate::store::case_of;
 pub use permanence_service::Admits;
 
@@ -70,20 +71,6 @@ pub struct CaseQuestion {
     pub limit: u16,
 }
 
-/// Creates a case.
-///
-/// # Errors
-/// [`ServiceError::AlreadyExists`] if another case of the council has this reference; [`ServiceError::Invalid`] if the
-/// case would be outside the caller's scope.
-pub async fn create(
-    services: &Services,
-    caller: &Caller,
-    new: NewCase,
-    once: Idempotent<Case>,
-) -> Result<Creation<Case>, ServiceError> {
-    create_with(services, caller, (new, None), once).await
-}
-
 /// The people that a request names; `None` if it has no list.
 pub(crate) type People = Option<Vec<CasePerson>>;
 
@@ -103,6 +90,11 @@ fn name_people(case: &mut Case, people: People, today: NaiveDate) {
     case_people::store(case, &people);
 }
 
+/// Creates a case.
+///
+/// # Errors
+/// [`ServiceError::AlreadyExists`] if another case of the council has this reference; [`ServiceError::Invalid`] if the
+/// case would be outside the caller's scope.
 pub(crate) async fn create_with(
     services: &Services,
     caller: &Caller,
@@ -198,17 +190,6 @@ pub async fn list(
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::AlreadyExists`] if another case has the new
 /// reference; [`ServiceError::Invalid`] if the case would leave the caller's scope.
-pub async fn update(
-    services: &Services,
-    caller: &Caller,
-    id: CaseId,
-    admits: Admits,
-    changes: CaseChanges,
-    why: Option<String>,
-) -> Result<Case, ServiceError> {
-    update_with(services, caller, id, admits, (changes, None), why).await
-}
-
 pub(crate) async fn update_with(
     services: &Services,
     caller: &Caller,

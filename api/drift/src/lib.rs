@@ -6,6 +6,7 @@
 pub mod comparisons;
 pub mod exception_reports;
 pub mod exceptions;
+mod released;
 pub mod trackers;
 pub mod weekly;
 

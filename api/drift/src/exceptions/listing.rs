@@ -4,7 +4,6 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
-use permanence_cases::service::visible;
 use permanence_core::Finding;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -16,25 +15,11 @@ use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{ByTimeLimit, Group, merged};
 use crate::weekly::caseload::{BATCH_SIZE, Selection};
 
+pub use crate::released::exceptions;
+
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;
-
-/// Like [`exception_page`], with the `details` of each case.
-pub async fn exceptions(
-    services: &Services,
-    council: &Arc<Council>,
-    caller: &Caller,
-    question: ExceptionQuestion,
-) -> Result<FoundPage, ServiceError> {
-    let (mut page, next) = exception_page(services, council, caller, question).await?;
-    for case in visible(services, caller, page.iter().map(|row| row.case.id).collect()).await? {
-        for row in page.iter_mut().filter(|row| row.case.id == case.id) {
-            row.case.details.clone_from(&case.details);
-        }
-    }
-    Ok((page, next))
-}
 
 /// Lists findings of drift, with cases that have no `details`. Also returns the cursor of the next page, if there is one.
 ///
@@ -67,7 +52,7 @@ pub async fn exception_page(
     Ok((page, next))
 }
 
-type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
+pub(crate) type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
 
 async fn by_case(
     cases: &Selection<'_>,
