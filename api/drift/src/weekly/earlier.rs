@@ -22,7 +22,7 @@ use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
 use super::lists::Compared;
-use super::outlook::{Seen, calendar, look_at};
+use super::outlook::{Evaluated, calendar, evaluate};
 use super::service::assess;
 use super::store::{Past, past_at};
 use super::tracked::Tracked;
@@ -57,8 +57,8 @@ pub(crate) async fn compare(
         let mut children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         children.retain(|child| was_open(&child.case, day));
         let window = Window { as_of: day, weeks: 0 };
-        let seen = look_at(context, &calendar, &children, window)?;
-        let before: HashMap<CaseId, Seen> =
+        let seen = evaluate(context, &calendar, &children, window)?;
+        let before: HashMap<CaseId, Evaluated> =
             children.iter().map(|child| child.case.id).zip(seen).collect();
         let compared = |entry: &Arc<Entry>| {
             let seen = before.get(&entry.case.id).filter(|_| entry.not_in_files.is_empty());

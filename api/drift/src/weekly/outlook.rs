@@ -17,7 +17,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::unchecked::{Reach, Unchecked};
 
 /// What the law, the policy and the warnings of drift say about a child.
-pub(crate) struct Seen {
+pub(crate) struct Evaluated {
     pub outlook: Outlook,
     pub progress: Option<Progress>,
     pub warnings: Vec<Finding>,
@@ -34,12 +34,12 @@ pub(crate) async fn calendar(
 }
 
 /// One for each child, in the same order. It is computed on the current thread.
-pub(crate) fn look_at(
+pub(crate) fn evaluate(
     context: &CouncilContext,
     calendar: &Calendar,
     children: &[Child],
     window: Window,
-) -> Result<Vec<Seen>, ServiceError> {
+) -> Result<Vec<Evaluated>, ServiceError> {
     let (council, policy) = (&context.council, context.policy(window.as_of)?);
     let practice = Practice::of(policy).ok_or(EvaluateError::ServerFault)?;
     let asked = children.iter().map(|child| questions(council, policy, calendar, child, window));
@@ -58,7 +58,7 @@ pub(crate) fn look_at(
         let progress = Progress::of(facts, &timeline, window.as_of);
         let warnings =
             progress.iter().flat_map(|it| practice.findings(it, facts, &timeline, window.as_of));
-        Seen {
+        Evaluated {
             warnings: warnings.collect(),
             progress,
             unchecked,

@@ -4,7 +4,7 @@ use chrono::NaiveDate;
 use permanence_core::weekly::{Assessment, Basis, Outlook, Progress, Reason, Stage, Window};
 use permanence_pages::timeline::Timeline;
 
-use super::outlook::Seen;
+use super::outlook::Evaluated;
 use super::picture::picture;
 use super::service::assess;
 use crate::weekly::store::ReportOn;
@@ -31,7 +31,12 @@ pub struct Tracked {
 
 impl Tracked {
     /// `now` is the assessment under the law and the policy.
-    pub(crate) fn of(seen: &Seen, now: &Assessment, window: Window, reports: &[ReportOn]) -> Self {
+    pub(crate) fn of(
+        seen: &Evaluated,
+        now: &Assessment,
+        window: Window,
+        reports: &[ReportOn],
+    ) -> Self {
         let warnings = Outlook { findings: seen.warnings.clone(), ..Outlook::default() };
         let Assessment { overdue: mut waiting, accepted, .. } = assess(&warnings, window, reports);
         waiting.sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));

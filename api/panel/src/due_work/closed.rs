@@ -21,7 +21,7 @@ use crate::sittings::waiting::fill_places_in_txn;
 pub(super) const CASE_CLOSED: &str = "case_closed";
 
 /// Defers the bookings of closed cases, for the case and the sitting of a filter. Returns whether there were any.
-pub(super) async fn settle(
+pub(super) async fn defer_all(
     context: &CouncilContext,
     filter: &BookingFilter,
 ) -> Result<bool, ServiceError> {

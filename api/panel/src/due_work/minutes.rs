@@ -24,7 +24,7 @@ use crate::sittings::store::{sitting_list, sitting_lock_in_txn};
 const SITTINGS: i64 = 50;
 
 /// Gives each past sitting without a decision the task of its minutes, if the policy requires them.
-pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
+pub(super) async fn update_tasks(context: &CouncilContext) -> Result<(), ServiceError> {
     let today = context.services.today();
     let rules = &context.policy(today)?.rulebook.rules;
     if !Code::new(MINUTES).is_ok_and(|code| rules.iter().any(|rule| rule.can_create(&code))) {

@@ -70,7 +70,7 @@ pub async fn catch_up(
         Extent::Status | Extent::All => context.services.today(),
     };
     let (case_id, sitting_id) = match about {
-        About::Council if extent == Extent::Status => return status::settle(context).await,
+        About::Council if extent == Extent::Status => return status::update(context).await,
         About::Council => (None, None),
         About::Case(id) => (Some(id), None),
         About::Sitting(id) => (None, Some(id)),
@@ -78,15 +78,15 @@ pub async fn catch_up(
         About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
     };
     let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
-    closed::settle(context, &filter).await?;
+    closed::defer_all(context, &filter).await?;
     let mut done = bookings::settle(context, &filter, as_of, extent).await?;
     // A child's completed follow-ups are among their facts.
     if extent != Extent::Status || matches!(about, About::Case(_)) {
-        children::settle(context, case_id).await?;
+        children::update_tasks(context, case_id).await?;
     }
     if extent != Extent::Status {
         if case_id.is_none() {
-            minutes::settle(context).await?;
+            minutes::update_tasks(context).await?;
         }
         let filter = match about {
             About::FollowUps(filter) => filter.clone(),
@@ -111,7 +111,7 @@ pub(crate) async fn settled_item_with_notices(
 ) -> Result<(Item, Option<Judgement>), ServiceError> {
     overdue::notify_of_booking(context, id).await?;
     let (item, judgement) = settled_item(context, id).await?;
-    if !children::settle(context, Some(item.booking.case_id)).await? {
+    if !children::update_tasks(context, Some(item.booking.case_id)).await? {
         return Ok((item, judgement));
     }
     Ok((Item::load(context, &context.caller.scope, id).await?, None))

@@ -20,7 +20,7 @@ const FEW: usize = 10;
 #[derive(Default)]
 struct Reached(Lock<Option<(NaiveDate, Mark)>>);
 
-pub(super) async fn settle(context: &CouncilContext) -> Result<Done, ServiceError> {
+pub(super) async fn update(context: &CouncilContext) -> Result<Done, ServiceError> {
     let today = context.services.today();
     let reached = context.services.kept.of::<Reached>(&context.caller.council);
     let last = reached.0.lock().await.clone().filter(|(day, _)| *day == today);
@@ -44,7 +44,7 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<Done, ServiceErro
     let of = |case_id| BookingFilter { case_id, ..BookingFilter::default() };
     let mut frees_places = false;
     for case_id in &filters {
-        frees_places |= closed::settle(context, &of(*case_id)).await?;
+        frees_places |= closed::defer_all(context, &of(*case_id)).await?;
     }
     // The cases that get these places from the waiting list may have something due.
     if frees_places {

@@ -12,7 +12,7 @@ use permanence_store::ids::CaseId;
 use serde_json::Value;
 
 use crate::weekly::earlier::was_open;
-use crate::weekly::outlook::{calendar, look_at};
+use crate::weekly::outlook::{calendar, evaluate};
 use crate::weekly::service::assess;
 use crate::weekly::sources;
 use crate::weekly::store::{ReportOn, reports_on};
@@ -50,7 +50,7 @@ pub(super) async fn entries(
     let calendar = calendar(context, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
         let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
-        let seen = look_at(context, &calendar, &children, window)?;
+        let seen = evaluate(context, &calendar, &children, window)?;
         let entries = children.into_iter().zip(seen).map(|(child, seen)| {
             let reports = reports.remove(&child.case.id).unwrap_or_default();
             let (is_open, situation) =

@@ -9,14 +9,14 @@ use permanence_core::{Certainty, ClauseId, Code};
 use permanence_store::ids::CaseId;
 
 use super::entry::Entry;
-use super::store::{Filed, Kind};
+use super::store::{CaseSummary, GroupKey};
 use crate::weekly::lists::{Compared, Lists};
 
 /// A case, with room for what follows from its records. A change gives the case a new place, so a result that was computed
 /// from older records never reaches a later request.
 #[derive(Clone, Default)]
 pub(crate) struct Place {
-    pub(super) filed: Filed,
+    pub(super) summary: CaseSummary,
     /// `None` for a merged duplicate, and for a case that was removed in the meantime.
     pub(super) entry: Arc<OnceLock<Option<Arc<Entry>>>>,
     pub(crate) compared: Arc<OnceLock<Arc<Compared>>>,
@@ -24,7 +24,7 @@ pub(crate) struct Place {
 
 #[derive(Clone, Default)]
 pub(crate) struct Group {
-    pub(super) kind: Kind,
+    pub(super) kind: GroupKey,
     pub(crate) places: BTreeMap<CaseId, Place>,
     pub(super) sums: Sums,
 }
@@ -71,7 +71,7 @@ impl Group {
     }
 
     pub(super) fn has_worker(&self, worker: &str) -> bool {
-        let all = || self.places.values().filter_map(|it| it.filed.worker.clone()).collect();
+        let all = || self.places.values().filter_map(|it| it.summary.worker.clone()).collect();
         self.sums.workers.get_or_init(all).contains(worker)
     }
 }

@@ -13,7 +13,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, StoreError};
 
 use super::group::{Group, Place, Sums};
-use super::store::{Filed, Kind, filed_cases};
+use super::store::{CaseSummary, GroupKey, case_summaries};
 use crate::weekly::earlier::end_of;
 use crate::weekly::service::WeeklyQuestion;
 
@@ -29,7 +29,7 @@ pub(super) struct Caseload {
     coverage: Coverage,
     groups: Vec<Arc<Group>>,
     /// The group of each case.
-    homes: HashMap<CaseId, usize>,
+    group_of: HashMap<CaseId, usize>,
 }
 
 impl Caseload {
@@ -44,8 +44,8 @@ impl Caseload {
             }
             let cases = match &mark.changed {
                 Changed::Cases(ids) if ids.is_empty() => Vec::new(),
-                Changed::Cases(ids) => filed_cases(conn, &caller.council, Some(ids)).await?,
-                Changed::All => filed_cases(conn, &caller.council, None).await?,
+                Changed::Cases(ids) => case_summaries(conn, &caller.council, Some(ids)).await?,
+                Changed::All => case_summaries(conn, &caller.council, None).await?,
             };
             Ok::<_, StoreError>((mark, cases))
         });
@@ -54,8 +54,8 @@ impl Caseload {
             Changed::Cases(ids) => ids.into_iter().for_each(|id| self.remove(id)),
             Changed::All => *self = Self::default(),
         }
-        for (id, kind, filed) in cases {
-            self.insert(id, kind, filed);
+        for (id, kind, summary) in cases {
+            self.insert(id, kind, summary);
         }
         (self.day, self.seq, self.coverage) = (day, Some(mark.seq), mark.coverage);
         Ok(())
@@ -72,17 +72,17 @@ impl Caseload {
         let named: HashSet<&CaseId> = scope.cases.iter().chain(heard).collect();
         let hidden: HashSet<&CaseId> = scope.hidden.iter().collect();
         let [with_named, with_hidden] = [&named, &hidden]
-            .map(|ids| ids.iter().filter_map(|id| self.homes.get(*id)).collect::<HashSet<_>>());
+            .map(|ids| ids.iter().filter_map(|id| self.group_of.get(*id)).collect::<HashSet<_>>());
         let first = question.since.unwrap_or(question.window.as_of);
         // The end of care is often recorded days after it.
         let then = question.since.map(end_of);
-        let was_open = |case: &Filed| {
+        let was_open = |case: &CaseSummary| {
             case.closed_on.is_some_and(|day| day > first)
                 || then.is_some_and(|then| case.created_at < then && then <= case.updated_at)
         };
         let mut found = Vec::new();
         for (index, group) in self.groups.iter().enumerate() {
-            let Kind { team, is_open, .. } = &group.kind;
+            let GroupKey { team, is_open, .. } = &group.kind;
             let sees_all = scope.all || is_among(team.as_ref(), &scope.teams);
             let sees_some = sees_all
                 || with_named.contains(&index)
@@ -96,10 +96,10 @@ impl Caseload {
                 found.push(Arc::clone(group));
                 continue;
             }
-            let places = group.places.iter().filter(|(id, Place { filed, .. })| {
-                let is_own = filed.worker.is_some() && filed.worker == scope.worker;
-                (*is_open || was_open(filed))
-                    && (workers.is_empty() || is_among(filed.worker.as_ref(), workers))
+            let places = group.places.iter().filter(|(id, Place { summary, .. })| {
+                let is_own = summary.worker.is_some() && summary.worker == scope.worker;
+                (*is_open || was_open(summary))
+                    && (workers.is_empty() || is_among(summary.worker.as_ref(), workers))
                     && (sees_all || is_own || named.contains(id))
                     && !hidden.contains(id)
             });
@@ -109,20 +109,20 @@ impl Caseload {
     }
 
     fn remove(&mut self, id: CaseId) {
-        if let Some(places) = self.homes.remove(&id).and_then(|index| self.edit(index)) {
+        if let Some(places) = self.group_of.remove(&id).and_then(|index| self.edit(index)) {
             places.remove(&id);
         }
     }
 
-    fn insert(&mut self, id: CaseId, kind: Kind, filed: Filed) {
+    fn insert(&mut self, id: CaseId, kind: GroupKey, summary: CaseSummary) {
         let has_room = |group: &Arc<Group>| group.places.len() < MAX_GROUP && group.kind == kind;
         let index = self.groups.iter().rposition(has_room).unwrap_or(self.groups.len());
         if index == self.groups.len() {
             self.groups.push(Arc::new(Group { kind, ..Group::default() }));
         }
-        self.homes.insert(id, index);
+        self.group_of.insert(id, index);
         if let Some(places) = self.edit(index) {
-            places.insert(id, Place { filed, ..Place::default() });
+            places.insert(id, Place { summary, ..Place::default() });
         }
     }
 

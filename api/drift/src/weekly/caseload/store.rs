@@ -10,7 +10,7 @@ use permanence_store::{CaseScope, Conn, Filters as _, Moment, StoreError, load, 
 
 /// What the cases of a group have in common. Most callers see all of them or none.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub(super) struct Kind {
+pub(super) struct GroupKey {
     pub team: Option<String>,
     pub is_open: bool,
     pub is_restricted: bool,
@@ -18,7 +18,7 @@ pub(super) struct Kind {
 
 /// What else decides whether a request is about a case.
 #[derive(Clone, Default)]
-pub(super) struct Filed {
+pub(super) struct CaseSummary {
     pub worker: Option<String>,
     pub closed_on: Option<NaiveDate>,
     pub created_at: DateTime<Utc>,
@@ -26,11 +26,11 @@ pub(super) struct Filed {
 }
 
 /// All cases of a council, or those of some that still exist. Cases of one kind are together.
-pub(super) async fn filed_cases(
+pub(super) async fn case_summaries(
     conn: &mut Conn,
     council: &CouncilCode,
     only: Option<&[CaseId]>,
-) -> Result<Vec<(CaseId, Kind, Filed)>, StoreError> {
+) -> Result<Vec<(CaseId, GroupKey, CaseSummary)>, StoreError> {
     type Shared = (Option<String>, String, bool);
     type Row = (CaseId, Shared, (Option<String>, Option<NaiveDate>, Moment, Moment));
     let shared = (cases::team, cases::status, cases::restricted);
@@ -40,9 +40,9 @@ pub(super) async fn filed_cases(
     let rows: Vec<Row> =
         load!(conn, all.into_boxed::<Db>().filter_some(only, |ids| cases::id.eq_any(ids)))?;
     let read = |(id, (team, status, is_restricted), (worker, closed_on, created, updated)): Row| {
-        let kind = Kind { team, is_open: status == CaseStatus::Open.as_str(), is_restricted };
+        let kind = GroupKey { team, is_open: status == CaseStatus::Open.as_str(), is_restricted };
         let (created_at, updated_at) = (created.utc(), updated.utc());
-        (id, kind, Filed { worker, closed_on, created_at, updated_at })
+        (id, kind, CaseSummary { worker, closed_on, created_at, updated_at })
     };
     Ok(rows.into_iter().map(read).collect())
 }

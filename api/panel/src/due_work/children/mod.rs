@@ -41,7 +41,7 @@ const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 const PAGE: usize = 200;
 
 /// Does the work for one case, or for all that changed since it was last done today. Returns whether it changed anything.
-pub(super) async fn settle(
+pub(super) async fn update_tasks(
     context: &CouncilContext,
     only: Option<CaseId>,
 ) -> Result<bool, ServiceError> {
@@ -57,9 +57,11 @@ pub(super) async fn settle(
     unknown.retain(|id| !known.contains_key(id));
     let mut changed = false;
     for page in unknown.chunks(PAGE) {
-        let outcomes = match settle_page(context, page).await {
+        let outcomes = match update_page(context, page).await {
             // A damaged record must not keep the tasks of other children from being listed.
-            Err(ServiceError::Internal(StoreError::Document(_))) => singly(context, page).await?,
+            Err(ServiceError::Internal(StoreError::Document(_))) => {
+                update_each(context, page).await?
+            }
             other => other?,
         };
         changed |= !outcomes.is_empty();
@@ -69,10 +71,13 @@ pub(super) async fn settle(
     Ok(changed)
 }
 
-async fn singly(context: &CouncilContext, ids: &[CaseId]) -> Result<Vec<CaseId>, ServiceError> {
+async fn update_each(
+    context: &CouncilContext,
+    ids: &[CaseId],
+) -> Result<Vec<CaseId>, ServiceError> {
     let mut changed = Vec::new();
     for id in ids {
-        match settle_page(context, &[*id]).await {
+        match update_page(context, &[*id]).await {
             Err(ServiceError::Internal(StoreError::Document(cause))) => {
                 tracing::error!(target: LOG_TARGET, %cause, "the tasks of a child were left out: a record is damaged");
             }
@@ -83,7 +88,7 @@ async fn singly(context: &CouncilContext, ids: &[CaseId]) -> Result<Vec<CaseId>,
 }
 
 /// Returns the cases for which something was due.
-async fn settle_page(
+async fn update_page(
     context: &CouncilContext,
     ids: &[CaseId],
 ) -> Result<Vec<CaseId>, ServiceError> {
