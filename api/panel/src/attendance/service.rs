@@ -302,16 +302,11 @@ fn entry(one: &Present, sitting_id: SittingId, now: chrono::DateTime<chrono::Utc
 pub async fn of_sitting(context: &CouncilContext, id: SittingId) -> Result<Attended, ServiceError> {
     let sitting = sitting(context, id).await?;
     catch_up(context, About::Sitting(id), Extent::Status).await?;
-    let council = &context.caller.council;
-    let (attendance, bookings) = context
-        .services
-        .store
-        .read(async |conn: &mut Conn| {
-            let attendance = attendance_list_of_sitting(conn, council, id).await?;
-            let bookings = booking_list_of_sitting(conn, council, id).await?;
-            Ok::<_, ServiceError>((attendance, bookings))
-        })
-        .await?;
+    let read = context.read(async |conn, council| {
+        let attendance = attendance_list_of_sitting(conn, council, id).await?;
+        Ok((attendance, booking_list_of_sitting(conn, council, id).await?))
+    });
+    let (attendance, bookings) = read.await?;
     Attended::new(context, sitting, attendance, &bookings).await
 }
 

@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 use permanence_service::access::store::AttendanceRow;
 use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::schema::{attendance, bookings};
-use permanence_store::{Conn, Row as _, StoreError, Tx, on};
+use permanence_store::{Conn, Row as _, StoreError, Tx, load, on};
 
 use super::record::Attendance;
 
@@ -17,15 +17,13 @@ pub async fn attendance_list_of_sitting(
     council: &CouncilCode,
     sitting_id: SittingId,
 ) -> Result<Vec<Attendance>, StoreError> {
-    let rows: Vec<AttendanceRow> = on!(
+    let rows: Vec<AttendanceRow> = load!(
         conn,
-        load(
-            attendance::table
-                .filter(attendance::council.eq(council.as_str()))
-                .filter(attendance::sitting_id.eq(sitting_id))
-                .order(attendance::id.asc())
-                .select(AttendanceRow::as_select())
-        )
+        attendance::table
+            .filter(attendance::council.eq(council.as_str()))
+            .filter(attendance::sitting_id.eq(sitting_id))
+            .order(attendance::id.asc())
+            .select(AttendanceRow::as_select())
     )?;
     let list = AttendanceRow::records(rows);
     for entry in &list {
@@ -40,17 +38,14 @@ pub(crate) async fn attendance_whole_sittings(
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<SittingId>, StoreError> {
-    let ids: Vec<SittingId> = on!(
+    load!(
         conn,
-        load(
-            attendance::table
-                .filter(attendance::council.eq(council.as_str()))
-                .filter(attendance::person_ref.eq(person))
-                .filter(attendance::booking_id.is_null())
-                .select(attendance::sitting_id)
-        )
-    )?;
-    Ok(ids)
+        attendance::table
+            .filter(attendance::council.eq(council.as_str()))
+            .filter(attendance::person_ref.eq(person))
+            .filter(attendance::booking_id.is_null())
+            .select(attendance::sitting_id)
+    )
 }
 
 /// The cases from whose items a person stood down for an interest.
@@ -59,14 +54,12 @@ pub(crate) async fn attendance_cases_stood_down(
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<CaseId>, StoreError> {
-    let rows: Vec<AttendanceRow> = on!(
+    let rows: Vec<AttendanceRow> = load!(
         conn,
-        load(
-            attendance::table
-                .filter(attendance::council.eq(council.as_str()))
-                .filter(attendance::person_ref.eq(person))
-                .select(AttendanceRow::as_select())
-        )
+        attendance::table
+            .filter(attendance::council.eq(council.as_str()))
+            .filter(attendance::person_ref.eq(person))
+            .select(AttendanceRow::as_select())
     )?;
     let list = AttendanceRow::records(rows);
     let interests = list.iter().flat_map(Attendance::interests);
@@ -77,9 +70,9 @@ pub(crate) async fn attendance_cases_stood_down(
     }
     let of_council = || bookings::table.filter(bookings::council.eq(council.as_str()));
     let items = of_council().filter(bookings::id.eq_any(&ids)).select(bookings::item_id);
-    let items: Vec<Option<AnyId>> = on!(conn, load(items))?;
+    let items: Vec<Option<AnyId>> = load!(conn, items)?;
     let with_siblings = bookings::id.eq_any(&ids).or(bookings::item_id.eq_any(&items));
-    Ok(on!(conn, load(of_council().filter(with_siblings).select(bookings::case_id)))?)
+    load!(conn, of_council().filter(with_siblings).select(bookings::case_id))
 }
 
 /// Replaces the attendance list of a sitting. The caller must hold the lock on the sitting.

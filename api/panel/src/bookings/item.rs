@@ -116,9 +116,8 @@ impl Item {
         scope: &CaseScope,
         id: BookingId,
     ) -> Result<Self, ServiceError> {
-        let council = &context.caller.council;
-        let read = async |conn: &mut Conn| item_load(conn, council, scope, id).await;
-        context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
+        let found = context.read(async |conn, council| item_load(conn, council, scope, id).await);
+        found.await?.ok_or(ServiceError::NotFound)
     }
 
     /// The edition that judges the booking.

@@ -9,7 +9,7 @@ use permanence_core::rulebook::Policy;
 use permanence_service::case_people::{CasePerson, in_role};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::BookingId;
-use permanence_store::{CaseScope, Conn, StoreError};
+use permanence_store::{CaseScope, Conn};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
@@ -70,16 +70,14 @@ impl Item {
         if ids.is_empty() {
             return Ok(None);
         }
-        let read = async |conn: &mut Conn| {
+        let read = context.read(async |conn, council| {
             let mut siblings = Vec::new();
             for id in &ids {
-                siblings.extend(
-                    item_load(conn, &context.caller.council, &CaseScope::all(), *id).await?,
-                );
+                siblings.extend(item_load(conn, council, &CaseScope::all(), *id).await?);
             }
-            Ok::<_, StoreError>(siblings)
-        };
-        let mut siblings = context.services.store.read(read).await?;
+            Ok(siblings)
+        });
+        let mut siblings = read.await?;
         siblings.retain(|it| share_carers(&self.child.case, &it.child.case));
         let is_shared = |code: &str| is_about_carers(policy.dictionary().vocabulary(), code);
         let mut item = self.clone();

@@ -8,7 +8,9 @@ use diesel::sql_types::Bool;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::schema::bookings;
-use permanence_store::{CaseScope, Conn, Row as _, StoreError, on, page_by_id, row, within_scope};
+use permanence_store::{
+    CaseScope, Conn, Filters as _, Row as _, StoreError, load, page_by_id, row, within_scope,
+};
 
 use super::record::{Booking, BookingFilter, BookingStatus};
 
@@ -41,26 +43,15 @@ pub async fn booking_list(
     use bookings::dsl;
     let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
     let request_type: Vec<&str> = filter.request_type.iter().map(Code::as_str).collect();
-    let rows: Vec<BookingRow> = on!(
-        conn,
-        load({
-            let mut query = page_by_id!(bookings, BookingRow, council, after, limit);
-            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(dsl::case_id.eq(case_id));
-            }
-            if let Some(sitting_id) = filter.sitting_id {
-                query = query.filter(dsl::sitting_id.eq(sitting_id));
-            }
-            if !status.is_empty() {
-                query = query.filter(dsl::status.eq_any(&status));
-            }
-            if !request_type.is_empty() {
-                query = query.filter(dsl::request_type.eq_any(&request_type));
-            }
-            query
-        })
-    )?;
+    let rows: Vec<BookingRow> = load!(conn, {
+        let mut query = page_by_id!(bookings, BookingRow, council, after, limit);
+        within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        query
+            .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
+            .filter_some(filter.sitting_id, |id| dsl::sitting_id.eq(id))
+            .filter_if(!status.is_empty(), dsl::status.eq_any(&status))
+            .filter_if(!request_type.is_empty(), dsl::request_type.eq_any(&request_type))
+    })?;
     Ok(BookingRow::records(rows))
 }
 
@@ -81,7 +72,7 @@ pub(crate) async fn booking_list_for_place(
         .filter(dsl::sitting_id.eq(sitting))
         .filter(dsl::case_id.eq(case).or(holds_place.and(counts)))
         .order(dsl::id.asc());
-    let rows: Vec<BookingRow> = on!(conn, load(found.select(BookingRow::as_select())))?;
+    let rows: Vec<BookingRow> = load!(conn, found.select(BookingRow::as_select()))?;
     Ok(BookingRow::records(rows))
 }
 
@@ -111,32 +102,21 @@ pub async fn booking_list_placed(
     limit: i64,
 ) -> Result<Vec<Placed>, StoreError> {
     use permanence_store::schema::sittings;
-    let rows: Vec<(BookingRow, String, NaiveDate)> = on!(
+    let own_sitting =
+        sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
+    let rows: Vec<(BookingRow, String, NaiveDate)> = load!(
         conn,
-        load({
-            let mut query = bookings::table
-                .inner_join(
-                    sittings::table.on(sittings::council
-                        .eq(bookings::council)
-                        .and(sittings::id.eq(bookings::sitting_id))),
-                )
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(is_active())
-                .order(bookings::id.asc())
-                .select((BookingRow::as_select(), sittings::panel, sittings::held_on))
-                .limit(limit)
-                .into_boxed::<Db>();
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(bookings::case_id.eq(case_id));
-            }
-            if let Some(sitting_id) = filter.sitting_id {
-                query = query.filter(bookings::sitting_id.eq(sitting_id));
-            }
-            if let Some(after) = after {
-                query = query.filter(bookings::id.gt(after));
-            }
-            query
-        })
+        bookings::table
+            .inner_join(sittings::table.on(own_sitting))
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(is_active())
+            .order(bookings::id.asc())
+            .select((BookingRow::as_select(), sittings::panel, sittings::held_on))
+            .limit(limit)
+            .into_boxed::<Db>()
+            .filter_some(filter.case_id, |id| bookings::case_id.eq(id))
+            .filter_some(filter.sitting_id, |id| bookings::sitting_id.eq(id))
+            .filter_some(after, |id| bookings::id.gt(id))
     )?;
     let placed = |(BookingRow(booking), panel, held_on)| Placed { booking, panel, held_on };
     Ok(rows.into_iter().map(placed).collect())

@@ -70,8 +70,7 @@ async fn of_person(
     id: PersonId,
 ) -> Result<(String, Vec<Entry>), ServiceError> {
     let (council, today) = (&context.caller.council, context.services.today());
-    let read = async |conn: &mut Conn| person_get(conn, council, id).await;
-    let found = context.services.store.read::<_, StoreError, _>(read).await?;
+    let found = context.read(async |conn, council| person_get(conn, council, id).await).await?;
     let person = found.filter(|person| !person.has_left(today)).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
     // The creator of the calendar knows its address, so it has only what both may see.

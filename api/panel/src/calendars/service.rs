@@ -3,7 +3,6 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::pages::{one_more, page};
 use permanence_service::rights::{Right, Rights};
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError, Services, audited, current,
@@ -99,14 +98,12 @@ pub async fn list(
     after: Option<CalendarFeedId>,
     limit: u16,
 ) -> Result<(Vec<CalendarFeed>, Option<CalendarFeedId>), ServiceError> {
-    let work = context.work();
-    let feeds = work
-        .list(async move |conn, caller| {
-            let own = (!caller.rights.has(Right::PanelManage)).then_some(caller.actor.id.as_str());
-            calendar_feed_list(conn, &caller.council, own, after, one_more(limit)).await
-        })
-        .await?;
-    Ok(page(feeds, limit, |feed| feed.id))
+    let key = |feed: &CalendarFeed| feed.id;
+    let page = context.work().page(limit, key, async move |conn, caller, rows| {
+        let own = (!caller.rights.has(Right::PanelManage)).then_some(caller.actor.id.as_str());
+        calendar_feed_list(conn, &caller.council, own, after, rows).await
+    });
+    page.await
 }
 
 /// Ends the address of a calendar.

@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 use permanence_store::columns::code;
 use permanence_store::ids::{AnyId, CalendarFeedId, PersonId};
 use permanence_store::schema::calendar_feeds;
-use permanence_store::{Conn, StoreError, on, page_by_id, row};
+use permanence_store::{Conn, Filters as _, StoreError, load, on, page_by_id, row};
 
 use super::record::{CalendarFeed, CalendarOf};
 
@@ -43,16 +43,10 @@ pub async fn calendar_feed_find(
     council: &CouncilCode,
     key_hash: &[u8],
 ) -> Result<Option<CalendarFeed>, StoreError> {
-    Ok(on!(
-        conn,
-        get_result(
-            calendar_feeds::table
-                .filter(calendar_feeds::council.eq(council.as_str()))
-                .filter(calendar_feeds::key_hash.eq(key_hash))
-                .select(CalendarFeed::as_select())
-        )
-    )
-    .optional()?)
+    let found = calendar_feeds::table
+        .filter(calendar_feeds::council.eq(council.as_str()))
+        .filter(calendar_feeds::key_hash.eq(key_hash));
+    Ok(on!(conn, get_result(found.select(CalendarFeed::as_select()))).optional()?)
 }
 
 /// Lists feeds in the order of their creation.
@@ -63,14 +57,9 @@ pub async fn calendar_feed_list(
     after: Option<CalendarFeedId>,
     limit: i64,
 ) -> Result<Vec<CalendarFeed>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = page_by_id!(calendar_feeds, CalendarFeed, council, after, limit);
-            if let Some(created_by) = created_by {
-                query = query.filter(calendar_feeds::created_by.eq(created_by));
-            }
-            query
-        })
-    )?)
+        page_by_id!(calendar_feeds, CalendarFeed, council, after, limit)
+            .filter_some(created_by, |creator| calendar_feeds::created_by.eq(creator))
+    )
 }

@@ -92,9 +92,8 @@ pub(crate) async fn is_readable(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<bool, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| case_get(conn, council, scope, id).await;
-    Ok(context.services.store.read(read).await?.is_some())
+    let found = context.read(async |conn, council| case_get(conn, council, scope, id).await);
+    Ok(found.await?.is_some())
 }
 
 /// Records an attempt on advice outside `scope`. The router cannot tell, because the booking itself is in the caller's scope.

@@ -6,7 +6,7 @@ use diesel::{ExpressionMethods as _, QueryDsl as _, SelectableHelper as _};
 use permanence_core::CouncilCode;
 use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
 use permanence_store::schema::legal_advice;
-use permanence_store::{Conn, StoreError, on, page_by_id, row};
+use permanence_store::{Conn, StoreError, load, page_by_id, row};
 
 use super::record::LegalAdvice;
 
@@ -32,11 +32,9 @@ pub async fn legal_advice_page_of_booking(
     after: Option<LegalAdviceId>,
     limit: i64,
 ) -> Result<Vec<LegalAdvice>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load(
-            page_by_id!(legal_advice, LegalAdvice, council, after, limit)
-                .filter(legal_advice::booking_id.eq(booking_id))
-        )
-    )?)
+        page_by_id!(legal_advice, LegalAdvice, council, after, limit)
+            .filter(legal_advice::booking_id.eq(booking_id))
+    )
 }

@@ -3,11 +3,9 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
 use permanence_core::rulebook::Panel;
-use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Admits, CouncilContext, Creation, Fault, Idempotent, ServiceError, audited, current,
 };
-use permanence_store::Conn;
 use permanence_store::ids::PanelMemberId;
 
 use super::record::{MemberFilter, PanelMember};
@@ -122,9 +120,8 @@ fn not_yet_qualified(context: &CouncilContext, on: Option<NaiveDate>) -> Option<
 }
 
 pub async fn get(context: &CouncilContext, id: PanelMemberId) -> Result<PanelMember, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| panel_member_get(conn, council, id).await;
-    context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
+    let found = context.read(async |conn, council| panel_member_get(conn, council, id).await);
+    found.await?.ok_or(ServiceError::NotFound)
 }
 
 /// Lists members. Also returns the cursor of the next page, if there is one.
@@ -134,13 +131,11 @@ pub async fn list(
     after: Option<PanelMemberId>,
     limit: u16,
 ) -> Result<(Vec<PanelMember>, Option<PanelMemberId>), ServiceError> {
-    let members = context
-        .work()
-        .list(async move |conn, caller| {
-            panel_member_list(conn, &caller.council, &filter, after, one_more(limit)).await
-        })
-        .await?;
-    Ok(page(members, limit, |member| member.id))
+    let key = |member: &PanelMember| member.id;
+    let page = context.work().page(limit, key, async move |conn, caller, rows| {
+        panel_member_list(conn, &caller.council, &filter, after, rows).await
+    });
+    page.await
 }
 
 /// Updates a term of office, for example to end it or to correct a mistake.

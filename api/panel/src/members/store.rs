@@ -6,7 +6,7 @@ use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::PanelMemberId;
 use permanence_store::schema::panel_members;
-use permanence_store::{Conn, StoreError, on, page_by_id, row};
+use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id, row};
 
 use super::record::{MemberFilter, PanelMember};
 
@@ -33,24 +33,14 @@ pub async fn panel_member_list(
 ) -> Result<Vec<PanelMember>, StoreError> {
     use panel_members::dsl;
     let roles: Vec<&str> = filter.roles.iter().map(Code::as_str).collect();
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = page_by_id!(panel_members, PanelMember, council, after, limit);
-            if let Some(panel) = &filter.panel {
-                query = query.filter(dsl::panel.eq(panel.as_str()));
-            }
-            if !roles.is_empty() {
-                query = query.filter(dsl::role.eq_any(&roles));
-            }
-            if let Some(day) = filter.on {
-                query = query
-                    .filter(dsl::from_on.le(day))
-                    .filter(dsl::to_on.is_null().or(dsl::to_on.ge(day)));
-            }
-            query
-        })
-    )?)
+        page_by_id!(panel_members, PanelMember, council, after, limit)
+            .filter_some(filter.panel.as_ref(), |panel| dsl::panel.eq(panel.as_str()))
+            .filter_if(!roles.is_empty(), dsl::role.eq_any(&roles))
+            .filter_some(filter.on, |day| dsl::from_on.le(day))
+            .filter_some(filter.on, |day| dsl::to_on.is_null().or(dsl::to_on.ge(day)))
+    )
 }
 
 /// Lists all appointments of a person.
@@ -59,15 +49,13 @@ pub(crate) async fn panel_member_list_of_person(
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<PanelMember>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load(
-            panel_members::table
-                .filter(panel_members::council.eq(council.as_str()))
-                .filter(panel_members::person_ref.eq(person))
-                .select(PanelMember::as_select())
-        )
-    )?)
+        panel_members::table
+            .filter(panel_members::council.eq(council.as_str()))
+            .filter(panel_members::person_ref.eq(person))
+            .select(PanelMember::as_select())
+    )
 }
 
 /// The references of these people with the names on their appointments, oldest first.
@@ -79,15 +67,13 @@ pub(crate) async fn panel_member_names(
     if people.is_empty() {
         return Ok(Vec::new());
     }
-    let rows: Vec<(Option<String>, String)> = on!(
+    let rows: Vec<(Option<String>, String)> = load!(
         conn,
-        load(
-            panel_members::table
-                .filter(panel_members::council.eq(council.as_str()))
-                .filter(panel_members::person_ref.eq_any(people))
-                .order(panel_members::id.asc())
-                .select((panel_members::person_ref, panel_members::name))
-        )
+        panel_members::table
+            .filter(panel_members::council.eq(council.as_str()))
+            .filter(panel_members::person_ref.eq_any(people))
+            .order(panel_members::id.asc())
+            .select((panel_members::person_ref, panel_members::name))
     )?;
     Ok(rows.into_iter().filter_map(|(person, name)| Some((person?, name))).collect())
 }

@@ -6,8 +6,8 @@ use permanence_service::external::record::{
 };
 use permanence_service::external::service::{claim_in_txn, find};
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
-use permanence_store::{Conn, StoreError};
 
 use super::record::{Paper, PaperDetails};
 use super::service::{Changed, DatedPaper, check, in_order, note_approvals, open, submit};
@@ -56,9 +56,7 @@ pub async fn put(
 async fn known(context: &CouncilContext, key: &ExternalRef) -> Result<Option<Paper>, ServiceError> {
     let found = find(&context.services, &context.caller, ReferredKind::Paper, key).await?;
     let Some(id) = found.map(|id| PaperworkId::from(*id.as_uuid())) else { return Ok(None) };
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| paper_get(conn, council, id).await;
-    let paper = context.services.store.read(read).await?;
+    let paper = context.read(async |conn, council| paper_get(conn, council, id).await).await?;
     Ok(paper.filter(|paper| paper.withdrawn_on.is_none()))
 }
 

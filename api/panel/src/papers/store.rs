@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 use permanence_core::panel::details::readable;
 use permanence_store::ids::{BookingId, CaseId, PaperworkId};
 use permanence_store::schema::paperwork;
-use permanence_store::{Conn, Document, StoreError, on, row};
+use permanence_store::{Conn, Document, StoreError, load, row};
 
 use super::record::{Paper, PaperDetails};
 
@@ -32,17 +32,15 @@ pub async fn paper_list_of_booking(
     council: &CouncilCode,
     booking_id: BookingId,
 ) -> Result<Vec<Paper>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load(
-            paperwork::table
-                .filter(paperwork::council.eq(council.as_str()))
-                .filter(paperwork::booking_id.eq(booking_id))
-                .filter(paperwork::withdrawn_on.is_null())
-                .order(paperwork::id.asc())
-                .select(Paper::as_select())
-        )
-    )?)
+        paperwork::table
+            .filter(paperwork::council.eq(council.as_str()))
+            .filter(paperwork::booking_id.eq(booking_id))
+            .filter(paperwork::withdrawn_on.is_null())
+            .order(paperwork::id.asc())
+            .select(Paper::as_select())
+    )
 }
 
 /// Lists the papers of a case, also withdrawn ones.
@@ -54,7 +52,7 @@ pub(super) async fn paper_list_of_case(
     let own = paperwork::table
         .filter(paperwork::council.eq(council.as_str()))
         .filter(paperwork::case_id.eq(case_id));
-    Ok(on!(conn, load(own.select(Paper::as_select())))?)
+    load!(conn, own.select(Paper::as_select()))
 }
 
 /// Lists all papers of several bookings, grouped by booking.
@@ -65,16 +63,14 @@ pub async fn paper_list_for_bookings(
 ) -> Result<Vec<Paper>, StoreError> {
     let mut papers = Vec::new();
     for chunk in bookings.chunks(1_000) {
-        let rows: Vec<Paper> = on!(
+        let rows: Vec<Paper> = load!(
             conn,
-            load(
-                paperwork::table
-                    .filter(paperwork::council.eq(council.as_str()))
-                    .filter(paperwork::booking_id.eq_any(chunk))
-                    .filter(paperwork::withdrawn_on.is_null())
-                    .order((paperwork::booking_id.asc(), paperwork::id.asc()))
-                    .select(Paper::as_select())
-            )
+            paperwork::table
+                .filter(paperwork::council.eq(council.as_str()))
+                .filter(paperwork::booking_id.eq_any(chunk))
+                .filter(paperwork::withdrawn_on.is_null())
+                .order((paperwork::booking_id.asc(), paperwork::id.asc()))
+                .select(Paper::as_select())
         )?;
         papers.extend(rows);
     }

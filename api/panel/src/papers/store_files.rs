@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_store::files::file_chunks_remove_in_txn;
 use permanence_store::ids::{FileId, PaperworkId};
 use permanence_store::schema::{file_chunks, file_uploads};
-use permanence_store::{Conn, Prepared, StoreError, Tx, on};
+use permanence_store::{Conn, Prepared, StoreError, Tx, load, on};
 
 /// Number of pieces that one transaction removes.
 const REMOVED_AT_ONCE: i64 = 8;
@@ -25,10 +25,8 @@ pub(super) async fn file_upload_begin_in_txn(
         file_uploads::file_id.eq(id),
         file_uploads::paper_id.eq(paper),
     );
-    on!(
-        tx,
-        execute(diesel::insert_into(file_uploads::table).values(row).on_conflict_do_nothing())
-    )?;
+    let insert = diesel::insert_into(file_uploads::table).values(row);
+    on!(tx, execute(insert.on_conflict_do_nothing()))?;
     Ok(())
 }
 
@@ -46,7 +44,7 @@ pub(super) async fn file_upload_list(
     council: &CouncilCode,
 ) -> Result<Vec<(FileId, Option<PaperworkId>)>, StoreError> {
     let open = file_uploads::table.filter(file_uploads::council.eq(council.as_str()));
-    Ok(on!(conn, load(open.select((file_uploads::file_id, file_uploads::paper_id))))?)
+    load!(conn, open.select((file_uploads::file_id, file_uploads::paper_id)))
 }
 
 /// Removes some pieces of an open upload, or the upload if it has none. Returns whether more is left to remove.
@@ -63,7 +61,7 @@ pub(super) async fn file_upload_remove_in_txn(
         .filter(file_chunks::council.eq(council.as_str()))
         .filter(file_chunks::file_id.eq(id));
     let first = of_file.select(file_chunks::seq).order(file_chunks::seq).limit(REMOVED_AT_ONCE);
-    let some: Vec<i64> = on!(tx, load(first))?;
+    let some: Vec<i64> = load!(tx, first)?;
     if let Some(last) = some.last() {
         file_chunks_remove_in_txn(tx, council, &[id.untyped()], *last).await?;
         file_upload_begin_in_txn(tx, council, id, None).await?;

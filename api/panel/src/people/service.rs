@@ -10,7 +10,6 @@ use permanence_service::external::service::claim_in_txn;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
 };
-use permanence_store::Conn;
 use permanence_store::ids::{AnyId, PersonId};
 
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
@@ -130,10 +129,9 @@ pub(crate) async fn find(
         Named::Id(id) => (vec![id], Vec::new()),
         Named::Reference(reference) => (Vec::new(), vec![reference]),
     };
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| person_list_known(conn, council, &ids, &references).await;
-    let found = context.services.store.read(read).await?.pop();
-    found.ok_or_else(|| {
+    let found = context
+        .read(async |conn, council| person_list_known(conn, council, &ids, &references).await);
+    found.await?.pop().ok_or_else(|| {
         ServiceError::invalid(pointer, "not_found", "There is no such person. Create one first.")
     })
 }

@@ -11,7 +11,6 @@ use permanence_core::rulebook::Policy;
 use permanence_service::case_people::staff_in_role;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{Conn, StoreError};
 
 use super::record::OnBehalf;
 use crate::attendance::record::{Attendance, Capacity};
@@ -59,12 +58,12 @@ pub struct Posts<'a> {
 impl<'a> Posts<'a> {
     pub async fn of(context: &'a CouncilContext, on: NaiveDate) -> Result<Self, ServiceError> {
         let caller = &context.caller;
-        let (council, me) = (&caller.council, &caller.actor.id);
-        let read = async |conn: &mut Conn| {
+        let me = &caller.actor.id;
+        let read = context.read(async |conn, council| {
             let known = person_list_known(conn, council, &[], std::slice::from_ref(me)).await?;
-            Ok::<_, StoreError>((known, panel_member_list_of_person(conn, council, me).await?))
-        };
-        let (mut known, terms) = context.services.store.read(read).await?;
+            Ok((known, panel_member_list_of_person(conn, council, me).await?))
+        });
+        let (mut known, terms) = read.await?;
         let person = known.pop();
         let of_token = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
         let mut roles: BTreeSet<String> = of_token.map(|role| role.as_str().to_owned()).collect();

@@ -2,9 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_service::pages::{one_more, page};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::Conn;
 use permanence_store::ids::SittingId;
 
 use super::record::{Sitting, SittingFilter, SittingPage};
@@ -13,9 +11,8 @@ use super::store::{sitting_get, sitting_list};
 pub use permanence_service::Admits;
 
 pub async fn get(context: &CouncilContext, id: SittingId) -> Result<Sitting, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| sitting_get(conn, council, id).await;
-    context.services.store.read(read).await?.ok_or(ServiceError::NotFound)
+    let found = context.read(async |conn, council| sitting_get(conn, council, id).await);
+    found.await?.ok_or(ServiceError::NotFound)
 }
 
 /// Lists sittings in date order. Also returns the cursor of the next page, if there is one.
@@ -26,14 +23,12 @@ pub async fn list(
     after: Option<(NaiveDate, SittingId)>,
     limit: u16,
 ) -> Result<(Vec<Sitting>, Option<(NaiveDate, SittingId)>), ServiceError> {
-    let sittings = context
-        .work()
-        .list(async move |conn, caller| {
-            let page = SittingPage { descending, after: after.as_ref(), limit: one_more(limit) };
-            sitting_list(conn, &caller.council, &filter, page).await
-        })
-        .await?;
-    Ok(page(sittings, limit, |last| (last.held_on, last.id)))
+    let key = |sitting: &Sitting| (sitting.held_on, sitting.id);
+    let page = context.work().page(limit, key, async move |conn, caller, rows| {
+        let page = SittingPage { descending, after: after.as_ref(), limit: rows };
+        sitting_list(conn, &caller.council, &filter, page).await
+    });
+    page.await
 }
 
 /// Returns the dates of a panel's scheduled sittings after a day, at most 50.

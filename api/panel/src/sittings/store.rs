@@ -10,7 +10,9 @@ use permanence_core::panel::details::readable;
 use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::keyset::{after, before};
 use permanence_store::schema::{bookings, cases, sittings};
-use permanence_store::{Conn, Document, Locked, Row as _, StoreError, Tx, on, row};
+use permanence_store::{
+    Conn, Document, Filters as _, Locked, Row as _, StoreError, Tx, load, on, row,
+};
 
 use super::record::{Sitting, SittingFilter, SittingPage};
 
@@ -37,7 +39,7 @@ pub async fn sitting_lock_in_txn(
     id: SittingId,
 ) -> Result<(), StoreError> {
     let row = sittings::table.find((council.as_str(), id)).select(sittings::id);
-    let _: Vec<SittingId> = on!(tx, load(Locked(row)))?;
+    let _: Vec<SittingId> = load!(tx, Locked(row))?;
     Ok(())
 }
 
@@ -101,38 +103,25 @@ pub async fn sitting_list(
 ) -> Result<Vec<Sitting>, StoreError> {
     use sittings::dsl;
     let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
-    let rows: Vec<SittingRow> = on!(
-        conn,
-        load({
-            let mut query = dsl::sittings
-                .filter(dsl::council.eq(council.as_str()))
-                .select(SittingRow::as_select())
-                .limit(page.limit)
-                .into_boxed::<Db>();
-            if let Some(from) = filter.from {
-                query = query.filter(dsl::held_on.ge(from));
-            }
-            if let Some(to) = filter.to {
-                query = query.filter(dsl::held_on.le(to));
-            }
-            if let Some(panel) = &filter.panel {
-                query = query.filter(dsl::panel.eq(panel.as_str()));
-            }
-            if !status.is_empty() {
-                query = query.filter(dsl::status.eq_any(&status));
-            }
-            if page.descending {
-                if let Some((day, id)) = page.after {
-                    query = query.filter(before((dsl::held_on, dsl::id), (day, id)));
-                }
-                query.order((dsl::held_on.desc(), dsl::id.desc()))
-            } else {
-                if let Some((day, id)) = page.after {
-                    query = query.filter(after((dsl::held_on, dsl::id), (day, id)));
-                }
-                query.order((dsl::held_on.asc(), dsl::id.asc()))
-            }
-        })
-    )?;
+    let rows: Vec<SittingRow> = load!(conn, {
+        let query = dsl::sittings
+            .filter(dsl::council.eq(council.as_str()))
+            .select(SittingRow::as_select())
+            .limit(page.limit)
+            .into_boxed::<Db>()
+            .filter_some(filter.from, |day| dsl::held_on.ge(day))
+            .filter_some(filter.to, |day| dsl::held_on.le(day))
+            .filter_some(filter.panel.as_ref(), |panel| dsl::panel.eq(panel.as_str()))
+            .filter_if(!status.is_empty(), dsl::status.eq_any(&status));
+        if page.descending {
+            query
+                .filter_some(page.after, |(day, id)| before((dsl::held_on, dsl::id), (day, id)))
+                .order((dsl::held_on.desc(), dsl::id.desc()))
+        } else {
+            query
+                .filter_some(page.after, |(day, id)| after((dsl::held_on, dsl::id), (day, id)))
+                .order((dsl::held_on.asc(), dsl::id.asc()))
+        }
+    })?;
     Ok(SittingRow::records(rows))
 }

@@ -8,7 +8,7 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::SittingId;
 use permanence_store::schema::sitting_days;
-use permanence_store::{Conn, StoreError, Tx, on};
+use permanence_store::{Conn, StoreError, Tx, load, on};
 
 use super::record::Sitting;
 
@@ -24,10 +24,8 @@ pub async fn sitting_day_add_in_txn(
         sitting_days::held_on.eq(sitting.held_on),
         sitting_days::sitting_id.eq(sitting.id),
     );
-    on!(
-        tx,
-        execute(diesel::insert_into(sitting_days::table).values(row).on_conflict_do_nothing())
-    )?;
+    let insert = diesel::insert_into(sitting_days::table).values(row);
+    on!(tx, execute(insert.on_conflict_do_nothing()))?;
     Ok(())
 }
 
@@ -38,19 +36,16 @@ pub async fn sitting_day_list(
     panel: &Code,
     (from, to): (NaiveDate, NaiveDate),
 ) -> Result<Vec<(NaiveDate, SittingId)>, StoreError> {
-    let days: Vec<(NaiveDate, SittingId)> = on!(
+    load!(
         conn,
-        load(
-            sitting_days::table
-                .filter(sitting_days::council.eq(council.as_str()))
-                .filter(sitting_days::panel.eq(panel.as_str()))
-                .filter(sitting_days::held_on.ge(from))
-                .filter(sitting_days::held_on.le(to))
-                .order((sitting_days::held_on.asc(), sitting_days::sitting_id.asc()))
-                .select((sitting_days::held_on, sitting_days::sitting_id))
-        )
-    )?;
-    Ok(days)
+        sitting_days::table
+            .filter(sitting_days::council.eq(council.as_str()))
+            .filter(sitting_days::panel.eq(panel.as_str()))
+            .filter(sitting_days::held_on.ge(from))
+            .filter(sitting_days::held_on.le(to))
+            .order((sitting_days::held_on.asc(), sitting_days::sitting_id.asc()))
+            .select((sitting_days::held_on, sitting_days::sitting_id))
+    )
 }
 
 /// Locks the calendar of a panel until the end of the transaction, so that two requests do not create the same sitting.

@@ -2,8 +2,8 @@
 //! the council, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
 
 use permanence_service::{CouncilContext, ServiceError, Services};
+use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
-use permanence_store::{CaseScope, Conn};
 use serde_json::Value;
 
 use super::record::Sitting;
@@ -30,9 +30,10 @@ impl SittingTexts {
         if reads_all_texts(&context.services, &caller.scope) {
             return Ok(Self(None));
         }
-        let (council, person) = (&caller.council, caller.actor.id.as_str());
-        let read = async |conn: &mut Conn| attendance_whole_sittings(conn, council, person).await;
-        Ok(Self(Some(context.services.store.read(read).await?)))
+        let me = &caller.actor.id;
+        let own =
+            context.read(async |conn, council| attendance_whole_sittings(conn, council, me).await);
+        Ok(Self(Some(own.await?)))
     }
 
     pub fn hides(&self, id: SittingId) -> bool {

@@ -7,7 +7,7 @@ use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::ids::AnyId;
 use permanence_store::schema::external_refs;
-use permanence_store::{Conn, Prepared, StoreError, Tx, on};
+use permanence_store::{Conn, Prepared, StoreError, Tx, load, on};
 
 use super::record::{ExternalRef, ReferredKind};
 
@@ -64,7 +64,7 @@ pub(super) async fn external_ref_take_all_in_txn(
         .filter(external_refs::kind.eq(kind.as_str()))
         .filter(external_refs::record_id.eq(record));
     let columns = (external_refs::system, external_refs::external_id, external_refs::synced_on);
-    Ok(on!(tx, load(Prepared(diesel::delete(rows).returning(columns))))?)
+    load!(tx, Prepared(diesel::delete(rows).returning(columns)))
 }
 
 pub(super) async fn external_ref_set_day_in_txn(
