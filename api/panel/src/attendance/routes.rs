@@ -43,7 +43,7 @@ pub struct AttendanceRecord {
 }
 
 /// The apologies of a person who does not attend.
-#[dto(both)]
+#[dto(both, from(apology: stored::Apology))]
 pub struct ApologyRecord {
     /// Role of the person, a code of the list `roles`.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
@@ -60,7 +60,7 @@ pub struct ApologyRecord {
 }
 
 /// An interest that a person declares in a booking.
-#[dto(both)]
+#[dto(both, from(interest: stored::Interest))]
 pub struct InterestRecord {
     /// Id of the booking.
     pub booking_id: Uuid,
@@ -128,7 +128,7 @@ pub struct SessionChair {
 }
 
 /// The recorded attendance of one person.
-#[dto]
+#[dto(from(entry: &stored::Attendance, name: Option<&String>))]
 pub struct AttendanceView {
     /// Id of the attendance record.
     pub id: Uuid,
@@ -145,8 +145,10 @@ pub struct AttendanceView {
     /// The council's id for the person.
     #[rule(len(1, 200))]
     #[schema(example = "p-311")]
+    #[value(entry.person())]
     pub person_ref: Option<String>,
     /// Id of the panel member.
+    #[value(entry.member_id().map(Uuid::from))]
     pub member_id: Option<Uuid>,
     /// Role that the person substitutes for.
     #[rule(len(1, 80))]
@@ -155,61 +157,28 @@ pub struct AttendanceView {
     /// Grade of the substitute.
     #[rule(len(1, 80))]
     #[schema(example = "14")]
+    #[value(entry.read_details().ok().and_then(|details| details.grade))]
     pub grade: Option<String>,
     /// Grade of the member who is substituted.
     #[rule(len(1, 80))]
     #[schema(example = "14")]
+    #[value(entry.read_details().ok().and_then(|details| details.member_grade))]
     pub member_grade: Option<String>,
     /// Id of the only booking that the person attends for; null for all.
     pub booking_id: Option<Uuid>,
     /// Name of the person, if the council has a record of them.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
+    #[value(name.cloned())]
     pub name: Option<String>,
     /// Interests that the person declared.
     #[rule(items(0, 100))]
     #[schema(example = json!([]))]
+    #[value(entry.interests().into_iter().map(InterestRecord::from).collect())]
     pub interests: Vec<InterestRecord>,
     /// True if the person was taken off the list by someone who could not see this interest. The entry only keeps the interest.
+    #[value(entry.is_absent().then_some(true))]
     pub absent: Option<bool>,
-}
-
-impl AttendanceView {
-    pub(crate) fn new(entry: &stored::Attendance, name: Option<&String>) -> Self {
-        let grades = entry.read_details().map(|details| (details.grade, details.member_grade));
-        let (grade, member_grade) = grades.unwrap_or_default();
-        Self {
-            id: entry.id.into(),
-            role: entry.role.to_string(),
-            capacity: entry.capacity,
-            mode: entry.mode.as_ref().map(ToString::to_string),
-            person_ref: entry.person(),
-            absent: entry.is_absent().then_some(true),
-            member_id: entry.member_id().map(Uuid::from),
-            substitute_for: entry.substitute_for.as_ref().map(ToString::to_string),
-            grade,
-            member_grade,
-            booking_id: entry.booking_id.map(Uuid::from),
-            name: name.cloned(),
-            interests: entry.interests().into_iter().map(InterestRecord::from).collect(),
-        }
-    }
-}
-
-impl From<stored::Interest> for InterestRecord {
-    fn from(one: stored::Interest) -> Self {
-        Self {
-            booking_id: one.booking_id.into(),
-            interest: one.interest,
-            stands_down: one.stands_down,
-        }
-    }
-}
-
-impl From<stored::Apology> for ApologyRecord {
-    fn from(one: stored::Apology) -> Self {
-        Self { role: one.role.to_string(), person_ref: one.person_ref, reason: one.reason }
-    }
 }
 
 impl From<InterestRecord> for stored::Interest {

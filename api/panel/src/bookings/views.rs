@@ -10,7 +10,7 @@ use permanence_core::contract::Papers;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::{CouncilCode, Finding};
-use permanence_http::values::{texts, time_text};
+use permanence_http::values::time_text;
 use permanence_http::{Created, ETag, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
 use permanence_service::CouncilContext;
 use permanence_service::external::record::{ExternalRef, refs_in};
@@ -21,6 +21,7 @@ use uuid::Uuid;
 use super::adjournment::{Adjournment, adjournments};
 use super::judgement::ChecklistEntry;
 use super::lists::Listed;
+use super::moves::Target;
 use super::offers::{Check, has_begun, takes_advice, takes_recommendation, withdrawn};
 use super::record::{Booking, BookingStatus};
 use super::service::Judged;
@@ -104,13 +105,14 @@ pub struct BookingSummary {
 }
 
 /// A paper on the checklist.
-#[dto]
+#[dto(from(entry: &ChecklistEntry, judged: &Judged))]
 pub struct ChecklistEntryView {
     /// Code of the paper; alternatives are joined by `|`.
     #[rule(len(1, 200))]
     #[schema(example = "child_chronology")]
     pub document: String,
     /// Status of the paper.
+    #[value(if entry.received_at.is_some() { PaperStatus::Received } else { PaperStatus::Missing })]
     pub status: PaperStatus,
     /// Whether the paper is required.
     pub required: bool,
@@ -126,11 +128,13 @@ pub struct ChecklistEntryView {
     /// `form` or `exception_report`. The pack prints all of them.
     #[rule(len(1, 80))]
     #[schema(example = "paper")]
+    #[value(kept_as(entry, judged))]
     pub kept_as: Option<String>,
     /// JSON Schema (2020-12) of the body of `submitPaperwork`, with the approvals and contents that the policy asks of this paper.
     /// Only in the response of `getBooking` and `getExternalBooking`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Object>, example = json!({"type": "object", "required": ["document"]}))]
+    #[value(None)]
     pub schema: Option<Value>,
 }
 
@@ -144,7 +148,7 @@ pub enum PaperStatus {
 }
 
 /// The sitting to which a deferred booking should move.
-#[dto]
+#[dto(from(target: Target))]
 pub struct TargetSitting {
     /// Date of the sitting.
     #[schema(example = "2026-04-29")]
@@ -154,10 +158,11 @@ pub struct TargetSitting {
 }
 
 /// An adjournment of a booking.
-#[dto]
+#[dto(from(adjournment: &Adjournment))]
 pub struct AdjournmentView {
     /// Date of the sitting.
     #[schema(example = "2026-03-25")]
+    #[value(adjournment.on)]
     pub adjourned_on: NaiveDate,
     /// Id of the sitting.
     pub sitting_id: Uuid,
@@ -298,59 +303,28 @@ pub(crate) fn operations(
     ])
 }
 
-impl From<&Adjournment> for AdjournmentView {
-    fn from(one: &Adjournment) -> Self {
-        Self {
-            adjourned_on: one.on,
-            sitting_id: one.sitting_id.into(),
-            reason: one.reason.clone(),
-            heard: one.heard.clone(),
-        }
-    }
-}
-
-impl From<&ChecklistEntry> for ChecklistEntryView {
-    fn from(entry: &ChecklistEntry) -> Self {
-        Self {
-            document: entry.document.to_string(),
-            status: if entry.received_at.is_some() {
-                PaperStatus::Received
-            } else {
-                PaperStatus::Missing
-            },
-            required: entry.required,
-            received_at: entry.received_at,
-            late: entry.late,
-            approvals: texts(&entry.approvals),
-            kept_as: None,
-            schema: None,
-        }
-    }
+/// Where the latest paper for an entry of the checklist is kept.
+fn kept_as(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
+    let mut papers = judged.judgement.papers().iter();
+    let paper = papers.rfind(|paper| Papers::serves(&paper.document, &entry.document))?;
+    Some(match paper.record() {
+        Some(kind) => serde_json::json!(kind).as_str().unwrap_or_default().to_owned(),
+        None if paper.booking_id == judged.item.booking.id => "paper".to_owned(),
+        None => "paper_of_sibling".to_owned(),
+    })
 }
 
 impl From<&Judged> for BookingView {
     fn from(judged: &Judged) -> Self {
         let (item, judgement) = (&judged.item, &judged.judgement);
         let target = item.booking.read_details().ok().and_then(|details| details.target.flatten());
-        let target = target.map(|target| TargetSitting {
-            on: target.on,
-            sitting_id: target.sitting_id.map(Uuid::from),
-        });
         let today = judgement.as_of;
         let (case, held_on) = (Some(&item.child.case), item.sitting.held_on);
         let listed =
             Listed { booking: item.booking.clone(), decision_id: item.decision_id, held_on };
         let operations = operations(&item.booking, case, (held_on, today), item.awaited.is_some());
-        let kept_as = |entry: &ChecklistEntry| {
-            let mut papers = judgement.papers().iter();
-            let paper = papers.rfind(|it| Papers::serves(&it.document, &entry.document));
-            let kept_as = paper.map(|it| match it.record() {
-                Some(kind) => serde_json::json!(kind).as_str().unwrap_or_default().to_owned(),
-                None if it.booking_id == item.booking.id => "paper".to_owned(),
-                None => "paper_of_sibling".to_owned(),
-            });
-            ChecklistEntryView { kept_as, ..entry.into() }
-        };
+        let entry = |entry| ChecklistEntryView::new(entry, judged);
+        let notice = |notice| FollowUpView::new(notice, today).about(&item.child.case);
         Self {
             not_offered: operations.not_offered(),
             booking: BookingSummary { operations, ..BookingSummary::new(&listed, case, today) },
@@ -360,7 +334,7 @@ impl From<&Judged> for BookingView {
             edition: judgement.edition.clone(),
             papers: item.papers.iter().map(|paper| PaperView::new(paper, &item.booking)).collect(),
             adjournments: adjournments(&item.booking).iter().map(AdjournmentView::from).collect(),
-            checklist: judgement.checklist.iter().map(kept_as).collect(),
+            checklist: judgement.checklist.iter().map(entry).collect(),
             papers_complete: judgement.papers_complete,
             dates: judgement.dates.iter().map(NamedDayView::from).collect(),
             policy_status: judgement.item_status.as_ref().map(ToString::to_string),
@@ -370,12 +344,8 @@ impl From<&Judged> for BookingView {
             silent: judgement.silent.clone(),
             on_behalf: OnBehalfView::all(&item.on_behalf()),
             outcomes: None,
-            target,
-            notices: item
-                .notices
-                .iter()
-                .map(|notice| FollowUpView::new(notice, today).about(&item.child.case))
-                .collect(),
+            target: target.map(TargetSitting::from),
+            notices: item.notices.iter().map(notice).collect(),
         }
     }
 }

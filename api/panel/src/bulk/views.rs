@@ -2,6 +2,7 @@
 
 use permanence_api_macros::dto;
 use permanence_http::problem::{FieldError, Problem};
+use permanence_http::values::number;
 use permanence_http::{About, Json, Reply};
 use uuid::Uuid;
 
@@ -28,11 +29,12 @@ pub struct BulkResult {
 }
 
 /// Reason why an entry was refused, as a request of its own would return it.
-#[dto]
+#[dto(from(problem: Problem))]
 pub struct BulkProblem {
     /// Code of the problem type.
     #[rule(len(1, 100))]
     #[schema(example = "not_found")]
+    #[value(problem.code.as_str().to_owned())]
     pub code: String,
     /// Description.
     #[rule(len(1, 2000))]
@@ -41,16 +43,6 @@ pub struct BulkProblem {
     /// All errors found. The location is that within the entry.
     #[rule(items(0, 1000))]
     pub errors: Vec<FieldError>,
-}
-
-impl From<Problem> for BulkProblem {
-    fn from(problem: Problem) -> Self {
-        Self {
-            code: problem.code.as_str().to_owned(),
-            detail: problem.detail,
-            errors: problem.errors,
-        }
-    }
 }
 
 impl BulkResults {
@@ -62,7 +54,7 @@ impl BulkResults {
         };
         let results: Vec<BulkResult> = done.into_iter().map(result).collect();
         let refused = results.iter().filter(|result| !result.done).count();
-        let all = Self { refused: u32::try_from(refused).unwrap_or(u32::MAX), results };
+        let all = Self { refused: number(refused), results };
         About::no_case(Json(all)).refusing_part(refused > 0)
     }
 }

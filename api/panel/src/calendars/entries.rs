@@ -15,6 +15,7 @@ use super::entry::Entry;
 use crate::bookings::adjournment::adjournments;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms::{self, PAPERS_DUE};
+use crate::sittings::deadlines::stored_list;
 use crate::sittings::record::{Sitting, SittingStatus};
 
 /// Length of the entry for a deadline with a time.
@@ -53,17 +54,12 @@ pub(crate) fn of_sitting(context: &CouncilContext, sitting: &Sitting) -> Entry {
     }
 }
 
-fn dates(sitting: &Sitting) -> Vec<NamedDay> {
-    let named = sitting.deadlines.get("dates").cloned().unwrap_or_default();
-    serde_json::from_value(named).unwrap_or_default()
-}
-
 /// A sitting and its deadlines, such as that for papers.
 pub(super) fn with_deadlines(context: &CouncilContext, sitting: &Sitting) -> Vec<Entry> {
     let own = of_sitting(context, sitting);
     let mut entries = vec![own.clone()];
     let mut seen: HashMap<String, usize> = HashMap::new();
-    for day in dates(sitting) {
+    for day in stored_list::<NamedDay>(sitting, "dates") {
         let id = format!("{}-{}-{}", sitting.id, day.name, day.clauses.len());
         // Clauses can give several dates of one name.
         let id = match *seen.entry(id.clone()).and_modify(|count| *count += 1).or_insert(1) {
@@ -129,7 +125,8 @@ pub(super) fn of_booking(
         BookingStatus::Withdrawn => (EventStatus::Cancelled, " (withdrawn)"),
     };
     slot.status = status;
-    let due = dates(sitting).into_iter().filter(|day| PAPERS_DUE.contains(&day.name.as_str()));
+    let dates: Vec<NamedDay> = stored_list(sitting, "dates");
+    let due = dates.into_iter().filter(|day| PAPERS_DUE.contains(&day.name.as_str()));
     let due = due.min_by_key(|day| (day.on, day.at.is_none()));
     let due = terms::papers_due(context, booking, sitting).or(due);
     let papers = due.map(|day| deadline(format!("{}-papers", booking.id), &day, &slot));

@@ -15,6 +15,16 @@ pub enum CalendarOf {
     Person(PersonId),
 }
 
+impl CalendarOf {
+    pub(super) fn panel(&self) -> Option<String> {
+        if let Self::Panel(panel) = self { Some(panel.to_string()) } else { None }
+    }
+
+    pub(super) fn person(&self) -> Option<PersonId> {
+        if let Self::Person(id) = self { Some(*id) } else { None }
+    }
+}
+
 /// A calendar with an address of its own. The audit log stores its JSON form, without the address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]

@@ -22,7 +22,7 @@ use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
 use uuid::Uuid;
 
-use super::record::{CalendarFeed, CalendarOf};
+use super::record::CalendarFeed;
 use super::service;
 use super::service::{NewFeed, WithKey};
 use crate::people::service::Named;
@@ -78,15 +78,17 @@ pub struct CalendarFeedCreate {
 }
 
 /// A calendar feed.
-#[dto]
+#[dto(from(feed: &CalendarFeed))]
 pub struct CalendarFeedView {
     /// Unique id.
     pub id: Uuid,
     /// Panel whose sittings and deadlines it has.
     #[rule(len(1, 80))]
     #[schema(example = "permanence_panel")]
+    #[value(feed.of.panel())]
     pub panel: Option<String>,
     /// Person whose sittings, cases and tasks it has.
+    #[value(feed.of.person().map(Uuid::from))]
     pub person_id: Option<Uuid>,
     /// What it is for.
     #[rule(len(1, 200))]
@@ -101,10 +103,12 @@ pub struct CalendarFeedView {
     /// Version, to send as `If-Match` when revoking the address.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
+    #[value(ETag::version(feed.version).as_str().to_owned())]
     pub etag: String,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["revokeCalendarFeed"]))]
+    #[value(Operations::of([("revokeCalendarFeed", Right::PanelRead, feed.revoked_at.is_none())]))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
@@ -122,27 +126,6 @@ pub struct CalendarAddressView {
         example = "/v1/councils/anytown/calendars/q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQ/calendar.ics"
     )]
     pub path: String,
-}
-
-impl From<&CalendarFeed> for CalendarFeedView {
-    fn from(feed: &CalendarFeed) -> Self {
-        let (panel, person_id) = match &feed.of {
-            CalendarOf::Panel(panel) => (Some(panel.to_string()), None),
-            CalendarOf::Person(id) => (None, Some(Uuid::from(*id))),
-        };
-        let works = feed.revoked_at.is_none();
-        Self {
-            id: feed.id.into(),
-            panel,
-            person_id,
-            description: feed.description.clone(),
-            created_by: feed.created_by.clone(),
-            revoked_at: feed.revoked_at,
-            etag: ETag::version(feed.version).as_str().to_owned(),
-            operations: Operations::of([("revokeCalendarFeed", Right::PanelRead, works)]),
-            created_at: feed.created_at,
-        }
-    }
 }
 
 /// List calendar feeds

@@ -15,20 +15,12 @@ row! {
     CalendarFeed in calendar_feeds {
         key { id }
         fields { key_hash, description, created_by, revoked_at, version, created_at, updated_at }
-        write |feed| { panel: panel_of(feed), person_id: person_of(feed) }
+        write |feed| { panel: feed.of.panel(), person_id: feed.of.person().map(PersonId::untyped) }
         read { of: calendar_of(panel, person_id)? }
     }
     create calendar_feed_create_in_txn;
     get calendar_feed_get(CalendarFeedId);
     update calendar_feed_update_in_txn;
-}
-
-fn panel_of(feed: &CalendarFeed) -> Option<String> {
-    if let CalendarOf::Panel(panel) = &feed.of { Some(panel.to_string()) } else { None }
-}
-
-fn person_of(feed: &CalendarFeed) -> Option<AnyId> {
-    if let CalendarOf::Person(id) = &feed.of { Some(id.untyped()) } else { None }
 }
 
 fn calendar_of(panel: Option<String>, person: Option<AnyId>) -> Result<CalendarOf, StoreError> {

@@ -56,7 +56,7 @@ pub struct LegalAdviceRecord {
 }
 
 /// Legal advice, with its privileged text.
-#[dto]
+#[dto(from(advice: &LegalAdvice, clauses: &[String]))]
 pub struct LegalAdviceView {
     /// Unique id.
     pub id: Uuid,
@@ -74,12 +74,15 @@ pub struct LegalAdviceView {
     /// How the advice was given.
     #[rule(len(1, 80))]
     #[schema(example = "advice_at_meeting")]
+    #[value(advice.details.kind.as_ref().map(ToString::to_string))]
     pub kind: Option<String>,
     /// Reason for remote advice.
     #[rule(len(1, 2000))]
     #[schema(example = "A hearing at the same hour.")]
+    #[value(advice.details.exceptional_reason.clone())]
     pub exceptional_reason: Option<String>,
     /// Date on which the lawyer confirmed the advice.
+    #[value(advice.details.confirmed_on)]
     pub confirmed_on: Option<NaiveDate>,
     /// Text of the advice; null if it was not recorded.
     #[rule(len(1, 20000))]
@@ -88,33 +91,15 @@ pub struct LegalAdviceView {
     /// The post that gave the advice, if a user who does not hold it recorded it.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
+    #[value(OnBehalfView::all(&advice.details.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Clauses under which the caller may read it; empty if the policy is silent and their permission applies.
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-RECORD-03"]))]
+    #[value(clauses.to_vec())]
     pub clauses: Vec<String>,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
-}
-
-impl From<&LegalAdvice> for LegalAdviceView {
-    fn from(advice: &LegalAdvice) -> Self {
-        let details = &advice.details;
-        Self {
-            id: advice.id.into(),
-            booking_id: advice.booking_id.map(Uuid::from),
-            case_id: advice.case_id.into(),
-            given_by: advice.given_by.to_string(),
-            given_on: advice.given_on,
-            kind: details.kind.as_ref().map(ToString::to_string),
-            exceptional_reason: details.exceptional_reason.clone(),
-            confirmed_on: details.confirmed_on,
-            advice: advice.advice.clone(),
-            on_behalf: OnBehalfView::all(&details.on_behalf),
-            clauses: Vec::new(),
-            created_at: advice.created_at,
-        }
-    }
 }
 
 /// List legal advice
@@ -133,10 +118,7 @@ async fn list_legal_advice(
     let (context, id) = (who.context()?, path.booking_id.into());
     let (case_id, found, next) = service::list_with_case(&context, id, after, query.limit).await?;
     let clauses = check_privilege(&who, case_id).await?;
-    let view = |one: &LegalAdvice| LegalAdviceView {
-        clauses: clauses.clone(),
-        ..LegalAdviceView::from(one)
-    };
+    let view = |one: &LegalAdvice| LegalAdviceView::new(one, &clauses);
     // That there is no advice is about the child too.
     Ok(About::cases([case_id], listing.page(found.iter().map(view), next)?))
 }

@@ -131,7 +131,7 @@ impl Clearable for MemberUpdate {
 }
 
 /// A member of a panel.
-#[dto]
+#[dto(from(member: &PanelMember, findings: Vec<Finding>))]
 pub struct MemberView {
     /// Id of the member.
     pub id: Uuid,
@@ -169,37 +169,17 @@ pub struct MemberView {
     pub qualified_on: Option<NaiveDate>,
     /// Findings of the policy on this appointment and on who else is in office, as the records are today; none after the term.
     #[rule(items(0, 200))]
+    #[value(findings)]
     pub findings: Vec<Finding>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateMember"]))]
+    #[value(Operations::of([("updateMember", Right::PanelManage, true)]))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
-}
-
-impl MemberView {
-    fn new(member: &PanelMember, findings: Vec<Finding>) -> Self {
-        Self {
-            id: member.id.into(),
-            panel: member.panel.to_string(),
-            role: member.role.to_string(),
-            name: member.name.clone(),
-            person_ref: member.person_ref.clone(),
-            substitute_for: member.substitute_for.as_ref().map(ToString::to_string),
-            from_on: member.from_on,
-            to_on: member.to_on,
-            note: member.note.clone(),
-            independent: member.independent,
-            qualified_on: member.qualified_on,
-            findings,
-            operations: Operations::of([("updateMember", Right::PanelManage, true)]),
-            created_at: member.created_at,
-            updated_at: member.updated_at,
-        }
-    }
 }
 
 /// List panel members

@@ -70,7 +70,7 @@ pub struct PaperView {
 }
 
 /// One version of the file of a paper.
-#[dto]
+#[dto(from(file: PaperFile))]
 pub struct PaperFileView {
     /// Number of the version.
     #[schema(minimum = 1, example = 1)]
@@ -78,6 +78,7 @@ pub struct PaperFileView {
     /// Media type, as found in the content.
     #[rule(len(1, 100))]
     #[schema(example = "application/pdf")]
+    #[value(file.file_type.media_type().into())]
     pub media_type: String,
     /// Size in bytes.
     #[schema(minimum = 1, example = 48213)]
@@ -88,13 +89,6 @@ pub struct PaperFileView {
     pub sha256: String,
     /// Time of the upload.
     pub uploaded_at: DateTime<Utc>,
-}
-
-impl From<PaperFile> for PaperFileView {
-    fn from(file: PaperFile) -> Self {
-        let PaperFile { version, size, sha256, uploaded_at, .. } = file;
-        Self { version, media_type: file.file_type.media_type().into(), size, sha256, uploaded_at }
-    }
 }
 
 impl PaperView {

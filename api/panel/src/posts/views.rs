@@ -11,26 +11,18 @@ use super::record::OnBehalf;
 use crate::decisions::views_status::RecorderView;
 
 /// Something that a user recorded on behalf of a post.
-#[dto]
+#[dto(from(note: &OnBehalf))]
 pub struct OnBehalfView {
     /// The post, a code of the list `roles`.
     #[rule(len(1, 80))]
     #[schema(example = "team_manager")]
     pub post: String,
     /// The user who recorded it.
+    #[value(note.recorded_by.clone().into())]
     pub recorded_by: RecorderView,
     /// The warning `post_not_held`; null if it is the user's job to record for others.
+    #[value(note.finding())]
     pub finding: Option<Finding>,
-}
-
-impl From<&OnBehalf> for OnBehalfView {
-    fn from(note: &OnBehalf) -> Self {
-        Self {
-            post: note.post.to_string(),
-            recorded_by: note.recorded_by.clone().into(),
-            finding: note.finding(),
-        }
-    }
 }
 
 impl OnBehalfView {

@@ -8,10 +8,11 @@ use permanence_core::{Answer, Capability, ClauseId, Facts};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
-use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize as _, Serialize};
 use serde_json::Value;
 
-use super::record::SittingFilter;
+use super::record::{Sitting, SittingFilter};
 use super::service::list;
 use crate::bookings::terms::edition_for;
 
@@ -113,4 +114,9 @@ pub(crate) fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
         .day(fact::ANCHOR_DATE, draft.anchor)
         .set(fact::STARTS_AT, draft.starts_at.map(FactValue::Time));
     sheet.into_facts()
+}
+
+/// A list of the [`Deadlines`] that are stored with a sitting; empty if it cannot be read.
+pub(crate) fn stored_list<T: DeserializeOwned>(sitting: &Sitting, name: &str) -> Vec<T> {
+    sitting.deadlines.get(name).and_then(|list| Vec::deserialize(list).ok()).unwrap_or_default()
 }

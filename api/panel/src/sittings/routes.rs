@@ -192,7 +192,7 @@ async fn list_sittings(
     found.iter_mut().for_each(|sitting| texts.limit_sitting(sitting));
     add_to_sittings(&context, &mut found).await?;
     let drafts = with_draft(&context, &found).await?;
-    listing.page(found.iter().map(|sitting| SittingView::among(sitting, &drafts)), next)
+    listing.page(found.iter().map(|sitting| SittingView::new(sitting, &drafts)), next)
 }
 
 /// Create sittings
@@ -276,7 +276,7 @@ async fn get_agenda(
     let summary =
         |it: &lists::Listed| BookingSummary::new(it, names.case(it.booking.case_id), today);
     let agenda = Agenda {
-        sitting: SittingView::among(&sitting, &drafts),
+        sitting: SittingView::new(&sitting, &drafts),
         entries: entries.iter().map(|item| AgendaEntry::new(item, today)).collect(),
         removed: removed.iter().map(summary).collect(),
         complete: lists::is_complete(&context, sitting.id).await?,

@@ -136,12 +136,12 @@ async fn update_sitting(
     body: Changes<SittingUpdate>,
 ) -> Reply<Tagged<SittingView>> {
     let (context, id) = (who.context()?, path.sitting_id.into());
-    let stored = async |_: &_| Ok(SittingView::from(&service::get(&context, id).await?));
+    let stored = async |_: &_| Ok(SittingView::new(&service::get(&context, id).await?, &[]));
     let body = body.read(stored).await?;
     let changes = body.read()?;
     let mut sitting = changes::update(&context, id, admits(version), changes).await?;
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
-    Ok(Tagged::new(SittingView::from(&sitting), sitting.version))
+    Ok(Tagged::new(SittingView::new(&sitting, &[]), sitting.version))
 }
 
 /// Reinstate a sitting
@@ -160,5 +160,5 @@ async fn reinstate_sitting(
     let mut sitting =
         reinstatement::reinstate(&context, id, admits(version), body.0.reason).await?;
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
-    Ok(Tagged::new(SittingView::from(&sitting), sitting.version))
+    Ok(Tagged::new(SittingView::new(&sitting, &[]), sitting.version))
 }

@@ -38,6 +38,7 @@ pub struct FindFreeSitting {
 
 /// A sitting with room for another booking.
 #[dto]
+#[derive(Default)]
 pub struct FreeSittingView {
     /// The sitting; null if none of the next 120 scheduled sittings has room.
     pub sitting: Option<SittingView>,
@@ -91,7 +92,7 @@ async fn get_next_free_sitting(
     if let Some(free) = &mut found {
         SittingTexts::of(&context).await?.limit_sitting(&mut free.sitting);
     }
-    Ok(Json(FreeSittingView::from(found)))
+    Ok(Json(found.map(FreeSittingView::from).unwrap_or_default()))
 }
 
 fn not_heard(elsewhere: Option<String>) -> Problem {
@@ -100,20 +101,12 @@ fn not_heard(elsewhere: Option<String>) -> Problem {
     Problem::new(ProblemCode::BadQuery, message).with([fault])
 }
 
-impl From<Option<FreeSitting>> for FreeSittingView {
-    fn from(found: Option<FreeSitting>) -> Self {
-        let Some(free) = found else {
-            return Self {
-                sitting: None,
-                session: None,
-                free_slots: Vec::new(),
-                places_left: None,
-            };
-        };
+impl From<FreeSitting> for FreeSittingView {
+    fn from(free: FreeSitting) -> Self {
         let text = |time: NaiveTime| time.format("%H:%M").to_string();
         let slot = |(start, end)| SlotView { start_time: text(start), end_time: text(end) };
         Self {
-            sitting: Some(SittingView::from(&free.sitting)),
+            sitting: Some(SittingView::new(&free.sitting, &[])),
             session: free.session.map(|code| code.to_string()),
             free_slots: free.slots.into_iter().map(slot).collect(),
             places_left: free.places_left,

@@ -2,17 +2,17 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_core::Finding;
 use permanence_core::contract::NamedDay;
+use permanence_core::{Code, Finding};
 use permanence_http::values::{texts, time_text};
 use permanence_http::{About, NotOffered, Operations, Tagged, UnofferedOperation};
 use permanence_service::ServiceError;
 use permanence_service::rights::Right;
 use permanence_store::ids::SittingId;
-use serde_json::Value;
 use uuid::Uuid;
 
 use super::creation::SittingsMade;
+use super::deadlines::stored_list;
 use super::record::{Sitting, SittingStatus};
 use super::views_sessions::SessionView;
 use crate::attendance::quorum::ItemQuorum;
@@ -20,13 +20,15 @@ use crate::attendance::record::Attendance;
 use crate::attendance::routes::{ApologyRecord, AttendanceView};
 use crate::attendance::service as attendance;
 use crate::bookings::lists::AgendaItem;
+use crate::bookings::record::BookingStatus;
 use crate::bookings::views::{BookingSummary, operations as booking_operations};
 use crate::minutes::service::already_drafted;
 use crate::papers::views::PaperView;
 use crate::views::{NamedDayView, QuorumView};
 
+// `drafts` are the sittings whose minutes have a draft.
 /// A sitting of a panel.
-#[dto]
+#[dto(from(sitting: &Sitting, drafts: &[SittingId]))]
 pub struct SittingView {
     /// Unique id.
     pub id: Uuid,
@@ -40,10 +42,12 @@ pub struct SittingView {
     /// Start time, in local time.
     #[rule(len(5, 5))]
     #[schema(example = "13:30")]
+    #[value(time_text(sitting.starts_at))]
     pub start_time: Option<String>,
     /// End time, in local time.
     #[rule(len(5, 5))]
     #[schema(example = "16:30")]
+    #[value(time_text(sitting.ends_at))]
     pub end_time: Option<String>,
     /// Sessions; empty if the panel has none.
     #[rule(items(0, 50))]
@@ -69,22 +73,27 @@ pub struct SittingView {
     /// Reason for creating, moving or cancelling the sitting.
     #[rule(len(1, 2000))]
     #[schema(example = "Moved ahead of the holidays.")]
+    #[value(sitting.off_pattern_reason.clone())]
     pub reason: Option<String>,
     /// Previous date, if the sitting was moved.
     pub moved_from: Option<NaiveDate>,
     /// Deadlines of the sitting, for example for papers and minutes.
     #[rule(items(0, 100))]
+    #[value(stored_list::<NamedDay>(sitting, "dates").iter().map(NamedDayView::from).collect())]
     pub dates: Vec<NamedDayView>,
     /// Clauses that say when the panel sits.
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-FREQUENCY-01"]))]
+    #[value(stored_list(sitting, "clauses"))]
     pub clauses: Vec<String>,
     /// Findings of the policy on the date and time; for a cancelled or moved sitting also on the period that it leaves without one.
     #[rule(items(0, 200))]
+    #[value(stored_list(sitting, "findings"))]
     pub findings: Vec<Finding>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateSitting", "recordAttendance"]))]
+    #[value(operations(sitting.status, drafts.contains(&sitting.id)))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
@@ -117,28 +126,33 @@ pub struct SittingDetail {
 }
 
 /// The quorum for one booking.
-#[dto]
+#[dto(from(item: &ItemQuorum))]
 pub struct BookingQuorumView {
     /// Id of the booking.
     pub booking_id: Uuid,
     /// Whether the panel is quorate for the session, but not for this booking.
+    #[value(item.is_lost)]
     pub lost: bool,
     /// The policy's answer.
+    #[value(QuorumView::new(item.session.as_ref(), &item.answer))]
     pub quorum: QuorumView,
 }
 
 /// Result of a request to create sittings.
-#[dto]
+#[dto(from(result: &SittingsMade))]
 pub struct SittingsMadeView {
     /// Created sittings, in date order.
     #[rule(items(0, 120))]
+    #[value(result.made.iter().map(|sitting| SittingView::new(sitting, &[])).collect())]
     pub made: Vec<SittingView>,
     /// Dates that were left out because a sitting was already created for them. `known` says what became of each.
     #[rule(items(0, 120))]
     #[schema(example = json!([]))]
+    #[value(result.known.iter().map(|(day, _)| *day).collect())]
     pub existing: Vec<NaiveDate>,
     /// The sittings of the dates in `existing`, also those that were moved or cancelled.
     #[rule(items(0, 120))]
+    #[value(result.known.iter().map(|(day, sitting)| KnownSitting::new(sitting, *day)).collect())]
     pub known: Vec<KnownSitting>,
     /// Dates of the pattern that were left out because of a bank holiday.
     #[rule(items(0, 120))]
@@ -151,12 +165,14 @@ pub struct SittingsMadeView {
 }
 
 /// The sitting that was already created for a date.
-#[dto]
+#[dto(from(sitting: &Sitting, planned_on: NaiveDate))]
 pub struct KnownSitting {
     /// Date for which it was created.
     #[schema(example = "2026-03-25")]
+    #[value(planned_on)]
     pub planned_on: NaiveDate,
     /// Id of the sitting.
+    #[value(sitting.id.into())]
     pub sitting_id: Uuid,
     /// Its date now; another one than `plannedOn` if the sitting was moved.
     #[schema(example = "2026-03-26")]
@@ -267,45 +283,6 @@ pub struct PresenterView {
     pub name: Option<String>,
 }
 
-impl From<&Sitting> for SittingView {
-    fn from(sitting: &Sitting) -> Self {
-        let read = |name: &str| sitting.deadlines.get(name).cloned().unwrap_or(Value::Null);
-        let dates: Vec<NamedDay> = serde_json::from_value(read("dates")).unwrap_or_default();
-        Self {
-            id: sitting.id.into(),
-            panel: sitting.panel.to_string(),
-            held_on: sitting.held_on,
-            start_time: time_text(sitting.starts_at),
-            end_time: time_text(sitting.ends_at),
-            sessions: sitting.sessions.iter().map(SessionView::from).collect(),
-            capacity: sitting.capacity,
-            slot_minutes: sitting.slot_minutes,
-            chair_role: sitting.chair_role.as_ref().map(ToString::to_string),
-            location: sitting.location.clone(),
-            status: sitting.status,
-            off_pattern: sitting.off_pattern,
-            reason: sitting.off_pattern_reason.clone(),
-            moved_from: sitting.moved_from,
-            dates: dates.iter().map(NamedDayView::from).collect(),
-            clauses: serde_json::from_value(read("clauses")).unwrap_or_default(),
-            findings: serde_json::from_value(read("findings")).unwrap_or_default(),
-            operations: operations(sitting.status, false),
-            created_at: sitting.created_at,
-            updated_at: sitting.updated_at,
-        }
-    }
-}
-
-impl SittingView {
-    /// `drafts` are the sittings whose minutes have a draft.
-    pub(super) fn among(sitting: &Sitting, drafts: &[SittingId]) -> Self {
-        Self {
-            operations: operations(sitting.status, drafts.contains(&sitting.id)),
-            ..sitting.into()
-        }
-    }
-}
-
 fn operations(status: SittingStatus, has_draft: bool) -> Operations {
     use SittingStatus::{Cancelled, Held, Scheduled};
     let is = |wanted: &[SittingStatus]| match wanted.contains(&status) {
@@ -322,24 +299,6 @@ fn operations(status: SittingStatus, has_draft: bool) -> Operations {
     ])
 }
 
-impl From<&SittingsMade> for SittingsMadeView {
-    fn from(made: &SittingsMade) -> Self {
-        let known = |(planned_on, sitting): &(NaiveDate, Sitting)| KnownSitting {
-            planned_on: *planned_on,
-            sitting_id: sitting.id.into(),
-            held_on: sitting.held_on,
-            status: sitting.status,
-        };
-        Self {
-            made: made.made.iter().map(SittingView::from).collect(),
-            existing: made.known.iter().map(|(day, _)| *day).collect(),
-            known: made.known.iter().map(known).collect(),
-            skipped: made.skipped.clone(),
-            clauses: texts(&made.clauses),
-        }
-    }
-}
-
 impl SittingDetail {
     /// The sitting, without the parts that belong to cases outside the caller's scope.
     pub fn tagged(attended: &attendance::Attended) -> About<Tagged<Self>> {
@@ -349,7 +308,7 @@ impl SittingDetail {
         let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
         let named = attended.attendance.iter().flat_map(Attendance::bookings);
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
-        let sitting = SittingView::among(&attended.sitting, &attended.drafts);
+        let sitting = SittingView::new(&attended.sitting, &attended.drafts);
         let detail = Self {
             not_offered: sitting.operations.not_offered(),
             sitting,
@@ -369,21 +328,13 @@ impl SittingDetail {
     }
 }
 
-impl From<&ItemQuorum> for BookingQuorumView {
-    fn from(item: &ItemQuorum) -> Self {
-        Self {
-            booking_id: item.booking_id.into(),
-            lost: item.is_lost,
-            quorum: QuorumView::new(item.session.as_ref(), &item.answer),
-        }
-    }
-}
-
 impl AgendaEntry {
     pub(crate) fn new(item: &AgendaItem, today: NaiveDate) -> Self {
         let (listed, case) = (&item.listed, &item.case);
         let booking = &listed.booking;
-        let decided = booking.status == crate::bookings::record::BookingStatus::Decided;
+        let decided = booking.status == BookingStatus::Decided;
+        let presenter = |(role, name): (Code, _)| PresenterView { role: role.into(), name };
+        let submitted = item.received.iter().filter(|paper| paper.record().is_none());
         Self {
             number: item.number,
             booking_id: booking.id.into(),
@@ -393,11 +344,7 @@ impl AgendaEntry {
             family_name: case.family_name.clone(),
             social_worker: case.social_worker.clone(),
             social_worker_name: item.social_worker_name.clone(),
-            presenters: item
-                .presenters
-                .iter()
-                .map(|(role, name)| PresenterView { role: role.to_string(), name: name.clone() })
-                .collect(),
+            presenters: item.presenters.iter().cloned().map(presenter).collect(),
             item_id: booking.item_id.map(Uuid::from),
             requested_by: booking.booked_by.clone(),
             papers: texts(&item.papers),
@@ -408,12 +355,7 @@ impl AgendaEntry {
             outcome: booking.status_reason.clone().filter(|_| decided),
             decision_id: listed.decision_id.map(Uuid::from),
             operations: booking_operations(booking, Some(case), (listed.held_on, today), false),
-            paper_details: item
-                .received
-                .iter()
-                .filter(|it| it.record().is_none())
-                .map(|it| PaperView::new(it, booking))
-                .collect(),
+            paper_details: submitted.map(|paper| PaperView::new(paper, booking)).collect(),
         }
     }
 }

@@ -3,12 +3,12 @@
 use permanence_api_macros::dto;
 use permanence_core::panel::SessionSettings;
 use permanence_http::Reply;
-use permanence_http::values::{code, texts, time, time_text};
+use permanence_http::values::{code, time, time_text};
 
 use super::record::SittingSession;
 
 /// A session of a sitting.
-#[dto]
+#[dto(from(session: &SittingSession))]
 pub struct SessionView {
     /// Code of the session.
     #[rule(len(1, 80))]
@@ -34,10 +34,12 @@ pub struct SessionView {
     /// Start time, in local time.
     #[rule(len(5, 5))]
     #[schema(example = "12:00")]
+    #[value(time_text(session.starts_at))]
     pub start_time: Option<String>,
     /// End time, in local time; null if the session ends with the sitting.
     #[rule(len(5, 5))]
     #[schema(example = "15:00")]
+    #[value(time_text(session.ends_at))]
     pub end_time: Option<String>,
     /// Maximum number of cases; null without a limit of its own.
     #[schema(example = 6)]
@@ -81,20 +83,4 @@ pub(crate) fn settings(sessions: &[SessionInput]) -> Reply<Vec<SessionSettings>>
         })
     };
     sessions.iter().enumerate().map(read).collect()
-}
-
-impl From<&SittingSession> for SessionView {
-    fn from(session: &SittingSession) -> Self {
-        Self {
-            session: session.session.to_string(),
-            request_types: texts(&session.request_types),
-            services: texts(&session.services),
-            chair_role: session.chair_role.as_ref().map(ToString::to_string),
-            chair_assumed: session.chair_assumed,
-            slot_minutes: session.slot_minutes,
-            start_time: time_text(session.starts_at),
-            end_time: time_text(session.ends_at),
-            capacity: session.capacity,
-        }
-    }
 }
