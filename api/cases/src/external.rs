@@ -1,11 +1,9 @@
 //! Cases by their ids in other systems.
 
-use std::sync::Arc;
-
 use permanence_returns::reference_key;
-use permanence_service::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
-use permanence_service::external::service::{find, put_repeatedly};
-use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
+use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
+use permanence_service::external::service::{find, update_or_create};
+use permanence_service::{Admits, Caller, ServiceError, Services};
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
@@ -21,8 +19,7 @@ pub async fn get(
     key: &ExternalRef,
 ) -> Result<Case, ServiceError> {
     let id = find(services, caller, ReferredKind::Case, key).await?;
-    let id = id.ok_or(ServiceError::NotFound)?;
-    super::service::get(services, caller, CaseId::from(*id.as_uuid())).await
+    super::service::get(services, caller, id.ok_or(ServiceError::NotFound)?).await
 }
 
 /// Creates a case with this id in another system, or updates the one that has it. Members that are `None` keep their value.
@@ -47,50 +44,34 @@ pub(super) async fn put_clearing(
     caller: &Caller,
     key: &ExternalRef,
     admits: Option<Admits>,
-    new: (NewCase, People),
+    (new, people): (NewCase, People),
     cleared: &[String],
 ) -> Result<Case, ServiceError> {
-    let once = async || put_once(services, caller, key, admits.clone(), new.clone(), cleared).await;
-    put_repeatedly(once).await
-}
-
-async fn put_once(
-    services: &Services,
-    caller: &Caller,
-    key: &ExternalRef,
-    admits: Option<Admits>,
-    (mut new, people): (NewCase, People),
-    cleared: &[String],
-) -> Result<Case, ServiceError> {
-    let known = find(services, caller, ReferredKind::Case, key).await?;
-    let known = match known.map(|id| CaseId::from(*id.as_uuid())) {
-        None => without_id(services, caller, key, &new).await?,
-        known => known,
-    };
-    if let Some(id) = known {
-        let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
-        let changes = (changes(new, key, cleared), people);
+    let existing = async || existing(services, caller, key, &new).await;
+    let update = async |id, admits| {
+        let changes = (changes(new.clone(), key, cleared), people.clone());
         let case = super::service::get(services, caller, id).await?;
         let why = sent_for(&case, |it| it.external_refs.contains(key));
-        return update_with(services, caller, id, admits, changes, why).await;
-    }
-    if admits.is_some_and(|admits| !admits(ABSENT)) {
-        return Err(ServiceError::Stale);
-    }
-    new.external_refs = with_ref(new.external_refs, key.clone());
-    match create_with(services, caller, (new, people), Idempotent::unkeyed()).await? {
-        Creation::New(case) => Ok(case),
-        Creation::Again(_) => Err(ServiceError::StillRunning),
-    }
+        update_with(services, caller, id, admits, changes, why).await
+    };
+    let create = async |once| {
+        let external_refs = with_ref(new.external_refs.clone(), key.clone());
+        let new = NewCase { external_refs, ..new.clone() };
+        create_with(services, caller, (new, people.clone()), once).await
+    };
+    update_or_create(admits, existing, update, create).await
 }
 
-/// The case with this reference, if it may get the id.
-async fn without_id(
+/// The case with this id, or else the one with this reference if it may get the id.
+async fn existing(
     services: &Services,
     caller: &Caller,
     key: &ExternalRef,
     new: &NewCase,
 ) -> Result<Option<CaseId>, ServiceError> {
+    if let Some(id) = find(services, caller, ReferredKind::Case, key).await? {
+        return Ok(Some(id));
+    }
     let Some(case) = with_reference(services, caller, &new.reference).await? else {
         return spelled_otherwise(services, caller, key, new).await;
     };

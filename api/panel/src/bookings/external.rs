@@ -1,12 +1,9 @@
 //! Bookings by their ids in other systems.
 
-use std::sync::Arc;
-
-use permanence_service::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
-use permanence_service::external::service::{find, put_repeatedly};
+use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
+use permanence_service::external::service::{find, update_or_create};
 use permanence_service::rights::Right;
-use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
-use permanence_store::ids::BookingId;
+use permanence_service::{Admits, CouncilContext, ServiceError};
 
 use super::moves::move_to;
 use super::record::Booking;
@@ -18,7 +15,8 @@ use crate::sittings::places::Place;
 /// # Errors
 /// [`ServiceError::NotFound`] if there is none, or its case is outside the caller's scope.
 pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judged, ServiceError> {
-    get(context, known(context, key).await?.ok_or(ServiceError::NotFound)?, None).await
+    let id = find(&context.services, &context.caller, ReferredKind::Booking, key).await?;
+    get(context, id.ok_or(ServiceError::NotFound)?, None).await
 }
 
 /// Books a case with this id in another system. If a booking has it, moves that to the place in the request.
@@ -32,26 +30,22 @@ pub async fn put(
     admits: Option<Admits>,
     new: NewBooking,
 ) -> Result<Judged, ServiceError> {
-    put_repeatedly(async || put_once(context, key, admits.clone(), new.clone()).await).await
+    let existing = async || visible(context, key).await;
+    let update = async |booking, admits| update(context, key, booking, admits, &new).await;
+    let create = async |once| {
+        let external_refs = with_ref(new.external_refs.clone(), key.clone());
+        create(context, NewBooking { external_refs, ..new.clone() }, once).await
+    };
+    update_or_create(admits, existing, update, create).await
 }
 
-async fn put_once(
+async fn update(
     context: &CouncilContext,
     key: &ExternalRef,
-    admits: Option<Admits>,
-    mut new: NewBooking,
+    booking: Booking,
+    admits: Admits,
+    new: &NewBooking,
 ) -> Result<Judged, ServiceError> {
-    let Some(booking) = visible(context, key).await? else {
-        if admits.is_some_and(|admits| !admits(ABSENT)) {
-            return Err(ServiceError::Stale);
-        }
-        new.external_refs = with_ref(new.external_refs, key.clone());
-        return match create(context, new, Idempotent::unkeyed()).await? {
-            Creation::New(judged) => Ok(judged),
-            Creation::Again(_) => Err(ServiceError::StillRunning),
-        };
-    };
-    let id = booking.id;
     for (pointer, is_same) in [
         ("/caseId", booking.case_id == new.case_id),
         ("/requestType", booking.request_type == new.request_type),
@@ -62,11 +56,11 @@ async fn put_once(
             return Err(ServiceError::conflict_at(pointer, "already_used", message));
         }
     }
-    if admits.as_ref().is_some_and(|admits| !admits(booking.version)) {
+    if !admits(booking.version) {
         return Err(ServiceError::Stale);
     }
     if is_there(&booking, &new.place) {
-        return get(context, id, None).await;
+        return get(context, booking.id, None).await;
     }
     if !context.caller.rights.has(Right::PanelManage) {
         let message =
@@ -74,7 +68,7 @@ async fn put_once(
         return Err(ServiceError::conflict_at("/sittingId", "not_movable", message));
     }
     let reason = format!("Changed in {}.", key.system);
-    move_to(context, id, admits.unwrap_or_else(|| Arc::new(|_| true)), new.place, reason).await
+    move_to(context, booking.id, admits, new.place.clone(), reason).await
 }
 
 /// A hidden booking counts as unknown, so that both get the same response.
@@ -82,19 +76,12 @@ async fn visible(
     context: &CouncilContext,
     key: &ExternalRef,
 ) -> Result<Option<Booking>, ServiceError> {
-    let Some(id) = known(context, key).await? else { return Ok(None) };
+    let id = find(&context.services, &context.caller, ReferredKind::Booking, key).await?;
+    let Some(id) = id else { return Ok(None) };
     match load_as_stored(context, id).await {
         Err(ServiceError::NotFound) => Ok(None),
         loaded => Ok(Some(loaded?.booking)),
     }
-}
-
-async fn known(
-    context: &CouncilContext,
-    key: &ExternalRef,
-) -> Result<Option<BookingId>, ServiceError> {
-    let id = find(&context.services, &context.caller, ReferredKind::Booking, key).await?;
-    Ok(id.map(|id| BookingId::from(*id.as_uuid())))
 }
 
 /// Whether a booking is at a place; what the place leaves open does not matter.

@@ -4,10 +4,10 @@ use permanence_cases::external::with_others;
 use permanence_service::external::record::{
     ABSENT, ExternalRef, ReferredKind, refs_in, set_refs, with_ref,
 };
-use permanence_service::external::service::{claim_in_txn, find};
-use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_service::external::service::{claim_in_txn, find, newly_created};
+use permanence_service::{Admits, CouncilContext, Idempotent, ServiceError};
 use permanence_store::StoreError;
-use permanence_store::ids::{BookingId, PaperworkId};
+use permanence_store::ids::BookingId;
 
 use super::record::{Paper, PaperDetails};
 use super::service::{Changed, DatedPaper, check, in_order, note_approvals, open, submit};
@@ -47,15 +47,12 @@ pub async fn put(
         return update(context, paper, key, new).await;
     }
     new.0.external_refs = with_ref(new.0.external_refs, key.clone());
-    match submit(context, booking, new, Idempotent::unkeyed()).await? {
-        Creation::New(judged) => Ok(judged),
-        Creation::Again(_) => Err(ServiceError::StillRunning),
-    }
+    newly_created(submit(context, booking, new, Idempotent::unkeyed()).await?)
 }
 
 async fn known(context: &CouncilContext, key: &ExternalRef) -> Result<Option<Paper>, ServiceError> {
     let found = find(&context.services, &context.caller, ReferredKind::Paper, key).await?;
-    let Some(id) = found.map(|id| PaperworkId::from(*id.as_uuid())) else { return Ok(None) };
+    let Some(id) = found else { return Ok(None) };
     let paper = context.read(async |conn, council| paper_get(conn, council, id).await).await?;
     Ok(paper.filter(|paper| paper.withdrawn_on.is_none()))
 }

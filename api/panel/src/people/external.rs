@@ -1,10 +1,8 @@
 //! People by their ids in other systems.
 
-use std::sync::Arc;
-
-use permanence_service::external::record::{ABSENT, ExternalRef, ReferredKind, with_ref};
-use permanence_service::external::service::{find, put_repeatedly};
-use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
+use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
+use permanence_service::external::service::{find, update_or_create};
+use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::PersonId;
 
@@ -15,8 +13,7 @@ use super::store::person_list_known;
 /// Reads a person by their id in another system.
 pub async fn get(context: &CouncilContext, key: &ExternalRef) -> Result<Person, ServiceError> {
     let id = find(&context.services, &context.caller, ReferredKind::Person, key).await?;
-    let id = id.ok_or(ServiceError::NotFound)?;
-    super::service::get(context, PersonId::from(*id.as_uuid())).await
+    super::service::get(context, id.ok_or(ServiceError::NotFound)?).await
 }
 
 /// Creates a person with this id in another system, or updates the one who has it. Members that are `None` keep their value.
@@ -42,42 +39,25 @@ pub(super) async fn put_clearing(
     new: NewPerson,
     cleared: &[String],
 ) -> Result<Person, ServiceError> {
-    let once = async || put_once(context, key, admits.clone(), new.clone(), cleared).await;
-    put_repeatedly(once).await
-}
-
-async fn put_once(
-    context: &CouncilContext,
-    key: &ExternalRef,
-    admits: Option<Admits>,
-    mut new: NewPerson,
-    cleared: &[String],
-) -> Result<Person, ServiceError> {
-    let known = find(&context.services, &context.caller, ReferredKind::Person, key).await?;
-    let known = match known.map(|id| PersonId::from(*id.as_uuid())) {
-        None => without_id(context, key, new.reference.as_ref()).await?,
-        known => known,
+    let existing = async || existing(context, key, new.reference.as_ref()).await;
+    let update =
+        async |id, admits| update(context, id, admits, changes(new.clone(), key, cleared)).await;
+    let create = async |once| {
+        let external_refs = with_ref(new.external_refs.clone(), key.clone());
+        create(context, NewPerson { external_refs, ..new.clone() }, once).await
     };
-    if let Some(id) = known {
-        let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
-        return update(context, id, admits, changes(new, key, cleared)).await;
-    }
-    if admits.is_some_and(|admits| !admits(ABSENT)) {
-        return Err(ServiceError::Stale);
-    }
-    new.external_refs = with_ref(new.external_refs, key.clone());
-    match create(context, new, Idempotent::unkeyed()).await? {
-        Creation::New(person) => Ok(person),
-        Creation::Again(_) => Err(ServiceError::StillRunning),
-    }
+    update_or_create(admits, existing, update, create).await
 }
 
-/// The person with this reference, if they may get the id.
-async fn without_id(
+/// The person with this id, or else the one with this reference if they may get the id.
+async fn existing(
     context: &CouncilContext,
     key: &ExternalRef,
     reference: Option<&String>,
 ) -> Result<Option<PersonId>, ServiceError> {
+    if let Some(id) = find(&context.services, &context.caller, ReferredKind::Person, key).await? {
+        return Ok(Some(id));
+    }
     let Some(reference) = reference.cloned() else { return Ok(None) };
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| person_list_known(conn, council, &[], &[reference]).await;

@@ -1,28 +1,30 @@
 //! Giving ids of other systems to records, and finding records by them.
 
-use permanence_store::ids::AnyId;
+use std::sync::Arc;
+
+use permanence_store::ids::{AnyId, Id};
 use permanence_store::{Conn, StoreError, Tx};
 
-use super::record::{ExternalRef, ReferredKind};
+use super::record::{ABSENT, ExternalRef, ReferredKind};
 use super::store::{
     external_ref_create_in_txn, external_ref_find, external_ref_release_in_txn,
     external_ref_set_day_in_txn, external_ref_take_all_in_txn,
 };
-use crate::{Caller, ServiceError, Services};
+use crate::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
 
 /// How often a request by an id is tried, because another one may create the record at the same time.
 const MAX_TRIES: usize = 3;
 
 /// Returns the record of this kind that has this id.
-pub async fn find(
+pub async fn find<K>(
     services: &Services,
     caller: &Caller,
     kind: ReferredKind,
     key: &ExternalRef,
-) -> Result<Option<AnyId>, ServiceError> {
+) -> Result<Option<Id<K>>, ServiceError> {
     let council = &caller.council;
     let read = async |conn: &mut Conn| external_ref_find(conn, council, kind, key).await;
-    Ok(services.store.read(read).await?)
+    Ok(services.store.read(read).await?.map(|id| Id::from(*id.as_uuid())))
 }
 
 /// Makes these the ids of a record. A paper takes them from an earlier paper, because one document can be submitted for
@@ -87,14 +89,23 @@ async fn give(
     Ok(())
 }
 
-/// Creates or updates a record by an id. Repeats this after a conflict, because another request may have created the record at
-/// the same time.
+/// Updates the record that `existing` finds, or else creates one. Repeats this after a conflict, because another request may have
+/// created the record at the same time.
 ///
 /// # Errors
-/// Those of the last try.
-pub async fn put_repeatedly<T>(
-    put_once: impl AsyncFn() -> Result<T, ServiceError>,
+/// Those of the last try; [`ServiceError::Stale`] if the request names a version of a record that does not exist.
+pub async fn update_or_create<K, T>(
+    admits: Option<Admits>,
+    existing: impl AsyncFn() -> Result<Option<K>, ServiceError>,
+    update: impl AsyncFn(K, Admits) -> Result<T, ServiceError>,
+    create: impl AsyncFn(Idempotent<T>) -> Result<Creation<T>, ServiceError>,
 ) -> Result<T, ServiceError> {
+    let admits = admits.unwrap_or_else(|| Arc::new(|_| true));
+    let put_once = async || match existing().await? {
+        Some(found) => update(found, Arc::clone(&admits)).await,
+        None if admits(ABSENT) => newly_created(create(Idempotent::unkeyed()).await?),
+        None => Err(ServiceError::Stale),
+    };
     for _ in 1..MAX_TRIES {
         let done = put_once().await;
         if !matches!(done, Err(ServiceError::AlreadyExists(_) | ServiceError::ConflictAt(_))) {
@@ -102,4 +113,12 @@ pub async fn put_repeatedly<T>(
         }
     }
     put_once().await
+}
+
+/// The record from a creation without an idempotency key, which has no earlier response.
+pub fn newly_created<T>(creation: Creation<T>) -> Result<T, ServiceError> {
+    match creation {
+        Creation::New(record) => Ok(record),
+        Creation::Again(_) => Err(ServiceError::StillRunning),
+    }
 }
