@@ -8,7 +8,7 @@ use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::{CaseScope, StoreError};
 use serde_json::Map;
 
-use super::quorum::{quorum, quorum_of_items};
+use super::quorum::quorum;
 use super::record::Attendance;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
@@ -55,8 +55,7 @@ pub(super) async fn corrected(
     if decisions.is_empty() {
         return Ok(Vec::new());
     }
-    let sessions = quorum(context, sitting, attendance, &bookings).await?;
-    let items = quorum_of_items(context, sitting, attendance, &bookings, &sessions).await?;
+    let (_, items) = quorum(context, sitting, attendance, &bookings).await?;
     let mut all = Vec::new();
     for decision in decisions {
         let item = items.iter().find(|item| Some(item.booking_id) == decision.booking_id);

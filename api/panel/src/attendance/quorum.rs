@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use itertools::Itertools as _;
 use permanence_core::contract::{Quorum, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, Code};
@@ -26,27 +27,27 @@ pub struct ItemQuorum {
     pub is_lost: bool,
 }
 
-/// Asks the policy about the quorum of each session with bookings, or once if there are none. Does nothing if no
-/// attendance is recorded.
+/// The answer on the quorum of a session.
+type SessionQuorum = (Option<Code>, Answer);
+
+/// Asks the policy about the quorum of each session with bookings, or once if there are none, and then about each item. Does
+/// nothing if no attendance is recorded.
 pub(super) async fn quorum(
     context: &CouncilContext,
     sitting: &Sitting,
     attendance: &[Attendance],
     bookings: &[Booking],
-) -> Result<Vec<(Option<Code>, Answer)>, ServiceError> {
+) -> Result<(Vec<SessionQuorum>, Vec<ItemQuorum>), ServiceError> {
+    let as_of = sitting.held_on.min(context.services.today());
+    let policy = context.policy(as_of)?;
     if attendance.is_empty() {
-        return Ok(Vec::new());
+        return Ok((Vec::new(), Vec::new()));
     }
-    let mut sessions: Vec<Option<Code>> = Vec::new();
-    for booking in bookings.iter().filter(|booking| booking.holds_place()) {
-        if !sessions.contains(&booking.session) {
-            sessions.push(booking.session.clone());
-        }
-    }
+    let heard = || bookings.iter().filter(|booking| booking.holds_place());
+    let mut sessions: Vec<Option<Code>> = heard().map(|it| it.session.clone()).unique().collect();
     if sessions.is_empty() {
         sessions.push(None);
     }
-    let as_of = sitting.held_on.min(context.services.today());
     let in_office = InOffice::of(context, sitting, attendance).await?;
     let mut answers = Vec::new();
     for session in sessions {
@@ -57,31 +58,17 @@ pub(super) async fn quorum(
                 })
         };
         let there: Vec<&Attendance> = in_office.attendance.iter().filter(of_session).collect();
-        let facts = in_office.facts(context.policy(as_of)?, sitting, session.as_ref(), &there);
+        let facts = in_office.facts(policy, sitting, session.as_ref(), &there);
         let mut answer = context.ask(Capability::Quorum, as_of, facts.into_facts()).await?;
         in_office.explain(&mut answer);
         answers.push((session, answer));
     }
-    Ok(answers)
-}
-
-/// Asks the policy about the quorum for each item. Where the same people hear it as the rest of its session, the answer is that
-/// for the session.
-pub(super) async fn quorum_of_items(
-    context: &CouncilContext,
-    sitting: &Sitting,
-    attendance: &[Attendance],
-    bookings: &[Booking],
-    sessions: &[(Option<Code>, Answer)],
-) -> Result<Vec<ItemQuorum>, ServiceError> {
-    let as_of = sitting.held_on.min(context.services.today());
-    let (policy, in_office) =
-        (context.policy(as_of)?, InOffice::of(context, sitting, attendance).await?);
     let mut items = Vec::new();
-    for booking in bookings.iter().filter(|booking| booking.holds_place()) {
-        let whole = sessions.iter().find(|(session, _)| *session == booking.session);
+    for booking in heard() {
+        let whole = answers.iter().find(|(session, _)| *session == booking.session);
         let Some((session, whole)) = whole else { continue };
         let there = in_office.hearing(&booking.item_among(bookings));
+        // Where the same people hear it as the rest of its session, the answer is that for the session.
         let answer = if there.len() == in_office.attendance.len() {
             whole.clone()
         } else {
@@ -97,7 +84,7 @@ pub(super) async fn quorum_of_items(
             answer,
         });
     }
-    Ok(items)
+    Ok((answers, items))
 }
 
 /// The names of the people who attend: from the panel's members, or from the council's people.

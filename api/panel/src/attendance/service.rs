@@ -14,7 +14,7 @@ use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::correction::{correct_in_txn, corrected};
-use super::quorum::{ItemQuorum, names, quorum, quorum_facts, quorum_of_items};
+use super::quorum::{ItemQuorum, names, quorum, quorum_facts};
 use super::record::{Apology, Attendance, Capacity, Interest};
 use super::scope::Visible;
 use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
@@ -75,8 +75,7 @@ impl Attended {
         attendance: Vec<Attendance>,
         bookings: &[Booking],
     ) -> Result<Self, ServiceError> {
-        let quorum = quorum(context, &sitting, &attendance, bookings).await?;
-        let items = quorum_of_items(context, &sitting, &attendance, bookings, &quorum).await?;
+        let (quorum, items) = quorum(context, &sitting, &attendance, bookings).await?;
         let names = names(context, &attendance).await?;
         let read =
             async |conn: &mut Conn| Visible::of(conn, &context.caller, bookings, &attendance).await;
