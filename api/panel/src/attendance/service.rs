@@ -8,7 +8,7 @@ use permanence_core::{Answer, Capability, Code, Facts};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::records::RecordIds;
-use permanence_service::{Admits, CouncilContext, Fault, ServiceError, Subject};
+use permanence_service::{Admits, CouncilContext, Fault, ServiceError, Subject, current};
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
@@ -98,10 +98,7 @@ pub async fn record(
     admits: Admits,
     list: AttendanceList,
 ) -> Result<Attended, ServiceError> {
-    let before = sitting(context, id).await?;
-    if !admits(before.version) {
-        return Err(ServiceError::Stale);
-    }
+    let before = current(Some(sitting(context, id).await?), &admits)?;
     if matches!(before.status, SittingStatus::Cancelled | SittingStatus::Skipped) {
         return Err(ServiceError::Conflict("The sitting is cancelled or skipped.".into()));
     }

@@ -9,7 +9,7 @@ use permanence_store::ids::BookingId;
 
 use super::moves::{change, target};
 use super::record::Booking;
-use super::service::{Judged, judged, load};
+use super::service::{Judged, load};
 
 pub type Adjournment = panel::Adjournment<RecordIds>;
 
@@ -36,7 +36,7 @@ pub async fn adjourn(
     let target = target(context, &item).await?;
     let (on, sitting_id) = (item.sitting.held_on, item.sitting.id);
     let entry = Adjournment { on, sitting_id, reason: reason.clone(), heard };
-    let item = change(context, item, admits, reason, move |booking| {
+    change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Adjourn)?;
         booking
             .edit_details(|details| {
@@ -46,6 +46,5 @@ pub async fn adjourn(
             .map_err(StoreError::from)?;
         Ok(())
     })
-    .await?;
-    judged(context, item, None).await
+    .await
 }

@@ -9,7 +9,7 @@ use permanence_store::ids::{BookingId, LegalAdviceId, PaperworkId};
 
 use super::item::Item;
 use super::record::{Booking, BookingStatus};
-use super::service::load_as_stored;
+use super::service::{load_as_stored, unknown_booking_at};
 use crate::legal_advice::record::LegalAdvice;
 use crate::papers::record::Paper;
 
@@ -31,14 +31,12 @@ pub(super) async fn carried_over(
     booking: &Booking,
 ) -> Result<Carried, ServiceError> {
     let pointer = "/continuesId";
-    let wrong = |message: &str| ServiceError::invalid(pointer, "not_found", message);
-    let item = load_as_stored(context, earlier).await.map_err(|error| match error {
-        ServiceError::NotFound => wrong("The booking does not exist or is outside your scope."),
-        other => other,
-    })?;
+    let loaded = load_as_stored(context, earlier).await;
+    let item = loaded.map_err(|error| unknown_booking_at(pointer, error))?;
     let before = &item.booking;
     if (before.case_id, &before.request_type) != (booking.case_id, &booking.request_type) {
-        return Err(wrong("The booking must have the same case and type of request."));
+        let message = "The booking must have the same case and type of request.";
+        return Err(ServiceError::invalid(pointer, "not_found", message));
     }
     let policy = context.policy(item.sitting.held_on)?;
     let outcome = before.status_reason.clone().map(permanence_core::Code::new);

@@ -30,8 +30,8 @@ use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Origin, create_in_txn};
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
-    MAX_TRIES, Place, check_place_in_txn, check_return_in_txn, citing_hours, join_in_txn,
-    lost_slot, places, taken,
+    Place, as_slot_taken, check_place_in_txn, check_return_in_txn, citing_hours, join_in_txn,
+    load_for_place, retry_lost_place,
 };
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -56,12 +56,11 @@ pub async fn withdraw(
     let is_by_closure = is_deferred_by_closure(&item.booking);
     let admits: Admits =
         Arc::new(move |version| admits(version) || (is_by_closure && admits(version - 1)));
-    let item = change(context, item, admits, reason, move |booking| {
+    change(context, item, admits, reason, move |booking| {
         booking.status = super::offers::withdrawn(booking)?;
         Ok(())
     })
-    .await?;
-    judged(context, item, None).await
+    .await
 }
 
 /// Defers a booking. It stays off every agenda until it is moved to a sitting; also returns the sitting to which it
@@ -79,13 +78,12 @@ pub async fn defer(
     let item = load(context, id).await?;
     let target = target(context, &item).await?;
     let noted = target.clone();
-    let item = change(context, item, admits, reason, move |booking| {
+    let deferred = change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Defer)?;
         booking.edit_details(|details| details.target = Some(noted)).map_err(StoreError::from)?;
         Ok(())
-    })
-    .await?;
-    Ok((judged(context, item, None).await?, target))
+    });
+    Ok((deferred.await?, target))
 }
 
 /// The sitting to which a deferred item should move: the one given by the policy, otherwise the panel's next sitting with
@@ -115,18 +113,18 @@ pub(crate) async fn target(
     with.day(fact::DEFERRED_ON, Some(item.sitting.held_on));
     let facts = vec![without.into_facts(), with.into_facts()];
     let answers = context.ask_each(Capability::Booking, today, facts).await?;
-    let said = said_of_deferral(policy, &answers).filter(|day| *day > item.sitting.held_on);
-    let fits = |sitting: &Sitting| said.is_none_or(|day| sitting.held_on == day);
+    let by_policy = target_by_policy(policy, &answers).filter(|day| *day > item.sitting.held_on);
+    let fits = |sitting: &Sitting| by_policy.is_none_or(|day| sitting.held_on == day);
     let free = rooms.iter().find(|(sitting, free)| *free && fits(sitting));
     Ok(match free {
         Some((sitting, _)) => Some(Target { on: sitting.held_on, sitting_id: Some(sitting.id) }),
-        None => said.map(|on| Target { on, sitting_id: None }),
+        None => by_policy.map(|on| Target { on, sitting_id: None }),
     })
 }
 
 /// The target date that the policy gives because of the deferral. Dates that it also gives without the deferral do not
 /// count.
-fn said_of_deferral(policy: &Policy, answers: &[Answer]) -> Option<NaiveDate> {
+fn target_by_policy(policy: &Policy, answers: &[Answer]) -> Option<NaiveDate> {
     let [without, with] = answers else { return None };
     let [before, now] = [without, with].map(|it| Output::TargetSitting.by_clause(policy, it));
     now.iter().filter(|one| !before.contains(one)).find_map(|(_, day)| day.as_str()?.parse().ok())
@@ -144,13 +142,8 @@ pub async fn move_to(
     to: Place,
     reason: String,
 ) -> Result<Judged, ServiceError> {
-    for _ in 1..MAX_TRIES {
-        let moved = move_once(context, id, &admits, to.clone(), reason.clone()).await;
-        if !lost_slot(&to, &moved) {
-            return moved;
-        }
-    }
-    move_once(context, id, &admits, to, reason).await
+    let attempt = async || move_once(context, id, &admits, to.clone(), reason.clone()).await;
+    retry_lost_place(&to, attempt).await
 }
 
 async fn move_once(
@@ -171,7 +164,7 @@ async fn move_once(
     if is_anywhere && to.with.is_none() && to.sitting_id != item.sitting.id {
         to.with = listed_on(context, to.sitting_id, &siblings).await?;
     }
-    let (child, sitting, mut others) = places(context, item.booking.case_id, &to).await?;
+    let (child, sitting, mut others) = load_for_place(context, item.booking.case_id, &to).await?;
     let with = to.with;
     others.retain(|other| other.id != id);
     let before = item.booking.clone();
@@ -183,15 +176,9 @@ async fn move_once(
     // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
     moved.maintained_by_chair &= before.sitting_id == sitting.id;
     moved.edit_details(|details| details.target = Some(None)).map_err(StoreError::from)?;
-    place(
-        &mut moved,
-        &to,
-        child.case.service.as_deref(),
-        &sitting,
-        &mut others,
-        ItemId::generate(),
-    )
-    .map_err(|rejection| citing_hours(context, &sitting, &to, rejection))?;
+    let service = child.case.service.as_deref();
+    place(&mut moved, &to, service, &sitting, &mut others, ItemId::generate())
+        .map_err(|rejection| citing_hours(context, &sitting, &to, rejection))?;
     let today = context.services.today();
     let policy = terms::edition(context, &moved, &sitting)?;
     let mut kept = None;
@@ -211,8 +198,8 @@ async fn move_once(
             sitting_lock_in_txn(unit.tx, unit.council, sitting).await?;
         }
         join_in_txn(unit, &goal, with).await?;
-        check_place_in_txn(unit.tx, unit.council, &goal, &seen, today).await?;
-        let changed = unit.update(goal, Some(reason)).await.map_err(taken)?;
+        check_place_in_txn(unit, &goal, &seen, today).await?;
+        let changed = unit.update(goal, Some(reason)).await.map_err(as_slot_taken)?;
         if before.sitting_id != changed.sitting_id {
             cancel_notices_in_txn(unit, &before, "booking_moved").await?;
             create_in_txn(unit, Origin::from(&changed), kept.into_iter().collect()).await?;
@@ -243,14 +230,14 @@ async fn listed_on(
     Ok(None)
 }
 
-/// Changes a booking, records the audit event, and returns the updated item.
+/// Changes a booking, records the audit event, and assesses the updated item.
 pub(crate) async fn change(
     context: &CouncilContext,
     item: Item,
     admits: Admits,
     why: String,
     change: impl FnOnce(&mut Booking) -> Result<(), ServiceError> + Clone + Send + 'static,
-) -> Result<Item, ServiceError> {
+) -> Result<Judged, ServiceError> {
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
     }
@@ -262,10 +249,10 @@ pub(crate) async fn change(
             let was = booking.status;
             change(&mut booking)?;
             if booking.status == BookingStatus::Listed && was != BookingStatus::Listed {
-                check_return_in_txn(unit.tx, unit.council, &booking).await?;
+                check_return_in_txn(unit, &booking).await?;
             }
             booking.status_reason = Some(why.clone());
-            let changed = unit.update(booking, Some(why)).await.map_err(taken)?;
+            let changed = unit.update(booking, Some(why)).await.map_err(as_slot_taken)?;
             if !changed.is_active() {
                 let because = format!("booking_{}", changed.status.as_str());
                 cancel_notices_in_txn(unit, &changed, &because).await?;
@@ -277,5 +264,5 @@ pub(crate) async fn change(
             Ok(changed)
         })
         .await?;
-    Ok(Item { booking, ..item })
+    judged(context, Item { booking, ..item }, None).await
 }

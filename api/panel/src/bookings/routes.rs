@@ -5,7 +5,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Role, scope};
 use permanence_http::filters::Filters;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::admits;
 use permanence_http::values::{Reason, code, optional_code, time};
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
@@ -18,7 +18,7 @@ use uuid::Uuid;
 
 use super::lists::Listed;
 use super::record::{BookingFilter, BookingStatus};
-use super::service::{Judged, NewBooking};
+use super::service::NewBooking;
 use super::views::{BookingSummary, BookingView};
 use super::{adjournment, lists, moves, service};
 use crate::people::names::Names;
@@ -197,11 +197,9 @@ async fn create_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
-    let council = context.caller.council.clone();
-    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
     let new = new_booking(&context.caller, body.0)?;
-    let made = service::create(&context, new, once(&key, &context.caller, answer.clone())).await?;
-    created(made, answer)
+    let create = async |once| service::create(&context, new, once).await;
+    BookingView::created_by(&context, &key, create).await
 }
 
 pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {

@@ -26,7 +26,8 @@ use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
-    MAX_TRIES, Place, check_place_in_txn, citing_hours, join_in_txn, lost_slot, places, taken,
+    Place, as_slot_taken, check_place_in_txn, citing_hours, join_in_txn, load_for_place,
+    retry_lost_place,
 };
 use crate::sittings::record::Sitting;
 
@@ -70,13 +71,8 @@ pub async fn create(
     new: NewBooking,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    for _ in 1..MAX_TRIES {
-        let made = create_once(context, new.clone(), once.clone()).await;
-        if !lost_slot(&new.place, &made) {
-            return made;
-        }
-    }
-    create_once(context, new, once).await
+    let attempt = async || create_once(context, new.clone(), once.clone()).await;
+    retry_lost_place(&new.place, attempt).await
 }
 
 async fn create_once(
@@ -93,8 +89,8 @@ async fn create_once(
         let (mut judged, due, asked) = planned?;
         let booking = &judged.item.booking;
         join_in_txn(unit, booking, with).await?;
-        check_place_in_txn(unit.tx, unit.council, booking, &judged.item.sitting, today).await?;
-        unit.create(booking, None).await.map_err(taken)?;
+        check_place_in_txn(unit, booking, &judged.item.sitting, today).await?;
+        unit.create(booking, None).await.map_err(as_slot_taken)?;
         let refs = refs_in(&booking.details);
         if !refs.is_empty() {
             let of = (ReferredKind::Booking, booking.id.untyped());
@@ -115,7 +111,7 @@ async fn plan(
     now: DateTime<Utc>,
 ) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
-    let (child, sitting, mut others) = places(context, new.case_id, &new.place).await?;
+    let (child, sitting, mut others) = load_for_place(context, new.case_id, &new.place).await?;
     let policy = context.policy(today)?;
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/requestedBy", &new.requested_by)?;
@@ -144,15 +140,9 @@ async fn plan(
         item_id: None,
         continues_id: new.continues,
     };
-    place(
-        &mut booking,
-        &new.place,
-        child.case.service.as_deref(),
-        &sitting,
-        &mut others,
-        ItemId::generate(),
-    )
-    .map_err(|rejection| citing_hours(context, &sitting, &new.place, rejection))?;
+    let service = child.case.service.as_deref();
+    place(&mut booking, &new.place, service, &sitting, &mut others, ItemId::generate())
+        .map_err(|rejection| citing_hours(context, &sitting, &new.place, rejection))?;
     let carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &booking).await?,
         None => Carried::default(),
@@ -249,4 +239,13 @@ pub(crate) async fn judged(
 ) -> Result<Judged, ServiceError> {
     let judgement = item.judge(context, as_of.unwrap_or_else(|| context.services.today())).await?;
     Ok(Judged { item, judgement })
+}
+
+/// The error for a booking that a member of the request names, and that was not found.
+pub(crate) fn unknown_booking_at(pointer: &str, error: ServiceError) -> ServiceError {
+    let message = "The booking does not exist or is outside your scope.";
+    match error {
+        ServiceError::NotFound => ServiceError::invalid(pointer, "not_found", message),
+        other => other,
+    }
 }

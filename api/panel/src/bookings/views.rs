@@ -6,15 +6,18 @@ use permanence_cases::assessment::Assessment;
 use permanence_cases::closure::refuse_closed;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
+use permanence_core::Finding;
 use permanence_core::contract::Papers;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::AllowedOutcome;
-use permanence_core::{CouncilCode, Finding};
+use permanence_http::outcome::{created, once};
 use permanence_http::values::time_text;
-use permanence_http::{Created, ETag, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
-use permanence_service::CouncilContext;
+use permanence_http::{
+    Created, ETag, Idempotency, NotOffered, Operations, Reply, Tagged, UnofferedOperation,
+};
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
@@ -351,10 +354,18 @@ impl From<&Judged> for BookingView {
 }
 
 impl BookingView {
-    /// The response to a request that added something to a booking, or created it.
-    pub fn created(council: &CouncilCode, judged: &Judged) -> Created<Self> {
-        let location = format!("/v1/councils/{council}/bookings/{}", judged.item.booking.id);
-        Created::new(Self::from(judged), location, judged.item.booking.version)
+    /// Creates a booking, or adds something to one, once for each idempotency key.
+    pub(crate) async fn created_by(
+        context: &CouncilContext,
+        key: &Idempotency,
+        create: impl AsyncFnOnce(Idempotent<Judged>) -> Result<Creation<Judged>, ServiceError>,
+    ) -> Reply<Created<Self>> {
+        let council = context.caller.council.clone();
+        let answer = move |judged: &Judged| {
+            let location = format!("/v1/councils/{council}/bookings/{}", judged.item.booking.id);
+            Ok(Created::new(Self::from(judged), location, judged.item.booking.version))
+        };
+        created(create(once(key, &context.caller, answer.clone())).await?, answer)
     }
 
     /// The current state of the booking, with its version.

@@ -4,7 +4,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::admits;
 use permanence_http::problem::Problem;
 use permanence_http::values::{code, codes, optional_code};
 use permanence_http::{About, Idempotency, IfMatch, Json, Reply, Routes};
@@ -16,7 +16,6 @@ use uuid::Uuid;
 use super::views::BulkResults;
 use crate::attendance::routes::AttendanceRecord;
 use crate::attendance::service as attendance;
-use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
 use crate::follow_ups::completion::{Completion, complete_action};
 use crate::follow_ups::record::FollowUpDetails;
@@ -154,11 +153,8 @@ async fn submit_papers(
 
 async fn submit(context: &CouncilContext, key: &Idempotency, paper: BookingPaper) -> Reply<()> {
     let (booking, new) = (paper.booking_id.into(), new_paper(paper)?);
-    let council = context.caller.council.clone();
-    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
-    let once = once(key, &context.caller, answer.clone());
-    let made = papers::submit(context, booking, new, once).await?;
-    created(made, answer).map(drop)
+    let submit = async |once| papers::submit(context, booking, new, once).await;
+    BookingView::created_by(context, key, submit).await.map(drop)
 }
 
 pub(crate) fn new_paper(paper: BookingPaper) -> Reply<DatedPaper> {

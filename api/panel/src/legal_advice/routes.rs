@@ -4,7 +4,6 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, Scope, scope};
-use permanence_http::outcome::{created, once};
 use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
 use permanence_http::values::{code, optional_code, texts};
 use permanence_http::{
@@ -17,7 +16,6 @@ use super::record::{LegalAdvice, LegalAdviceDetails};
 use super::service;
 use super::service::NewAdvice;
 use crate::bookings::routes::BookingPath;
-use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
 use crate::posts::views::{OnBehalfView, privilege};
 
@@ -164,8 +162,6 @@ async fn record_legal_advice(
     body: Json<LegalAdviceRecord>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
-    let council = context.caller.council.clone();
-    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
     let new = NewAdvice {
         given_by: code("/givenBy", &body.given_by)?,
         given_on: body.given_on,
@@ -177,12 +173,6 @@ async fn record_legal_advice(
         },
         advice: body.advice.clone(),
     };
-    let made = service::record(
-        &context,
-        path.booking_id.into(),
-        new,
-        once(&key, &context.caller, answer.clone()),
-    )
-    .await?;
-    created(made, answer)
+    let record = async |once| service::record(&context, path.booking_id.into(), new, once).await;
+    BookingView::created_by(&context, &key, record).await
 }

@@ -2,8 +2,8 @@
 
 use permanence_service::external::record::ABSENT;
 use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::{FileId, PaperworkId};
-use permanence_store::{Conn, StoreError};
 
 use super::content::{Arrived, discard};
 use super::record::{Paper, PaperFile};
@@ -11,6 +11,7 @@ use super::service::open;
 use super::store::paper_get;
 use super::store_files::file_upload_end_in_txn;
 use crate::bookings::additions::current_in_txn;
+use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load_as_stored;
 use crate::legal_advice::service::is_readable;
@@ -22,16 +23,15 @@ const LOG_TARGET: &str = "permanence_api::papers";
 /// Maximum number of versions of the file of one paper.
 const MAX_VERSIONS: u32 = 100;
 
-/// A paper with its booking, if that is within the caller's scope.
+/// A paper with its item, if that is within the caller's scope.
 pub(super) async fn load(
     context: &CouncilContext,
     id: PaperworkId,
-) -> Result<(Paper, Booking), ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| paper_get(conn, council, id).await;
-    let paper = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
-    let booking = load_as_stored(context, paper.booking_id).await?.booking;
-    Ok((paper, booking))
+) -> Result<(Paper, Item), ServiceError> {
+    let found = context.read(async |conn, council| paper_get(conn, council, id).await);
+    let paper = found.await?.ok_or(ServiceError::NotFound)?;
+    let item = load_as_stored(context, paper.booking_id).await?;
+    Ok((paper, item))
 }
 
 /// Whether a caller who sees a paper may read its file.
@@ -57,7 +57,7 @@ pub(super) async fn upload(
     admits: Option<Admits>,
     mut arrived: Arrived,
 ) -> Result<(Paper, Booking), ServiceError> {
-    let (paper, booking) = load(context, id).await?;
+    let (paper, Item { booking, .. }) = load(context, id).await?;
     let Some(version) = next_version(&paper, &booking, admits.as_ref(), &arrived.sha256)? else {
         return Ok((paper, booking));
     };

@@ -4,7 +4,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::admits;
 use permanence_http::values::{code, codes, optional_code};
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 use permanence_service::external::record::ExternalRef;
@@ -13,7 +13,6 @@ use uuid::Uuid;
 use super::service::{DatedPaper, Keeping, NewPaper};
 use super::{service, withdrawal};
 use crate::bookings::routes::BookingPath;
-use crate::bookings::service::Judged;
 use crate::bookings::views::BookingView;
 
 pub fn configure(routes: &mut Routes) {
@@ -111,17 +110,9 @@ async fn submit_paperwork(
     body: Json<PaperSubmission>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
-    let council = context.caller.council.clone();
-    let answer = move |judged: &Judged| Ok(BookingView::created(&council, judged));
     let new = new_paper(body.0)?;
-    let made = service::submit(
-        &context,
-        path.booking_id.into(),
-        new,
-        once(&key, &context.caller, answer.clone()),
-    )
-    .await?;
-    created(made, answer)
+    let submit = async |once| service::submit(&context, path.booking_id.into(), new, once).await;
+    BookingView::created_by(&context, &key, submit).await
 }
 
 fn new_paper(body: PaperSubmission) -> Reply<DatedPaper> {

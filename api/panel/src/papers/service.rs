@@ -22,7 +22,7 @@ use crate::bookings::additions::current_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::moves::change;
 use crate::bookings::record::{Booking, BookingStatus};
-use crate::bookings::service::{Judged, judged, load, load_as_stored};
+use crate::bookings::service::{Judged, load, load_as_stored};
 use crate::due_work::item::{assess, complete_in_txn};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
@@ -260,7 +260,7 @@ pub async fn keep_on_list(
         Posts::of(context, today).await?.on_panel(&item.sitting.panel).chaired_by(item.chairing());
     let note = posts.on_behalf(&decided_by, Some(&item.child.case));
     let maintained = Maintained { requested_by, decided_by, on: today, edition: answer.edition };
-    let item = change(context, item, admits, reason, move |booking| {
+    change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;
         booking.maintained_by_chair = true;
         OnBehalf::set_in(&mut booking.details, note.as_slice());
@@ -269,8 +269,7 @@ pub async fn keep_on_list(
             .map_err(StoreError::from)?;
         Ok(())
     })
-    .await?;
-    judged(context, item, None).await
+    .await
 }
 
 audited!(Paper as PAPERWORK, case_id);

@@ -4,13 +4,14 @@ use permanence_core::Code;
 use permanence_core::life_cycle::PaperMove;
 use permanence_service::external::record::refs_in;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
+use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
-use permanence_store::{Conn, StoreError};
 
+use super::files::load;
 use super::record::{Paper, remove_content};
 use super::service::{Changed, DatedPaper, NewPaper, plan, store_in_txn};
-use super::store::{paper_get, paper_list_of_case};
-use crate::bookings::service::{Judged, load_as_stored};
+use super::store::paper_list_of_case;
+use crate::bookings::service::{Judged, unknown_booking_at};
 
 /// Withdraws a paper, and does what follows for its item: it may come off the list because the paper is now missing.
 ///
@@ -25,10 +26,7 @@ pub async fn withdraw(
     reason: String,
     right_booking: Option<BookingId>,
 ) -> Result<Judged, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| paper_get(conn, council, id).await;
-    let mut paper = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
-    let mut item = load_as_stored(context, paper.booking_id).await?;
+    let (mut paper, mut item) = load(context, id).await?;
     if !admits(paper.version) {
         return Err(ServiceError::Stale);
     }
@@ -42,15 +40,11 @@ pub async fn withdraw(
             return Err(ServiceError::invalid("/rightBookingId", "unchanged", message));
         }
         Some(booking) => {
-            let mut right =
-                plan(context, booking, DatedPaper(again(&paper), paper.written_on()), work.now)
-                    .await
-                    .map_err(elsewhere)?;
-            right
-                .0
-                .edit_details(|details| details.files = paper.files())
-                .map_err(StoreError::from)?;
-            Some(right)
+            let planned = plan(context, booking, copy_of(&paper), work.now).await;
+            let (mut copy, changed) =
+                planned.map_err(|error| unknown_booking_at("/rightBookingId", error))?;
+            copy.edit_details(|details| details.files = paper.files()).map_err(StoreError::from)?;
+            Some((copy, changed))
         }
         None => None,
     };
@@ -76,8 +70,8 @@ pub async fn withdraw(
 }
 
 /// The same paper for another booking.
-fn again(paper: &Paper) -> NewPaper {
-    NewPaper {
+fn copy_of(paper: &Paper) -> DatedPaper {
+    let new = NewPaper {
         document: paper.document.clone(),
         received_at: Some(paper.received_at),
         submitted_by: paper.submitted_by.clone().and_then(|role| Code::new(role).ok()),
@@ -86,7 +80,8 @@ fn again(paper: &Paper) -> NewPaper {
         reference: paper.reference(),
         link: paper.link(),
         external_refs: refs_in(&paper.details),
-    }
+    };
+    DatedPaper(new, paper.written_on())
 }
 
 /// Empties the unchanged copies that postponements have made of another child's paper.
@@ -101,15 +96,4 @@ async fn empty_copies(unit: &mut Unit<'_>, wrong: &Paper) -> Result<(), ServiceE
         }
     }
     Ok(())
-}
-
-fn elsewhere(error: ServiceError) -> ServiceError {
-    match error {
-        ServiceError::NotFound => ServiceError::invalid(
-            "/rightBookingId",
-            "not_found",
-            "The booking does not exist or is outside your scope.",
-        ),
-        other => other,
-    }
 }

@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_core::{Code, CouncilCode};
-use permanence_service::ServiceError;
+use permanence_core::Code;
+use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::SittingId;
-use permanence_store::{Conn, Tx};
 
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::{sitting_get, sitting_list};
@@ -16,8 +15,7 @@ const MAX_PER_DAY: i64 = 20;
 
 /// Returns what became of the sittings that were planned for these days. A day without an entry never had one.
 pub(crate) async fn known_days(
-    conn: &mut Conn,
-    council: &CouncilCode,
+    unit: &mut Unit<'_>,
     panel: &Code,
     days: &[NaiveDate],
 ) -> Result<BTreeMap<NaiveDate, Sitting>, ServiceError> {
@@ -25,11 +23,11 @@ pub(crate) async fn known_days(
     let (Some(first), Some(last)) = (days.iter().min(), days.iter().max()) else {
         return Ok(known);
     };
-    for (day, id) in sitting_day_list(conn, council, panel, (*first, *last)).await? {
+    for (day, id) in sitting_day_list(unit.tx, unit.council, panel, (*first, *last)).await? {
         if !days.contains(&day) {
             continue;
         }
-        let Some(sitting) = sitting_get(conn, council, id).await? else { continue };
+        let Some(sitting) = sitting_get(unit.tx, unit.council, id).await? else { continue };
         // A sitting that takes place on the day says more than one that was moved away or cancelled.
         let rank = |sitting: &Sitting| (!takes_place(sitting), sitting.held_on != day);
         if known.get(&day).is_none_or(|other| rank(&sitting) < rank(other)) {
@@ -41,7 +39,7 @@ pub(crate) async fn known_days(
 
 /// How a sitting without a start time compares with another one on the same day.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Unknown {
+pub(crate) enum WithoutStart {
     /// It takes the whole day.
     Overlaps,
     /// It does not count, so that the missing time can be added.
@@ -52,12 +50,11 @@ pub(crate) enum Unknown {
 ///
 /// Two sittings fit into one day if both have a start time, and the first ends before the second starts.
 pub(crate) async fn clash_in_txn(
-    tx: &mut Tx,
-    council: &CouncilCode,
+    unit: &mut Unit<'_>,
     sitting: &Sitting,
-    unknown: Unknown,
+    untimed: WithoutStart,
 ) -> Result<Option<SittingId>, ServiceError> {
-    sitting_days_lock_in_txn(tx, council, &sitting.panel).await?;
+    sitting_days_lock_in_txn(unit.tx, unit.council, &sitting.panel).await?;
     let filter = SittingFilter {
         from: Some(sitting.held_on),
         to: Some(sitting.held_on),
@@ -65,19 +62,19 @@ pub(crate) async fn clash_in_txn(
         status: vec![SittingStatus::Scheduled, SittingStatus::Held],
     };
     let page = SittingPage { descending: false, after: None, limit: MAX_PER_DAY };
-    let same_day = sitting_list(tx, council, &filter, page).await?;
+    let same_day = sitting_list(unit.tx, unit.council, &filter, page).await?;
     let full = i64::try_from(same_day.len()).is_ok_and(|count| count >= MAX_PER_DAY);
     let mut others = same_day.iter().filter(|other| other.id != sitting.id);
-    Ok(others.find(|other| full || overlap(sitting, other, unknown)).map(|other| other.id))
+    Ok(others.find(|other| full || overlap(sitting, other, untimed)).map(|other| other.id))
 }
 
 fn takes_place(sitting: &Sitting) -> bool {
     matches!(sitting.status, SittingStatus::Scheduled | SittingStatus::Held)
 }
 
-fn overlap(one: &Sitting, other: &Sitting, unknown: Unknown) -> bool {
+fn overlap(one: &Sitting, other: &Sitting, untimed: WithoutStart) -> bool {
     let (Some(start), Some(other_start)) = (one.starts_at, other.starts_at) else {
-        return unknown == Unknown::Overlaps;
+        return untimed == WithoutStart::Overlaps;
     };
     let ends_by = |end: Option<chrono::NaiveTime>, start| end.is_none_or(|end| end <= start);
     match start.cmp(&other_start) {

@@ -6,11 +6,11 @@ use chrono::{NaiveDate, NaiveTime};
 use permanence_core::Code;
 use permanence_core::panel::SessionSettings;
 use permanence_service::codes::known_code;
-use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_service::{Admits, CouncilContext, ServiceError, current};
 use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
 
-use super::calendar::{Unknown, clash_in_txn};
+use super::calendar::{WithoutStart, clash_in_txn};
 use super::deadlines::{Draft, anchor_on_record, is_off_pattern, judge};
 use super::dependents::{due_days, follow_date_in_txn, keep_due_days_in_txn, shift_slots_in_txn};
 use super::ratifications::{Changed, follow_calendar_in_txn};
@@ -54,10 +54,7 @@ pub async fn update(
     admits: Admits,
     changes: SittingChanges,
 ) -> Result<Sitting, ServiceError> {
-    let before = get(context, id).await?;
-    if !admits(before.version) {
-        return Err(ServiceError::Stale);
-    }
+    let before = current(Some(get(context, id).await?), &admits)?;
     if before.status != SittingStatus::Scheduled {
         return Err(ServiceError::Conflict(
             "The sitting is over or cancelled and cannot be changed.".into(),
@@ -96,8 +93,8 @@ pub async fn update(
     let (work, context) = (context.work(), context.clone());
     work.write(async move |unit| {
         if !cancelled && (moved || timed) {
-            let unknown = if moved { Unknown::Overlaps } else { Unknown::Fits };
-            if clash_in_txn(unit.tx, unit.council, &after, unknown).await?.is_some() {
+            let untimed = if moved { WithoutStart::Overlaps } else { WithoutStart::Fits };
+            if clash_in_txn(unit, &after, untimed).await?.is_some() {
                 return Err(day_taken(moved));
             }
         }

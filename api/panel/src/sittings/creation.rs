@@ -14,7 +14,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
 use serde_json::json;
 
-use super::calendar::{Unknown, clash_in_txn, known_days};
+use super::calendar::{WithoutStart, clash_in_txn, known_days};
 use super::deadlines::{Draft, anchor_on_record, calendar_clauses, is_off_pattern, judge};
 use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
@@ -98,7 +98,7 @@ pub async fn create(
         let mut known = Default::default();
         if !by_hand {
             let days: Vec<NaiveDate> = planned.iter().map(|(sitting, _)| sitting.held_on).collect();
-            known = known_days(unit.tx, unit.council, &panel, &days).await?;
+            known = known_days(unit, &panel, &days).await?;
         }
         let mut outcome = SittingsMade { made: Vec::new(), known: Vec::new(), skipped, clauses };
         for (sitting, returned) in planned {
@@ -106,9 +106,7 @@ pub async fn create(
                 outcome.known.push((sitting.held_on, there));
                 continue;
             }
-            if let Some(there) =
-                clash_in_txn(unit.tx, unit.council, &sitting, Unknown::Overlaps).await?
-            {
+            if let Some(there) = clash_in_txn(unit, &sitting, WithoutStart::Overlaps).await? {
                 return Err(ServiceError::AlreadyExists(Some(there.untyped())));
             }
             unit.create(&sitting, None).await?;

@@ -3,7 +3,6 @@
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
 use permanence_cases::closure::{closed, refuse_closed};
-use permanence_core::CouncilCode;
 use permanence_core::panel::places::{
     SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,
 };
@@ -11,8 +10,8 @@ use permanence_core::panel::{Hours, places};
 use permanence_core::rejection::Rejection;
 use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
+use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId};
-use permanence_store::{Conn, Tx};
 
 use super::record::Sitting;
 use super::store::{
@@ -23,13 +22,13 @@ use crate::bookings::store::{booking_get, booking_list_for_place, booking_list_o
 use crate::due_work::{About, Extent, catch_up};
 
 /// How often the choice of a place is repeated because other callers were faster.
-pub(crate) const MAX_TRIES: usize = 50;
+const MAX_TRIES: usize = 50;
 
 pub type Place = places::Place<RecordIds>;
 
 /// Loads the child, if the case is within the caller's scope, and the sitting with the bookings on which the place depends. Their
 /// due work is done first.
-pub(crate) async fn places(
+pub(crate) async fn load_for_place(
     context: &CouncilContext,
     case_id: CaseId,
     place: &Place,
@@ -131,15 +130,26 @@ pub(crate) async fn join_in_txn(
     Ok(())
 }
 
-/// Whether another caller changed the free places in the meantime, so that the choice is to be made again.
-pub(crate) fn lost_slot<T>(place: &Place, outcome: &Result<T, ServiceError>) -> bool {
-    let Err(ServiceError::ConflictAt(fault)) = outcome else { return false };
-    (place.slot_starts_at.is_none() && fault.code == SLOT_TAKEN)
-        || (place.or_wait && fault.code == SITTING_FULL)
+/// Chooses a place again if another caller changed the free places in the meantime.
+pub(crate) async fn retry_lost_place<T>(
+    place: &Place,
+    attempt: impl AsyncFn() -> Result<T, ServiceError>,
+) -> Result<T, ServiceError> {
+    let is_lost = |fault: &Fault| {
+        (place.slot_starts_at.is_none() && fault.code == SLOT_TAKEN)
+            || (place.or_wait && fault.code == SITTING_FULL)
+    };
+    for _ in 1..MAX_TRIES {
+        match attempt().await {
+            Err(ServiceError::ConflictAt(fault)) if is_lost(&fault) => {}
+            outcome => return outcome,
+        }
+    }
+    attempt().await
 }
 
 /// The unique index on slots refuses a second booking.
-pub(crate) fn taken(error: ServiceError) -> ServiceError {
+pub(crate) fn as_slot_taken(error: ServiceError) -> ServiceError {
     match error {
         ServiceError::AlreadyExists(_) => slot_taken().into(),
         other => other,
@@ -148,26 +158,25 @@ pub(crate) fn taken(error: ServiceError) -> ServiceError {
 
 /// Checks that the place of a booking is still free when it returns to the list of its sitting.
 pub(crate) async fn check_return_in_txn(
-    tx: &mut Tx,
-    council: &CouncilCode,
+    unit: &mut Unit<'_>,
     booking: &Booking,
 ) -> Result<(), ServiceError> {
-    let sitting =
-        sitting_get(tx, council, booking.sitting_id).await?.ok_or(ServiceError::NotFound)?;
-    let others = booking_list_of_sitting(tx, council, booking.sitting_id).await?;
+    let found = sitting_get(unit.tx, unit.council, booking.sitting_id).await?;
+    let sitting = found.ok_or(ServiceError::NotFound)?;
+    let others = booking_list_of_sitting(unit.tx, unit.council, booking.sitting_id).await?;
     Ok(check_free(booking, &sitting, &others)?)
 }
 
 /// Checks again, with the sitting locked, that the place is still free.
 pub(crate) async fn check_place_in_txn(
-    tx: &mut Tx,
-    council: &CouncilCode,
+    unit: &mut Unit<'_>,
     booking: &Booking,
     seen: &Sitting,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
     let locked =
-        sitting_lock_with_case_in_txn(tx, council, booking.sitting_id, booking.case_id).await?;
+        sitting_lock_with_case_in_txn(unit.tx, unit.council, booking.sitting_id, booking.case_id)
+            .await?;
     let (mut sitting, is_open) = locked.ok_or(ServiceError::NotFound)?;
     sitting.takes_bookings(today)?;
     sitting.share_parts_of_day(&seen.sessions);
@@ -180,6 +189,6 @@ pub(crate) async fn check_place_in_txn(
         return Err(closed());
     }
     let of = (sitting.id, booking.case_id);
-    let others = booking_list_for_place(tx, council, of, has_capacity(&sitting)).await?;
+    let others = booking_list_for_place(unit.tx, unit.council, of, has_capacity(&sitting)).await?;
     Ok(check_place(booking, &sitting, &others)?)
 }

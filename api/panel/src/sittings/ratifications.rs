@@ -62,7 +62,7 @@ pub(crate) async fn follow_calendar_in_txn(
             // No sitting was ahead: the date is that of the pattern, or of a sitting that was cancelled.
             (Some(old), None) => {
                 let is_usual = |sits: Pattern| sits != Pattern::AsCalled && sits.matches(old, None);
-                let known = known_days(unit.tx, unit.council, panel, &[old]).await?;
+                let known = known_days(unit, panel, &[old]).await?;
                 (due_on < old && changed.sits.is_some_and(is_usual))
                     || known.get(&old).is_some_and(|it| it.status == SittingStatus::Cancelled)
             }

@@ -5,11 +5,11 @@ use std::slice::from_ref;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::store::case_get;
 use permanence_core::life_cycle::BookingMove;
-use permanence_service::{Admits, CouncilContext, ServiceError, Unit};
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
 
-use super::calendar::{Unknown, clash_in_txn};
+use super::calendar::{WithoutStart, clash_in_txn};
 use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::service::get;
@@ -34,10 +34,7 @@ pub async fn reinstate(
     admits: Admits,
     reason: String,
 ) -> Result<Sitting, ServiceError> {
-    let before = get(context, id).await?;
-    if !admits(before.version) {
-        return Err(ServiceError::Stale);
-    }
+    let before = current(Some(get(context, id).await?), &admits)?;
     if before.status != SittingStatus::Cancelled {
         return Err(ServiceError::Conflict("The sitting is not cancelled.".into()));
     }
@@ -50,7 +47,7 @@ pub async fn reinstate(
     };
     let work = context.work();
     work.write(async move |unit| {
-        if clash_in_txn(unit.tx, unit.council, &before, Unknown::Overlaps).await?.is_some() {
+        if clash_in_txn(unit, &before, WithoutStart::Overlaps).await?.is_some() {
             return Err(ServiceError::Conflict(
                 "The panel has another sitting at this time. Move or cancel that one first.".into(),
             ));

@@ -4,10 +4,8 @@
 //! moved to another sitting like any deferred booking.
 
 use permanence_cases::closure::refuse_closed_in_txn;
-use permanence_core::CouncilCode;
 use permanence_core::panel::places::from_waiting_list;
 use permanence_service::{ServiceError, Unit};
-use permanence_store::Tx;
 use permanence_store::ids::SittingId;
 
 use super::record::SittingStatus;
@@ -34,8 +32,10 @@ pub(crate) async fn fill_places_in_txn(
     for index in 0..bookings.len() {
         let Some(waiting) = bookings.get(index).filter(|one| one.is_waiting()) else { continue };
         let Some(listed) = from_waiting_list(waiting, &sitting, &bookings) else { continue };
-        if !is_open(unit.tx, unit.council, &listed).await? {
-            continue;
+        match refuse_closed_in_txn(unit.tx, unit.council, listed.case_id).await {
+            // A case that was closed while it waited gets no place.
+            Err(ServiceError::ConflictAt(_)) => continue,
+            other => other?,
         }
         let kept = unit.update(listed, None).await?;
         if let Some(place) = bookings.get_mut(index) {
@@ -43,16 +43,4 @@ pub(crate) async fn fill_places_in_txn(
         }
     }
     Ok(())
-}
-
-/// A case that was closed while it waited gets no place.
-async fn is_open(
-    tx: &mut Tx,
-    council: &CouncilCode,
-    booking: &Booking,
-) -> Result<bool, ServiceError> {
-    match refuse_closed_in_txn(tx, council, booking.case_id).await {
-        Err(ServiceError::ConflictAt(_)) => Ok(false),
-        other => other.map(|()| true),
-    }
 }
