@@ -133,7 +133,7 @@ pub async fn record(
         let mut bookings = booking_list_of_sitting(conn, council, id).await?;
         let visible = Visible::of(conn, &context.caller, &bookings, &stored).await?;
         bookings.retain(|booking| visible.has(booking.id));
-        let mut faults = strange_bookings(&attendance, &bookings);
+        let mut faults = unknown_bookings(&attendance, &bookings);
         faults.extend(members(conn, council, &before, &mut attendance).await?);
         visible.keep_hidden(&stored, &mut attendance)?;
         if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
@@ -170,7 +170,7 @@ pub async fn record(
 }
 
 /// An error for each booking that a person refers to and that is not on the sitting.
-fn strange_bookings(attendance: &[Attendance], bookings: &[Booking]) -> Vec<Fault> {
+fn unknown_bookings(attendance: &[Attendance], bookings: &[Booking]) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut check = |id: BookingId, pointer: String| {
         if !bookings.iter().any(|own| own.id == id) {

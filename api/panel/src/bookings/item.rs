@@ -28,6 +28,7 @@ use crate::legal_advice::record::LegalAdvice;
 use crate::legal_advice::store::legal_advice_list_of_booking;
 use crate::papers::record::Paper;
 use crate::papers::store::paper_list_of_booking;
+use crate::sittings::chair::chair_role;
 use crate::sittings::record::{Sitting, SittingSession, SittingStatus};
 use crate::sittings::store::sitting_get;
 
@@ -150,7 +151,7 @@ impl Item {
     /// The post that chaired the item, or else the one that is to chair it.
     #[must_use]
     pub fn chairing(&self) -> Option<Code> {
-        self.chaired_by().or_else(|| self.chair_role().cloned())
+        chair_role(&self.sitting, self.booking.session.as_ref())
     }
 
     /// An entry for the facts that a decision stores. Who came for a sibling is not for this child's file, but a member counts by name.

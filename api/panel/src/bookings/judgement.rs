@@ -1,6 +1,7 @@
 //! The policy's assessment of an item: its checklist of papers, its dates, and its status.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::{NamedDay, Output, Papers, Reading, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
@@ -15,6 +16,7 @@ use crate::papers::approvals::unconfirmed;
 use crate::papers::record::Paper;
 use crate::papers::unknown;
 use crate::posts::record::OnBehalf;
+use crate::sittings::deadlines::in_date_order;
 
 /// The policy's assessment of an item as of a day.
 #[derive(Debug, Clone)]
@@ -84,17 +86,12 @@ impl Item {
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Judgement, ServiceError> {
-        let capabilities =
-            [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
         let item = self.with_all_papers(context, as_of).await?;
-        let judgement =
-            item.judgement(context, as_of, item.ask(context, as_of, capabilities).await?)?;
+        let judgement = item.judgement(context, as_of).await?;
         let Some(day) = kept_for(&self.booking) else { return Ok(judgement) };
         let mut later = item.into_owned();
         later.sitting.held_on = day;
-        let given =
-            later.judgement(context, as_of, later.ask(context, as_of, capabilities).await?)?;
-        Ok(judgement.with_deadline_of(given))
+        Ok(judgement.with_deadline_of(later.judgement(context, as_of).await?))
     }
 
     /// Assesses the item, and also returns the answer of the routing rules.
@@ -108,13 +105,14 @@ impl Item {
         Ok((judgement, routing))
     }
 
-    /// Asks the policy about the item. The first capability must be paperwork.
-    async fn ask<const N: usize>(
+    /// Asks the policy about the item.
+    async fn ask(
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,
-        capabilities: [Capability; N],
-    ) -> Result<[Answer; N], ServiceError> {
+    ) -> Result<[Answer; 4], ServiceError> {
+        let capabilities =
+            [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
         let policy = self.edition(context)?;
         let mut facts = self.facts(policy, as_of)?;
         let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
@@ -130,31 +128,20 @@ impl Item {
         context.ask_edition(policy, capabilities, as_of, facts.into_facts()).await
     }
 
-    fn judgement(
+    async fn judgement(
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,
-        [paperwork, booking, after, routing]: [Answer; 4],
     ) -> Result<Judgement, ServiceError> {
+        let [paperwork, booking, after, routing] = self.ask(context, as_of).await?;
         let policy = self.edition(context)?;
         let panel = policy.panel(Some(self.sitting.panel.as_str()));
-        let mut dates: Vec<NamedDay> = Vec::new();
         let own = panel.and_then(|panel| panel.papers_due(self.sitting.held_on));
         let papers_due_on = own.as_ref().map(|day| day.on);
         let days = [&paperwork, &booking, &after].map(|answer| NamedDay::all(policy, answer));
-        for day in days.into_iter().flatten().chain(own) {
-            if !dates.iter().any(|known| known.name == day.name && known.on == day.on) {
-                dates.push(day);
-            }
-        }
-        dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+        let dates = in_date_order(days.into_iter().flatten().chain(own));
         let late = |at| panel.is_some_and(|panel| panel.is_late(self.sitting.held_on, at));
-        let mut silent: Vec<String> = Vec::new();
-        for topic in paperwork.silent.iter().chain(&booking.silent) {
-            if !silent.contains(topic) {
-                silent.push(topic.clone());
-            }
-        }
+        let silent = paperwork.silent.iter().chain(&booking.silent).unique().cloned().collect();
         let answers = [&paperwork, &booking, &after].into_iter();
         let asked = answers.flat_map(|answer| &answer.follow_ups);
         let notices = asked.filter(|one| one.kind == FollowUpKind::Notice).cloned().collect();

@@ -1,7 +1,6 @@
 //! A booking that brings a decision made outside panel back to the panel.
 
 use chrono::NaiveDate;
-use permanence_cases::facts::stated::Stated;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::facts::Dictionary;
@@ -19,12 +18,7 @@ impl Item {
         let held_on = self.sitting.held_on;
         let member = |record: &Record, name: &str| record.get(name, dictionary, held_on);
         let is = |record: &Record, name: &str| member(record, name) == Some(json!(true));
-        let decisions = self.child.stated.iter().filter_map(|stated| match stated {
-            Stated::Record(named) if named.record.kind == RecordKind::Decision => {
-                Some(&named.record)
-            }
-            _ => None,
-        });
+        let decisions = self.child.records_of(RecordKind::Decision).map(|named| &named.record);
         let last = decisions
             .filter(|it| it.date <= held_on)
             .filter(|it| member(it, fact::REQUEST_TYPE) == Some(json!(self.booking.request_type)))

@@ -1,6 +1,7 @@
 //! Siblings who are heard as one item and have the same carers share the papers and forms about these carers.
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::facts::stated::{Named, Stated};
 use permanence_cases::record::Case;
 use permanence_core::contract::code::is_about_carers;
@@ -18,16 +19,17 @@ use super::record::Booking;
 use super::store::booking_list_moved_from;
 
 /// The member of a booking's details with the bookings from whose item it was moved. They go on sharing their papers.
-const LEFT: &str = "formerlyWith";
+const FORMERLY_WITH: &str = "formerlyWith";
 
-fn left(booking: &Booking) -> Vec<BookingId> {
-    booking.details.get(LEFT).and_then(|ids| Vec::deserialize(ids).ok()).unwrap_or_default()
+fn former_siblings(booking: &Booking) -> Vec<BookingId> {
+    let stored = booking.details.get(FORMERLY_WITH);
+    stored.and_then(|ids| Vec::deserialize(ids).ok()).unwrap_or_default()
 }
 
 /// Notes in a booking that is moved with whom it was heard.
 pub(super) fn note_parting(moved: &mut Booking, siblings: &[BookingId]) {
     if let (Value::Object(details), false) = (&mut moved.details, siblings.is_empty()) {
-        details.insert(LEFT.to_owned(), json!(siblings));
+        details.insert(FORMERLY_WITH.to_owned(), json!(siblings));
     }
 }
 
@@ -46,18 +48,17 @@ impl Item {
         context: &CouncilContext,
     ) -> Result<Vec<BookingId>, ServiceError> {
         let (booking, council) = (&self.booking, &context.caller.council);
-        let mut ids = left(booking);
+        let mut ids = former_siblings(booking);
         if booking.item_id.is_some() {
             ids.extend(booking.item_among(&self.others).into_iter().skip(1));
             let read = async |conn: &mut Conn| {
                 booking_list_moved_from(conn, council, booking.sitting_id).await
             };
             let gone = context.services.store.read(read).await?;
-            ids.extend(gone.iter().filter(|it| left(it).contains(&booking.id)).map(|it| it.id));
+            let parted = gone.iter().filter(|it| former_siblings(it).contains(&booking.id));
+            ids.extend(parted.map(|it| it.id));
         }
-        ids.sort_unstable();
-        ids.dedup();
-        Ok(ids)
+        Ok(ids.into_iter().sorted_unstable().dedup().collect())
     }
 
     /// The item with what its siblings have on their carers, unless it has its own. `None` if it never had a sibling.

@@ -87,12 +87,7 @@ async fn of_person(
     let mut entries: Vec<Entry> = Vec::new();
     let sittings = sittings(context, None).await?;
     for sitting in &sittings {
-        let sits = |term: &PanelMember| {
-            let in_office = term.from_on <= sitting.held_on
-                && term.to_on.is_none_or(|until| until >= sitting.held_on);
-            term.panel == sitting.panel && in_office
-        };
-        if terms.iter().any(sits) {
+        if terms.iter().any(|term| term.panel == sitting.panel && term.includes(sitting.held_on)) {
             entries.push(of_sitting(context, sitting));
         }
     }
@@ -138,12 +133,8 @@ async fn of_tasks(
     }
     for day in others {
         let id = format!("{}-{day}", person.id);
-        entries.push(Entry::new(
-            &id,
-            (1, person.created_at),
-            "Due: see your tasks".to_owned(),
-            day,
-        ));
+        let title = "Due: see your tasks".to_owned();
+        entries.push(Entry::new(&id, (1, person.created_at), title, day));
     }
     Ok(entries)
 }

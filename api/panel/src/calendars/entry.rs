@@ -38,17 +38,16 @@ impl Entry {
         title: String,
         day: NaiveDate,
     ) -> Self {
-        let (id, note, place, starts, ends) = (id.to_string(), None, None, None, None);
         Self {
-            id,
+            id: id.to_string(),
             sequence,
             changed_at,
             title,
-            note,
-            place,
+            note: None,
+            place: None,
             day,
-            starts,
-            ends,
+            starts: None,
+            ends: None,
             status: EventStatus::Confirmed,
         }
     }

@@ -18,6 +18,7 @@ use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
 use crate::minutes::service::Shown;
 use crate::posts::service::Posts;
+use crate::sittings::page::date_text;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewAdvice {
@@ -123,14 +124,11 @@ pub(crate) async fn add_to_minutes(
             continue;
         }
         let written = given.iter().filter_map(|one| {
-            let (by, on) = (label(policy, one.given_by.as_str()), one.given_on.format("%-d %B %Y"));
+            let (by, on) = (label(policy, one.given_by.as_str()), date_text(one.given_on));
             let note =
                 one.details.on_behalf.as_ref().map(|it| format!("\n{}", it.sentence(policy)));
-            Some(format!(
-                "Legal advice ({by}, {on}): {}{}",
-                one.advice.as_ref()?,
-                note.unwrap_or_default()
-            ))
+            let text = one.advice.as_ref()?;
+            Some(format!("Legal advice ({by}, {on}): {text}{}", note.unwrap_or_default()))
         });
         let parts: Vec<String> = item.privileged.take().into_iter().chain(written).collect();
         item.privileged = (!parts.is_empty()).then(|| parts.join("\n\n"));

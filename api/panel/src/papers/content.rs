@@ -45,7 +45,7 @@ impl Arrived {
             digest.update(&piece);
         }
         let size = file.metadata()?.len();
-        Ok(Some(Self { file, file_type, size, sha256: hex(digest) }))
+        Ok(Some(Self { file, file_type, size, sha256: hex::encode(digest.finalize()) }))
     }
 
     /// Stores it as an open upload, which a paper has to take or [`discard`] has to remove.
@@ -76,11 +76,6 @@ fn next_piece(file: &File) -> io::Result<Option<Vec<u8>>> {
     let mut piece = Vec::new();
     file.take(PIECE).read_to_end(&mut piece)?;
     Ok((!piece.is_empty()).then_some(piece))
-}
-
-fn hex(digest: Sha256) -> String {
-    let digits = digest.finalize().into_iter().flat_map(|byte| [byte >> 4, byte & 15]);
-    digits.filter_map(|digit| char::from_digit(digit.into(), 16)).collect()
 }
 
 /// Removes a file, unless a paper has it.
@@ -132,7 +127,7 @@ pub(super) fn pieces(
             let piece = piece.ok_or(StoreError::Corrupt("a piece of a file is missing"))?;
             digest.update(&piece);
             let done = done.saturating_add(u64::try_from(piece.len()).unwrap_or(u64::MAX));
-            if done >= file.size && hex(digest.clone()) != file.sha256 {
+            if done >= file.size && hex::encode(digest.clone().finalize()) != file.sha256 {
                 return Err(StoreError::Corrupt("a file does not have its digest"));
             }
             Ok(Some((piece, (seq + 1, done, digest))))

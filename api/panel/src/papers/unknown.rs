@@ -1,9 +1,8 @@
 //! Papers of a type that the council does not know. They are accepted, because the list of types is open, but a misspelt type
 //! would leave a required paper missing without anyone noticing why.
 
-use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Certainty, Code, Effect, Finding};
+use permanence_core::{Code, Effect, Finding};
 use serde_json::{Map, json};
 
 use super::record::Paper;
@@ -24,21 +23,11 @@ pub(crate) fn warning(policy: &Policy, papers: &[Paper]) -> Option<Finding> {
     if unknown.is_empty() {
         return None;
     }
+    let message =
+        "The type of a paper is not in the list of documents, so it counts for no required paper.";
     Some(Finding {
-        code: Code::new("unknown_document").ok()?,
-        effect: Effect::Flag,
-        severity: Severity::Warning,
-        clauses: Vec::new(),
-        message: "The type of a paper is not in the list of documents, so it counts for no required paper.".into(),
-        since: None,
-        due_on: None,
-        ran_out_on: None,
-        responsible_role: None,
         evidence: Map::from_iter([("documents".to_owned(), json!(unknown))]),
-        certainty: Certainty::Certain,
-        missing: Vec::new(),
-        known_to: None,
-        matter: None,
         next_step: Some("If the type is wrong, withdraw the paper and submit it again.".into()),
+        ..Finding::new(Code::new("unknown_document").ok()?, Effect::Flag, message)
     })
 }

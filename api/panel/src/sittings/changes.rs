@@ -80,8 +80,8 @@ pub async fn update(
         let anchor = anchor_on_record(context, panel, after.held_on).await?;
         let draft = Draft { held_on: after.held_on, starts_at: after.starts_at, anchor };
         after.off_pattern = is_off_pattern(panel, &draft);
-        let said = judge(context, panel, from_ref(&draft)).await?.pop().unwrap_or_default();
-        after.deadlines = serde_json::to_value(said).map_err(StoreError::from)?;
+        let deadlines = judge(context, panel, from_ref(&draft)).await?.pop().unwrap_or_default();
+        after.deadlines = serde_json::to_value(deadlines).map_err(StoreError::from)?;
     }
     let cancelled = after.status == SittingStatus::Cancelled;
     let moved = after.held_on != before.held_on;
@@ -129,21 +129,16 @@ fn day_taken(moved: bool) -> ServiceError {
 
 impl SittingChanges {
     fn apply(self, sitting: &mut Sitting) {
-        fn set<T>(member: &mut T, change: Option<T>) {
-            if let Some(value) = change {
-                *member = value;
-            }
-        }
         if let Some(day) = self.held_on.filter(|day| *day != sitting.held_on) {
             sitting.moved_from = Some(sitting.held_on);
             sitting.held_on = day;
         }
-        set(&mut sitting.starts_at, self.starts_at);
-        set(&mut sitting.ends_at, self.ends_at);
-        set(&mut sitting.capacity, self.capacity);
-        set(&mut sitting.slot_minutes, self.slot_minutes);
-        set(&mut sitting.chair_role, self.chair_role);
-        set(&mut sitting.location, self.location);
+        sitting.starts_at = self.starts_at.unwrap_or(sitting.starts_at);
+        sitting.ends_at = self.ends_at.unwrap_or(sitting.ends_at);
+        sitting.capacity = self.capacity.unwrap_or(sitting.capacity);
+        sitting.slot_minutes = self.slot_minutes.unwrap_or(sitting.slot_minutes);
+        sitting.chair_role = self.chair_role.unwrap_or(sitting.chair_role.take());
+        sitting.location = self.location.unwrap_or(sitting.location.take());
         if self.cancelled {
             sitting.status = SittingStatus::Cancelled;
         }

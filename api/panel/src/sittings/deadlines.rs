@@ -1,6 +1,7 @@
 //! The policy's deadlines and findings for a planned sitting, and whether it fits the panel's pattern.
 
 use chrono::{Months, NaiveDate, NaiveTime};
+use itertools::Itertools as _;
 use permanence_core::contract::{NamedDay, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Panel, Policy};
@@ -43,12 +44,8 @@ pub(crate) fn is_off_pattern(panel: &Panel, draft: &Draft) -> bool {
 /// The clauses that say when a panel sits.
 pub(crate) fn calendar_clauses(policy: &Policy, panel: &Panel) -> Vec<ClauseId> {
     let capability = |id: &ClauseId| policy.clause(id).and_then(|clause| clause.capability());
-    panel
-        .clauses
-        .iter()
-        .filter(|id| capability(id) == Some(Capability::Sittings))
-        .cloned()
-        .collect()
+    let is_on_sittings = |id: &&ClauseId| capability(id) == Some(Capability::Sittings);
+    panel.clauses.iter().filter(is_on_sittings).cloned().collect()
 }
 
 /// For a pattern with a fixed interval: the panel's anchor, or else the nearest sitting on record that fits it.
@@ -86,16 +83,12 @@ pub(crate) async fn judge(
         let capabilities = [Capability::Sittings, Capability::Paperwork, Capability::FollowUp];
         let facts = sitting_facts(panel, draft);
         let answers = context.ask_edition(policy, capabilities, today, facts).await?;
-        let mut dates: Vec<NamedDay> = Vec::new();
-        for day in answers.iter().flat_map(|answer| NamedDay::all(policy, answer)) {
-            if !dates.iter().any(|known| known.name == day.name && known.on == day.on) {
-                dates.push(day);
-            }
-        }
+        let mut dates: Vec<NamedDay> =
+            answers.iter().flat_map(|answer| NamedDay::all(policy, answer)).collect();
         let own =
             policy.panel(Some(panel.code.as_str())).unwrap_or(panel).papers_due(draft.held_on);
         dates.extend(own.filter(|own| !dates.iter().any(|known| known.name == own.name)));
-        dates.sort_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+        let dates = in_date_order(dates);
         let [Answer { findings, edition, .. }, ..] = answers;
         let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
         all.push(Deadlines { dates, findings, edition, clauses: calendar_clauses(policy, panel) });
@@ -119,4 +112,11 @@ pub(crate) fn sitting_facts(panel: &Panel, draft: &Draft) -> Facts {
 /// A list of the [`Deadlines`] that are stored with a sitting; empty if it cannot be read.
 pub(crate) fn stored_list<T: DeserializeOwned>(sitting: &Sitting, name: &str) -> Vec<T> {
     sitting.deadlines.get(name).and_then(|list| Vec::deserialize(list).ok()).unwrap_or_default()
+}
+
+/// Sorts dates by day and name. Of those that agree in both, the first is kept.
+pub(crate) fn in_date_order(dates: impl IntoIterator<Item = NamedDay>) -> Vec<NamedDay> {
+    let sorted =
+        dates.into_iter().sorted_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
+    sorted.dedup_by(|one, other| one.on == other.on && one.name == other.name).collect()
 }

@@ -1,6 +1,7 @@
 //! The agenda of a sitting as a page to print.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
+use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::rulebook::Policy;
@@ -66,7 +67,7 @@ pub fn opened(
     let when = [Some(day), hours, sitting.location.clone()];
     document
         .heading(1, format!("{panel}: {}", kind.to_lowercase()))
-        .paragraph(when.into_iter().flatten().collect::<Vec<_>>().join(", "));
+        .paragraph(when.into_iter().flatten().join(", "));
     document
 }
 

@@ -5,7 +5,7 @@ use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::admits;
-use permanence_http::values::{Reason, code, time};
+use permanence_http::values::{Reason, optional_code, time};
 use permanence_http::{Changes, Clearable, IfMatch, Json, Patch, Path, Reply, Routes, Tagged};
 
 use super::changes::SittingChanges;
@@ -103,6 +103,7 @@ impl SittingUpdate {
             |pointer: &str, patch: Patch<String>| -> Reply<Option<Option<chrono::NaiveTime>>> {
                 patch.into_change().map(|text| time(pointer, text.as_ref())).transpose()
             };
+        let role = |text: Option<String>| optional_code("/chairRole", text.as_ref());
         Ok(SittingChanges {
             held_on: self.held_on,
             starts_at: hour("/startTime", self.start_time)?,
@@ -110,11 +111,7 @@ impl SittingUpdate {
             capacity: self.capacity.into_change(),
             slot_minutes: self.slot_minutes.into_change(),
             sessions: settings(&self.sessions)?,
-            chair_role: self
-                .chair_role
-                .into_change()
-                .map(|text| text.map(|text| code("/chairRole", &text)).transpose())
-                .transpose()?,
+            chair_role: self.chair_role.into_change().map(role).transpose()?,
             location: self.location.into_change(),
             cancelled: self.status.is_some(),
             reason: self.reason,

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use itertools::Itertools as _;
 use permanence_core::case::{EXTERNAL_REFS, external_refs_in};
 use regex::Regex;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -20,7 +21,7 @@ static SYSTEM: LazyLock<Regex> =
 
 // Records contain this type, so it cannot use `#[dto(both)]`, which needs the HTTP crate.
 /// The id of a record in another system.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Validate)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema, Validate)]
 #[serde(deny_unknown_fields, remote = "Self", expecting = "an object")]
 pub struct ExternalRef {
     /// Code of the other system, chosen by the council.
@@ -46,7 +47,8 @@ impl<'de> Deserialize<'de> for ExternalRef {
 }
 
 /// A kind of record that has ids in other systems. The same id can belong to one record of each kind.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum ReferredKind {
     Case,
     Person,
@@ -59,13 +61,7 @@ impl ReferredKind {
     /// Code, as in the database.
     #[must_use]
     pub fn as_str(self) -> &'static str {
-        match self {
-            Self::Case => "case",
-            Self::Person => "person",
-            Self::Booking => "booking",
-            Self::Paper => "paper",
-            Self::Action => "action",
-        }
+        self.into()
     }
 }
 
@@ -91,13 +87,7 @@ pub fn set_refs(details: &mut Value, refs: Vec<ExternalRef>) {
 /// The ids without repetitions, in their order.
 #[must_use]
 pub fn distinct(refs: Vec<ExternalRef>) -> Vec<ExternalRef> {
-    let mut kept: Vec<ExternalRef> = Vec::with_capacity(refs.len());
-    for one in refs {
-        if !kept.contains(&one) {
-            kept.push(one);
-        }
-    }
-    kept
+    refs.into_iter().unique().collect()
 }
 
 /// These ids and one more.
