@@ -7,7 +7,6 @@ pub mod attendance;
 pub mod bookings;
 pub mod bulk;
 pub mod calendars;
-pub mod days;
 pub mod decisions;
 pub mod due_work;
 pub mod duties;
@@ -22,6 +21,9 @@ pub mod papers;
 pub mod people;
 pub mod posts;
 pub(crate) mod refusal;
+mod released;
 pub mod sittings;
 pub mod tasks;
 pub(crate) mod views;
+
+pub use released::days;

@@ -55,7 +55,7 @@ pub(super) struct Overview {
 }
 
 pub(super) struct PanelRecords {
-    pub bookings: Vec<bookings::Listed>,
+    pub bookings: Vec<bookings::DatedBooking>,
     pub decisions: Vec<Decision>,
     pub tasks: Vec<FollowUp>,
     pub names: Names,
@@ -117,7 +117,7 @@ async fn panel_records(
     today: NaiveDate,
 ) -> Result<PanelRecords, ServiceError> {
     let filter = BookingFilter { case_id: Some(id), ..BookingFilter::default() };
-    let (bookings, _) = bookings::list(context, filter, None, MAX_ENTRIES).await?;
+    let (bookings, _) = bookings::list_dated(context, filter, None, MAX_ENTRIES).await?;
     let filter = DecisionFilter { case_id: Some(id), ..DecisionFilter::default() };
     let (decisions, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
     let filter = FollowUpFilter { case_id: Some(id), today, ..FollowUpFilter::default() };

@@ -246,5 +246,5 @@ async fn record_attendance(
     let list = body.0.read()?;
     let context = who.context()?;
     let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
-    Ok(SittingDetail::tagged(&attended))
+    SittingDetail::tagged(&context, &attended).await
 }

@@ -22,7 +22,6 @@ use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
 use crate::members::store::panel_member_get;
-use crate::minutes::service::with_draft;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -64,8 +63,6 @@ pub struct Attended {
     pub names: HashMap<AttendanceId, String>,
     /// The bookings whose parts the caller may see.
     pub visible: Visible,
-    /// The sitting, if its minutes have a draft.
-    pub(crate) drafts: Vec<SittingId>,
 }
 
 impl Attended {
@@ -80,8 +77,7 @@ impl Attended {
         let read =
             async |conn: &mut Conn| Visible::of(conn, &context.caller, bookings, &attendance).await;
         let visible = context.services.store.read(read).await?;
-        let drafts = with_draft(context, std::slice::from_ref(&sitting)).await?;
-        Ok(Self { sitting, attendance, quorum, items, names, visible, drafts })
+        Ok(Self { sitting, attendance, quorum, items, names, visible })
     }
 }
 

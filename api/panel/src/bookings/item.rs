@@ -32,6 +32,8 @@ use crate::sittings::chair::chair_role;
 use crate::sittings::record::{Sitting, SittingSession, SittingStatus};
 use crate::sittings::store::sitting_get;
 
+pub use crate::released::chaired_by;
+
 #[derive(Debug, Clone)]
 pub struct Item {
     pub booking: Booking,
@@ -232,12 +234,6 @@ impl Item {
                 ]))
             })
     }
-}
-
-/// The role that chaired a sitting, or one of its sessions.
-#[must_use]
-pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
-    sitting.chaired_by(session)
 }
 
 fn document(paper: &Paper, policy: &Policy) -> FactValue {

@@ -94,17 +94,6 @@ impl Item {
         Ok(judgement.with_deadline_of(later.judgement(context, as_of).await?))
     }
 
-    /// Assesses the item, and also returns the answer of the routing rules.
-    pub async fn judge_with_route(
-        &self,
-        context: &CouncilContext,
-        as_of: NaiveDate,
-    ) -> Result<(Judgement, Answer), ServiceError> {
-        let judgement = self.judge(context, as_of).await?;
-        let routing = judgement.routing.clone();
-        Ok((judgement, routing))
-    }
-
     /// Asks the policy about the item.
     async fn ask(
         &self,

@@ -30,46 +30,48 @@ use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
 
+pub use crate::released::list_bookings as list;
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct Listed {
     pub booking: Booking,
     pub decision_id: Option<DecisionId>,
-    pub(crate) held_on: NaiveDate,
+}
+
+/// A booking with its decision and the day of its sitting.
+#[derive(Debug)]
+pub struct DatedBooking {
+    pub booking: Booking,
+    pub decision_id: Option<DecisionId>,
+    pub held_on: NaiveDate,
 }
 
 /// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
-pub async fn list(
+pub async fn list_dated(
     context: &CouncilContext,
     filter: BookingFilter,
     after: Option<BookingId>,
     limit: u16,
-) -> Result<(Vec<Listed>, Option<BookingId>), ServiceError> {
+) -> Result<(Vec<DatedBooking>, Option<BookingId>), ServiceError> {
     catch_up(context, About::Bookings(&filter), Extent::Status).await?;
     let work = context.work();
     work.list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
         let bookings = booking_list(conn, council, scope, &filter, after, one_more(limit)).await?;
         let (bookings, next) = page(bookings, limit, |booking| booking.id);
-        Ok::<_, StoreError>((listed(conn, council, bookings).await?, next))
+        let mut decisions = decisions_of(conn, council, &bookings).await?;
+        let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
+        let days = sitting_days(conn, council, &sittings).await?;
+        let dated = |booking: Booking| {
+            let (held_on, _) = *days
+                .get(&booking.sitting_id)
+                .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
+            Ok(DatedBooking { decision_id: decisions.remove(&booking.id), held_on, booking })
+        };
+        let dated: Result<Vec<_>, StoreError> = bookings.into_iter().map(dated).collect();
+        dated.map(|dated| (dated, next))
     })
     .await
-}
-
-async fn listed(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    bookings: Vec<Booking>,
-) -> Result<Vec<Listed>, StoreError> {
-    let mut decisions = decisions_of(conn, council, &bookings).await?;
-    let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
-    let days = sitting_days(conn, council, &sittings).await?;
-    let listed = |booking: Booking| {
-        let (held_on, _) = *days
-            .get(&booking.sitting_id)
-            .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
-        Ok(Listed { decision_id: decisions.remove(&booking.id), held_on, booking })
-    };
-    bookings.into_iter().map(listed).collect()
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -128,11 +130,7 @@ pub async fn agenda(
         let worker = item.child.case.social_worker.as_deref();
         entries.push(AgendaItem {
             number,
-            listed: Listed {
-                booking: item.booking.clone(),
-                decision_id: item.decision_id,
-                held_on: sitting.held_on,
-            },
+            listed: Listed { booking: item.booking.clone(), decision_id: item.decision_id },
             case: item.child.case.clone(),
             papers: received.iter().map(|paper| paper.document.clone()).collect(),
             unconfirmed: unconfirmed(&received),

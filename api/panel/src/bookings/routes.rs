@@ -16,7 +16,7 @@ use permanence_store::ids::BookingId;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::lists::Listed;
+use super::lists::DatedBooking;
 use super::record::{BookingFilter, BookingStatus};
 use super::service::NewBooking;
 use super::views::{BookingSummary, BookingView};
@@ -176,9 +176,9 @@ async fn list_bookings(
         request_type: named.codes("requestType", &query.request_type, "request_types"),
     };
     named.check()?;
-    let (found, next) = lists::list(&context, filter, after, query.limit).await?;
+    let (found, next) = lists::list_dated(&context, filter, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.booking.case_id), [], []).await?;
-    let view = |listed: &Listed| {
+    let view = |listed: &DatedBooking| {
         let case = names.case(listed.booking.case_id);
         BookingSummary::new(listed, case, context.services.today())
     };

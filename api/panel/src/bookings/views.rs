@@ -23,7 +23,7 @@ use uuid::Uuid;
 
 use super::adjournment::{Adjournment, adjournments};
 use super::judgement::ChecklistEntry;
-use super::lists::Listed;
+use super::lists::DatedBooking;
 use super::moves::Target;
 use super::offers::{Check, has_begun, takes_advice, takes_recommendation, withdrawn};
 use super::record::{Booking, BookingStatus};
@@ -248,8 +248,8 @@ pub struct BookingView {
 }
 
 impl BookingSummary {
-    pub fn new(listed: &Listed, case: Option<&Case>, today: NaiveDate) -> Self {
-        let Listed { booking, decision_id, held_on } = listed;
+    pub fn new(listed: &DatedBooking, case: Option<&Case>, today: NaiveDate) -> Self {
+        let DatedBooking { booking, decision_id, held_on } = listed;
         Self {
             id: booking.id.into(),
             case_id: booking.case_id.into(),
@@ -324,7 +324,7 @@ impl From<&Judged> for BookingView {
         let today = judgement.as_of;
         let (case, held_on) = (Some(&item.child.case), item.sitting.held_on);
         let listed =
-            Listed { booking: item.booking.clone(), decision_id: item.decision_id, held_on };
+            DatedBooking { booking: item.booking.clone(), decision_id: item.decision_id, held_on };
         let operations = operations(&item.booking, case, (held_on, today), item.awaited.is_some());
         let entry = |entry| ChecklistEntryView::new(entry, judged);
         let notice = |notice| FollowUpView::new(notice, today).about(&item.child.case);

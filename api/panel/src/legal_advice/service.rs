@@ -20,6 +20,8 @@ use crate::minutes::service::Shown;
 use crate::posts::service::Posts;
 use crate::sittings::page::date_text;
 
+pub use crate::released::list_legal_advice as list;
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewAdvice {
     /// Role that gave the advice.
@@ -53,19 +55,7 @@ pub async fn record(
     .await
 }
 
-/// Lists the legal advice on an item, with its privileged text. Also returns the cursor of the next page, if there is
-/// one.
-pub async fn list(
-    context: &CouncilContext,
-    id: BookingId,
-    after: Option<LegalAdviceId>,
-    limit: u16,
-) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
-    let (_, advice, next) = list_with_case(context, id, after, limit).await?;
-    Ok((advice, next))
-}
-
-/// The same with the case of the item.
+/// Returns the case of an item, a page of its legal advice with the privileged text, and the cursor of the next page.
 pub(crate) async fn list_with_case(
     context: &CouncilContext,
     id: BookingId,

@@ -11,6 +11,8 @@ use permanence_store::{Conn, Document, StoreError, load, row};
 
 use super::record::{Paper, PaperDetails};
 
+pub use crate::released::store::paper_list_for_bookings;
+
 row! {
     Paper in paperwork {
         key { id }
@@ -53,26 +55,4 @@ pub(super) async fn paper_list_of_case(
         .filter(paperwork::council.eq(council.as_str()))
         .filter(paperwork::case_id.eq(case_id));
     load!(conn, own.select(Paper::as_select()))
-}
-
-/// Lists all papers of several bookings, grouped by booking.
-pub async fn paper_list_for_bookings(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    bookings: &[BookingId],
-) -> Result<Vec<Paper>, StoreError> {
-    let mut papers = Vec::new();
-    for chunk in bookings.chunks(1_000) {
-        let rows: Vec<Paper> = load!(
-            conn,
-            paperwork::table
-                .filter(paperwork::council.eq(council.as_str()))
-                .filter(paperwork::booking_id.eq_any(chunk))
-                .filter(paperwork::withdrawn_on.is_null())
-                .order((paperwork::booking_id.asc(), paperwork::id.asc()))
-                .select(Paper::as_select())
-        )?;
-        papers.extend(rows);
-    }
-    Ok(papers)
 }

@@ -10,29 +10,22 @@ use super::record::Person;
 use super::service::{NewPerson, PersonChanges, create, update};
 use super::store::person_list_known;
 
+pub use crate::released::put_person as put;
+
 /// Reads a person by their id in another system.
 pub async fn get(context: &CouncilContext, key: &ExternalRef) -> Result<Person, ServiceError> {
     let id = find(&context.services, &context.caller, ReferredKind::Person, key).await?;
     super::service::get(context, id.ok_or(ServiceError::NotFound)?).await
 }
 
-/// Creates a person with this id in another system, or updates the one who has it. Members that are `None` keep their value.
+/// Creates a person with this id in another system, or updates the one who has it. Members that are `None` keep their value,
+/// unless `cleared` has their name in the API.
 ///
 /// A person without an id in that system gets it if they have the reference.
 ///
 /// # Errors
 /// As for [`create`] and [`update`]; [`ServiceError::Stale`] if the request names a version of a person who does not exist.
-pub async fn put(
-    context: &CouncilContext,
-    key: &ExternalRef,
-    admits: Option<Admits>,
-    new: NewPerson,
-) -> Result<Person, ServiceError> {
-    put_clearing(context, key, admits, new, &[]).await
-}
-
-/// Like [`put`], and clears the members with these names in the API.
-pub(super) async fn put_clearing(
+pub(crate) async fn put_clearing(
     context: &CouncilContext,
     key: &ExternalRef,
     admits: Option<Admits>,

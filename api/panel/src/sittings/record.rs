@@ -2,11 +2,12 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_core::panel::Apology;
 pub use permanence_core::panel::{SittingSession, SittingStatus};
 use permanence_store::ids::SittingId;
 
 pub use permanence_service::records::Sitting;
+
+pub use crate::released::apologies;
 
 /// Filter for a list of sittings; an empty member does not restrict the list.
 #[derive(Debug, Clone, Default)]
@@ -22,11 +23,6 @@ impl SittingFilter {
     pub(crate) fn scheduled_after(day: NaiveDate, panel: Option<Code>) -> Self {
         Self { from: day.succ_opt(), to: None, panel, status: vec![SittingStatus::Scheduled] }
     }
-}
-
-#[must_use]
-pub fn apologies(sitting: &Sitting) -> Vec<Apology> {
-    sitting.apologies()
 }
 
 #[derive(Debug, Clone, Copy)]

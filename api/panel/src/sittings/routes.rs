@@ -251,7 +251,7 @@ async fn get_sitting(
     let mut attended = attendance::of_sitting(&context, path.sitting_id.into()).await?;
     SittingTexts::of(&context).await?.limit_sitting(&mut attended.sitting);
     add_to_sittings(&context, std::slice::from_mut(&mut attended.sitting)).await?;
-    Ok(SittingDetail::tagged(&attended))
+    SittingDetail::tagged(&context, &attended).await
 }
 
 /// Get a sitting's agenda
@@ -269,15 +269,16 @@ async fn get_agenda(
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     let status = vec![BookingStatus::RemovedFromList];
     let filter = BookingFilter { sitting_id: Some(sitting.id), status, ..BookingFilter::default() };
-    let (removed, _) = lists::list(&context, filter, None, 200).await?;
+    let (removed, _) = lists::list_dated(&context, filter, None, 200).await?;
     let names = Names::load(&context, removed.iter().map(|it| it.booking.case_id), [], []).await?;
     let (drafts, today) =
         (with_draft(&context, std::slice::from_ref(&sitting)).await?, context.services.today());
     let summary =
-        |it: &lists::Listed| BookingSummary::new(it, names.case(it.booking.case_id), today);
+        |it: &lists::DatedBooking| BookingSummary::new(it, names.case(it.booking.case_id), today);
+    let entry = |item| AgendaEntry::new(item, sitting.held_on, today);
     let agenda = Agenda {
         sitting: SittingView::new(&sitting, &drafts),
-        entries: entries.iter().map(|item| AgendaEntry::new(item, today)).collect(),
+        entries: entries.iter().map(entry).collect(),
         removed: removed.iter().map(summary).collect(),
         complete: lists::is_complete(&context, sitting.id).await?,
     };

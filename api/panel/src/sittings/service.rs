@@ -1,7 +1,6 @@
-//! Reading sittings, and finding a panel's next ones.
+//! Reading sittings.
 
 use chrono::NaiveDate;
-use permanence_core::Code;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 
@@ -9,6 +8,8 @@ use super::record::{Sitting, SittingFilter, SittingPage};
 use super::store::{sitting_get, sitting_list};
 
 pub use permanence_service::Admits;
+
+pub use crate::released::days_after;
 
 pub async fn get(context: &CouncilContext, id: SittingId) -> Result<Sitting, ServiceError> {
     let found = context.read(async |conn, council| sitting_get(conn, council, id).await);
@@ -29,18 +30,4 @@ pub async fn list(
         sitting_list(conn, &caller.council, &filter, page).await
     });
     page.await
-}
-
-/// Returns the dates of a panel's scheduled sittings after a day, at most 50.
-pub async fn days_after(
-    context: &CouncilContext,
-    panel: &Code,
-    day: NaiveDate,
-) -> Result<Vec<NaiveDate>, ServiceError> {
-    let filter = SittingFilter::scheduled_after(day, Some(panel.clone()));
-    let (sittings, _) = list(context, filter, false, None, 50).await?;
-    let mut days: Vec<NaiveDate> = sittings.iter().map(|sitting| sitting.held_on).collect();
-    // A panel can sit twice on one day.
-    days.dedup();
-    Ok(days)
 }

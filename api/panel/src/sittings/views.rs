@@ -5,9 +5,9 @@ use permanence_api_macros::dto;
 use permanence_core::contract::NamedDay;
 use permanence_core::{Code, Finding};
 use permanence_http::values::{texts, time_text};
-use permanence_http::{About, NotOffered, Operations, Tagged, UnofferedOperation};
-use permanence_service::ServiceError;
+use permanence_http::{About, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
 use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 use uuid::Uuid;
 
@@ -22,7 +22,7 @@ use crate::attendance::service as attendance;
 use crate::bookings::lists::AgendaItem;
 use crate::bookings::record::BookingStatus;
 use crate::bookings::views::{BookingSummary, operations as booking_operations};
-use crate::minutes::service::already_drafted;
+use crate::minutes::service::{already_drafted, with_draft};
 use crate::papers::views::PaperView;
 use crate::views::{NamedDayView, QuorumView};
 
@@ -301,14 +301,18 @@ fn operations(status: SittingStatus, has_draft: bool) -> Operations {
 
 impl SittingDetail {
     /// The sitting, without the parts that belong to cases outside the caller's scope.
-    pub fn tagged(attended: &attendance::Attended) -> About<Tagged<Self>> {
+    pub async fn tagged(
+        context: &CouncilContext,
+        attended: &attendance::Attended,
+    ) -> Reply<About<Tagged<Self>>> {
+        let drafts = with_draft(context, std::slice::from_ref(&attended.sitting)).await?;
         let visible = &attended.visible;
         let entries =
             attended.attendance.iter().filter_map(|entry| entry.limited_to(|id| visible.has(id)));
         let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
         let named = attended.attendance.iter().flat_map(Attendance::bookings);
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
-        let sitting = SittingView::new(&attended.sitting, &attended.drafts);
+        let sitting = SittingView::new(&attended.sitting, &drafts);
         let detail = Self {
             not_offered: sitting.operations.not_offered(),
             sitting,
@@ -324,12 +328,12 @@ impl SittingDetail {
                 .collect(),
         };
         let cases = bookings.filter_map(|id| visible.case_of(id));
-        About::cases(cases, Tagged::computed(detail, attended.sitting.version))
+        Ok(About::cases(cases, Tagged::computed(detail, attended.sitting.version)))
     }
 }
 
 impl AgendaEntry {
-    pub(crate) fn new(item: &AgendaItem, today: NaiveDate) -> Self {
+    pub(crate) fn new(item: &AgendaItem, held_on: NaiveDate, today: NaiveDate) -> Self {
         let (listed, case) = (&item.listed, &item.case);
         let booking = &listed.booking;
         let decided = booking.status == BookingStatus::Decided;
@@ -354,7 +358,7 @@ impl AgendaEntry {
             request_type: booking.request_type.to_string(),
             outcome: booking.status_reason.clone().filter(|_| decided),
             decision_id: listed.decision_id.map(Uuid::from),
-            operations: booking_operations(booking, Some(case), (listed.held_on, today), false),
+            operations: booking_operations(booking, Some(case), (held_on, today), false),
             paper_details: submitted.map(|paper| PaperView::new(paper, booking)).collect(),
         }
     }

@@ -10,14 +10,10 @@ use permanence_store::ids::SittingId;
 
 use super::record::SittingStatus;
 use super::store::sitting_get_locked_in_txn;
-use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 pub use permanence_core::panel::WAITING;
 
-#[must_use]
-pub fn is_waiting(booking: &Booking) -> bool {
-    booking.is_waiting()
-}
+pub use crate::released::is_waiting;
 
 /// Gives the free places of a sitting to the bookings on its waiting list.
 pub(crate) async fn fill_places_in_txn(

@@ -1,0 +1,100 @@
+//! Functions that the server no longer uses. Each is re-exported at its released path.
+
+pub mod days;
+pub(crate) mod store;
+
+use chrono::NaiveDate;
+use permanence_core::panel::Apology;
+use permanence_core::{Answer, Code};
+use permanence_service::external::record::ExternalRef;
+use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::ids::{BookingId, LegalAdviceId};
+
+use crate::bookings::item::Item;
+use crate::bookings::judgement::Judgement;
+use crate::bookings::lists::{DatedBooking, Listed, list_dated};
+use crate::bookings::record::{Booking, BookingFilter};
+use crate::legal_advice::record::LegalAdvice;
+use crate::legal_advice::service::list_with_case;
+use crate::people::external::put_clearing;
+use crate::people::record::Person;
+use crate::people::service::NewPerson;
+use crate::sittings;
+use crate::sittings::record::{Sitting, SittingFilter};
+
+/// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
+pub async fn list_bookings(
+    context: &CouncilContext,
+    filter: BookingFilter,
+    after: Option<BookingId>,
+    limit: u16,
+) -> Result<(Vec<Listed>, Option<BookingId>), ServiceError> {
+    let (found, next) = list_dated(context, filter, after, limit).await?;
+    let listed = |DatedBooking { booking, decision_id, .. }| Listed { booking, decision_id };
+    Ok((found.into_iter().map(listed).collect(), next))
+}
+
+/// The role that chaired a sitting, or one of its sessions.
+#[must_use]
+pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
+    sitting.chaired_by(session)
+}
+
+impl Item {
+    /// Assesses the item, and also returns the answer of the routing rules.
+    pub async fn judge_with_route(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+    ) -> Result<(Judgement, Answer), ServiceError> {
+        let judgement = self.judge(context, as_of).await?;
+        let routing = judgement.routing.clone();
+        Ok((judgement, routing))
+    }
+}
+
+#[must_use]
+pub fn apologies(sitting: &Sitting) -> Vec<Apology> {
+    sitting.apologies()
+}
+
+#[must_use]
+pub fn is_waiting(booking: &Booking) -> bool {
+    booking.is_waiting()
+}
+
+/// Returns the dates of a panel's scheduled sittings after a day, at most 50.
+pub async fn days_after(
+    context: &CouncilContext,
+    panel: &Code,
+    day: NaiveDate,
+) -> Result<Vec<NaiveDate>, ServiceError> {
+    let filter = SittingFilter::scheduled_after(day, Some(panel.clone()));
+    let (sittings, _) = sittings::service::list(context, filter, false, None, 50).await?;
+    let mut days: Vec<NaiveDate> = sittings.iter().map(|sitting| sitting.held_on).collect();
+    // A panel can sit twice on one day.
+    days.dedup();
+    Ok(days)
+}
+
+/// Lists the legal advice on an item, with its privileged text. Also returns the cursor of the next page, if there is
+/// one.
+pub async fn list_legal_advice(
+    context: &CouncilContext,
+    id: BookingId,
+    after: Option<LegalAdviceId>,
+    limit: u16,
+) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
+    let (_, advice, next) = list_with_case(context, id, after, limit).await?;
+    Ok((advice, next))
+}
+
+/// Creates a person with this id in another system, or updates the one who has it. Members that are `None` keep their value.
+pub async fn put_person(
+    context: &CouncilContext,
+    key: &ExternalRef,
+    admits: Option<Admits>,
+    new: NewPerson,
+) -> Result<Person, ServiceError> {
+    put_clearing(context, key, admits, new, &[]).await
+}
