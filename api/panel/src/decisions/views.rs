@@ -34,7 +34,7 @@ pub enum Consensus {
 }
 
 /// A member's view on a booking.
-#[dto(both)]
+#[dto(both, from(view: &MemberView))]
 pub struct MemberViewRecord {
     /// Role of the member.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
@@ -73,7 +73,7 @@ pub struct ActionSet {
 }
 
 /// The policy and plugin that assessed a decision.
-#[dto]
+#[dto(from(decision: &Decision))]
 pub struct JudgedBy {
     /// Edition of the policy.
     #[rule(len(1, 80))]
@@ -82,6 +82,7 @@ pub struct JudgedBy {
     /// Id of the council's plugin.
     #[rule(len(1, 200))]
     #[schema(example = "anytown")]
+    #[value(decision.plugin_id.clone())]
     pub plugin: String,
     /// Version of the plugin.
     #[rule(len(1, 80))]
@@ -102,7 +103,7 @@ pub struct JudgedBy {
 }
 
 /// A decision in a list.
-#[dto]
+#[dto(from(decision: &Decision, case: Option<&Case>))]
 pub struct DecisionSummary {
     /// Unique id.
     pub id: Uuid,
@@ -116,6 +117,7 @@ pub struct DecisionSummary {
     pub kind: DecisionKind,
     /// Whether it was imported as history. It then has no booking, sitting or follow-ups, and no rule checked it.
     #[schema(example = false)]
+    #[value(is_history(decision))]
     pub history: bool,
     /// Outcome.
     #[rule(len(1, 80))]
@@ -131,16 +133,21 @@ pub struct DecisionSummary {
     /// The posts that decided or ratified, if another user recorded it on their behalf.
     #[rule(items(0, 2))]
     #[schema(example = json!([]))]
+    #[value(OnBehalfView::all_in(&decision.details))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Status of the ratification of a decision made outside panel; null if the policy requires none.
+    #[value(Ratification::of(decision).map(|it| it.state.into()))]
     pub ratification_status: Option<RatificationStatus>,
     /// Status of the decision.
+    #[value(decision.status())]
     pub status: DecisionStatus,
     /// The child.
+    #[value(case.map(ChildName::from))]
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["withdrawDecision"]))]
+    #[value(operations(decision))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
@@ -248,34 +255,6 @@ pub struct DecisionView {
     pub created_at: DateTime<Utc>,
 }
 
-impl From<&MemberView> for MemberViewRecord {
-    fn from(view: &MemberView) -> Self {
-        Self { role: view.role.to_string(), view: view.view.clone(), dissents: view.dissents }
-    }
-}
-
-impl DecisionSummary {
-    pub fn new(decision: &Decision, case: Option<&Case>) -> Self {
-        Self {
-            id: decision.id.into(),
-            case_id: decision.case_id.into(),
-            booking_id: decision.booking_id.map(Uuid::from),
-            sitting_id: decision.sitting_id.map(Uuid::from),
-            kind: decision.kind,
-            history: is_history(decision),
-            outcome: decision.outcome.to_string(),
-            decided_by: decision.decided_by.clone(),
-            decided_on: decision.decided_on,
-            on_behalf: OnBehalfView::all_in(&decision.details),
-            ratification_status: Ratification::of(decision).map(|it| it.state.into()),
-            status: decision.status(),
-            child: case.map(ChildName::from),
-            operations: operations(decision),
-            created_at: decision.created_at,
-        }
-    }
-}
-
 fn operations(decision: &Decision) -> Operations {
     let in_force = decision.allows(DecisionMove::Withdraw);
     let is_panels = matches!(decision.kind, DecisionKind::Panel | DecisionKind::Chair);
@@ -295,6 +274,7 @@ impl DecisionView {
     pub(crate) fn new(decided: &Decided, today: NaiveDate) -> Self {
         let decision = &decided.decision;
         let details = decision.details();
+        let follow_up = |one| FollowUpView::new(one, today).about(&decided.case);
         Self {
             id: decision.id.into(),
             case_id: decision.case_id.into(),
@@ -321,15 +301,8 @@ impl DecisionView {
             findings: serde_json::from_value(decision.findings.clone()).unwrap_or_default(),
             facts: details.facts,
             results: details.results.unwrap_or_default(),
-            judged_by: JudgedBy {
-                edition: decision.edition.clone(),
-                plugin: decision.plugin_id.clone(),
-                plugin_version: decision.plugin_version.clone(),
-                plugin_digest: decision.plugin_digest.clone(),
-                operation: decision.operation.clone(),
-                request_hash: decision.request_hash.clone(),
-            },
-            ratification: RatificationView::of(decision),
+            judged_by: decision.into(),
+            ratification: Ratification::of(decision).map(|it| RatificationView::new(&it, decision)),
             ratifies: details.ratifies.map(Uuid::from),
             status: decision.status(),
             withdrawal: WithdrawalView::of(decision),
@@ -344,11 +317,7 @@ impl DecisionView {
             child: ChildName::from(&decided.case),
             case_note: None,
             operations: operations(decision),
-            follow_ups: decided
-                .follow_ups
-                .iter()
-                .map(|one| FollowUpView::new(one, today).about(&decided.case))
-                .collect(),
+            follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
             created_at: decision.created_at,
         }
     }

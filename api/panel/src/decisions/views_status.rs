@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
-use permanence_http::values::texts;
 use uuid::Uuid;
 
 use super::ratification::{Ratification, RatificationState};
@@ -22,13 +21,15 @@ pub enum RatificationStatus {
 }
 
 /// The required ratification of a decision made outside panel.
-#[dto]
+#[dto(from(ratification: &Ratification, decision: &Decision))]
 pub struct RatificationView {
     /// Status of the ratification.
+    #[value(ratification.state.into())]
     pub status: RatificationStatus,
     /// The panel that ratifies; null for a decision that was recorded without one.
     #[rule(len(1, 80))]
     #[schema(example = "permanence_panel")]
+    #[value(decision.details().panel.map(String::from))]
     pub panel: Option<String>,
     /// Date of the sitting at which the policy requires ratification; null if it gives none, or none is called yet.
     #[schema(example = "2026-03-25")]
@@ -41,10 +42,12 @@ pub struct RatificationView {
     pub decision_id: Option<Uuid>,
     /// Date of ratification.
     #[schema(example = "2026-03-25")]
+    #[value(decision.ratified_on)]
     pub ratified_on: Option<NaiveDate>,
     /// Role that ratified the decision, or `panel`.
     #[rule(len(1, 80))]
     #[schema(example = "panel")]
+    #[value(decision.ratified_by.clone())]
     pub ratified_by: Option<String>,
 }
 
@@ -92,21 +95,6 @@ impl WithdrawalView {
             withdrawn_on: decision.withdrawn_on?,
             reason: withdrawal.reason,
             corrected_by: withdrawal.corrected_by.map(Uuid::from),
-        })
-    }
-}
-
-impl RatificationView {
-    pub(super) fn of(decision: &Decision) -> Option<Self> {
-        let ratification = Ratification::of(decision)?;
-        Some(Self {
-            status: ratification.state.into(),
-            panel: decision.details().panel.map(String::from),
-            due_on: ratification.due_on,
-            clauses: texts(&ratification.clauses),
-            decision_id: ratification.decision_id.map(Uuid::from),
-            ratified_on: decision.ratified_on,
-            ratified_by: decision.ratified_by.clone(),
         })
     }
 }

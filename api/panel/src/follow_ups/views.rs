@@ -6,7 +6,6 @@ use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
 use permanence_core::contract::code::{MINUTES, RATIFY};
 use permanence_core::life_cycle::FollowUpMove;
-use permanence_http::values::texts;
 use permanence_http::{ETag, Operations};
 use permanence_service::rights::Right;
 use serde_json::Value;
@@ -24,7 +23,7 @@ use crate::posts::views::OnBehalfView;
 pub use permanence_core::panel::FollowUpStatus;
 
 /// A follow-up of a decision, an action on its own, or a notice.
-#[dto]
+#[dto(from(follow_up: &FollowUp, today: NaiveDate))]
 pub struct FollowUpView {
     /// Unique id.
     pub id: Uuid,
@@ -50,6 +49,7 @@ pub struct FollowUpView {
     #[schema(example = "2026-04-01")]
     pub due_on: Option<NaiveDate>,
     /// Status today.
+    #[value(follow_up.status_on(today))]
     pub status: FollowUpStatus,
     /// Date of completion.
     pub completed_on: Option<NaiveDate>,
@@ -60,6 +60,7 @@ pub struct FollowUpView {
     /// The responsible post, if a user who does not hold it completed the follow-up.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
+    #[value(OnBehalfView::all_in(&follow_up.details))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Clauses that require it.
     #[rule(items(0, 50))]
@@ -70,18 +71,22 @@ pub struct FollowUpView {
     /// Name of that person; null if the follow-up is part of a booking or decision.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
+    #[value(None)]
     pub assignee_name: Option<String>,
     /// Date on which that person or the responsible role is reminded.
     #[schema(example = "2026-03-27")]
     pub remind_on: Option<NaiveDate>,
     /// The child; null if the follow-up is about a sitting.
+    #[value(None)]
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["completeAction"]))]
+    #[value(operations(follow_up))]
     pub operations: Operations,
     /// Further details from the policy, such as recipients or a form.
     #[schema(value_type = Object, example = json!({"recipients": ["social_worker"]}))]
+    #[value(public_details(follow_up))]
     pub details: Value,
     /// Note added at completion.
     #[rule(len(1, 2000))]
@@ -92,48 +97,13 @@ pub struct FollowUpView {
     /// Version, to send as `If-Match` when changing the follow-up.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
+    #[value(ETag::version(follow_up.version).as_str().to_owned())]
     pub etag: String,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
 }
 
 impl FollowUpView {
-    /// Builds the view of a follow-up with its status on a day.
-    pub fn new(follow_up: &FollowUp, today: NaiveDate) -> Self {
-        let mut details = OnBehalf::left_out_of(&follow_up.details);
-        if let Some(members) = details.as_object_mut() {
-            members.retain(|name, _| {
-                ![IMPORTED_ROW, ISSUED_DIGEST, ABOUT_CARERS, JOINT_DIGEST].contains(&name.as_str())
-            });
-        }
-        Self {
-            id: follow_up.id.into(),
-            kind: follow_up.kind,
-            code: follow_up.code.to_string(),
-            case_id: follow_up.case_id.map(Uuid::from),
-            booking_id: follow_up.booking_id.map(Uuid::from),
-            sitting_id: follow_up.sitting_id.map(Uuid::from),
-            decision_id: follow_up.decision_id.map(Uuid::from),
-            responsible_role: follow_up.responsible_role.as_ref().map(ToString::to_string),
-            due_on: follow_up.due_on,
-            status: follow_up.status_on(today),
-            completed_on: follow_up.completed_on,
-            completed_by: follow_up.completed_by.clone(),
-            clauses: texts(&follow_up.clauses),
-            assignee_id: follow_up.assignee_id.map(Uuid::from),
-            assignee_name: None,
-            remind_on: follow_up.remind_on,
-            child: None,
-            operations: operations(follow_up),
-            details,
-            on_behalf: OnBehalfView::all_in(&follow_up.details),
-            note: follow_up.note.clone(),
-            created_at: follow_up.created_at,
-            etag: ETag::version(follow_up.version).as_str().to_owned(),
-            updated_at: follow_up.updated_at,
-        }
-    }
-
     /// Adds the name of the child.
     #[must_use]
     pub(crate) fn about(mut self, case: &Case) -> Self {
@@ -185,4 +155,14 @@ fn operations(one: &FollowUp) -> Operations {
         ("cancelFollowUp", write, is_open && is_cancellable(one)),
         ("reopenFollowUp", write, can(FollowUpMove::Reopen) && !is_ratification),
     ])
+}
+
+/// The details without the members that only the server reads.
+fn public_details(follow_up: &FollowUp) -> Value {
+    let internal = [IMPORTED_ROW, ISSUED_DIGEST, ABOUT_CARERS, JOINT_DIGEST];
+    let mut details = OnBehalf::left_out_of(&follow_up.details);
+    if let Some(members) = details.as_object_mut() {
+        members.retain(|name, _| !internal.contains(&name.as_str()));
+    }
+    details
 }

@@ -7,7 +7,6 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::InEdition;
 use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
-use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use serde_json::Value;
 
@@ -45,7 +44,7 @@ pub enum FormAbout {
 }
 
 /// Summary of a form.
-#[dto]
+#[dto(from(form: &Form))]
 pub struct FormSummary {
     /// Code.
     #[rule(len(1, 80))]
@@ -64,7 +63,7 @@ pub struct FormSummary {
 }
 
 /// A form.
-#[dto]
+#[dto(from(form: &Form, policy: &Policy))]
 pub struct FormView {
     /// Code.
     #[rule(len(1, 80))]
@@ -83,6 +82,7 @@ pub struct FormView {
     /// The edition that contains it.
     #[rule(len(1, 80))]
     #[schema(example = "1")]
+    #[value(policy.rulebook.edition.id.clone())]
     pub edition: String,
     /// JSON Schema (2020-12) of the `content` of a submission.
     #[schema(value_type = Object, example = json!({
@@ -132,7 +132,7 @@ async fn get_form(
     let mut forms = policy.rulebook.forms.iter();
     let form = forms.find(|form| form.code == *path.form).ok_or_else(Problem::not_found)?;
     let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));
-    Ok(Tagged::with_tag(FormView::of(policy, form), etag))
+    Ok(Tagged::with_tag(FormView::new(form, policy), etag))
 }
 
 impl From<rulebook::About> for FormAbout {
@@ -140,30 +140,6 @@ impl From<rulebook::About> for FormAbout {
         match about {
             rulebook::About::Case => Self::Case,
             rulebook::About::Council => Self::Council,
-        }
-    }
-}
-
-impl From<&Form> for FormSummary {
-    fn from(form: &Form) -> Self {
-        Self {
-            code: form.code.to_string(),
-            title: form.title.clone(),
-            about: form.about.into(),
-            clauses: texts(&form.clauses),
-        }
-    }
-}
-
-impl FormView {
-    fn of(policy: &Policy, form: &Form) -> Self {
-        Self {
-            code: form.code.to_string(),
-            title: form.title.clone(),
-            about: form.about.into(),
-            clauses: texts(&form.clauses),
-            edition: policy.rulebook.edition.id.clone(),
-            schema: Value::Object(form.schema.clone()),
         }
     }
 }

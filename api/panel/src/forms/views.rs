@@ -13,7 +13,7 @@ use super::record::FormSubmission;
 use super::service::CheckedForm;
 
 /// A submitted form.
-#[dto]
+#[dto(from(form: &FormSubmission))]
 pub struct FormSubmissionView {
     /// Id.
     pub id: Uuid,
@@ -35,18 +35,22 @@ pub struct FormSubmissionView {
     /// The edition of the policy that assessed the form.
     #[rule(len(1, 80))]
     #[schema(example = "1")]
+    #[value(form.judged_by.edition.clone())]
     pub edition: String,
     /// The plugin that provides the policy.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
+    #[value(form.judged_by.plugin_id.clone())]
     pub plugin: String,
     /// SHA-256 of the plugin file.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    #[value(form.judged_by.plugin_digest.clone())]
     pub plugin_sha256: String,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateFormSubmission"]))]
+    #[value(Operations::of([("updateFormSubmission", Right::FormsWrite, true)]))]
     pub operations: Operations,
     /// Time of submission.
     pub created_at: DateTime<Utc>,
@@ -55,7 +59,7 @@ pub struct FormSubmissionView {
 }
 
 /// A submitted form with the result of its policy check.
-#[dto]
+#[dto(from(checked: &CheckedForm))]
 pub struct FormSubmissionDetail {
     /// The form.
     pub submission: FormSubmissionView,
@@ -64,7 +68,7 @@ pub struct FormSubmissionDetail {
 }
 
 /// Result of checking a form against the policy.
-#[dto]
+#[dto(from(check: &FormCheck))]
 pub struct FormCheckView {
     /// Date of the evaluation: the day of the last change.
     pub as_of: NaiveDate,
@@ -77,45 +81,9 @@ pub struct FormCheckView {
     pub results: Value,
     /// The clauses behind each result.
     #[schema(value_type = Object, example = json!({"complete": ["ANY-FORM-01"]}))]
+    #[value(serde_json::to_value(&check.because).unwrap_or_default())]
     pub because: Value,
     /// What is missing or wrong, with the clauses that require it; empty if the form meets the policy.
     #[rule(items(0, 1000))]
     pub findings: Vec<Finding>,
-}
-
-impl From<&FormSubmission> for FormSubmissionView {
-    fn from(form: &FormSubmission) -> Self {
-        Self {
-            id: form.id.into(),
-            form: form.form.to_string(),
-            case_id: form.case_id.map(Uuid::from),
-            booking_id: form.booking_id.map(Uuid::from),
-            content: Value::Object(form.content.clone()),
-            submitted_by: form.submitted_by.clone(),
-            edition: form.judged_by.edition.clone(),
-            plugin: form.judged_by.plugin_id.clone(),
-            plugin_sha256: form.judged_by.plugin_digest.clone(),
-            operations: Operations::of([("updateFormSubmission", Right::FormsWrite, true)]),
-            created_at: form.created_at,
-            updated_at: form.updated_at,
-        }
-    }
-}
-
-impl From<&FormCheck> for FormCheckView {
-    fn from(check: &FormCheck) -> Self {
-        Self {
-            as_of: check.as_of,
-            edition: check.edition.clone(),
-            results: Value::Object(check.results.clone()),
-            because: serde_json::to_value(&check.because).unwrap_or_default(),
-            findings: check.findings.clone(),
-        }
-    }
-}
-
-impl From<&CheckedForm> for FormSubmissionDetail {
-    fn from(checked: &CheckedForm) -> Self {
-        Self { submission: (&checked.submission).into(), check: (&checked.check).into() }
-    }
 }

@@ -17,7 +17,7 @@ use crate::follow_ups::distribution::roles_in;
 use crate::posts::views::OnBehalfView;
 
 /// A revision of a sitting's minutes in a list.
-#[dto]
+#[dto(from(minutes: &Minutes, lacks_recipients: bool, has_draft: bool))]
 pub struct MinutesSummary {
     /// Unique id.
     pub id: Uuid,
@@ -38,6 +38,7 @@ pub struct MinutesSummary {
     /// The chair, if another user recorded the approval on their behalf.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
+    #[value(OnBehalfView::all(&minutes.details.on_behalf))]
     pub on_behalf: Vec<OnBehalfView>,
     /// Date on which they were sent.
     #[schema(example = "2026-04-02")]
@@ -45,20 +46,25 @@ pub struct MinutesSummary {
     /// Roles to which they were sent.
     #[rule(items(0, 50))]
     #[schema(example = json!([]))]
+    #[value(texts(&minutes.details.sent_to))]
     pub sent_to: Vec<String>,
     /// Whether legal advice was taken on sending them to a recipient outside the panel; null if it was not stated.
     #[schema(example = false)]
+    #[value(minutes.details.disclosure.legal_advice_taken)]
     pub legal_advice_taken: Option<bool>,
     /// Whether the chair consented to that; null if it was not stated.
     #[schema(example = false)]
+    #[value(minutes.details.disclosure.chair_consent)]
     pub chair_consent: Option<bool>,
     /// Reason for a corrected revision.
     #[rule(len(1, 2000))]
     #[schema(example = "A name was spelt wrong.")]
+    #[value(minutes.details.reason.clone())]
     pub reason: Option<String>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateMinutes"]))]
+    #[value(operations(minutes, lacks_recipients, has_draft))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
@@ -116,7 +122,7 @@ pub struct MissingRecipient {
 }
 
 /// A person in minutes.
-#[dto]
+#[dto(from(person: &MinutesPerson))]
 pub struct MinutesPersonView {
     /// Role.
     #[rule(len(1, 80))]
@@ -129,7 +135,7 @@ pub struct MinutesPersonView {
 }
 
 /// A case in minutes.
-#[dto]
+#[dto(from(item: &MinutesItem, restricted: bool))]
 pub struct MinutesItemView {
     /// Number of the item, as on the agenda; null in minutes of earlier versions.
     #[schema(minimum = 1, example = 1)]
@@ -155,6 +161,7 @@ pub struct MinutesItemView {
     /// Start of the slot, in local time.
     #[rule(len(5, 5))]
     #[schema(example = "13:30")]
+    #[value(time_text(item.starts_at))]
     pub slot_start_time: Option<String>,
     /// Interests that people declared.
     #[rule(items(0, 100))]
@@ -178,36 +185,19 @@ pub struct MinutesItemView {
     pub privileged: Option<String>,
     /// Whether the case is restricted. It is then not on the main page of the minutes.
     #[schema(example = false)]
+    #[value(restricted)]
     pub restricted: bool,
 }
 
-impl MinutesSummary {
-    pub(super) fn new(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Self {
-        let can = |wanted| minutes.status.after(wanted).is_some();
-        let record = Right::PanelRecord;
-        Self {
-            id: minutes.id.into(),
-            sitting_id: minutes.sitting_id.into(),
-            revision: minutes.revision,
-            status: minutes.status,
-            approved_on: minutes.approved_on,
-            approved_by: minutes.approved_by.clone(),
-            on_behalf: OnBehalfView::all(&minutes.details.on_behalf),
-            distributed_on: minutes.distributed_on,
-            sent_to: texts(&minutes.details.sent_to),
-            legal_advice_taken: minutes.details.disclosure.legal_advice_taken,
-            chair_consent: minutes.details.disclosure.chair_consent,
-            reason: minutes.details.reason.clone(),
-            operations: Operations::of([
-                ("updateMinutes", record, can(MinutesMove::Edit)),
-                ("approveSittingMinutes", record, can(MinutesMove::Approve)),
-                ("distributeMinutes", record, can(MinutesMove::Distribute) || lacks_recipients),
-                ("draftMinutes", record, can(MinutesMove::Supersede) && !has_draft),
-            ]),
-            created_at: minutes.created_at,
-            updated_at: minutes.updated_at,
-        }
-    }
+fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Operations {
+    let can = |wanted| minutes.status.after(wanted).is_some();
+    let record = Right::PanelRecord;
+    Operations::of([
+        ("updateMinutes", record, can(MinutesMove::Edit)),
+        ("approveSittingMinutes", record, can(MinutesMove::Approve)),
+        ("distributeMinutes", record, can(MinutesMove::Distribute) || lacks_recipients),
+        ("draftMinutes", record, can(MinutesMove::Supersede) && !has_draft),
+    ])
 }
 
 impl From<&Shown> for MinutesView {
@@ -235,34 +225,6 @@ impl From<&Shown> for MinutesView {
             opening: content.opening.clone(),
             entries: content.items.iter().map(item).collect(),
             closing: content.closing.clone(),
-        }
-    }
-}
-
-impl From<&MinutesPerson> for MinutesPersonView {
-    fn from(person: &MinutesPerson) -> Self {
-        Self { role: person.role.to_string(), name: person.name.clone() }
-    }
-}
-
-impl MinutesItemView {
-    fn new(item: &MinutesItem, restricted: bool) -> Self {
-        Self {
-            number: item.number,
-            chair: item.chair.as_ref().map(MinutesPersonView::from),
-            recommendation: item.recommendation.as_ref().map(MinutesDecisionView::from),
-            booking_id: item.booking_id.into(),
-            case_id: item.case_id.into(),
-            reference: item.reference.clone(),
-            child_name: item.child_name.clone(),
-            request_type: item.request_type.to_string(),
-            slot_start_time: time_text(item.starts_at),
-            interests: item.interests.clone(),
-            discussion: item.discussion.clone(),
-            decision: item.decision.as_ref().map(MinutesDecisionView::from),
-            postponed: item.postponed.clone(),
-            privileged: item.privileged.clone(),
-            restricted,
         }
     }
 }

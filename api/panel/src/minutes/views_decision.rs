@@ -2,7 +2,6 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
-use permanence_core::Code;
 use serde_json::{Map, Value};
 
 use super::record::{MinutesAction, MinutesDecision};
@@ -12,7 +11,7 @@ use crate::decisions::views::MemberViewRecord;
 use crate::posts::views::OnBehalfView;
 
 /// A decision or recommendation in minutes.
-#[dto]
+#[dto(from(decision: &MinutesDecision))]
 pub struct MinutesDecisionView {
     /// Type.
     pub kind: DecisionKind,
@@ -34,6 +33,7 @@ pub struct MinutesDecisionView {
     pub timescale: Option<String>,
     /// Views of the members.
     #[rule(items(0, 100))]
+    #[value(decision.member_views.iter().map(Into::into).collect())]
     pub member_views: Vec<MemberViewRecord>,
     /// The posts that decided or ratified, if another user recorded it on their behalf.
     #[rule(items(0, 2))]
@@ -59,7 +59,7 @@ pub struct MinutesDecisionView {
 }
 
 /// An action in minutes.
-#[dto]
+#[dto(from(action: &MinutesAction))]
 pub struct MinutesActionView {
     /// What is to be done, a code.
     #[rule(len(1, 80))]
@@ -76,35 +76,4 @@ pub struct MinutesActionView {
     /// Due date.
     #[schema(example = "2026-04-10")]
     pub due_on: Option<NaiveDate>,
-}
-
-impl From<&MinutesDecision> for MinutesDecisionView {
-    fn from(decision: &MinutesDecision) -> Self {
-        Self {
-            kind: decision.kind,
-            on_behalf: OnBehalfView::all(&decision.on_behalf),
-            outcome: decision.outcome.to_string(),
-            rationale: decision.rationale.clone(),
-            conditions: decision.conditions.clone(),
-            timescale: decision.timescale.clone(),
-            member_views: decision.member_views.iter().map(MemberViewRecord::from).collect(),
-            actions: decision.actions.iter().map(MinutesActionView::from).collect(),
-            decided_by: decision.decided_by.as_ref().map(MinutesPersonView::from),
-            decided_on: decision.decided_on,
-            review_on: decision.review_on,
-            withdrawn_on: decision.withdrawn_on,
-            facts: decision.facts.clone(),
-        }
-    }
-}
-
-impl From<&MinutesAction> for MinutesActionView {
-    fn from(action: &MinutesAction) -> Self {
-        Self {
-            action: action.action.to_string(),
-            description: action.description.clone(),
-            responsible_role: action.responsible_role.as_ref().map(Code::to_string),
-            due_on: action.due_on,
-        }
-    }
 }
