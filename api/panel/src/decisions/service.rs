@@ -6,7 +6,6 @@ use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::life_cycle::BookingMove;
-use permanence_service::pages::page_of_cases;
 use permanence_service::rights::Right;
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Fault, Idempotent, ServiceError, Unit,
@@ -310,5 +309,5 @@ pub async fn list(
         decision_list(conn, &caller.council, &caller.scope, &filter, page).await
     };
     let key = |decision: &Decision| (decision.decided_on, decision.id);
-    page_of_cases(context, limit, rows, key).await
+    context.work().page(limit, key, rows).await
 }

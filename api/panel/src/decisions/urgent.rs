@@ -12,8 +12,8 @@ use permanence_core::{Capability, Code};
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, read_sent};
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
+use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError};
 
 use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
 use super::preparation::decision;
@@ -64,10 +64,9 @@ async fn plan(
     new: NewUrgentDecision,
 ) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
     let today = context.services.today();
-    let (council, scope) = (&context.caller.council, &context.caller.scope);
-    let case_id = new.case_id;
-    let read = async |conn: &mut Conn| child_load(conn, council, scope, case_id).await;
-    let Some(child) = context.services.store.read(read).await? else {
+    let (case_id, scope) = (new.case_id, &context.caller.scope);
+    let read = context.read(async |conn, council| child_load(conn, council, scope, case_id).await);
+    let Some(child) = read.await? else {
         let message = "The case does not exist or is outside your scope.";
         return Err(ServiceError::invalid("/caseId", "not_found", message));
     };

@@ -7,7 +7,7 @@ use diesel::{
 use permanence_core::{Code, CouncilCode};
 use permanence_service::fact_sheet::local_day;
 use permanence_store::schema::{audit_events, follow_ups};
-use permanence_store::{Conn, Moment, Row as _, StoreError, on};
+use permanence_store::{Conn, Moment, Row as _, StoreError, load};
 
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::FollowUpRow;
@@ -20,23 +20,21 @@ pub(super) async fn duty_action_list(
     since: NaiveDate,
 ) -> Result<Vec<FollowUp>, StoreError> {
     let codes: Vec<&str> = duties.iter().map(Code::as_str).collect();
-    let rows: Vec<FollowUpRow> = on!(
+    let rows: Vec<FollowUpRow> = load!(
         conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::case_id.is_null())
-                .filter(follow_ups::sitting_id.is_null())
-                .filter(follow_ups::kind.eq(FollowUpKind::Action.as_str()))
-                .filter(follow_ups::code.eq_any(&codes))
-                .filter(
-                    follow_ups::status
-                        .eq(FollowUpState::Open.as_str())
-                        .or(follow_ups::due_key.ge(since))
-                )
-                .order(follow_ups::id.asc())
-                .select(FollowUpRow::as_select())
-        )
+        follow_ups::table
+            .filter(follow_ups::council.eq(council.as_str()))
+            .filter(follow_ups::case_id.is_null())
+            .filter(follow_ups::sitting_id.is_null())
+            .filter(follow_ups::kind.eq(FollowUpKind::Action.as_str()))
+            .filter(follow_ups::code.eq_any(&codes))
+            .filter(
+                follow_ups::status
+                    .eq(FollowUpState::Open.as_str())
+                    .or(follow_ups::due_key.ge(since))
+            )
+            .order(follow_ups::id.asc())
+            .select(FollowUpRow::as_select())
     )?;
     Ok(FollowUpRow::records(rows))
 }
@@ -46,16 +44,14 @@ pub(super) async fn first_record_day(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Option<NaiveDate>, StoreError> {
-    let rows: Vec<Moment> = on!(
+    let rows: Vec<Moment> = load!(
         conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::document.is_not_null())
-                .order(audit_events::seq.asc())
-                .limit(1)
-                .select(audit_events::occurred_at)
-        )
+        audit_events::table
+            .filter(audit_events::council.eq(council.as_str()))
+            .filter(audit_events::document.is_not_null())
+            .order(audit_events::seq.asc())
+            .limit(1)
+            .select(audit_events::occurred_at)
     )?;
     Ok(rows.into_iter().next().map(|at| local_day(at.utc())))
 }
@@ -69,6 +65,6 @@ pub(super) async fn activation_day(
         .filter(audit_events::council.eq(council.as_str()))
         .filter(audit_events::operation.eq("activateRulebook"))
         .order(audit_events::seq.desc());
-    let rows: Vec<Moment> = on!(conn, load(last.limit(1).select(audit_events::occurred_at)))?;
+    let rows: Vec<Moment> = load!(conn, last.limit(1).select(audit_events::occurred_at))?;
     Ok(rows.into_iter().next().map(|at| local_day(at.utc())))
 }

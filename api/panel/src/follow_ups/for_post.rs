@@ -2,7 +2,7 @@
 
 use permanence_cases::store::case_get;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{CaseScope, Conn};
+use permanence_store::CaseScope;
 
 use super::completion::Completion;
 use super::record::FollowUp;
@@ -18,7 +18,7 @@ impl Completion {
         follow_up: &FollowUp,
     ) -> Result<Self, ServiceError> {
         let Some(post) = &follow_up.responsible_role else { return Ok(self) };
-        let (council, me) = (&context.caller.council, &context.caller.actor.id);
+        let me = &context.caller.actor.id;
         if let Some(assignee) = follow_up.assignee_id
             && Names::load(context, [], [], [me.clone()]).await?.id_of(me) == Some(assignee)
         {
@@ -27,8 +27,8 @@ impl Completion {
         let mut case = None;
         if let Some(id) = follow_up.case_id {
             let all = CaseScope::all();
-            let read = async |conn: &mut Conn| case_get(conn, council, &all, id).await;
-            case = context.services.store.read(read).await?;
+            case =
+                context.read(async |conn, council| case_get(conn, council, &all, id).await).await?;
         }
         let posts = Posts::of(context, self.on.unwrap_or_else(|| context.services.today())).await?;
         let assigned = follow_up.details().assigned_to.flatten();

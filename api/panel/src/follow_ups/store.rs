@@ -12,7 +12,8 @@ use permanence_store::ids::{BookingId, DecisionId, FollowUpId, SittingId};
 use permanence_store::keyset::after;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
-    CaseScope, Conn, Row as _, StoreError, Tx, on, page_by_id, row, within_scope,
+    CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, load, on, page_by_id, row,
+    within_scope,
 };
 
 use super::record::{
@@ -49,18 +50,15 @@ pub(super) async fn follow_up_get_within(
     id: FollowUpId,
 ) -> Result<Option<FollowUp>, StoreError> {
     use follow_ups::dsl;
-    let rows: Vec<FollowUpRow> = on!(
-        conn,
-        load({
-            let mut query = dsl::follow_ups
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::id.eq(id))
-                .select(FollowUpRow::as_select())
-                .into_boxed::<Db>();
-            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
-            query
-        })
-    )?;
+    let rows: Vec<FollowUpRow> = load!(conn, {
+        let mut query = dsl::follow_ups
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::id.eq(id))
+            .select(FollowUpRow::as_select())
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        query
+    })?;
     Ok(FollowUpRow::records(rows).pop())
 }
 
@@ -71,15 +69,13 @@ pub(crate) async fn follow_up_list_of_sittings(
     sittings: &[SittingId],
     code: &str,
 ) -> Result<Vec<FollowUp>, StoreError> {
-    let rows: Vec<FollowUpRow> = on!(
+    let rows: Vec<FollowUpRow> = load!(
         conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::sitting_id.eq_any(sittings))
-                .filter(follow_ups::code.eq(code))
-                .select(FollowUpRow::as_select())
-        )
+        follow_ups::table
+            .filter(follow_ups::council.eq(council.as_str()))
+            .filter(follow_ups::sitting_id.eq_any(sittings))
+            .filter(follow_ups::code.eq(code))
+            .select(FollowUpRow::as_select())
     )?;
     Ok(FollowUpRow::records(rows))
 }
@@ -111,103 +107,80 @@ pub async fn follow_up_list(
 ) -> Result<Vec<FollowUp>, StoreError> {
     use follow_ups::dsl;
     let wanted = |standing: FollowUpStanding, state: FollowUpState| {
-        filter.status.contains(&standing).then(|| state.as_str())
+        Vec::from_iter(filter.status.contains(&standing).then(|| state.as_str()))
     };
     let whole: Vec<&str> = [
         wanted(FollowUpStanding::Open, FollowUpState::Open),
         wanted(FollowUpStanding::Completed, FollowUpState::Completed),
         wanted(FollowUpStanding::Cancelled, FollowUpState::Cancelled),
     ]
-    .into_iter()
-    .flatten()
-    .collect();
-    let list = |one: Option<&'static str>| one.into_iter().collect::<Vec<&str>>();
-    let overdue = list(wanted(FollowUpStanding::Overdue, FollowUpState::Open));
-    let late = list(wanted(FollowUpStanding::CompletedLate, FollowUpState::Completed));
-    let in_time = list(wanted(FollowUpStanding::CompletedOnTime, FollowUpState::Completed));
+    .concat();
+    let overdue = wanted(FollowUpStanding::Overdue, FollowUpState::Open);
+    let late = wanted(FollowUpStanding::CompletedLate, FollowUpState::Completed);
+    let in_time = wanted(FollowUpStanding::CompletedOnTime, FollowUpState::Completed);
     let is_divided = filter.status.len() > whole.len();
     let role: Vec<&str> = filter.role.iter().map(Code::as_str).collect();
     let code: Vec<&str> = filter.code.iter().map(Code::as_str).collect();
-    let rows: Vec<FollowUpRow> = on!(
-        conn,
-        load({
-            let mut query = dsl::follow_ups
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::kind.eq(kind.as_str()))
-                .order((dsl::due_key.asc(), dsl::id.asc()))
-                .select(FollowUpRow::as_select())
-                .limit(page.1)
-                .into_boxed::<Db>();
-            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
-            if let Some(case_id) = filter.case_id {
-                query = query.filter(dsl::case_id.eq(case_id));
+    let rows: Vec<FollowUpRow> = load!(conn, {
+        let mut query = dsl::follow_ups
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::kind.eq(kind.as_str()))
+            .order((dsl::due_key.asc(), dsl::id.asc()))
+            .select(FollowUpRow::as_select())
+            .limit(page.1)
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        query = query
+            .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
+            .filter_some(filter.booking_id, |id| dsl::booking_id.eq(id))
+            .filter_some(filter.sitting_id, |id| dsl::sitting_id.eq(id))
+            .filter_some(filter.decision_id, |id| dsl::decision_id.eq(id));
+        if is_divided {
+            let due = dsl::due_key.nullable();
+            query = query.filter(
+                dsl::status
+                    .eq_any(&whole)
+                    .or(dsl::status.eq_any(&overdue).and(dsl::due_key.lt(filter.today)))
+                    .or(dsl::status.eq_any(&late).and(dsl::completed_on.gt(due)))
+                    .or(dsl::status.eq_any(&in_time).and(dsl::completed_on.le(due))),
+            );
+        } else if !whole.is_empty() {
+            query = query.filter(dsl::status.eq_any(&whole));
+        }
+        query = query.filter_some(filter.assignee, |id| dsl::assignee_id.eq(id));
+        if let Some(whose) = &filter.whose {
+            let roles: Vec<&str> = whose.roles.iter().map(Code::as_str).collect();
+            let own = dsl::assignee_id.eq(whose.person);
+            // Anyone can be given an action on its own, and only their token says whether they see its case.
+            let alone = dsl::code
+                .eq(OTHER_ACTION)
+                .and(dsl::booking_id.is_null())
+                .and(dsl::decision_id.is_null());
+            let free = dsl::assignee_id.is_null().or(alone);
+            // The role of a notice receives it, and the administrator sends it, unless it is about another task.
+            let to_send =
+                dsl::kind.eq(FollowUpKind::Notice.as_str()).and(dsl::code.ne_all(ABOUT_TASKS));
+            if roles.contains(&PANEL_ADMINISTRATOR) {
+                let users: Vec<&str> = Role::ALL.iter().map(|role| role.as_str()).collect();
+                let of_no_user =
+                    dsl::responsible_role.is_null().or(dsl::responsible_role.ne_all(users));
+                let by_role = dsl::responsible_role
+                    .eq_any(roles)
+                    .or(of_no_user)
+                    .or(to_send)
+                    .or(alone.and(dsl::case_id.is_null()));
+                query = query.filter(own.or(free.and(by_role)));
+            } else {
+                let by_role = dsl::responsible_role.eq_any(roles).and(not(to_send));
+                query = query.filter(own.or(free.and(by_role)));
             }
-            if let Some(booking_id) = filter.booking_id {
-                query = query.filter(dsl::booking_id.eq(booking_id));
-            }
-            if let Some(sitting_id) = filter.sitting_id {
-                query = query.filter(dsl::sitting_id.eq(sitting_id));
-            }
-            if let Some(decision_id) = filter.decision_id {
-                query = query.filter(dsl::decision_id.eq(decision_id));
-            }
-            if is_divided {
-                let due = dsl::due_key.nullable();
-                query = query.filter(
-                    dsl::status
-                        .eq_any(&whole)
-                        .or(dsl::status.eq_any(&overdue).and(dsl::due_key.lt(filter.today)))
-                        .or(dsl::status.eq_any(&late).and(dsl::completed_on.gt(due)))
-                        .or(dsl::status.eq_any(&in_time).and(dsl::completed_on.le(due))),
-                );
-            } else if !whole.is_empty() {
-                query = query.filter(dsl::status.eq_any(&whole));
-            }
-            if let Some(person) = filter.assignee {
-                query = query.filter(dsl::assignee_id.eq(person));
-            }
-            if let Some(whose) = &filter.whose {
-                let roles: Vec<&str> = whose.roles.iter().map(Code::as_str).collect();
-                let own = dsl::assignee_id.eq(whose.person);
-                // Anyone can be given an action on its own, and only their token says whether they see its case.
-                let alone = dsl::code
-                    .eq(OTHER_ACTION)
-                    .and(dsl::booking_id.is_null())
-                    .and(dsl::decision_id.is_null());
-                let free = dsl::assignee_id.is_null().or(alone);
-                // The role of a notice receives it, and the administrator sends it, unless it is about another task.
-                let to_send =
-                    dsl::kind.eq(FollowUpKind::Notice.as_str()).and(dsl::code.ne_all(ABOUT_TASKS));
-                if roles.contains(&PANEL_ADMINISTRATOR) {
-                    let users: Vec<&str> = Role::ALL.iter().map(|role| role.as_str()).collect();
-                    let of_no_user =
-                        dsl::responsible_role.is_null().or(dsl::responsible_role.ne_all(users));
-                    let by_role = dsl::responsible_role
-                        .eq_any(roles)
-                        .or(of_no_user)
-                        .or(to_send)
-                        .or(alone.and(dsl::case_id.is_null()));
-                    query = query.filter(own.or(free.and(by_role)));
-                } else {
-                    let by_role = dsl::responsible_role.eq_any(roles).and(not(to_send));
-                    query = query.filter(own.or(free.and(by_role)));
-                }
-            }
-            if !role.is_empty() {
-                query = query.filter(dsl::responsible_role.eq_any(&role));
-            }
-            if !code.is_empty() {
-                query = query.filter(dsl::code.eq_any(&code));
-            }
-            if let Some(day) = filter.overdue_on {
-                query = query.filter(dsl::status.eq("open")).filter(dsl::due_key.lt(day));
-            }
-            if let Some((day, id)) = page.0 {
-                query = query.filter(after((dsl::due_key, dsl::id), (day, id)));
-            }
-            query
-        })
-    )?;
+        }
+        query
+            .filter_if(!role.is_empty(), dsl::responsible_role.eq_any(&role))
+            .filter_if(!code.is_empty(), dsl::code.eq_any(&code))
+            .filter_some(filter.overdue_on, |day| dsl::status.eq("open").and(dsl::due_key.lt(day)))
+            .filter_some(page.0, |(day, id)| after((dsl::due_key, dsl::id), (day, id)))
+    })?;
     Ok(FollowUpRow::records(rows))
 }
 
@@ -220,26 +193,15 @@ pub async fn follow_up_list_to_remind(
     last: Option<FollowUpId>,
     limit: i64,
 ) -> Result<Vec<FollowUp>, StoreError> {
-    let rows: Vec<FollowUpRow> = on!(
+    let rows: Vec<FollowUpRow> = load!(
         conn,
-        load({
-            let mut query = page_by_id!(follow_ups, FollowUpRow, council, last, limit)
-                .filter(follow_ups::remind_on.le(as_of))
-                .filter(follow_ups::status.eq("open"));
-            if let Some(case_id) = about.case_id {
-                query = query.filter(follow_ups::case_id.eq(case_id));
-            }
-            if let Some(booking_id) = about.booking_id {
-                query = query.filter(follow_ups::booking_id.eq(booking_id));
-            }
-            if let Some(sitting_id) = about.sitting_id {
-                query = query.filter(follow_ups::sitting_id.eq(sitting_id));
-            }
-            if let Some(decision_id) = about.decision_id {
-                query = query.filter(follow_ups::decision_id.eq(decision_id));
-            }
-            query
-        })
+        page_by_id!(follow_ups, FollowUpRow, council, last, limit)
+            .filter(follow_ups::remind_on.le(as_of))
+            .filter(follow_ups::status.eq("open"))
+            .filter_some(about.case_id, |id| follow_ups::case_id.eq(id))
+            .filter_some(about.booking_id, |id| follow_ups::booking_id.eq(id))
+            .filter_some(about.sitting_id, |id| follow_ups::sitting_id.eq(id))
+            .filter_some(about.decision_id, |id| follow_ups::decision_id.eq(id))
     )?;
     Ok(FollowUpRow::records(rows))
 }
@@ -252,18 +214,16 @@ pub(crate) async fn follow_up_list_first_versions(
     note: &str,
     limit: i64,
 ) -> Result<Vec<FollowUp>, StoreError> {
-    let rows: Vec<FollowUpRow> = on!(
+    let rows: Vec<FollowUpRow> = load!(
         conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::kind.eq(kind.as_str()))
-                .filter(follow_ups::note.eq(note))
-                .filter(follow_ups::version.eq(1))
-                .order(follow_ups::id.asc())
-                .select(FollowUpRow::as_select())
-                .limit(limit)
-        )
+        follow_ups::table
+            .filter(follow_ups::council.eq(council.as_str()))
+            .filter(follow_ups::kind.eq(kind.as_str()))
+            .filter(follow_ups::note.eq(note))
+            .filter(follow_ups::version.eq(1))
+            .order(follow_ups::id.asc())
+            .select(FollowUpRow::as_select())
+            .limit(limit)
     )?;
     Ok(FollowUpRow::records(rows))
 }

@@ -8,7 +8,7 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::ids::JobRunId;
 use permanence_store::schema::job_runs;
-use permanence_store::{Conn, Document, Moment, StoreError, Tx, on};
+use permanence_store::{Conn, Document, Moment, StoreError, Tx, load, on};
 
 use super::job_run::JobRun;
 
@@ -46,14 +46,12 @@ pub async fn job_runs_claimed(
     if subjects.is_empty() {
         return Ok(Vec::new());
     }
-    Ok(on!(
+    load!(
         conn,
-        load(
-            job_runs::table
-                .filter(job_runs::council.eq(council.as_str()))
-                .filter(job_runs::job.eq(job))
-                .filter(job_runs::subject.eq_any(subjects))
-                .select((job_runs::subject, job_runs::due_on))
-        )
-    )?)
+        job_runs::table
+            .filter(job_runs::council.eq(council.as_str()))
+            .filter(job_runs::job.eq(job))
+            .filter(job_runs::subject.eq_any(subjects))
+            .select((job_runs::subject, job_runs::due_on))
+    )
 }

@@ -7,7 +7,7 @@ use permanence_core::{Code, CouncilCode};
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::FormSubmissionId;
 use permanence_store::schema::form_submissions;
-use permanence_store::{Conn, StoreError, on, page_by_id, row};
+use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id, row};
 
 use super::record::{FormFilter, FormSubmission, FormsAbout};
 
@@ -39,27 +39,16 @@ pub async fn form_submission_list(
 ) -> Result<Vec<FormSubmission>, StoreError> {
     use form_submissions::dsl;
     let forms: Vec<&str> = filter.forms.iter().map(Code::as_str).collect();
-    Ok(on!(
-        conn,
-        load({
-            let mut query = page_by_id!(form_submissions, FormSubmission, council, after, limit);
-            query = match about {
-                FormsAbout::Case(case_id) => query.filter(dsl::case_id.eq(case_id)),
-                FormsAbout::Council(only) => {
-                    let council_wide = query.filter(dsl::case_id.is_null());
-                    match only {
-                        Some(caller) => council_wide.filter(dsl::submitted_by.eq(caller)),
-                        None => council_wide,
-                    }
-                }
-            };
-            if !forms.is_empty() {
-                query = query.filter(dsl::form.eq_any(&forms));
-            }
-            if let Some(booking_id) = filter.booking_id {
-                query = query.filter(dsl::booking_id.eq(booking_id));
-            }
-            query
-        })
-    )?)
+    load!(conn, {
+        let query = page_by_id!(form_submissions, FormSubmission, council, after, limit);
+        let query = match about {
+            FormsAbout::Case(case_id) => query.filter(dsl::case_id.eq(case_id)),
+            FormsAbout::Council(only) => query
+                .filter(dsl::case_id.is_null())
+                .filter_some(only.as_ref(), |caller| dsl::submitted_by.eq(caller)),
+        };
+        query
+            .filter_if(!forms.is_empty(), dsl::form.eq_any(&forms))
+            .filter_some(filter.booking_id, |id| dsl::booking_id.eq(id))
+    })
 }

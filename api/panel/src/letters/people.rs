@@ -12,7 +12,7 @@ use permanence_core::{Code, Facts};
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{CaseScope, Conn};
+use permanence_store::CaseScope;
 use serde_json::{Map, Value, json};
 
 use crate::attendance::quorum::names;
@@ -45,7 +45,7 @@ impl People {
         details: &Value,
     ) -> Result<Self, ServiceError> {
         let (policy, today) = (context.policy(decision.decided_on)?, context.services.today());
-        let (council, all) = (&context.caller.council, CaseScope::all());
+        let all = CaseScope::all();
         let mut people = Self::default();
         let mut by_role: BTreeMap<String, Vec<String>> = BTreeMap::new();
         let (case, facts) = if let Some(id) = decision.booking_id {
@@ -66,8 +66,9 @@ impl People {
             (item.child.case, facts)
         } else {
             let id = decision.case_id;
-            let read = async |conn: &mut Conn| child_load(conn, council, &all, id).await;
-            let child = context.services.store.read(read).await?.ok_or(ServiceError::NotFound)?;
+            let read =
+                context.read(async |conn, council| child_load(conn, council, &all, id).await);
+            let child = read.await?.ok_or(ServiceError::NotFound)?;
             let facts = child.facts(policy.dictionary(), today)?;
             (child.case, facts)
         };

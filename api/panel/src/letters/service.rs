@@ -5,8 +5,8 @@ use permanence_core::rulebook::Policy;
 use permanence_pages::{Block, Document, Text};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, CouncilContext, ServiceError, audited};
+use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
-use permanence_store::{Conn, StoreError};
 use serde_json::Value;
 
 use super::record::{LetterTemplate, digest_of};
@@ -22,9 +22,8 @@ use crate::sittings::page::date_text;
 
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| letter_template_list(conn, council).await;
-    let mut all = context.services.store.read::<_, StoreError, _>(read).await?;
+    let read = context.read(async |conn, council| letter_template_list(conn, council).await);
+    let mut all = read.await?;
     let policy = context.council.policy().on(context.services.today());
     for code in policy.map(letters).unwrap_or_default() {
         if all.iter().all(|known| known.code != code) {
@@ -49,9 +48,8 @@ fn letters(policy: &Policy) -> Vec<Code> {
 
 /// Returns the template of a letter; without a stored one, that of the rulebook or the default.
 pub async fn get(context: &CouncilContext, code: Code) -> Result<LetterTemplate, ServiceError> {
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| letter_template_get(conn, council, &code).await;
-    let own = context.services.store.read(read).await?;
+    let read = context.read(async |conn, council| letter_template_get(conn, council, &code).await);
+    let own = read.await?;
     own.map_or_else(|| default(context, code), Ok)
 }
 
@@ -116,9 +114,9 @@ pub(crate) async fn page_with_case(
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     let (cases, mut page) = as_written(context, &letter).await?;
     if let Some(decision_id) = letter.decision_id {
-        let council = &context.caller.council;
-        let read = async |conn: &mut Conn| decision_get(conn, council, decision_id).await;
-        let decision = context.services.store.read::<_, StoreError, _>(read).await?;
+        let read =
+            context.read(async |conn, council| decision_get(conn, council, decision_id).await);
+        let decision = read.await?;
         if let Some(on) = decision.and_then(|it| it.withdrawn_on).map(date_text) {
             let note =
                 format!("Note added later: the decision in this letter was withdrawn on {on}.");
@@ -140,10 +138,9 @@ async fn as_written(
 ) -> Result<(Vec<CaseId>, Document), ServiceError> {
     let (own, siblings) = (Vec::from_iter(letter.case_id), text::siblings(context, letter).await?);
     let all = siblings.iter().map(|it| it.case.id).chain(letter.case_id).collect();
-    let read = async |conn: &mut Conn| {
-        issued_letter_get_last(conn, &context.caller.council, letter.id).await
-    };
-    let issued = context.services.store.read(read).await?;
+    let read =
+        context.read(async |conn, council| issued_letter_get_last(conn, council, letter.id).await);
+    let issued = read.await?;
     let Some(issued) = issued.filter(|_| letter.status == FollowUpState::Completed) else {
         return Ok((
             all,

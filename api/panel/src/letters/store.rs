@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::FollowUpId;
 use permanence_store::schema::{issued_letters, letter_templates};
-use permanence_store::{Conn, Prepared, Row as _, StoreError, Tx, on, row};
+use permanence_store::{Conn, Prepared, Row as _, StoreError, Tx, load, on, row};
 
 use super::record::{IssuedLetter, LetterTemplate};
 
@@ -44,15 +44,13 @@ pub async fn letter_template_list(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<LetterTemplate>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load(
-            letter_templates::table
-                .filter(letter_templates::council.eq(council.as_str()))
-                .order(letter_templates::code.asc())
-                .select(LetterTemplate::as_select())
-        )
-    )?)
+        letter_templates::table
+            .filter(letter_templates::council.eq(council.as_str()))
+            .order(letter_templates::code.asc())
+            .select(LetterTemplate::as_select())
+    )
 }
 
 /// Inserts the first version of a template, or replaces the previous version. Returns false if another request changed it first.

@@ -3,7 +3,7 @@
 use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::schema::job_runs;
-use permanence_store::{Conn, Document, StoreError, Tx, on};
+use permanence_store::{Conn, Document, StoreError, Tx, load, on};
 use serde_json::Value;
 
 /// Number of jobs in one query.
@@ -17,14 +17,12 @@ pub(super) async fn job_run_details(
 ) -> Result<Vec<(String, Value)>, StoreError> {
     let mut all = Vec::new();
     for page in jobs.chunks(PAGE) {
-        let rows: Vec<(String, Document)> = on!(
+        let rows: Vec<(String, Document)> = load!(
             conn,
-            load(
-                job_runs::table
-                    .filter(job_runs::council.eq(council.as_str()))
-                    .filter(job_runs::job.eq_any(page))
-                    .select((job_runs::job, job_runs::details))
-            )
+            job_runs::table
+                .filter(job_runs::council.eq(council.as_str()))
+                .filter(job_runs::job.eq_any(page))
+                .select((job_runs::job, job_runs::details))
         )?;
         all.extend(rows.into_iter().map(|(job, details)| (job, details.0)));
     }

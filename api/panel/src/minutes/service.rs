@@ -112,9 +112,8 @@ async fn plan(
     if sitting(context, id).await?.held_on > context.services.today() {
         return Err(ServiceError::Conflict("The sitting has not taken place yet.".into()));
     }
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| minutes_list_of_sitting(conn, council, id).await;
-    let last = context.services.store.read(read).await?.pop();
+    let read = context.read(async |conn, council| minutes_list_of_sitting(conn, council, id).await);
+    let last = read.await?.pop();
     if let Some(last) = &last {
         if last.status == MinutesStatus::Draft {
             return Err(already_drafted());
@@ -155,9 +154,7 @@ pub(crate) async fn with_draft(
     sittings: &[Sitting],
 ) -> Result<Vec<SittingId>, ServiceError> {
     let ids: Vec<SittingId> = sittings.iter().map(|sitting| sitting.id).collect();
-    let read =
-        async |conn: &mut Conn| sittings_with_draft(conn, &context.caller.council, &ids).await;
-    Ok(context.services.store.read(read).await?)
+    context.read(async |conn, council| sittings_with_draft(conn, council, &ids).await).await
 }
 
 pub(crate) fn already_drafted() -> ServiceError {
@@ -229,9 +226,8 @@ pub async fn get(
 /// Lists the revisions of a sitting's minutes, the first one first.
 pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes>, ServiceError> {
     sitting(context, id).await?;
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| minutes_list_of_sitting(conn, council, id).await;
-    let mut all = context.services.store.read(read).await?;
+    let read = context.read(async |conn, council| minutes_list_of_sitting(conn, council, id).await);
+    let mut all = read.await?;
     let texts = SittingTexts::of(context).await?;
     all.iter_mut().for_each(|minutes| texts.limit_minutes(minutes));
     Ok(all)
@@ -316,8 +312,7 @@ pub(super) async fn load(
     id: MinutesId,
     admits: &Admits,
 ) -> Result<Minutes, ServiceError> {
-    let read = async |conn: &mut Conn| minutes_get(conn, &context.caller.council, id).await;
-    current(context.services.store.read(read).await?, admits)
+    current(context.read(async |conn, council| minutes_get(conn, council, id).await).await?, admits)
 }
 
 /// Stores changed minutes. Their audit event has no privileged text.

@@ -7,8 +7,8 @@ use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
-use permanence_store::{CaseScope, Conn};
 
 use super::record::{Minutes, MinutesStatus};
 use super::service::{Shown, load, shown, update_in_txn};
@@ -156,9 +156,9 @@ async fn for_chair(
     is_declared: bool,
 ) -> Result<Option<OnBehalf>, ServiceError> {
     let sitting = sitting(context, id).await?;
-    let council = &context.caller.council;
-    let read = async |conn: &mut Conn| attendance_list_of_sitting(conn, council, id).await;
-    let attendance = context.services.store.read(read).await?;
+    let read =
+        context.read(async |conn, council| attendance_list_of_sitting(conn, council, id).await);
+    let attendance = read.await?;
     let posts = Posts::of(context, on).await?.sitting(&sitting, &attendance);
     Ok(Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
         true => Some(posts.declared(&post)),

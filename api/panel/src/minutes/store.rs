@@ -6,7 +6,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{MinutesId, SittingId};
 use permanence_store::schema::minutes;
-use permanence_store::{Conn, StoreError, code_fields, on, row};
+use permanence_store::{Conn, StoreError, code_fields, load, row};
 
 use super::record::{Minutes, MinutesStatus};
 
@@ -31,16 +31,14 @@ pub async fn minutes_list_of_sitting(
     council: &CouncilCode,
     sitting_id: SittingId,
 ) -> Result<Vec<Minutes>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load(
-            minutes::table
-                .filter(minutes::council.eq(council.as_str()))
-                .filter(minutes::sitting_id.eq(sitting_id))
-                .order(minutes::revision.asc())
-                .select(Minutes::as_select())
-        )
-    )?)
+        minutes::table
+            .filter(minutes::council.eq(council.as_str()))
+            .filter(minutes::sitting_id.eq(sitting_id))
+            .order(minutes::revision.asc())
+            .select(Minutes::as_select())
+    )
 }
 
 /// Those of these sittings whose minutes have a draft.
@@ -53,5 +51,5 @@ pub(super) async fn sittings_with_draft(
         .filter(minutes::council.eq(council.as_str()))
         .filter(minutes::sitting_id.eq_any(sittings))
         .filter(minutes::status.eq(MinutesStatus::Draft.as_str()));
-    Ok(on!(conn, load(drafts.select(minutes::sitting_id)))?)
+    load!(conn, drafts.select(minutes::sitting_id))
 }
