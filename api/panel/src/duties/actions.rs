@@ -11,7 +11,7 @@ use permanence_service::{Caller, CouncilContext, JOBS_ACTOR, ServiceError, Unit}
 use serde_json::json;
 
 use super::done::{Evidence, is_of_trackers, shows_done};
-use crate::follow_ups::completion::change_in_txn;
+use crate::follow_ups::completion::{apply_move, store_change_in_txn};
 use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};
@@ -198,12 +198,10 @@ async fn carry_out_in_txn(
             }
         }
         Change::Complete(action, on) => complete_in_txn(unit, action, on.min(today)).await?,
-        Change::Reopen(action) => {
-            let edit = |one: &mut FollowUp| {
-                one.forget_completion();
-                Ok(())
-            };
-            change_in_txn(unit, action, FollowUpMove::Reopen, None, edit).await?;
+        Change::Reopen(mut action) => {
+            apply_move(&mut action, FollowUpMove::Reopen)?;
+            action.forget_completion();
+            store_change_in_txn(unit, action, None).await?;
         }
     }
     Ok(())
@@ -211,13 +209,11 @@ async fn carry_out_in_txn(
 
 async fn complete_in_txn(
     unit: &mut Unit<'_>,
-    action: FollowUp,
+    mut action: FollowUp,
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
-    let edit = |one: &mut FollowUp| {
-        one.completed_on = Some(on);
-        one.completed_by = Some(JOBS_ACTOR.to_owned());
-        Ok(())
-    };
-    change_in_txn(unit, action, FollowUpMove::Complete, None, edit).await.map(drop)
+    apply_move(&mut action, FollowUpMove::Complete)?;
+    action.completed_on = Some(on);
+    action.completed_by = Some(JOBS_ACTOR.to_owned());
+    store_change_in_txn(unit, action, None).await.map(drop)
 }

@@ -46,37 +46,39 @@ impl Completion {
         Ok(())
     }
 
-    /// Records the completion on a follow-up.
+    /// Completes a follow-up if it has not changed since it was read.
     ///
     /// # Errors
-    /// [`ServiceError::Invalid`] for a date in the future.
-    fn note_on(
+    /// [`ServiceError::Conflict`] if it is not open; [`ServiceError::Invalid`] for a date in the future.
+    pub(crate) async fn store_in_txn(
         self,
-        follow_up: &mut FollowUp,
-        caller: &str,
+        unit: &mut Unit<'_>,
+        mut follow_up: FollowUp,
         today: NaiveDate,
-    ) -> Result<(), ServiceError> {
+    ) -> Result<FollowUp, ServiceError> {
+        apply_move(&mut follow_up, FollowUpMove::Complete)?;
         let on = self.on.unwrap_or(today);
         if on > today {
             let message = "The date of completion must not be in the future.";
             return Err(ServiceError::invalid("/completedOn", "in_the_future", message));
         }
         follow_up.completed_on = Some(on);
-        follow_up.completed_by = Some(caller.to_owned());
+        follow_up.completed_by = Some(unit.caller.actor.id.clone());
         follow_up.note = self.note;
         follow_up.add_details(self.details);
-        Ok(())
+        store_change_in_txn(unit, follow_up, None).await
     }
 
-    pub(crate) async fn store_in_txn(
+    /// Stores only the note and the details, because a required recipient is still missing.
+    pub(super) async fn store_partial_in_txn(
         self,
         unit: &mut Unit<'_>,
-        follow_up: FollowUp,
-        today: NaiveDate,
+        mut follow_up: FollowUp,
     ) -> Result<FollowUp, ServiceError> {
-        let caller = unit.caller;
-        let edit = |one: &mut FollowUp| self.note_on(one, &caller.actor.id, today);
-        change_in_txn(unit, follow_up, FollowUpMove::Complete, None, edit).await
+        apply_move(&mut follow_up, FollowUpMove::Edit)?;
+        follow_up.note = self.note;
+        follow_up.add_details(self.details);
+        store_change_in_txn(unit, follow_up, None).await
     }
 }
 
@@ -152,7 +154,7 @@ pub async fn complete_notice(
         return Err(ServiceError::invalid("/sentTo", "required", message));
     }
     done.sent_to(context, &sent_to)?;
-    complete(context, (FollowUpKind::Notice, id), admits, done).await
+    complete(context, id, admits, done).await
 }
 
 /// Completes a follow-up if the council's policy allows it on this day.
@@ -170,43 +172,24 @@ async fn complete_allowed(
         refuse_forbidden(context, &follow_up, on).await?;
     }
     let done = done.for_post(context, &follow_up).await?;
-    complete(context, (kind, id), admits, done).await
+    complete(context, id, admits, done).await
 }
 
-/// Completes a follow-up of one kind.
+/// Completes a follow-up whose kind the caller has checked.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the follow-up is not open;
 /// [`ServiceError::Invalid`] for a date in the future.
-pub(crate) async fn complete(
+async fn complete(
     context: &CouncilContext,
-    (kind, id): (FollowUpKind, FollowUpId),
+    id: FollowUpId,
     admits: Admits,
     done: Completion,
 ) -> Result<FollowUp, ServiceError> {
-    let today = context.services.today();
-    change(context, (kind, id), admits, FollowUpMove::Complete, move |follow_up, caller| {
-        done.note_on(follow_up, caller, today)
-    })
-    .await
-}
-
-/// Changes a follow-up of one kind within the caller's scope by a move of its life cycle, and records the audit event.
-pub(crate) async fn change(
-    context: &CouncilContext,
-    (kind, id): (FollowUpKind, FollowUpId),
-    admits: Admits,
-    wanted: FollowUpMove,
-    edit: impl FnOnce(&mut FollowUp, &str) -> Result<(), ServiceError> + Clone + Send + 'static,
-) -> Result<FollowUp, ServiceError> {
-    let work = context.work();
+    let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let follow_up = load_in_txn(unit, id, &admits).await?;
-        if follow_up.kind != kind {
-            return Err(ServiceError::NotFound);
-        }
-        let caller = unit.caller;
-        change_in_txn(unit, follow_up, wanted, None, |one| edit(one, &caller.actor.id)).await
+        done.store_in_txn(unit, follow_up, today).await
     })
     .await
 }
@@ -235,22 +218,19 @@ pub(crate) async fn load_in_txn(
     current(Some(found), admits)
 }
 
-/// Changes a follow-up by a move of its life cycle, and records the audit event.
+/// Gives a follow-up the status after a move of its life cycle. Other changes come after this.
 ///
 /// # Errors
-/// [`ServiceError::Conflict`] if the move is not possible, and any error of `edit`.
-pub(crate) async fn change_in_txn(
-    unit: &mut Unit<'_>,
-    mut follow_up: FollowUp,
+/// [`ServiceError::Conflict`] if the move is not possible.
+pub(crate) fn apply_move(
+    follow_up: &mut FollowUp,
     wanted: FollowUpMove,
-    why: Option<String>,
-    edit: impl FnOnce(&mut FollowUp) -> Result<(), ServiceError>,
-) -> Result<FollowUp, ServiceError> {
+) -> Result<(), ServiceError> {
     // What a user says about a completion replaces what followed from a record.
     // A client that drafts and issues a letter for each sibling does not expect the first one to have been for all.
     let is_redone = wanted == FollowUpMove::Edit
         && follow_up.kind == FollowUpKind::Letter
-        && was_done_with_sibling(&follow_up);
+        && was_done_with_sibling(follow_up);
     if is_redone || (wanted == FollowUpMove::Complete && follow_up.is_completed_by_record()) {
         follow_up.forget_completion();
         follow_up.status = FollowUpState::Open;
@@ -262,8 +242,16 @@ pub(crate) async fn change_in_txn(
         };
         return Err(ServiceError::Conflict(reason.into()));
     };
-    edit(&mut follow_up)?;
     follow_up.status = status;
+    Ok(())
+}
+
+/// Stores a follow-up after [`apply_move`]. Closing it also ends its notices, and completing it completes those of siblings.
+pub(crate) async fn store_change_in_txn(
+    unit: &mut Unit<'_>,
+    follow_up: FollowUp,
+    why: Option<String>,
+) -> Result<FollowUp, ServiceError> {
     let follow_up = unit.update(follow_up, why).await?;
     if follow_up.status != FollowUpState::Open {
         cancel_overdue_in_txn(unit, &follow_up).await?;

@@ -5,7 +5,6 @@ use permanence_cases::child::child_of;
 use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, Reading, fact};
-use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::rulebook::{Part, Policy};
 use permanence_core::{Capability, Code};
 use permanence_service::fact_sheet::{FactSheet, code_list, sentence};
@@ -14,7 +13,7 @@ use permanence_store::ids::SittingId;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::completion::{Completion, change_in_txn};
+use super::completion::Completion;
 use super::judgement::{Known, known};
 use super::record::{FollowUp, FollowUpDetails};
 use crate::sittings::chair::chair_role;
@@ -145,12 +144,7 @@ impl Sending {
         if is_complete {
             return done.store_in_txn(unit, follow_up, today).await;
         }
-        let edit = |one: &mut FollowUp| {
-            one.note = done.note;
-            one.add_details(done.details);
-            Ok(())
-        };
-        change_in_txn(unit, follow_up, FollowUpMove::Edit, None, edit).await
+        done.store_partial_in_txn(unit, follow_up).await
     }
 }
 

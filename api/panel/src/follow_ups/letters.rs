@@ -16,7 +16,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{FollowUpId, IssuedLetterId};
 use serde_json::{Map, Value, json};
 
-use super::completion::{Completion, change, change_in_txn, load_in_txn};
+use super::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
 use super::distribution::{joined, roles_in};
 use super::judgement::{Known, known, load, only_about};
 use super::record::{FollowUp, FollowUpDetails, FollowUpKind};
@@ -46,10 +46,12 @@ pub async fn draft(
 ) -> Result<FollowUp, ServiceError> {
     let letter = load(context, (FollowUpKind::Letter, id)).await?;
     let kept = drafted(context, &letter, draft).await?;
-    let letter = (FollowUpKind::Letter, id);
-    change(context, letter, admits, FollowUpMove::Edit, move |letter, _| {
+    let work = context.work();
+    work.write(async move |unit| {
+        let mut letter = load_in_txn(unit, id, &admits).await?;
+        apply_move(&mut letter, FollowUpMove::Edit)?;
         letter.set_details(|details| details.draft = Some(kept));
-        Ok(())
+        store_change_in_txn(unit, letter, None).await
     })
     .await
 }
@@ -123,12 +125,7 @@ pub(crate) async fn issue_as(
         done.details.extend(FollowUpDetails::members(|it| it.sent_to = Some(sent_to.clone())));
         done.details.insert(Output::MissingRecipients.name().to_owned(), json!(lacking));
         if !lacking.is_empty() && on <= today {
-            let edit = |one: &mut FollowUp| {
-                one.add_details(done.details);
-                one.note = done.note;
-                Ok(())
-            };
-            return change_in_txn(unit, letter, FollowUpMove::Edit, None, edit).await;
+            return done.store_partial_in_txn(unit, letter).await;
         }
         for (mut twin, own) in twins {
             keep_text_in_txn(unit, &mut twin, own, joint.as_deref()).await?;

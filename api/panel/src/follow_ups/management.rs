@@ -10,7 +10,7 @@ use permanence_service::codes::known_code;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
-use super::completion::{change_in_txn, load_in_txn};
+use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
 use super::record::{FollowUp, FollowUpKind};
@@ -95,43 +95,41 @@ pub async fn update(
     }
     let work = context.work();
     work.write(async move |unit| {
-        let follow_up = load_in_txn(unit, id, &admits).await?;
+        let mut follow_up = load_in_txn(unit, id, &admits).await?;
         let case = match follow_up.case_id {
             Some(case_id) => case_get(unit.tx, unit.council, unit.scope, case_id).await?,
             None => None,
         };
         let by = unit.caller.actor.id.clone();
-        let edit = |one: &mut FollowUp| {
-            if due_on.is_some_and(|due_on| due_on != one.due_on) {
-                if has_date_of_policy(one) {
-                    let message = "The council's policy sets the due date of this follow-up.";
-                    return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
-                }
-                one.set_details(|details| details.due_set_by = Some(by));
+        apply_move(&mut follow_up, FollowUpMove::Edit)?;
+        if due_on.is_some_and(|due_on| due_on != follow_up.due_on) {
+            if has_date_of_policy(&follow_up) {
+                let message = "The council's policy sets the due date of this follow-up.";
+                return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
             }
-            if let Some(named) = &assignee {
-                if let Some((person, pointer)) = named
-                    && is_own(one)
-                    && one.assignee_id != Some(person.id)
-                {
-                    at_work(person, today, pointer)?;
-                }
-                assign(one, named.as_ref().map(|(person, _)| person), case.as_ref());
+            follow_up.set_details(|details| details.due_set_by = Some(by));
+        }
+        if let Some(named) = &assignee {
+            if let Some((person, pointer)) = named
+                && is_own(&follow_up)
+                && follow_up.assignee_id != Some(person.id)
+            {
+                at_work(person, today, pointer)?;
             }
-            if description.is_some() && description != one.details().description.flatten() {
-                only_own(one, "/description")?;
-                one.set_details(|details| details.description = Some(description));
-            }
-            if role.is_some() && role != one.responsible_role {
-                only_own(one, "/responsibleRole")?;
-                one.responsible_role = role;
-            }
-            one.remind_on = remind_on.unwrap_or(one.remind_on);
-            one.due_on = due_on.unwrap_or(one.due_on);
-            one.due_key = one.due_on.unwrap_or(NO_DAY);
-            Ok(())
-        };
-        change_in_txn(unit, follow_up, FollowUpMove::Edit, None, edit).await
+            assign(&mut follow_up, named.as_ref().map(|(person, _)| person), case.as_ref());
+        }
+        if description.is_some() && description != follow_up.details().description.flatten() {
+            only_own(&follow_up, "/description")?;
+            follow_up.set_details(|details| details.description = Some(description));
+        }
+        if role.is_some() && role != follow_up.responsible_role {
+            only_own(&follow_up, "/responsibleRole")?;
+            follow_up.responsible_role = role;
+        }
+        follow_up.remind_on = remind_on.unwrap_or(follow_up.remind_on);
+        follow_up.due_on = due_on.unwrap_or(follow_up.due_on);
+        follow_up.due_key = follow_up.due_on.unwrap_or(NO_DAY);
+        store_change_in_txn(unit, follow_up, None).await
     })
     .await
 }
@@ -149,20 +147,18 @@ pub async fn cancel(
 ) -> Result<FollowUp, ServiceError> {
     let work = context.work();
     work.write(async move |unit| {
-        let follow_up = load_in_txn(unit, id, &admits).await?;
+        let mut follow_up = load_in_txn(unit, id, &admits).await?;
         if !is_cancellable(&follow_up) {
             let reason = "The decision requires this. Withdraw the decision instead.";
             return Err(ServiceError::Conflict(reason.into()));
         }
         let (why, by) = (Some(reason.clone()), unit.caller.actor.id.clone());
-        let edit = |one: &mut FollowUp| {
-            one.set_details(|details| {
-                details.cancelled_because = Some(reason);
-                details.cancelled_by = Some(by);
-            });
-            Ok(())
-        };
-        change_in_txn(unit, follow_up, FollowUpMove::Cancel, why, edit).await
+        apply_move(&mut follow_up, FollowUpMove::Cancel)?;
+        follow_up.set_details(|details| {
+            details.cancelled_because = Some(reason);
+            details.cancelled_by = Some(by);
+        });
+        store_change_in_txn(unit, follow_up, why).await
     })
     .await
 }
@@ -189,20 +185,18 @@ pub async fn escalate(
     let code = Code::new(ESCALATED).map_err(|_| ServiceError::NotFound)?;
     let work = context.work();
     work.write(async move |unit| {
-        let follow_up = load_in_txn(unit, id, &admits).await?;
+        let mut follow_up = load_in_txn(unit, id, &admits).await?;
         if follow_up.kind == FollowUpKind::Notice {
             return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
         }
         let by = unit.caller.actor.id.clone();
         let entry = Escalation { on: today, to: to.clone(), by, reason: reason.clone() };
-        let edit = |one: &mut FollowUp| {
-            let mut all = one.details().escalations.unwrap_or_default();
-            all.push(entry);
-            one.set_details(|details| details.escalations = Some(all));
-            Ok(())
-        };
+        apply_move(&mut follow_up, FollowUpMove::Edit)?;
+        let mut all = follow_up.details().escalations.unwrap_or_default();
+        all.push(entry);
+        follow_up.set_details(|details| details.escalations = Some(all));
         let why = Some(reason.clone());
-        let follow_up = change_in_txn(unit, follow_up, FollowUpMove::Edit, why, edit).await?;
+        let follow_up = store_change_in_txn(unit, follow_up, why).await?;
         let notice = notice_about(&follow_up, code, Some(to), Some(today), Some(reason));
         create_in_txn(unit, Origin::from(&follow_up), vec![notice]).await?;
         Ok(follow_up)

@@ -5,7 +5,7 @@ use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
-use super::completion::{change_in_txn, load_in_txn};
+use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::record::FollowUp;
 
 /// Opens a completed follow-up of any kind again.
@@ -21,17 +21,15 @@ pub async fn reopen(
 ) -> Result<FollowUp, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
-        let follow_up = load_in_txn(unit, id, &admits).await?;
+        let mut follow_up = load_in_txn(unit, id, &admits).await?;
         if follow_up.code == *RATIFY {
             let reason = "The panel's decision completed this. Withdraw that decision instead.";
             return Err(ServiceError::Conflict(reason.into()));
         }
-        let undo = |follow_up: &mut FollowUp| {
-            follow_up.forget_completion();
-            follow_up.set_details(|details| details.reopened_on = Some(today));
-            Ok(())
-        };
-        change_in_txn(unit, follow_up, FollowUpMove::Reopen, Some(reason), undo).await
+        apply_move(&mut follow_up, FollowUpMove::Reopen)?;
+        follow_up.forget_completion();
+        follow_up.set_details(|details| details.reopened_on = Some(today));
+        store_change_in_txn(unit, follow_up, Some(reason)).await
     })
     .await
 }
