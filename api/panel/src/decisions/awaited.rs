@@ -16,9 +16,7 @@ use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
-use crate::follow_ups::cancellation::cancel_overdue_in_txn;
-use crate::follow_ups::completion::complete_by_record;
-use crate::follow_ups::record::FollowUpState;
+use crate::follow_ups::completion::complete_by_record_in_txn;
 
 /// The item as the awaited decision finds it: on the list, with a recommendation. Any other item stays as it is.
 pub(super) fn as_recommended(mut item: Item) -> Result<Item, ServiceError> {
@@ -38,7 +36,7 @@ pub(super) async fn make_room_in_txn(
     unit: &mut Unit<'_>,
     (item, decision, drafts, _): &mut Planned,
 ) -> Result<(), ServiceError> {
-    let Some(mut task) = item.awaited.take() else { return Ok(()) };
+    let Some(task) = item.awaited.take() else { return Ok(()) };
     let Some(id) = task.decision_id else { return Ok(()) };
     if drafts.iter().any(|draft| draft.code == *OBTAIN_DECISION) {
         let reason =
@@ -60,12 +58,7 @@ pub(super) async fn make_room_in_txn(
     unit.update(first, None).await?;
     reopen(&mut booking, id)?;
     item.booking = unit.update(booking, None).await?;
-    if task.status == FollowUpState::Open {
-        complete_by_record(&mut task, RecordKind::Decision, decision.decided_on);
-        let task = unit.update(task, None).await?;
-        cancel_overdue_in_txn(unit, &task).await?;
-    }
-    Ok(())
+    complete_by_record_in_txn(unit, task, RecordKind::Decision, decision.decided_on).await
 }
 
 async fn load(unit: &mut Unit<'_>, id: DecisionId) -> Result<Decision, ServiceError> {

@@ -17,9 +17,7 @@ use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::terms::all_terms;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
-use crate::follow_ups::cancellation::cancel_overdue_in_txn;
-use crate::follow_ups::completion::complete_by_record;
-use crate::follow_ups::record::FollowUpState;
+use crate::follow_ups::completion::complete_by_record_in_txn;
 use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::minutes::record::Minutes;
 use crate::people::names::{Names, is_same_name};
@@ -85,11 +83,9 @@ pub(super) async fn decided_in_txn(
     if made.is_none_or(|made| made.details().minutes_received_on.is_none()) {
         return Ok(());
     }
-    for mut task in follow_up_list_of_booking(unit.tx, unit.council, booking.id).await? {
-        if task.code == *OBTAIN_DECISION && task.status == FollowUpState::Open {
-            complete_by_record(&mut task, RecordKind::Decision, on);
-            let task = unit.update(task, None).await?;
-            cancel_overdue_in_txn(unit, &task).await?;
+    for task in follow_up_list_of_booking(unit.tx, unit.council, booking.id).await? {
+        if task.code == *OBTAIN_DECISION {
+            complete_by_record_in_txn(unit, task, RecordKind::Decision, on).await?;
         }
     }
     Ok(())

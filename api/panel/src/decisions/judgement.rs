@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use permanence_core::contract::code::PANEL;
 use permanence_core::contract::{Quorum, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, ClauseId, FactName, Facts};
+use permanence_core::{Answer, Capability, FactName, Facts};
 use permanence_service::ask::fault;
 use permanence_service::codes::{known_code, postpones};
 use permanence_service::fact_sheet::{FactSheet, read_sent, record};
@@ -22,11 +23,9 @@ use super::record::Decision;
 use super::service::NewDecision;
 use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
+use crate::duties::findings::clauses_reading;
 use crate::follow_ups::service::Draft;
 use crate::refusal::{AFTER_DISSENT, Member, refuse};
-
-/// Recorded as the decision maker if the policy names no role.
-pub(super) const PANEL: &str = "panel";
 
 /// Code of the action to review a decision.
 pub(crate) const REVIEW: &str = "review_decision";
@@ -62,8 +61,11 @@ pub(crate) async fn judge_item(
     let usual = if decides_later(context, &item, new)? { today } else { item.sitting.held_on };
     let decided_on = new.decided_on.unwrap_or(usual);
     not_before_sitting(decided_on, item.sitting.held_on, today)?;
-    check(context, new, decided_on, today)?;
-    reviewed_later(new, decided_on)?;
+    check(context, new, decided_on)?;
+    if new.review_on.is_some_and(|day| day < decided_on) {
+        let message = "The date of the review must not be before the date of the decision.";
+        return Err(ServiceError::invalid("/reviewOn", "out_of_order", message));
+    }
     item.booking.after(BookingMove::Decide)?;
     let policy = context.policy(decided_on)?;
     let quorum = quorum(context, &item, decided_on).await?.answer;
@@ -86,9 +88,8 @@ pub(super) fn check(
     context: &CouncilContext,
     new: &NewDecision,
     decided_on: NaiveDate,
-    today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    not_ahead(decided_on, today)?;
+    not_ahead(decided_on, context.services.today())?;
     let policy = context.policy(decided_on)?;
     if new.rationale.trim().is_empty() {
         return Err(without_reasons(policy));
@@ -115,25 +116,11 @@ pub(super) fn check(
 
 /// Every decision needs reasons. The error cites the clauses that say so too.
 fn without_reasons(policy: &Policy) -> ServiceError {
-    let mut clauses: BTreeSet<ClauseId> = BTreeSet::new();
-    for rule in policy.rules(Capability::Decision) {
-        let mut reads: BTreeSet<FactName> = BTreeSet::new();
-        rule.facts(&mut reads);
-        if reads.contains(fact::RATIONALE) {
-            clauses.extend(rule.clauses.iter().cloned());
-        }
-    }
+    let facts: BTreeSet<FactName> = FactName::new(fact::RATIONALE).into_iter().collect();
+    let clauses = clauses_reading(policy, Capability::Decision, &facts);
     let message = "The reasons for the decision are required.";
     let fault = Fault::new("/rationale", "rationale_missing", message);
     ServiceError::Invalid(vec![fault.citing(clauses)])
-}
-
-fn reviewed_later(new: &NewDecision, decided_on: NaiveDate) -> Result<(), ServiceError> {
-    if new.review_on.is_none_or(|day| day >= decided_on) {
-        return Ok(());
-    }
-    let message = "The date of the review must not be before the date of the decision.";
-    Err(ServiceError::invalid("/reviewOn", "out_of_order", message))
 }
 
 /// Rejects a decision on a sitting that is still ahead, or dated before it.
@@ -170,12 +157,8 @@ pub(super) async fn quorum(
     let there = in_office.hearing(&item.booking.item_among(&item.others));
     let there: Vec<_> = there.into_iter().map(|entry| item.for_file(entry)).collect();
     let there: Vec<_> = there.iter().collect();
-    let mut facts = in_office.facts(
-        context.policy(as_of)?,
-        &item.sitting,
-        item.booking.session.as_ref(),
-        &there,
-    );
+    let session = item.booking.session.as_ref();
+    let mut facts = in_office.facts(context.policy(as_of)?, &item.sitting, session, &there);
     facts.code(fact::REQUEST_TYPE, Some(&item.booking.request_type));
     let mut judged = ask(context, Capability::Quorum, as_of, facts.into_facts()).await?;
     in_office.explain(&mut judged.answer);
@@ -261,8 +244,7 @@ pub(crate) async fn ask(
     facts: Facts,
 ) -> Result<Judged, ServiceError> {
     let question = json!({ "capability": capability, "asOf": as_of, "facts": facts.to_json() });
-    let hash =
-        Sha256::digest(question.to_string()).iter().map(|byte| format!("{byte:02x}")).collect();
+    let hash = hex::encode(Sha256::digest(question.to_string()));
     let answer = context.ask(capability, as_of, facts.clone()).await?;
     Ok(Judged { answer, hash, facts })
 }

@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::Output;
-use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
+use permanence_core::contract::code::{PANEL, PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Finding};
@@ -12,7 +12,7 @@ use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
-use super::judgement::{Judged, PANEL, REVIEW};
+use super::judgement::{Judged, REVIEW};
 use super::recommendation::recommendation_of;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, own_post, recorder};

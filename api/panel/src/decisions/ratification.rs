@@ -22,7 +22,7 @@ use super::judgement::{Planned, judge_item};
 use super::record::{Decision, DecisionFilter, DecisionKind};
 use super::service::{Decided, NewDecision, get, list, write_in_txn};
 use super::store::decision_get;
-use super::withdrawal::alone;
+use super::withdrawal::refuse_for_siblings;
 use crate::bookings::item::Item;
 use crate::bookings::service::load;
 use crate::follow_ups::service::Draft;
@@ -85,7 +85,7 @@ async fn plan(
     if !is_awaited(&urgent) {
         return Err(ServiceError::Conflict("This decision is not awaiting ratification.".into()));
     }
-    alone(new).map_err(|error| error.below("/decision"))?;
+    refuse_for_siblings(new).map_err(|error| error.below("/decision"))?;
     let item = load(context, booking_id).await.map_err(|error| match error {
         ServiceError::NotFound => {
             other_item("The booking does not exist or is outside your scope.")

@@ -11,7 +11,9 @@ use super::outcomes::outcomes_of;
 use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
-use super::service::{Decided, NewDecision, create_in_txn, decided_by_whom, held_in_txn, keep};
+use super::service::{
+    Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom, held_in_txn,
+};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::offers::takes_recommendation;
@@ -40,7 +42,7 @@ pub async fn recommend(
         refer(&mut booking, Some(recommendation.id))?;
         unit.update(booking, None).await?;
         held_in_txn(unit, item.sitting.id).await?;
-        keep(unit, recommendation, item.child.case, Vec::new()).await
+        add_follow_ups_in_txn(unit, recommendation, item.child.case, Vec::new()).await
     })
     .await
 }
@@ -59,7 +61,7 @@ async fn plan(
     let today = context.services.today();
     let on = new.decided_on.unwrap_or(item.sitting.held_on);
     not_before_sitting(on, item.sitting.held_on, today)?;
-    check(context, new, on, today)?;
+    check(context, new, on)?;
     takes_recommendation(&item.booking)?;
     let judged = quorum(context, &item, on).await?;
     refuse_without_quorum(&judged.answer)?;

@@ -9,15 +9,18 @@ use permanence_http::values::{code, optional_code};
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
+use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::history::is_history;
-use super::record::{Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus};
+use super::record::{
+    Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus, MemberView,
+};
+use super::service;
 use super::service::{Decided, NewAction, NewDecision};
 use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
 use super::views_note::CaseNoteView;
-use super::{record as stored, service};
 use crate::bookings::routes::BookingPath;
 use crate::people::names::Names;
 
@@ -123,23 +126,14 @@ pub struct DecisionRecord {
 
 impl DecisionRecord {
     pub(crate) fn read(self) -> Reply<NewDecision> {
-        let views = self.member_views.into_iter().enumerate().map(|(index, view)| {
-            Ok(stored::MemberView {
-                role: code(&format!("/memberViews/{index}/role"), &view.role)?,
-                view: view.view,
-                dissents: view.dissents,
-            })
-        });
         let actions = self.actions.into_iter().enumerate().map(|(index, action)| {
             let at = |name: &str| format!("/actions/{index}/{name}");
+            let role = |name: &str, role: Option<String>| optional_code(&at(name), role.as_ref());
             Ok(NewAction {
                 action: code(&at("action"), &action.action)?,
                 description: action.description,
-                responsible_role: optional_code(
-                    &at("responsibleRole"),
-                    action.responsible_role.as_ref(),
-                )?,
-                assigned_to: optional_code(&at("assignedTo"), action.assigned_to.as_ref())?,
+                responsible_role: role("responsibleRole", action.responsible_role)?,
+                assigned_to: role("assignedTo", action.assigned_to)?,
                 due_on: action.due_on,
             })
         });
@@ -153,7 +147,7 @@ impl DecisionRecord {
                 Some(Consensus::NotReached) => Some(false),
                 Some(Consensus::NotRecorded) | None => None,
             },
-            member_views: views.collect::<Reply<_>>()?,
+            member_views: member_views(self.member_views)?,
             chair_decision: optional_code("/chairDecision", self.chair_decision.as_ref())?,
             decided_by: optional_code("/decidedBy", self.decided_by.as_ref())?,
             decided_on: self.decided_on,
@@ -164,6 +158,28 @@ impl DecisionRecord {
             for_siblings: self.for_siblings.unwrap_or_default(),
         })
     }
+}
+
+pub(super) fn member_views(views: Vec<MemberViewRecord>) -> Reply<Vec<MemberView>> {
+    let views = views.into_iter().enumerate().map(|(index, one)| {
+        let role = code(&format!("/memberViews/{index}/role"), &one.role)?;
+        Ok(MemberView { role, view: one.view, dissents: one.dissents })
+    });
+    views.collect()
+}
+
+/// Responds with the decision that `record` stores, or with the first response to this key.
+pub(super) async fn record_once(
+    context: &CouncilContext,
+    key: &Idempotency,
+    record: impl AsyncFnOnce(Idempotent<Decided>) -> Result<Creation<Decided>, ServiceError>,
+) -> Reply<Created<DecisionView>> {
+    let (council, today) = (context.caller.council.clone(), context.services.today());
+    let answer = move |decided: &Decided| {
+        let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
+        Ok(Created::new(DecisionView::new(decided, today), location, decided.decision.version))
+    };
+    created(record(once(key, &context.caller, answer.clone())).await?, answer)
 }
 
 /// Record a decision
@@ -182,12 +198,9 @@ async fn record_decision(
     body: Json<DecisionRecord>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
-    let once = once(&key, &context.caller, answer.clone());
     let (id, new) = (path.booking_id.into(), body.0.read()?);
-    let made = service::record_decision(&context, id, admits(version), new, once).await?;
-    created(made, answer)
+    let record = |once| service::record_decision(&context, id, admits(version), new, once);
+    record_once(&context, &key, record).await
 }
 
 /// List decisions

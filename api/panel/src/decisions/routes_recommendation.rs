@@ -3,14 +3,14 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::admits;
 use permanence_http::values::code;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use serde_json::Map;
 
 use super::recommendation;
-use super::record::MemberView;
-use super::service::{Decided, NewDecision};
+use super::routes::{member_views, record_once};
+use super::service::NewDecision;
 use super::views::{DecisionView, MemberViewRecord};
 use crate::bookings::routes::BookingPath;
 
@@ -50,17 +50,13 @@ pub struct RecommendationRecord {
 
 impl RecommendationRecord {
     fn read(self) -> Reply<NewDecision> {
-        let views = self.member_views.into_iter().enumerate().map(|(index, one)| {
-            let role = code(&format!("/memberViews/{index}/role"), &one.role)?;
-            Ok(MemberView { role, view: one.view, dissents: one.dissents })
-        });
         Ok(NewDecision {
             outcome: code("/outcome", &self.outcome)?,
             rationale: self.rationale,
             conditions: self.conditions,
             timescale: None,
             consensus: None,
-            member_views: views.collect::<Reply<_>>()?,
+            member_views: member_views(self.member_views)?,
             chair_decision: None,
             decided_by: None,
             decided_on: self.decided_on,
@@ -87,10 +83,7 @@ async fn record_recommendation(
     body: Json<RecommendationRecord>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
-    let once = once(&key, &context.caller, answer.clone());
     let (id, new) = (path.booking_id.into(), body.0.read()?);
-    let made = recommendation::recommend(&context, id, admits(version), new, once).await?;
-    created(made, answer)
+    let record = |once| recommendation::recommend(&context, id, admits(version), new, once);
+    record_once(&context, &key, record).await
 }

@@ -3,14 +3,14 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::admits;
 use permanence_http::values::code;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::routes::{DecisionPath, DecisionRecord};
-use super::service::{Decided, NewDecision};
+use super::routes::{DecisionPath, DecisionRecord, record_once};
+use super::service::NewDecision;
 use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
@@ -117,11 +117,9 @@ async fn record_urgent_decision(
     body: Json<UrgentDecisionRecord>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
-    let once = once(&key, &context.caller, answer.clone());
-    let made = urgent::record(&context, body.0.read()?, once).await?;
-    created(made, answer)
+    let new = body.0.read()?;
+    let record = |once| urgent::record(&context, new, once);
+    record_once(&context, &key, record).await
 }
 
 /// Ratify a decision outside panel
@@ -139,11 +137,8 @@ async fn ratify_urgent_decision(
     body: Json<RatificationRecord>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
-    let once = once(&key, &context.caller, answer.clone());
     let (id, booking_id) = (path.decision_id.into(), body.0.booking_id.into());
     let new = body.0.decision.read()?;
-    let made = ratification::ratify(&context, id, admits(version), booking_id, new, once).await?;
-    created(made, answer)
+    let record = |once| ratification::ratify(&context, id, admits(version), booking_id, new, once);
+    record_once(&context, &key, record).await
 }

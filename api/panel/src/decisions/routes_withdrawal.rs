@@ -2,12 +2,11 @@
 
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::admits;
 use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 
-use super::routes::{DecisionPath, DecisionRecord};
-use super::service::Decided;
+use super::routes::{DecisionPath, DecisionRecord, record_once};
 use super::views::DecisionView;
 use super::withdrawal;
 
@@ -62,11 +61,8 @@ async fn correct_decision(
     body: Json<DecisionCorrection>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
-    let (council, today) = (context.caller.council.clone(), context.services.today());
-    let answer = move |decided: &Decided| Ok(DecisionView::created(&council, decided, today));
-    let once = once(&key, &context.caller, answer.clone());
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
     let new = decision.read()?;
-    let made = withdrawal::correct(&context, id, admits(version), reason, new, once).await?;
-    created(made, answer)
+    let record = |once| withdrawal::correct(&context, id, admits(version), reason, new, once);
+    record_once(&context, &key, record).await
 }

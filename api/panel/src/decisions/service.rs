@@ -22,7 +22,6 @@ use super::record::{
 };
 use super::store::{decision_create_in_txn, decision_get};
 use super::store_list::decision_list;
-use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::record::Booking;
@@ -121,7 +120,11 @@ pub(crate) async fn write_in_txn(
 ) -> Result<Decided, ServiceError> {
     let mut booking = unchanged_in_txn(unit, &item.booking).await?;
     let attendance = attendance_list_of_sitting(unit.tx, unit.council, item.sitting.id).await?;
-    same_people(&item.attendance, &attendance)?;
+    // The policy assessed the decision with this attendance.
+    if item.attendance.iter().map(|it| it.id).ne(attendance.iter().map(|it| it.id)) {
+        let reason = "The attendance list was changed in the meantime. Send the decision again.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
     super::ratification::settle_in_txn(unit, &decision, state).await?;
     let decision = create_in_txn(unit, decision, None).await?;
     booking.status = booking.after(BookingMove::Decide)?;
@@ -129,7 +132,7 @@ pub(crate) async fn write_in_txn(
     let booking = unit.update(booking, None).await?;
     decided_in_txn(unit, &booking, decision.decided_on).await?;
     held_in_txn(unit, item.sitting.id).await?;
-    keep(unit, decision, item.child.case, drafts).await
+    add_follow_ups_in_txn(unit, decision, item.child.case, drafts).await
 }
 
 /// Inserts a decision with the time of its audit event.
@@ -226,7 +229,7 @@ fn about_sibling(error: ServiceError, id: BookingId) -> ServiceError {
     }
 }
 
-pub(super) async fn keep(
+pub(super) async fn add_follow_ups_in_txn(
     unit: &mut Unit<'_>,
     decision: Decision,
     case: Case,
@@ -240,19 +243,6 @@ pub(super) async fn keep(
     };
     let follow_ups = follow_ups::create_in_txn(unit, origin, drafts).await?;
     Ok(Decided { decision, follow_ups, case })
-}
-
-/// Rejects the decision if the attendance has changed since the policy assessed it.
-fn same_people(judged: &[Attendance], now: &[Attendance]) -> Result<(), ServiceError> {
-    let same =
-        judged.len() == now.len() && judged.iter().zip(now).all(|(one, other)| one.id == other.id);
-    if same {
-        Ok(())
-    } else {
-        Err(ServiceError::Conflict(
-            "The attendance list was changed in the meantime. Send the decision again.".into(),
-        ))
-    }
 }
 
 pub async fn get(context: &CouncilContext, id: DecisionId) -> Result<Decided, ServiceError> {

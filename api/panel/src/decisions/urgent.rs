@@ -20,7 +20,7 @@ use super::preparation::decision;
 use super::ratification::asked_for;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
-use super::service::{Decided, NewDecision, create_in_txn, keep};
+use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels, refuse};
@@ -54,7 +54,7 @@ pub async fn record(
     work.create(once, async move |unit| {
         let (decided, case, drafts) = planned?;
         let decided = create_in_txn(unit, decided, why).await?;
-        keep(unit, decided, case, drafts).await
+        add_follow_ups_in_txn(unit, decided, case, drafts).await
     })
     .await
 }
@@ -102,16 +102,8 @@ async fn plan(
     // No panel sat, so there are no minutes.
     drafts.retain(|draft| !draft.code.as_str().split('_').any(|word| word == MINUTES));
     drafts.extend(action);
-    let by_role = new.decided_by.to_string();
-    let mut decided = decision(
-        context,
-        case_id,
-        DecisionKind::Urgent,
-        &new.decision,
-        decided_on,
-        by_role,
-        &judged,
-    );
+    let (kind, by_role) = (DecisionKind::Urgent, new.decided_by.to_string());
+    let mut decided = decision(context, case_id, kind, &new.decision, decided_on, by_role, &judged);
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
     let findings: Vec<_> = judged.answer.findings.iter().chain(&outcomes.findings).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;

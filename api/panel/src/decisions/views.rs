@@ -4,10 +4,10 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
+use permanence_core::Finding;
 use permanence_core::contract::Quorum;
 use permanence_core::life_cycle::DecisionMove;
-use permanence_core::{CouncilCode, Finding};
-use permanence_http::{Created, Operations};
+use permanence_http::Operations;
 use permanence_service::rights::Right;
 use serde_json::{Map, Value};
 use uuid::Uuid;
@@ -320,14 +320,5 @@ impl DecisionView {
             follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
             created_at: decision.created_at,
         }
-    }
-
-    pub(crate) fn created(
-        council: &CouncilCode,
-        decided: &Decided,
-        today: NaiveDate,
-    ) -> Created<Self> {
-        let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
-        Created::new(Self::new(decided, today), location, decided.decision.version)
     }
 }

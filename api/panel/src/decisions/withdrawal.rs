@@ -93,7 +93,7 @@ pub async fn correct(
             let reason = "Withdraw this decision, and record another one as you recorded it.";
             return Err(ServiceError::Conflict(reason.into()));
         };
-        alone(&new).map_err(|error| error.below("/decision"))?;
+        refuse_for_siblings(&new).map_err(|error| error.below("/decision"))?;
         let mut item = load(context, booking_id).await?;
         item.booking.status = item.booking.after(BookingMove::Reopen)?;
         // The withdrawal, which comes first, changes the booking once.
@@ -129,7 +129,7 @@ pub async fn correct(
 }
 
 /// Rejects a decision for several children where it replaces or ratifies that on one.
-pub(super) fn alone(new: &NewDecision) -> Result<(), ServiceError> {
+pub(super) fn refuse_for_siblings(new: &NewDecision) -> Result<(), ServiceError> {
     if !new.for_siblings {
         return Ok(());
     }

@@ -125,14 +125,7 @@ impl Evidence {
             let began_on = first_record_day(conn, council).await?;
             let activated_on = activation_day(conn, council).await?;
             let actions = duty_action_list(conn, council, &codes, since).await?;
-            Ok::<_, StoreError>(Evidence {
-                began_on,
-                activated_on,
-                actions,
-                sittings,
-                records,
-                today,
-            })
+            Ok::<_, StoreError>(Self { began_on, activated_on, actions, sittings, records, today })
         })
         .await
     }

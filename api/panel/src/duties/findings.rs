@@ -48,7 +48,7 @@ pub(crate) async fn on_form(
     let policy = context.policy(context.services.today())?;
     let own = forms_of(policy).filter(|form| form.code == submission.form);
     let given: BTreeSet<FactName> = own.flat_map(|form| facts_of(policy, form)).collect();
-    let clauses = &reading(policy, Capability::Quorum, &given) & &on_membership(policy);
+    let clauses = &clauses_reading(policy, Capability::Quorum, &given) & &on_membership(policy);
     if clauses.is_empty() {
         return Ok(Vec::new());
     }
@@ -72,7 +72,7 @@ pub(crate) async fn add_to_sittings(
     let today = context.services.today();
     let policy = context.policy(today)?;
     let given: BTreeSet<FactName> = forms_of(policy).flat_map(|it| facts_of(policy, it)).collect();
-    let of_forms = reading(policy, Capability::Sittings, &given);
+    let of_forms = clauses_reading(policy, Capability::Sittings, &given);
     let mut questions: Vec<(usize, Facts, BTreeSet<ClauseId>)> = Vec::new();
     if !of_forms.is_empty() && !sittings.is_empty() {
         let forms = form_facts(context, policy, None).await?;
@@ -226,11 +226,11 @@ fn on_membership(policy: &Policy) -> BTreeSet<ClauseId> {
     let lists = policy.rulebook.panels.iter().map(|panel| fact::members_of(&panel.code));
     let names = lists.chain([fact::APPOINTMENTS.to_owned()]);
     let names: BTreeSet<FactName> = names.filter_map(|name| FactName::new(name).ok()).collect();
-    reading(policy, Capability::Quorum, &names)
+    clauses_reading(policy, Capability::Quorum, &names)
 }
 
 /// The clauses of a capability whose rules read one of these facts.
-fn reading(
+pub(crate) fn clauses_reading(
     policy: &Policy,
     capability: Capability,
     facts: &BTreeSet<FactName>,

@@ -43,14 +43,36 @@ pub(crate) struct Approval {
 }
 
 impl Approval {
-    /// Asks the policy what follows from the approval of a record.
+    /// Asks the policy which follow-ups it requires with the approval of a record, but not without it.
     pub(crate) async fn of(
         context: &CouncilContext,
         minutes: FollowUp,
         on: NaiveDate,
     ) -> Result<Self, ServiceError> {
-        let new = arising(context, &minutes, on).await?;
-        Ok(Self { minutes, on, new })
+        if on > context.services.today() {
+            let message = "The date of the approval must not be in the future.";
+            return Err(ServiceError::invalid("/approvedOn", "in_the_future", message));
+        }
+        let Some(Known { decision, follow_ups, facts: without }) = known(context, &minutes).await?
+        else {
+            return Ok(Self { minutes, on, new: Vec::new() });
+        };
+        if on < decision.decided_on {
+            let message = "The date must not be before the date of the decision.";
+            return Err(ServiceError::invalid("/approvedOn", "out_of_order", message));
+        }
+        let mut with = without.clone();
+        insert(&mut with, fact::APPROVED_BY_CHAIR_ON, FactValue::Date(on));
+        let answers = context.ask_each(Capability::FollowUp, on, vec![without, with]).await?;
+        let [without, with] = answers.as_slice() else {
+            return Err(ServiceError::PluginFailed("an answer is missing".into()));
+        };
+        let new = with.follow_ups.iter().filter(|one| {
+            let kind = FollowUpKind::from(one.kind);
+            !without.follow_ups.iter().any(|other| other.kind == one.kind && other.code == one.code)
+                && !follow_ups.iter().any(|known| known.kind == kind && known.code == one.code)
+        });
+        Ok(Self { minutes, on, new: new.map(Draft::from).collect() })
     }
 
     /// Stores the approval if the record has not changed since.
@@ -71,7 +93,7 @@ impl Approval {
     }
 }
 
-fn approvable(minutes: &FollowUp) -> Result<(), ServiceError> {
+pub(super) fn approvable(minutes: &FollowUp) -> Result<(), ServiceError> {
     let reason = if minutes.code != *MINUTES {
         "Only minutes are approved by the chair."
     } else if minutes.status == FollowUpState::Cancelled {
@@ -82,35 +104,4 @@ fn approvable(minutes: &FollowUp) -> Result<(), ServiceError> {
         return Ok(());
     };
     Err(ServiceError::Conflict(reason.into()))
-}
-
-/// The follow-ups that the policy requires with the approval, but not without it.
-async fn arising(
-    context: &CouncilContext,
-    minutes: &FollowUp,
-    on: NaiveDate,
-) -> Result<Vec<Draft>, ServiceError> {
-    let fault = |code: &str, message: &str| ServiceError::invalid("/approvedOn", code, message);
-    if on > context.services.today() {
-        return Err(fault("in_the_future", "The date of the approval must not be in the future."));
-    }
-    let Some(Known { decision, follow_ups, facts: without }) = known(context, minutes).await?
-    else {
-        return Ok(Vec::new());
-    };
-    if on < decision.decided_on {
-        return Err(fault("out_of_order", "The date must not be before the date of the decision."));
-    }
-    let mut with = without.clone();
-    insert(&mut with, fact::APPROVED_BY_CHAIR_ON, FactValue::Date(on));
-    let answers = context.ask_each(Capability::FollowUp, on, vec![without, with]).await?;
-    let [without, with] = answers.as_slice() else {
-        return Err(ServiceError::PluginFailed("an answer is missing".into()));
-    };
-    let new = with.follow_ups.iter().filter(|one| {
-        let kind = FollowUpKind::from(one.kind);
-        !without.follow_ups.iter().any(|other| other.kind == one.kind && other.code == one.code)
-            && !follow_ups.iter().any(|known| known.kind == kind && known.code == one.code)
-    });
-    Ok(new.map(Draft::from).collect())
 }

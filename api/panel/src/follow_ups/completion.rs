@@ -204,6 +204,21 @@ pub(crate) fn complete_by_record(follow_up: &mut FollowUp, kind: RecordKind, on:
     follow_up.set_details(|details| details.completed_by_record = Some(kind));
 }
 
+/// Completes a task by a record if it is open, and cancels the notices about it.
+pub(crate) async fn complete_by_record_in_txn(
+    unit: &mut Unit<'_>,
+    mut task: FollowUp,
+    kind: RecordKind,
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    if task.status != FollowUpState::Open {
+        return Ok(());
+    }
+    complete_by_record(&mut task, kind, on);
+    let task = unit.update(task, None).await?;
+    cancel_overdue_in_txn(unit, &task).await
+}
+
 /// Loads a follow-up of any kind within the caller's scope.
 pub(crate) async fn load_in_txn(
     unit: &mut Unit<'_>,

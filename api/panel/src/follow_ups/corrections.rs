@@ -1,6 +1,7 @@
 //! What cannot be undone by withdrawing a decision gets a task: letters that went out, completed actions, approved minutes.
 
 use chrono::Days;
+use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
 use permanence_core::contract::record::RecordKind;
@@ -8,10 +9,9 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 use serde_json::json;
 
-use super::cancellation::cancel_overdue_in_txn;
-use super::completion::complete_by_record;
+use super::completion::complete_by_record_in_txn;
 use super::judgement::is_approved;
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::record::{FollowUp, FollowUpKind};
 use super::service::{Draft, Origin, create_in_txn};
 use super::store::follow_up_list_of_sittings;
 use crate::decisions::record::Decision;
@@ -39,9 +39,7 @@ pub(crate) async fn put_right_in_txn(
     let mut drafts = Vec::new();
     if done().any(|one| is_sent(&one)) {
         let told = done().filter(is_sent).flat_map(|one| one.details().sent_to.unwrap_or_default());
-        let mut told: Vec<Code> = told.collect();
-        told.sort();
-        told.dedup();
+        let told: Vec<Code> = told.sorted().dedup().collect();
         drafts.extend(own(task::TELL_OF_WITHDRAWAL).map(|mut draft| {
             draft.details.insert("recipients".to_owned(), json!(told));
             draft
@@ -82,12 +80,8 @@ pub(crate) async fn corrected_in_txn(
 ) -> Result<(), ServiceError> {
     let Some(on) = minutes.approved_on else { return Ok(()) };
     let (sittings, code) = ([minutes.sitting_id], task::CORRECT_MINUTES);
-    for mut one in follow_up_list_of_sittings(unit.tx, unit.council, &sittings, code).await? {
-        if one.status == FollowUpState::Open {
-            complete_by_record(&mut one, RecordKind::MinutesApproval, on);
-            let one = unit.update(one, None).await?;
-            cancel_overdue_in_txn(unit, &one).await?;
-        }
+    for one in follow_up_list_of_sittings(unit.tx, unit.council, &sittings, code).await? {
+        complete_by_record_in_txn(unit, one, RecordKind::MinutesApproval, on).await?;
     }
     Ok(())
 }

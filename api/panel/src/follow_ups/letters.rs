@@ -61,8 +61,7 @@ async fn drafted(
     letter: &FollowUp,
     draft: LetterDraft,
 ) -> Result<DraftedLetter, ServiceError> {
-    let answer = ask(context, letter, &draft.facts).await?;
-    let missing = answer.as_ref().map(|answer| missing(context, letter, answer)).transpose()?;
+    let missing = ask(context, letter, &draft.facts).await?.map(|(_, missing)| missing);
     Ok(DraftedLetter {
         facts: draft.facts,
         text: draft.text,
@@ -109,8 +108,7 @@ pub(crate) async fn issue_as(
         letter.add_details(done.details.clone());
     }
     let facts = letter.details().draft.unwrap_or_default().facts;
-    if let Some(answer) = ask(context, &letter, &facts).await? {
-        let lacking = missing(context, &letter, &answer)?;
+    if let Some((answer, lacking)) = ask(context, &letter, &facts).await? {
         refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
     }
     let (work, today) = (context.work(), context.services.today());
@@ -174,12 +172,13 @@ async fn keep_text_in_txn(
     Ok(issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?)
 }
 
-/// Asks the policy about a letter with these facts. Returns `None` if the letter does not belong to a decision.
+/// Asks the policy about a letter with these facts, and lists the content that its clauses still require.
+/// Returns `None` if the letter does not belong to a decision.
 async fn ask(
     context: &CouncilContext,
     letter: &FollowUp,
     facts: &Map<String, Value>,
-) -> Result<Option<Answer>, ServiceError> {
+) -> Result<Option<(Answer, Vec<Value>)>, ServiceError> {
     let Some(Known { decision, facts: asked, .. }) = known(context, letter).await? else {
         return Ok(None);
     };
@@ -192,18 +191,10 @@ async fn ask(
     }
     let mut answer = context.ask(Capability::FollowUp, as_of, asked).await?;
     only_about(letter, &mut answer);
-    Ok(Some(answer))
-}
-
-/// The content that the letter's clauses still require.
-fn missing(
-    context: &CouncilContext,
-    letter: &FollowUp,
-    answer: &Answer,
-) -> Result<Vec<Value>, ServiceError> {
-    let all = Output::MissingContent.by_clause(context.policy(answer.as_of)?, answer);
+    let all = Output::MissingContent.by_clause(context.policy(answer.as_of)?, &answer);
     let own = all.iter().filter(|(clause, _)| letter.clauses.contains(clause));
-    Ok(own.filter_map(|(_, list)| list.as_array()).flatten().cloned().collect())
+    let missing = own.filter_map(|(_, list)| list.as_array()).flatten().cloned().collect();
+    Ok(Some((answer, missing)))
 }
 
 /// Adds to a refusal the fields of the draft that would supply what is missing.

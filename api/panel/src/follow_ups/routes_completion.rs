@@ -11,9 +11,7 @@ use permanence_service::CouncilContext;
 use serde_json::{Map, Value, json};
 use uuid::Uuid;
 
-use super::completion::{
-    Completion, complete_action as complete_one, complete_distribution as hand_round,
-};
+use super::completion::Completion;
 use super::distribution::Disclosure;
 use super::letters::LetterDraft as Draft;
 use super::record::{FollowUp, FollowUpDetails};
@@ -174,7 +172,7 @@ async fn complete_action(
     let details = FollowUpDetails::members(|details| details.evidence = evidence);
     let done = Completion { on: body.completed_on, note: body.0.note, details };
     let id = path.action_id.into();
-    shown(&context, &complete_one(&context, id, admits(version), done).await?).await
+    shown(&context, &completion::complete_action(&context, id, admits(version), done).await?).await
 }
 
 /// Draft a letter
@@ -251,5 +249,6 @@ async fn complete_distribution(
     let context = who.context()?;
     let (done, sent_to) = body.0.read()?;
     let id = path.distribution_id.into();
-    shown(&context, &hand_round(&context, id, admits(version), done, sent_to).await?).await
+    let done = completion::complete_distribution(&context, id, admits(version), done, sent_to);
+    shown(&context, &done.await?).await
 }

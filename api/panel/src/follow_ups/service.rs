@@ -141,10 +141,9 @@ pub async fn list(
         let found =
             follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, rows).await?;
         let (found, next) = page(found, limit, |last| (last.due_key, last.id));
-        Ok::<_, ServiceError>((
-            if filter.is_of_one_child() { found } else { once(conn, caller, found).await? },
-            next,
-        ))
+        let found =
+            if filter.is_of_one_child() { found } else { once(conn, caller, found).await? };
+        Ok::<_, ServiceError>((found, next))
     })
     .await
 }

@@ -4,17 +4,17 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
-use permanence_core::contract::code::{MINUTES, RATIFY};
+use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_http::{ETag, Operations};
 use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::judgement::is_approved;
+use super::approval::approvable;
 use super::management::is_cancellable;
 use super::own::IMPORTED_ROW;
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::record::{FollowUp, FollowUpKind};
 use super::siblings::{ABOUT_CARERS, JOINT_DIGEST};
 use crate::letters::record::ISSUED_DIGEST;
 use crate::people::names::Names;
@@ -142,14 +142,7 @@ fn operations(one: &FollowUp) -> Operations {
         (completed_by(one.kind), write, can(FollowUpMove::Complete)),
         ("completeTask", write, can(FollowUpMove::Complete)),
         ("draftLetter", write, is_open && one.kind == FollowUpKind::Letter),
-        (
-            "approveMinutes",
-            write,
-            one.kind == FollowUpKind::Record
-                && one.code == *MINUTES
-                && one.status != FollowUpState::Cancelled
-                && !is_approved(one),
-        ),
+        ("approveMinutes", write, one.kind == FollowUpKind::Record && approvable(one).is_ok()),
         ("updateFollowUp", write, is_open),
         ("escalateFollowUp", write, is_open && one.kind != FollowUpKind::Notice),
         ("cancelFollowUp", write, is_open && is_cancellable(one)),

@@ -8,14 +8,14 @@ use permanence_cases::facts::stated::{Named, Stated};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{FIRST_SAVED_ON, Record, RecordKind};
 use permanence_core::rulebook::{Form, Policy};
-use permanence_core::{Answer, Capability, ClauseId, Code, Effect, FactName, Facts, Finding};
+use permanence_core::{Answer, Capability, ClauseId, Code, Effect, FactName, Finding};
 use permanence_service::fact_sheet::{FactSheet, local_day};
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, Fault, ServiceError};
 use serde_json::{Map, Value};
 
 use super::record::FormSubmission;
 use crate::bookings::record::Booking;
-use crate::duties::findings::on_form;
+use crate::duties::findings::{clauses_reading, on_form};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct FormCheck {
@@ -47,15 +47,16 @@ pub(crate) async fn check(
     as_of: NaiveDate,
 ) -> Result<FormCheck, ServiceError> {
     let policy = context.policy(as_of)?;
+    let mut check = FormCheck {
+        as_of,
+        edition: policy.rulebook.edition.id.clone(),
+        results: Map::new(),
+        because: BTreeMap::new(),
+        findings: Vec::new(),
+    };
     let forms = &policy.rulebook.forms;
     let Some(form) = forms.iter().find(|form| form.code == submission.form) else {
-        return Ok(FormCheck {
-            as_of,
-            edition: policy.rulebook.edition.id.clone(),
-            results: Map::new(),
-            because: BTreeMap::new(),
-            findings: Vec::new(),
-        });
+        return Ok(check);
     };
     let fields = fields(form, policy);
     let mut sheet = FactSheet::default();
@@ -69,8 +70,19 @@ pub(crate) async fn check(
         sheet.code(fact::REQUEST_TYPE, Some(&booking.request_type));
     }
     sheet.read(&submission.content, policy.dictionary());
-    let answer = ask(context, as_of, sheet.into_facts()).await?;
-    let mut check = about(answer, &concerned(form, &fields, policy));
+    match context.ask(Capability::PlanCheck, as_of, sheet.into_facts()).await {
+        Ok(Answer { as_of, edition, results, because, findings, .. }) => {
+            check = FormCheck { as_of, edition, results, because, findings };
+        }
+        Err(ServiceError::Refused(faults)) => {
+            check.findings =
+                faults.into_iter().map(refusal_as_finding).collect::<Result<_, _>>()?;
+        }
+        Err(other) => return Err(other),
+    }
+    let mut clauses = clauses_reading(policy, Capability::PlanCheck, &fields);
+    clauses.extend(form.clauses.iter().cloned());
+    limit_to_clauses(&mut check, &clauses);
     if submission.case_id.is_none() {
         check.findings.extend(on_form(context, submission).await?);
     }
@@ -108,62 +120,21 @@ fn fields(form: &Form, policy: &Policy) -> BTreeSet<FactName> {
         .collect()
 }
 
-/// The clauses of a form, and the clauses whose rules read one of its fields.
-fn concerned(form: &Form, fields: &BTreeSet<FactName>, policy: &Policy) -> BTreeSet<ClauseId> {
-    let mut clauses: BTreeSet<ClauseId> = form.clauses.iter().cloned().collect();
-    for rule in policy.rules(Capability::PlanCheck) {
-        let mut reads = BTreeSet::new();
-        rule.facts(&mut reads);
-        if !reads.is_disjoint(fields) {
-            clauses.extend(rule.clauses.iter().cloned());
-        }
-    }
-    clauses
-}
-
 /// Returns a refusal by a rule as a finding, because a submitted form is a record and must be accepted.
-async fn ask(
-    context: &CouncilContext,
-    as_of: NaiveDate,
-    facts: Facts,
-) -> Result<Answer, ServiceError> {
-    match context.ask(Capability::PlanCheck, as_of, facts).await {
-        Err(ServiceError::Refused(faults)) => {
-            let mut findings = Vec::new();
-            for fault in faults {
-                let code = Code::new(fault.code).map_err(|_| {
-                    ServiceError::PluginFailed(
-                        "the plugin returned a refusal without a code".to_owned(),
-                    )
-                })?;
-                let mut finding = Finding::new(code, Effect::Block, fault.message);
-                finding.clauses = fault.clauses;
-                findings.push(finding);
-            }
-            Ok(Answer {
-                council: context.council.code().clone(),
-                edition: context.policy(as_of)?.rulebook.edition.id.clone(),
-                as_of,
-                results: Map::new(),
-                because: BTreeMap::new(),
-                statute: BTreeMap::new(),
-                unused_facts: Vec::new(),
-                outcomes: Vec::new(),
-                follow_ups: Vec::new(),
-                findings,
-                silent: Vec::new(),
-            })
-        }
-        answered => answered,
-    }
+fn refusal_as_finding(fault: Fault) -> Result<Finding, ServiceError> {
+    let code = Code::new(fault.code).map_err(|_| {
+        ServiceError::PluginFailed("the plugin returned a refusal without a code".to_owned())
+    })?;
+    let mut finding = Finding::new(code, Effect::Block, fault.message);
+    finding.clauses = fault.clauses;
+    Ok(finding)
 }
 
 /// Keeps only the results and findings of these clauses.
-fn about(answer: Answer, clauses: &BTreeSet<ClauseId>) -> FormCheck {
+fn limit_to_clauses(check: &mut FormCheck, clauses: &BTreeSet<ClauseId>) {
+    let FormCheck { results, because, findings, .. } = check;
     let ours = |cited: &[ClauseId]| cited.iter().any(|id| clauses.contains(id));
-    let mut because = answer.because;
     because.retain(|_, cited| ours(cited));
-    let mut results = answer.results;
     if let Some(Value::Object(by_clause)) = results.get_mut("byClause") {
         by_clause.retain(|id, _| clauses.iter().any(|clause| clause == id.as_str()));
     }
@@ -172,7 +143,5 @@ fn about(answer: Answer, clauses: &BTreeSet<ClauseId>) -> FormCheck {
         "byClause" => !nothing(value),
         _ => because.contains_key(name),
     });
-    let mut findings = answer.findings;
     findings.retain(|finding| ours(&finding.clauses));
-    FormCheck { as_of: answer.as_of, edition: answer.edition, results, because, findings }
 }

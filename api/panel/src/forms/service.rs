@@ -81,7 +81,7 @@ async fn plan(
     new: NewForm,
     now: DateTime<Utc>,
 ) -> Result<CheckedForm, ServiceError> {
-    let (child, booking) = around(context, new.case_id, new.booking_id).await?;
+    let (child, booking) = child_and_booking(context, new.case_id, new.booking_id).await?;
     let policy = context.policy(context.services.today())?;
     let form = form_of(policy, &new.form).ok_or_else(|| {
         let message = "The council's policy has no form with this code.";
@@ -120,7 +120,8 @@ pub async fn get(
     id: FormSubmissionId,
 ) -> Result<CheckedForm, ServiceError> {
     let submission = find(context, id).await?;
-    let (child, booking) = around(context, submission.case_id, submission.booking_id).await?;
+    let (child, booking) =
+        child_and_booking(context, submission.case_id, submission.booking_id).await?;
     judged(context, submission, child.as_ref(), booking.as_ref()).await
 }
 
@@ -138,17 +139,15 @@ pub async fn list(
         None => FormsAbout::Council((!asking.scope.all).then(|| asking.actor.id.clone())),
     };
     let work = context.work();
-    let found = work
-        .list(async move |conn, caller| {
-            if let Some(case_id) = case_id {
-                case_of(conn, caller, case_id).await?;
-            }
-            let (council, rows) = (&caller.council, one_more(limit));
-            let found = form_submission_list(conn, council, &about, &filter, after, rows).await?;
-            Ok::<_, ServiceError>(found)
-        })
-        .await?;
-    Ok(page(found, limit, |submission| submission.id))
+    work.list(async move |conn, caller| {
+        if let Some(case_id) = case_id {
+            case_of(conn, caller, case_id).await?;
+        }
+        let (council, rows) = (&caller.council, one_more(limit));
+        let found = form_submission_list(conn, council, &about, &filter, after, rows).await?;
+        Ok::<_, ServiceError>(page(found, limit, |submission| submission.id))
+    })
+    .await
 }
 
 /// Updates a submitted form; the result must match the schema in force today.
@@ -171,10 +170,8 @@ pub async fn update(
     })?;
     let mut after = before.clone();
     after.content = merged(after.content, change.content);
-    if let Some(booking_id) = change.booking_id {
-        after.booking_id = booking_id;
-    }
-    let (child, booking) = around(context, after.case_id, after.booking_id).await?;
+    after.booking_id = change.booking_id.unwrap_or(after.booking_id);
+    let (child, booking) = child_and_booking(context, after.case_id, after.booking_id).await?;
     fits(context, policy, What::Form, &form.code, &after.content)?;
     if after == before {
         return judged(context, before, child.as_ref(), booking.as_ref()).await;
@@ -212,7 +209,7 @@ async fn find(
 }
 
 /// Loads the child and the booking of a form.
-async fn around(
+async fn child_and_booking(
     context: &CouncilContext,
     case_id: Option<CaseId>,
     booking_id: Option<BookingId>,

@@ -3,7 +3,6 @@
 use chrono::{DateTime, Utc};
 use permanence_core::Code;
 use permanence_pages::Document;
-use permanence_service::audit::checkpoint::hex;
 use permanence_store::ids::{FollowUpId, IssuedLetterId, TemplateId};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -43,5 +42,5 @@ impl IssuedLetter {
 }
 
 pub(crate) fn digest_of(content: &Document) -> Result<String, serde_json::Error> {
-    Ok(hex(&Sha256::digest(serde_json::to_string(content)?)))
+    Ok(hex::encode(Sha256::digest(serde_json::to_string(content)?)))
 }

@@ -4,7 +4,7 @@ use permanence_core::rulebook::Policy;
 use permanence_pages::{Block, check_names, fill};
 use serde_json::{Value, json};
 
-use super::text::{no_facts, said};
+use super::text::{error_text, no_facts};
 
 /// The errors in the letters that an edition of a rulebook brings.
 #[must_use]
@@ -22,13 +22,13 @@ pub fn rulebook_errors(policy: &Policy) -> Vec<String> {
 /// A template filled with invented values, or its first error with the line.
 pub(super) fn filled(policy: &Policy, template: &str) -> Result<Vec<Block>, String> {
     // Values that a letter may not have are absent the first time.
-    fill(template, &values(policy, false)).map_err(|error| said(&error))?;
-    fill(template, &values(policy, true)).map_err(|error| said(&error))
+    fill(template, &values(policy, false)).map_err(|error| error_text(&error))?;
+    fill(template, &values(policy, true)).map_err(|error| error_text(&error))
 }
 
 /// The first name in a template that never exists, with its line, also in a branch that the invented values skip.
 pub(super) fn misspelt(policy: &Policy, template: &str) -> Option<String> {
-    check_names(template, &values(policy, true)).err().map(|error| said(&error))
+    check_names(template, &values(policy, true)).err().map(|error| error_text(&error))
 }
 
 fn values(policy: &Policy, is_complete: bool) -> Value {

@@ -142,10 +142,8 @@ async fn as_written(
         context.read(async |conn, council| issued_letter_get_last(conn, council, letter.id).await);
     let issued = read.await?;
     let Some(issued) = issued.filter(|_| letter.status == FollowUpState::Completed) else {
-        return Ok((
-            all,
-            text::letter(context, letter, &siblings, context.services.today()).await?,
-        ));
+        let page = text::letter(context, letter, &siblings, context.services.today()).await?;
+        return Ok((all, page));
     };
     let lead = siblings.iter().map(|it| &it.follow_up).find(|it| !was_done_with_sibling(it));
     let (lead, others) = match lead {

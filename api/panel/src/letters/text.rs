@@ -112,8 +112,8 @@ pub(crate) async fn letter(
     let stored = about.template.as_ref().map(|template| template.text.as_str());
     let template = stored.unwrap_or_else(|| standard(policy, &letter.code));
     let blocks = fill(template, &values).map_err(|error| {
-        let reason =
-            format!("The council's template for this letter cannot be filled. {}", said(&error));
+        let error = error_text(&error);
+        let reason = format!("The council's template for this letter cannot be filled. {error}");
         ServiceError::Conflict(reason)
     })?;
     let reference = about.case.map_or_else(String::new, |case| case.reference);
@@ -134,7 +134,7 @@ pub(super) fn sample(context: &CouncilContext, template: &str) -> Result<Documen
     Ok(Document { title: "Example".to_owned(), footer, blocks })
 }
 
-pub(super) fn said(error: &TemplateError) -> String {
+pub(super) fn error_text(error: &TemplateError) -> String {
     match error.line {
         Some(line) => format!("Line {line}: {}", error.message),
         None => error.message.clone(),

@@ -8,9 +8,10 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use serde_json::{Value, json};
 
+use super::ignoring_collision;
 use super::recipients::Recipient;
 use super::state::{ALL, State};
-use crate::follow_ups::cancellation::{cancel_in_txn, cancel_overdue_in_txn};
+use super::unsent::cancel_unneeded;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};
@@ -72,29 +73,22 @@ impl Tasks {
     /// Ends the tasks that are done, and creates those for the people for whom a message waits.
     pub(super) async fn settle<'a>(
         &self,
-        context: &CouncilContext,
         state: &State<'_>,
         waiting: impl Iterator<Item = &'a Recipient>,
     ) -> Result<(), ServiceError> {
-        let today = self.today;
+        let (context, today) = (state.context, self.today);
         for task in self.all.iter().filter(|task| task.status == FollowUpState::Open) {
             let key = detail(task, RECIPIENT).map(str::to_owned);
-            let is_corrected = match state.person(key.as_ref()) {
-                Some(to) if self.can_reach(to) => true,
-                Some(_) => continue,
-                None => false,
-            };
             let task = task.clone();
-            let write = context.work().write(async move |unit| {
-                if is_corrected {
-                    return Completion::default().store_in_txn(unit, task, today).await.map(drop);
+            match state.person(key.as_ref()) {
+                Some(to) if self.can_reach(to) => {
+                    let write = context.work().write(async move |unit| {
+                        Completion::default().store_in_txn(unit, task, today).await
+                    });
+                    ignoring_collision(write.await)?;
                 }
-                cancel_overdue_in_txn(unit, &task).await?;
-                cancel_in_txn(unit, [task], "no_longer_needed").await
-            });
-            match write.await {
-                Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
-                Err(other) => return Err(other),
+                Some(_) => {}
+                None => cancel_unneeded(context, task).await?,
             }
         }
         let mut seen: Vec<&Recipient> = Vec::new();
@@ -107,15 +101,7 @@ impl Tasks {
         Ok(())
     }
 
-    pub(super) async fn refuse(
-        &self,
-        context: &CouncilContext,
-        to: &Recipient,
-    ) -> Result<(), ServiceError> {
-        if self.can_reach(to) { self.create(context, to, false).await } else { Ok(()) }
-    }
-
-    async fn create(
+    pub(super) async fn create(
         &self,
         context: &CouncilContext,
         to: &Recipient,

@@ -3,6 +3,7 @@
 //! The entry and the list of their items are remembered apart, because a change of each can have its own message.
 
 use chrono::{Days, NaiveDate, NaiveTime};
+use itertools::Itertools as _;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::panel::Hours;
 use permanence_core::rulebook::Part;
@@ -194,9 +195,7 @@ fn seat(day: &Day, own: &[&Booking], is_member: bool) -> Seat {
             own.iter().filter_map(|it| slot(it).1).max(),
         ),
     };
-    let mut bookings: Vec<BookingId> = own.iter().map(|booking| booking.id).collect();
-    bookings.sort_unstable();
-    bookings.dedup();
+    let bookings: Vec<BookingId> = own.iter().map(|booking| booking.id).sorted().dedup().collect();
     Seat { day: sitting.held_on, starts, ends, place: sitting.location.clone(), bookings }
 }
 

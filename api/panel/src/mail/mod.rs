@@ -25,6 +25,7 @@ pub use addresses::CORRECT_ADDRESS;
 use addresses::Tasks;
 use news::News;
 use recipients::Recipient;
+pub use sent::accepted;
 use sent::{Memory, Reach, Receipt};
 use state::State;
 pub use unsent::CASE_HIDDEN;
@@ -80,7 +81,7 @@ impl std::fmt::Debug for Message {
 pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Message>, ServiceError> {
     catch_up(context, About::Council, Extent::All).await?;
     let state = State::load(context).await?;
-    unsent::settle(context, &state).await?;
+    unsent::settle(&state).await?;
     let summary = format!("summary:{}", state.today);
     let mut all = news::of(&state);
     let abouts = all.iter().map(|one| one.about.clone()).chain([summary.clone()]);
@@ -95,7 +96,7 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
     let tasks = Tasks::load(context).await?;
     let (all, unreachable): (Vec<News<'_>>, Vec<News<'_>>) =
         all.into_iter().partition(|one| tasks.can_reach(one.to));
-    tasks.settle(context, &state, unreachable.iter().map(|one| one.to)).await?;
+    tasks.settle(&state, unreachable.iter().map(|one| one.to)).await?;
 
     let mut messages = Vec::new();
     for ((id, sitting, _), mut group) in grouped(all) {
@@ -156,16 +157,19 @@ fn key(person: PersonId, receipts: &[Receipt]) -> String {
 }
 
 fn digest(of: &str) -> String {
-    let digest = Sha256::digest(of.as_bytes());
-    digest.iter().take(16).fold(String::new(), |text, byte| format!("{text}{byte:02x}"))
-}
-
-/// Records that the mail server accepted a message, and completes the notices that all their recipients now have.
-pub async fn accepted(context: &CouncilContext, message: &Message) -> Result<(), ServiceError> {
-    sent::record(context, message).await
+    hex::encode(Sha256::digest(of.as_bytes()).split_at(16).0)
 }
 
 /// Gives the administrator the task to correct an address. Until then the person gets no messages.
 pub async fn refused(context: &CouncilContext, message: &Message) -> Result<(), ServiceError> {
-    Tasks::load(context).await?.refuse(context, &message.to).await
+    let (tasks, to) = (Tasks::load(context).await?, &message.to);
+    if tasks.can_reach(to) { tasks.create(context, to, false).await } else { Ok(()) }
+}
+
+/// Ignores a collision with another request, because the next round looks again.
+fn ignoring_collision<T>(written: Result<T, ServiceError>) -> Result<(), ServiceError> {
+    match written {
+        Ok(_) | Err(ServiceError::Stale | ServiceError::Busy(_)) => Ok(()),
+        Err(other) => Err(other),
+    }
 }

@@ -175,14 +175,8 @@ impl State<'_> {
         }
         let stated = self.policy.rulebook.holders.get(post).into_iter().flatten().map(Code::as_str);
         let usual = OF_EVERY_COUNCIL.into_iter().filter(|(own, _)| *own == post);
-        let mut all: Vec<&Recipient> = Vec::new();
-        for role in stated {
-            all.extend(self.with_role(role, case, day));
-        }
-        for (_, role) in usual {
-            all.extend(self.with_role(role.as_str(), case, day));
-        }
-        all
+        let roles = stated.chain(usual.map(|(_, role)| role.as_str()));
+        roles.flat_map(|role| self.with_role(role, case, day)).collect()
     }
 
     fn with_role(&self, role: &str, case: Option<&Case>, day: Option<&Day>) -> Vec<&Recipient> {

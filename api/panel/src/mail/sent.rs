@@ -7,16 +7,16 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::StoreError;
 use permanence_store::ids::{FollowUpId, PersonId};
-use permanence_store::{Conn, StoreError};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
-use super::Message;
 use super::invitations::Offer;
 use super::news::{News, roles_of};
 use super::recipients::Recipient;
 use super::store::job_run_details;
+use super::{Message, ignoring_collision};
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::job_run::JobRun;
 use crate::follow_ups::record::{FollowUpDetails, FollowUpState};
@@ -61,21 +61,15 @@ impl Memory {
         context: &CouncilContext,
         abouts: BTreeSet<String>,
     ) -> Result<Self, ServiceError> {
-        let work = context.work();
-        work.list(async move |conn, caller| Self::read(conn, &caller.council, &abouts).await).await
-    }
-
-    async fn read(
-        conn: &mut Conn,
-        council: &permanence_core::CouncilCode,
-        abouts: &BTreeSet<String>,
-    ) -> Result<Self, StoreError> {
         let jobs: Vec<String> = abouts.iter().map(|about| job(about)).collect();
-        let mut runs: HashMap<String, Vec<Run>> = HashMap::new();
-        for (job, details) in job_run_details(conn, council, &jobs).await? {
-            runs.entry(job).or_default().push(serde_json::from_value(details)?);
-        }
-        Ok(Self(runs))
+        let read = context.work().list(async move |conn, caller| {
+            let mut runs: HashMap<String, Vec<Run>> = HashMap::new();
+            for (job, details) in job_run_details(conn, &caller.council, &jobs).await? {
+                runs.entry(job).or_default().push(serde_json::from_value(details)?);
+            }
+            Ok::<_, StoreError>(Self(runs))
+        });
+        read.await
     }
 
     fn runs(&self, about: &str) -> &[Run] {
@@ -154,20 +148,15 @@ pub(super) async fn complete_reached(
     let today = context.services.today();
     let whole: Vec<Reach> = reaches.iter().filter(|it| it.is_whole(memory)).cloned().collect();
     for reach in whole {
-        match context.work().write(async move |unit| reach.complete_in_txn(unit, today).await).await
-        {
-            // The next round looks again.
-            Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
-            Err(other) => return Err(other),
-        }
+        let write =
+            context.work().write(async move |unit| reach.complete_in_txn(unit, today).await);
+        ignoring_collision(write.await)?;
     }
     Ok(())
 }
 
-pub(super) async fn record(
-    context: &CouncilContext,
-    message: &Message,
-) -> Result<(), ServiceError> {
+/// Records that the mail server accepted a message, and completes the notices that all their recipients now have.
+pub async fn accepted(context: &CouncilContext, message: &Message) -> Result<(), ServiceError> {
     let (today, person) = (context.services.today(), message.person_id);
     let (receipts, reaches) = (message.receipts.clone(), message.reaches.clone());
     let abouts: BTreeSet<String> = reaches.iter().map(|reach| reach.about.clone()).collect();

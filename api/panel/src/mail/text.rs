@@ -7,6 +7,7 @@ use super::Sender;
 use super::news::{News, Task, Topic};
 use super::state::Day;
 use crate::calendars::entries::text as label;
+use crate::sittings::page::day_text;
 
 /// A message lists no more tasks than this.
 const MAX_TASKS: usize = 20;
@@ -58,10 +59,8 @@ pub(super) fn write(
         let line = sentence(&one.topic, today);
         match (&one.topic, tasks.last_mut()) {
             (Topic::CaseToPresent(id) | Topic::Notice(_, id), _) => {
-                parts.push(format!(
-                    "{line}\n{}",
-                    link(context, sender, &format!("follow-ups/{id}"))
-                ));
+                let link = link(context, sender, &format!("follow-ups/{id}"));
+                parts.push(format!("{line}\n{link}"));
             }
             (_, Some((known, count))) if *known == line => *count += 1,
             _ => tasks.push((line, 1)),
@@ -97,7 +96,7 @@ fn of_sitting(
     news: &[&News<'_>],
 ) -> [String; 3] {
     let (sitting, today) = (&day.sitting, context.services.today());
-    let mut head = format!("{}, {}", label(context, &sitting.panel), date(sitting.held_on));
+    let mut head = format!("{}, {}", label(context, &sitting.panel), day_text(sitting.held_on));
     let offer = news.iter().find_map(|one| one.offer.as_ref()).filter(|offer| !offer.cancelled);
     if let Some(seat) = offer.map(|offer| &offer.seat) {
         let until = seat.ends.map(|end| format!(" to {}", time(end))).unwrap_or_default();
@@ -188,17 +187,13 @@ fn sentence(topic: &Topic, today: NaiveDate) -> String {
         }
         Topic::PapersDue(Some((on, at))) => {
             let at = at.map(|at| format!("{} on ", time(at))).unwrap_or_default();
+            let day = day_text(*on);
             return match *on < today {
-                true => format!(
-                    "Papers were due on {}. Please send any that are missing now.",
-                    date(*on)
-                ),
-                false => {
-                    format!("Please send any missing papers for your case by {at}{}.", date(*on))
-                }
+                true => format!("Papers were due on {day}. Please send any that are missing now."),
+                false => format!("Please send any missing papers for your case by {at}{day}."),
             };
         }
-        Topic::MovedFrom(day) => return format!("This sitting has moved from {}.", date(*day)),
+        Topic::MovedFrom(day) => return format!("This sitting has moved from {}.", day_text(*day)),
         Topic::Escalated(it) => return task("Escalated to you", it, today),
         Topic::Overdue(it) => return task("Overdue", it, today),
         Topic::Reminder(it) => return task("Reminder", it, today),
@@ -209,14 +204,10 @@ fn sentence(topic: &Topic, today: NaiveDate) -> String {
 
 fn task(why: &str, (due_on, name): &Task, today: NaiveDate) -> String {
     match due_on {
-        Some(day) if *day < today => format!("{why}: {name}. It was due on {}.", date(*day)),
-        Some(day) => format!("{why}: {name}. It is due on {}.", date(*day)),
+        Some(day) if *day < today => format!("{why}: {name}. It was due on {}.", day_text(*day)),
+        Some(day) => format!("{why}: {name}. It is due on {}.", day_text(*day)),
         None => format!("{why}: {name}."),
     }
-}
-
-fn date(day: NaiveDate) -> String {
-    day.format("%A %-d %B %Y").to_string()
 }
 
 fn time(time: NaiveTime) -> String {

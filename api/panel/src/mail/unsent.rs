@@ -1,10 +1,12 @@
 //! Messages about an item that are not sent: it is off the list, or its case is hidden from their recipients.
 
+use itertools::Itertools as _;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, task};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
+use super::ignoring_collision;
 use super::news::roles_of;
 use super::recipients::{Place, Recipient};
 use super::state::State;
@@ -21,23 +23,18 @@ pub const CASE_HIDDEN: &str = "case_hidden_from_recipient";
 const ROLE: &str = "hiddenFrom";
 
 /// Cancels the notices of items that are off the list, and keeps one task for each role from which a listed case is hidden.
-pub(super) async fn settle(
-    context: &CouncilContext,
-    state: &State<'_>,
-) -> Result<(), ServiceError> {
+pub(super) async fn settle(state: &State<'_>) -> Result<(), ServiceError> {
     for day in state.upcoming() {
         for booking in &day.bookings {
             let all =
                 state.records.follow_ups.iter().filter(|it| it.booking_id == Some(booking.id));
             let notices = all.clone().filter(|one| waits(one));
             let place = Place::of(day, booking);
-            let mut roles: Vec<&str> = notices.clone().flat_map(roles_of).collect();
-            roles.push(SOCIAL_WORKER);
-            roles.sort_unstable();
-            roles.dedup();
+            let roles = notices.clone().flat_map(roles_of).chain([SOCIAL_WORKER]);
+            let mut roles: Vec<&str> = roles.sorted().dedup().collect();
             roles.retain(|role| booking.is_listed() && state.is_hidden_from(role, place));
             for role in roles.iter().filter(|role| !all.clone().any(|it| covers(it, role))) {
-                create(context, state, booking, role).await?;
+                create(state, booking, role).await?;
             }
             let is_done = |one: &&FollowUp| {
                 one.code == *CASE_HIDDEN
@@ -47,18 +44,23 @@ pub(super) async fn settle(
             // They arise again if the item returns to the list.
             let lapsed = notices.filter(|_| booking.status == BookingStatus::RemovedFromList);
             for one in all.filter(is_done).chain(lapsed).cloned() {
-                let write = context.work().write(async move |unit| {
-                    cancel_overdue_in_txn(unit, &one).await?;
-                    cancel_in_txn(unit, [one], "no_longer_needed").await
-                });
-                match write.await {
-                    Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
-                    Err(other) => return Err(other),
-                }
+                cancel_unneeded(state.context, one).await?;
             }
         }
     }
     Ok(())
+}
+
+/// Cancels a follow-up, and the notices about it.
+pub(super) async fn cancel_unneeded(
+    context: &CouncilContext,
+    one: FollowUp,
+) -> Result<(), ServiceError> {
+    let write = context.work().write(async move |unit| {
+        cancel_overdue_in_txn(unit, &one).await?;
+        cancel_in_txn(unit, [one], "no_longer_needed").await
+    });
+    ignoring_collision(write.await)
 }
 
 /// Whether it is an open notice that is sent only while its item is listed.
@@ -80,12 +82,7 @@ fn covers(one: &FollowUp, role: &str) -> bool {
 }
 
 /// The task belongs to the case, and is hidden with it. If no administrator can see it, it is assigned to a person who can.
-async fn create(
-    context: &CouncilContext,
-    state: &State<'_>,
-    booking: &Booking,
-    role: &str,
-) -> Result<(), ServiceError> {
+async fn create(state: &State<'_>, booking: &Booking, role: &str) -> Result<(), ServiceError> {
     let place = Place { case: Some(booking.case_id), ..Place::default() };
     let sees = |it: &&Recipient| it.id.is_some() && state.may_know(it, place.case);
     let is_restricted = state.records.cases.get(&booking.case_id).is_some_and(|it| it.restricted);
@@ -106,7 +103,7 @@ async fn create(
     });
     draft.details.insert(ROLE.to_owned(), json!(role));
     let (origin, id, role) = (Origin::from(booking), booking.id, role.to_owned());
-    let work = context.work();
+    let work = state.context.work();
     work.write(async move |unit| {
         let known = follow_up_list_of_booking(unit.tx, unit.council, id).await?;
         if known.iter().any(|one| covers(one, &role)) {

@@ -46,12 +46,12 @@ struct Heard {
     recommendation: Option<Made>,
 }
 
-/// Returns a sitting with the content of its minutes. Typed text of an earlier draft is kept.
+/// Returns the content of a sitting's minutes. Typed text of an earlier draft is kept.
 pub(super) async fn drafted(
     context: &CouncilContext,
     id: SittingId,
     before: Option<&MinutesContent>,
-) -> Result<(Sitting, MinutesContent), ServiceError> {
+) -> Result<MinutesContent, ServiceError> {
     let attended = of_sitting(context, id).await?;
     let (mut heard, cases) = heard(context, attended.sitting.clone()).await?;
     let sitting = &attended.sitting;
@@ -74,24 +74,18 @@ pub(super) async fn drafted(
         });
     let references = sitting.apologies().into_iter().filter_map(|one| one.person_ref);
     let away = Names::load(context, [], [], references).await?;
-    let content = MinutesContent {
+    let apologies = sitting.apologies().into_iter().map(|one| {
+        let name = one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned));
+        MinutesPerson { role: one.role, name, booking_id: None, capacity: None }
+    });
+    Ok(MinutesContent {
         chair: sitting.chaired_by(None).or_else(|| sitting.chair_role.clone()),
         present: present.collect(),
-        apologies: sitting
-            .apologies()
-            .into_iter()
-            .map(|one| MinutesPerson {
-                name: one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned)),
-                role: one.role,
-                booking_id: None,
-                capacity: None,
-            })
-            .collect(),
+        apologies: apologies.collect(),
         opening: before.and_then(|before| before.opening.clone()),
         items: items.collect(),
         closing: before.and_then(|before| before.closing.clone()),
-    };
-    Ok((attended.sitting, content))
+    })
 }
 
 /// Whether the case was closed before the panel came to it.
@@ -120,13 +114,8 @@ async fn heard(
             let Some(&number) = numbers.get(&booking.id) else { continue };
             let decision = load_made(conn, council, decisions.get(&booking.id).copied()).await?;
             let recommendation = load_made(conn, council, recommendation_of(&booking)).await?;
-            heard.push(Heard {
-                number,
-                item: booking.item_among(&bookings),
-                booking,
-                decision,
-                recommendation,
-            });
+            let item = booking.item_among(&bookings);
+            heard.push(Heard { number, item, booking, decision, recommendation });
         }
         let cases: HashMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
         Ok::<_, StoreError>((heard, cases))

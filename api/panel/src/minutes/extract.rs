@@ -3,33 +3,31 @@
 use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
 use permanence_service::{Caller, ServiceError};
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::{Conn, StoreError};
 
-use super::record::{Minutes, MinutesStatus};
 use super::service::Shown;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::follow_ups::store::follow_up_list;
 
-/// Maximum number of distributions of one sitting.
-const MAX_DISTRIBUTIONS: i64 = 1_000;
+/// Maximum number of follow-ups of one kind on the minutes of one sitting.
+const MAX_FOLLOW_UPS: i64 = 1_000;
 
-/// The open distributions of minutes that were sent, within the caller's scope.
-pub(super) async fn unsent(
+/// The follow-ups on minutes that the decisions of a sitting have, within the caller's scope.
+pub(super) async fn minutes_follow_ups(
     conn: &mut Conn,
     caller: &Caller,
-    minutes: &Minutes,
+    id: SittingId,
+    kind: FollowUpKind,
+    status: Vec<FollowUpStanding>,
 ) -> Result<Vec<FollowUp>, StoreError> {
-    if minutes.status != MinutesStatus::Distributed {
-        return Ok(Vec::new());
-    }
     let filter = FollowUpFilter {
-        sitting_id: Some(minutes.sitting_id),
+        sitting_id: Some(id),
         code: Code::new(MINUTES).into_iter().collect(),
-        status: vec![FollowUpStanding::Open],
+        status,
         ..FollowUpFilter::default()
     };
-    let (kind, page) = (FollowUpKind::Distribution, (None, MAX_DISTRIBUTIONS));
+    let page = (None, MAX_FOLLOW_UPS);
     follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await
 }
 

@@ -1,5 +1,6 @@
 //! The facts that were sent with a decision, in words.
 
+use itertools::Itertools as _;
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
@@ -43,8 +44,7 @@ pub(crate) fn text(policy: &Policy, value: &Value, between: &str) -> String {
         Value::String(text) => in_words(text).unwrap_or_else(|| label(policy, text)),
         Value::Array(entries) if entries.is_empty() => "None".to_owned(),
         Value::Array(entries) => {
-            let entries = entries.iter().map(|entry| text(policy, entry, ", "));
-            entries.collect::<Vec<_>>().join(between)
+            entries.iter().map(|entry| text(policy, entry, ", ")).join(between)
         }
         Value::Object(members) => record(policy, members),
     }

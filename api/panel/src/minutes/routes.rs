@@ -12,7 +12,7 @@ use permanence_http::{
 use permanence_store::CaseScope;
 use uuid::Uuid;
 
-use super::record::{Minutes, MinutesStatus};
+use super::record::MinutesStatus;
 use super::service::{ItemChanges, MinutesChanges, Shown};
 use super::views::{MinutesSummary, MinutesView};
 use super::{page, service};
@@ -148,16 +148,8 @@ async fn list_minutes(
     let found = service::list(&who.context()?, path.sitting_id.into()).await?;
     let has_draft = found.iter().any(|one| one.status == MinutesStatus::Draft);
     let rest = found.iter().filter(|one| after.is_none_or(|after| one.revision > after));
-    let page = listing.keyed(rest, query.limit, |one: &&Minutes| one.revision)?;
-    Ok(Page {
-        items: page
-            .items
-            .into_iter()
-            .map(|one| MinutesSummary::new(one, false, has_draft))
-            .collect(),
-        next_cursor: page.next_cursor,
-        more: page.more,
-    })
+    let views = rest.map(|one| MinutesSummary::new(one, false, has_draft));
+    listing.keyed(views, query.limit, |view| view.revision)
 }
 
 /// Draft the minutes of a sitting

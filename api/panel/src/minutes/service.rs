@@ -15,16 +15,15 @@ use permanence_store::{CaseScope, Conn, StoreError, Tx};
 use serde_json::Value;
 
 use super::draft::drafted;
-use super::extract::unsent;
+use super::extract::minutes_follow_ups;
 use super::held::keep_wordings;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
 use super::store::{
-    minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
-    sittings_with_draft,
+    minutes_create_in_txn, minutes_get, minutes_list_of_sitting, sittings_with_draft,
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -123,7 +122,7 @@ async fn plan(
             return Err(ServiceError::invalid("/reason", "required", message));
         }
     }
-    let (_, content) = drafted(context, id, last.as_ref().map(|last| &last.content)).await?;
+    let content = drafted(context, id, last.as_ref().map(|last| &last.content)).await?;
     Ok(Minutes {
         id: MinutesId::generate(),
         sitting_id: id,
@@ -193,17 +192,19 @@ pub(super) async fn shown(
     }
     let present = &mut minutes.content.present;
     if present.iter().all(|person| person.booking_id.is_none()) {
-        link_to_bookings(
-            present,
-            &attendance_list_of_sitting(conn, council, minutes.sitting_id).await?,
-        );
+        let attendance = attendance_list_of_sitting(conn, council, minutes.sitting_id).await?;
+        link_to_bookings(present, &attendance);
     }
     minutes.content.present = minutes.content.present_for(&items);
     let is_complete =
         minutes.content.items.iter().all(|it| !caller.scope.hidden.contains(&it.case_id));
     minutes.content.items = items;
     super::withdrawn::mark(conn, caller, &mut minutes).await?;
-    let unsent = unsent(conn, caller, &minutes).await?;
+    let mut unsent = Vec::new();
+    if minutes.status == MinutesStatus::Distributed {
+        let (kind, open) = (FollowUpKind::Distribution, vec![FollowUpStanding::Open]);
+        unsent = minutes_follow_ups(conn, caller, minutes.sitting_id, kind, open).await?;
+    }
     let has_draft = !sittings_with_draft(conn, council, &[minutes.sitting_id]).await?.is_empty();
     Ok(Shown { minutes, restricted, unsent, has_draft, is_complete })
 }
@@ -252,7 +253,7 @@ pub async fn update(
     }
     let stored = minutes.clone();
     if changes.refresh {
-        (_, minutes.content) = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
+        minutes.content = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
     }
     let work = context.work();
     work.write(async move |unit| {
@@ -301,7 +302,7 @@ pub async fn update(
             }
         }
         keep_wordings(unit, stored.content.items, &mut minutes.content.items).await?;
-        let minutes = update_in_txn(unit, minutes).await?;
+        let minutes = unit.update(minutes, None).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })
     .await
@@ -315,18 +316,6 @@ pub(super) async fn load(
     current(context.read(async |conn, council| minutes_get(conn, council, id).await).await?, admits)
 }
 
-/// Stores changed minutes. Their audit event has no privileged text.
-pub(super) async fn update_in_txn(
-    unit: &mut Unit<'_>,
-    mut minutes: Minutes,
-) -> Result<Minutes, ServiceError> {
-    minutes.updated_at = unit.now;
-    let kept = minutes_update_in_txn(unit.tx, unit.council, minutes).await?;
-    let minutes = kept.ok_or(ServiceError::Stale)?;
-    unit.audit(&minutes, None)?;
-    Ok(minutes)
-}
-
 /// Minutes of earlier versions do not say who attended for one booking only. They have the order of the attendance list.
 fn link_to_bookings(present: &mut [MinutesPerson], attendance: &[Attendance]) {
     let mut rest: Vec<&Attendance> = attendance.iter().filter(|entry| !entry.is_absent()).collect();
@@ -336,4 +325,5 @@ fn link_to_bookings(present: &mut [MinutesPerson], attendance: &[Attendance]) {
     }
 }
 
+// The audit event has no privileged text.
 audited!(Minutes as MINUTES);

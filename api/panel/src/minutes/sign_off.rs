@@ -3,15 +3,16 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
 
+use super::extract::minutes_follow_ups;
 use super::record::{Minutes, MinutesStatus};
-use super::service::{Shown, load, shown, update_in_txn};
+use super::service::{Shown, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
@@ -20,17 +21,11 @@ use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
 use crate::follow_ups::distribution::{Disclosure, Sending};
 use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
-use crate::follow_ups::record::{
-    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
-};
-use crate::follow_ups::store::follow_up_list;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding, FollowUpState};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 use crate::sittings::service::get as sitting;
-
-/// Maximum number of follow-ups on the minutes of one sitting.
-const MAX_FOLLOW_UPS: i64 = 1_000;
 
 /// Records the chair's approval.
 ///
@@ -77,9 +72,9 @@ pub async fn approve(
         for mut other in earlier.into_iter().filter(|other| other.id != id) {
             let Some(status) = other.status.after(MinutesMove::Supersede) else { continue };
             other.status = status;
-            update_in_txn(unit, other).await?;
+            unit.update(other, None).await?;
         }
-        let minutes = update_in_txn(unit, minutes).await?;
+        let minutes = unit.update(minutes, None).await?;
         for approval in approvals {
             approval.store_in_txn(unit).await?;
         }
@@ -138,7 +133,7 @@ pub(super) async fn disclose(
     let today = context.services.today();
     let work = context.work();
     work.write(async move |unit| {
-        let minutes = update_in_txn(unit, minutes).await?;
+        let minutes = unit.update(minutes, None).await?;
         for sending in sendings {
             sending.store_in_txn(unit, today).await?;
         }
@@ -191,17 +186,9 @@ async fn of_sitting(
     id: SittingId,
     kind: FollowUpKind,
 ) -> Result<Vec<FollowUp>, ServiceError> {
-    let filter = FollowUpFilter {
-        sitting_id: Some(id),
-        code: Code::new(MINUTES).into_iter().collect(),
-        status: vec![FollowUpStanding::Open, FollowUpStanding::Completed],
-        ..FollowUpFilter::default()
-    };
-    let work = context.work();
-    work.list(async move |conn, caller| {
-        // No one approves or sends an item that they cannot read.
-        follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, (None, MAX_FOLLOW_UPS))
-            .await
-    })
-    .await
+    let (work, status) =
+        (context.work(), vec![FollowUpStanding::Open, FollowUpStanding::Completed]);
+    // No one approves or sends an item that they cannot read.
+    work.list(async move |conn, caller| minutes_follow_ups(conn, caller, id, kind, status).await)
+        .await
 }

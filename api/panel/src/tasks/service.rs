@@ -18,21 +18,12 @@ use serde_json::Value;
 
 use super::owner::Owner;
 use crate::due_work::{About, Extent, catch_up};
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS};
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};
 
 /// Number of follow-ups read at a time, at least.
 const MIN_READ: u16 = 200;
-
-/// The kinds of follow-up that can be open.
-const KINDS: [FollowUpKind; 5] = [
-    FollowUpKind::Action,
-    FollowUpKind::Letter,
-    FollowUpKind::Record,
-    FollowUpKind::Distribution,
-    FollowUpKind::Notice,
-];
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct Task {
@@ -69,7 +60,8 @@ pub(super) async fn list_of(
     let mut tasks: Vec<Task> = Vec::new();
     loop {
         let (found, next) =
-            some(context, managed.clone(), filter.clone(), after, limit.max(MIN_READ)).await?;
+            next_batch(context, managed.clone(), filter.clone(), after, limit.max(MIN_READ))
+                .await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
         tasks.extend(found.into_iter().filter(is_own));
@@ -81,7 +73,7 @@ pub(super) async fn list_of(
 }
 
 /// The next open follow-ups. Each piece of work is there once.
-async fn some(
+async fn next_batch(
     context: &CouncilContext,
     managed: Option<CaseScope>,
     filter: FollowUpFilter,
@@ -93,9 +85,9 @@ async fn some(
     let work = context.work();
     work.list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
+        let rows = (after.as_ref(), one_more(limit));
         let mut all = Vec::new();
-        for kind in KINDS {
-            let rows = (after.as_ref(), one_more(limit));
+        for kind in TASKS.into_iter().chain([FollowUpKind::Notice]) {
             all.extend(follow_up_list(conn, council, scope, kind, &filter, rows).await?);
         }
         if let Some(managed) = &managed {
@@ -103,7 +95,6 @@ async fn some(
                 code: Code::new(GIVE_ACCESS).into_iter().collect(),
                 ..filter.clone()
             };
-            let rows = (after.as_ref(), one_more(limit));
             all.extend(
                 follow_up_list(conn, council, managed, FollowUpKind::Action, &filter, rows).await?,
             );
