@@ -18,6 +18,7 @@ pub(crate) fn minutes(
     context: &CouncilContext,
     sitting: &Sitting,
     shown: &Shown,
+    is_complete: bool,
     restricted: bool,
     is_extract: bool,
 ) -> Result<Document, ServiceError> {
@@ -25,7 +26,7 @@ pub(crate) fn minutes(
     let kind = if restricted { "Restricted minutes" } else { "Minutes" };
     let mut document = opened(context, policy, sitting, kind);
     document.paragraph(standing(shown));
-    if !shown.is_complete && !is_extract {
+    if !is_complete && !is_extract {
         document.paragraph(INCOMPLETE);
     }
     if let Some(note) = &shown.minutes.details.on_behalf {

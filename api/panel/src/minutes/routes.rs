@@ -13,7 +13,7 @@ use permanence_store::CaseScope;
 use uuid::Uuid;
 
 use super::record::MinutesStatus;
-use super::service::{ItemChanges, MinutesChanges, Shown};
+use super::service::{ItemChanges, MinutesChanges, MinutesForCaller};
 use super::views::{MinutesSummary, MinutesView};
 use super::{page, service};
 use crate::legal_advice::service::add_to_minutes;
@@ -130,8 +130,8 @@ pub(super) async fn privileged<S: Scope>(who: &Authz<S>) -> Reply<Option<CaseSco
 }
 
 /// The response for minutes, with their version.
-pub(super) fn tagged(shown: &Shown) -> Tagged<MinutesView> {
-    Tagged::computed(shown.into(), shown.minutes.version)
+pub(super) fn tagged(found: &MinutesForCaller) -> Tagged<MinutesView> {
+    Tagged::computed(found.into(), found.shown.minutes.version)
 }
 
 /// List the minutes of a sitting
@@ -165,14 +165,14 @@ async fn draft_minutes(
 ) -> Reply<Created<MinutesView>> {
     let context = who.context()?;
     let council = context.caller.council.clone();
-    let answer = move |shown: &Shown| {
-        let location = format!("/v1/councils/{council}/minutes/{}", shown.minutes.id);
-        Ok(Created::new(MinutesView::from(shown), location, shown.minutes.version))
+    let answer = move |found: &MinutesForCaller| {
+        let location = format!("/v1/councils/{council}/minutes/{}", found.shown.minutes.id);
+        Ok(Created::new(MinutesView::from(found), location, found.shown.minutes.version))
     };
     let once = once(&key, &context.caller, answer.clone());
     let privileged = privileged(&who).await?;
     let (id, reason) = (path.sitting_id.into(), body.0.reason);
-    created(service::draft(&context, id, reason, privileged, once).await?, answer)
+    created(service::draft_for_caller(&context, id, reason, privileged, once).await?, answer)
 }
 
 /// Get minutes
@@ -187,8 +187,9 @@ async fn get_minutes(
 ) -> Reply<Tagged<MinutesView>> {
     let privileged = privileged(&who).await?;
     let id = path.minutes_id.into();
-    let shown = service::get(&who.context()?, id, privileged).await?;
-    Ok(tagged(&shown.only(query.case_id.map(Into::into))?))
+    let mut found = service::get_for_caller(&who.context()?, id, privileged).await?;
+    found.shown = found.shown.only(query.case_id.map(Into::into))?;
+    Ok(tagged(&found))
 }
 
 /// Update minutes
@@ -204,7 +205,8 @@ async fn update_minutes(
     let (context, id) = (who.context()?, path.minutes_id.into());
     let privileged = privileged(&who).await?;
     let stored = async |patch: &MinutesUpdate| {
-        let mut view = MinutesView::from(&service::get(&context, id, privileged.clone()).await?);
+        let mut view =
+            MinutesView::from(&service::get_for_caller(&context, id, privileged.clone()).await?);
         let named = |item: &MinutesItemUpdate| {
             view.entries.iter().find(|entry| entry.booking_id == item.booking_id).cloned()
         };
@@ -223,7 +225,8 @@ async fn update_minutes(
         closing: body.closing.into_change(),
         refresh: body.refresh.unwrap_or_default(),
     };
-    Ok(tagged(&service::update(&context, id, admits(version), changes, privileged).await?))
+    let changed = service::update_for_caller(&context, id, admits(version), changes, privileged);
+    Ok(tagged(&changed.await?))
 }
 
 /// Get minutes as a page
@@ -239,8 +242,9 @@ async fn get_minutes_page(
     let context = who.context()?;
     let restricted = matches!(query.part, Some(MinutesPart::Restricted));
     let privileged = privileged(&who).await?.filter(|_| restricted);
-    let shown = service::get(&context, path.minutes_id.into(), privileged.clone()).await?;
-    let mut shown = shown.only(query.case_id.map(Into::into))?;
+    let found =
+        service::get_for_caller(&context, path.minutes_id.into(), privileged.clone()).await?;
+    let mut shown = found.shown.only(query.case_id.map(Into::into))?;
     let is_extract = query.case_id.is_some();
     if is_extract && !restricted {
         // The extract goes on the record of this child alone, so a restricted case need not be kept apart.
@@ -251,8 +255,8 @@ async fn get_minutes_page(
     let part = if restricted { "-restricted" } else { "" };
     let extract = if is_extract { "-extract" } else { "" };
     let name = format!("minutes-{}{part}{extract}", sitting.held_on);
-    Ok(About::cases(
-        page::items(&shown, restricted).map(|item| item.case_id),
-        Printed::new(name, page::minutes(&context, &sitting, &shown, restricted, is_extract)?),
-    ))
+    let document =
+        page::minutes(&context, &sitting, &shown, found.is_complete, restricted, is_extract)?;
+    let cases = page::items(&shown, restricted).map(|item| item.case_id);
+    Ok(About::cases(cases, Printed::new(name, document)))
 }

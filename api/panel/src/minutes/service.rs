@@ -18,6 +18,7 @@ use super::draft::drafted;
 use super::extract::minutes_follow_ups;
 use super::held::keep_wordings;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
+pub use super::released::{draft, get, update};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, sittings_with_draft,
 };
@@ -38,6 +39,11 @@ pub struct Shown {
     pub restricted: BTreeSet<CaseId>,
     /// The distributions that are still open although the minutes were sent.
     pub unsent: Vec<FollowUp>,
+}
+
+/// Those minutes with what responses say about the records that they leave out.
+pub(crate) struct MinutesForCaller {
+    pub(crate) shown: Shown,
     /// Whether a revision of them is a draft.
     pub(super) has_draft: bool,
     /// Whether none of their cases is hidden from the caller.
@@ -70,13 +76,13 @@ pub struct ItemChanges {
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the sitting has not taken place, or has a draft;
 /// [`ServiceError::Invalid`] if a correction has no reason.
-pub async fn draft(
+pub(crate) async fn draft_for_caller<T: From<MinutesForCaller> + Send + 'static>(
     context: &CouncilContext,
     id: SittingId,
     reason: Option<String>,
     privileged: Option<CaseScope>,
-    once: Idempotent<Shown>,
-) -> Result<Creation<Shown>, ServiceError> {
+    once: Idempotent<T>,
+) -> Result<Creation<T>, ServiceError> {
     let work = context.work();
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
     let planned = plan(context, id, reason, work.now).await;
@@ -90,7 +96,7 @@ pub async fn draft(
                 stored => stored?,
             }
             unit.audit(&minutes, minutes.details.reason.clone())?;
-            Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?)
+            Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?.into())
         };
         let made = once.run_in_txn(unit.tx, now, first_time).await?;
         if let Creation::Again(first) = &made {
@@ -166,7 +172,7 @@ pub(super) async fn shown(
     caller: &Caller,
     privileged: Option<&CaseScope>,
     mut minutes: Minutes,
-) -> Result<Shown, StoreError> {
+) -> Result<MinutesForCaller, StoreError> {
     let council = &caller.council;
     let (mut items, mut restricted) = (Vec::new(), BTreeSet::new());
     for mut item in minutes.content.items.clone() {
@@ -206,14 +212,14 @@ pub(super) async fn shown(
         unsent = minutes_follow_ups(conn, caller, minutes.sitting_id, kind, open).await?;
     }
     let has_draft = !sittings_with_draft(conn, council, &[minutes.sitting_id]).await?.is_empty();
-    Ok(Shown { minutes, restricted, unsent, has_draft, is_complete })
+    Ok(MinutesForCaller { shown: Shown { minutes, restricted, unsent }, has_draft, is_complete })
 }
 
-pub async fn get(
+pub(crate) async fn get_for_caller(
     context: &CouncilContext,
     id: MinutesId,
     privileged: Option<CaseScope>,
-) -> Result<Shown, ServiceError> {
+) -> Result<MinutesForCaller, ServiceError> {
     let (caller, texts) = (&context.caller, SittingTexts::of(context).await?);
     let read = async |conn: &mut Conn| {
         let found = minutes_get(conn, &caller.council, id).await?;
@@ -239,13 +245,13 @@ pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are approved;
 /// [`ServiceError::Invalid`] for a booking that they do not contain, and for privileged text that the caller may not read.
-pub async fn update(
+pub(crate) async fn update_for_caller(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
     changes: MinutesChanges,
     privileged: Option<CaseScope>,
-) -> Result<Shown, ServiceError> {
+) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
     if minutes.status.after(MinutesMove::Edit).is_none() {
         let reason = "These minutes are approved. Draft a corrected revision instead.";
@@ -259,7 +265,7 @@ pub async fn update(
     work.write(async move |unit| {
         // A refresh drops the items that have left the sitting, but not text that the caller cannot read.
         let seen = shown(unit.tx, unit.caller, privileged.as_ref(), stored.clone()).await?;
-        let seen = seen.minutes.content.items;
+        let seen = seen.shown.minutes.content.items;
         let is_seen = |item: &MinutesItem| {
             seen.iter()
                 .any(|it| it.booking_id == item.booking_id && it.privileged == item.privileged)
@@ -271,7 +277,7 @@ pub async fn update(
                 items.push(item.clone());
             }
         }
-        let may = shown(unit.tx, unit.caller, privileged.as_ref(), minutes.clone()).await?;
+        let may = shown(unit.tx, unit.caller, privileged.as_ref(), minutes.clone()).await?.shown;
         let content = &mut minutes.content;
         content.opening = changes.opening.unwrap_or_else(|| content.opening.take());
         content.closing = changes.closing.unwrap_or_else(|| content.closing.take());

@@ -12,7 +12,8 @@ use permanence_store::ids::{MinutesId, SittingId};
 
 use super::extract::minutes_follow_ups;
 use super::record::{Minutes, MinutesStatus};
-use super::service::{Shown, load, shown};
+pub use super::released::{approve, distribute};
+use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
@@ -32,14 +33,14 @@ use crate::sittings::service::get as sitting;
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not a draft;
 /// [`ServiceError::Invalid`] for a date in the future or before the sitting, or if the caller does not name the chair.
-pub async fn approve(
+pub(crate) async fn approve_for_caller(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
     on: Option<NaiveDate>,
     on_behalf_of: Option<String>,
     privileged: Option<CaseScope>,
-) -> Result<Shown, ServiceError> {
+) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
     let already = "These minutes are already approved.";
     let status = minutes.status.after(MinutesMove::Approve);
@@ -84,30 +85,18 @@ pub async fn approve(
     .await
 }
 
-/// Records to whom approved minutes were sent.
+/// Records to whom approved minutes were sent, and what was obtained for recipients outside the panel.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the minutes are not approved or were
 /// sent; [`ServiceError::Refused`] with the clause if the policy does not allow it yet; [`ServiceError::Invalid`].
-pub async fn distribute(
-    context: &CouncilContext,
-    id: MinutesId,
-    admits: Admits,
-    on: Option<NaiveDate>,
-    sent_to: Vec<Code>,
-    privileged: Option<CaseScope>,
-) -> Result<Shown, ServiceError> {
-    disclose(context, id, admits, (on, sent_to, Disclosure::default()), privileged).await
-}
-
-/// The same, with what was obtained for recipients outside the panel.
-pub(super) async fn disclose(
+pub(crate) async fn distribute_for_caller(
     context: &CouncilContext,
     id: MinutesId,
     admits: Admits,
     (on, sent_to, disclosure): (Option<NaiveDate>, Vec<Code>, Disclosure),
     privileged: Option<CaseScope>,
-) -> Result<Shown, ServiceError> {
+) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
     let Some(status) = minutes.after_sending(&sent_to) else {
         let reason = match minutes.status {

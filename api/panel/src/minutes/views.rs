@@ -11,7 +11,7 @@ use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
-use super::service::Shown;
+use super::service::MinutesForCaller;
 use super::views_decision::MinutesDecisionView;
 use crate::follow_ups::distribution::roles_in;
 use crate::posts::views::OnBehalfView;
@@ -200,8 +200,8 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
     ])
 }
 
-impl From<&Shown> for MinutesView {
-    fn from(shown: &Shown) -> Self {
+impl From<&MinutesForCaller> for MinutesView {
+    fn from(MinutesForCaller { shown, has_draft, is_complete }: &MinutesForCaller) -> Self {
         let content = &shown.minutes.content;
         let item = |item: &MinutesItem| {
             MinutesItemView::new(item, shown.restricted.contains(&item.case_id))
@@ -216,9 +216,9 @@ impl From<&Shown> for MinutesView {
             }
         }
         Self {
-            minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), shown.has_draft),
+            minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft),
             missing_recipients: missing,
-            complete: shown.is_complete,
+            complete: *is_complete,
             chair: content.chair.as_ref().map(Code::to_string),
             present: content.present.iter().map(MinutesPersonView::from).collect(),
             apologies: content.apologies.iter().map(MinutesPersonView::from).collect(),
