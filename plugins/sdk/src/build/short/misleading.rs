@@ -15,9 +15,6 @@ use crate::build::yaml::Node;
 const AFTER_BOOKING: [&str; 5] =
     [fact::DOCUMENTS, fact::LEGAL_ADVICE, fact::PRESENT, fact::ATTENDED, fact::CHAIR];
 
-/// The dates that start a clock again at each move.
-const MOVES: [&str; 2] = [fact::PLACEMENT_STARTED_ON, "last_move_on"];
-
 impl Expansion<'_> {
     pub(super) fn warn_of_clause(&mut self, clause: &Node) {
         for key in ["when", "until", "requires"] {
@@ -80,7 +77,7 @@ impl Expansion<'_> {
         }
         let start = clock.get("within").and(clock.get("of")).and_then(Node::word);
         if let Some(met) = clock.get("met_by").filter(|_| clock.get("earlier_counts").is_none())
-            && start.is_some_and(|start| MOVES.contains(&start))
+            && start == Some(fact::PLACEMENT_STARTED_ON)
             && met
                 .typed()
                 .is_ok_and(|it: FactName| self.is_single_date(&it) && !self.recurs(it.as_str()))
