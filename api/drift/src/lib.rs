@@ -9,5 +9,3 @@ pub mod exceptions;
 mod released;
 pub mod trackers;
 pub mod weekly;
-
-use weekly::caseload;

@@ -7,8 +7,6 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, Conn, StoreError};
 
-pub(crate) use crate::weekly::store::ReportOn;
-
 /// The cases that follow a given one, oldest first and without merged duplicates.
 pub async fn cases_after(
     conn: &mut Conn,

@@ -9,10 +9,10 @@ use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
+use super::caseload::Selection;
+use super::caseload::group::Group;
 use super::lists::{Lists, Weekly};
-use crate::caseload::Selection;
-use crate::caseload::group::Group;
-use crate::exceptions::store::ReportOn;
+use super::store::ReportOn;
 
 /// Request for the weekly list; an empty filter does not restrict it.
 #[derive(Debug, Clone)]
