@@ -12,6 +12,8 @@ use crate::record::Case;
 use crate::service::{CaseChanges, NewCase, People, create_with, update_with, with_reference};
 use crate::store::{case_list_by_index_keys, index_key};
 
+pub use crate::released::put;
+
 /// Reads a case by its id in another system.
 pub async fn get(
     services: &Services,
@@ -20,22 +22,6 @@ pub async fn get(
 ) -> Result<Case, ServiceError> {
     let id = find(services, caller, ReferredKind::Case, key).await?;
     super::service::get(services, caller, id.ok_or(ServiceError::NotFound)?).await
-}
-
-/// Creates a case with this id in another system, or updates the one that has it. Members that are `None` keep their value.
-///
-/// A case without an id in that system gets it if it has the reference.
-///
-/// # Errors
-/// As for creating and updating a case; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
-pub async fn put(
-    services: &Services,
-    caller: &Caller,
-    key: &ExternalRef,
-    admits: Option<Admits>,
-    new: NewCase,
-) -> Result<Case, ServiceError> {
-    put_clearing(services, caller, key, admits, (new, None), &[]).await
 }
 
 /// Like [`put`], and clears the members with these names in the API.
@@ -105,21 +91,6 @@ async fn spelled_otherwise(
     let [case] = alike.as_slice() else { return Ok(None) };
     let visible = with_reference(services, caller, &case.reference).await?;
     visible.map(|case| Some(case.id)).ok_or(ServiceError::AlreadyExists(None))
-}
-
-/// The ids of a record after a request by `key`: those in the request replace those of their systems, and the others stay.
-#[must_use]
-pub fn with_others(
-    mut stored: Vec<ExternalRef>,
-    sent: Vec<ExternalRef>,
-    key: ExternalRef,
-) -> Vec<ExternalRef> {
-    // A merged case has several ids in one system, so the repeated key replaces none.
-    let is_replaced =
-        |one: &ExternalRef| sent.iter().any(|other| other.system == one.system && *other != key);
-    stored.retain(|one| *one == key || sent.contains(one) || !is_replaced(one));
-    stored.extend(sent);
-    with_ref(stored, key)
 }
 
 fn changes(new: NewCase, key: &ExternalRef, cleared: &[String]) -> CaseChanges {

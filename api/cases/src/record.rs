@@ -1,6 +1,7 @@
 //! The case record, and the filters and sort orders of its queries.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_service::external::record::{ExternalRef, with_ref};
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 
@@ -80,4 +81,19 @@ pub fn merged_into(case: &Case) -> Option<CaseId> {
 /// A name in the form used for searching and sorting.
 pub fn folded(name: Option<&str>) -> String {
     name.map(|name| name.trim().to_lowercase()).unwrap_or_default()
+}
+
+/// The ids of a record after a request by `key`: those in the request replace those of their systems, and the others stay.
+#[must_use]
+pub fn with_others(
+    mut stored: Vec<ExternalRef>,
+    sent: Vec<ExternalRef>,
+    key: ExternalRef,
+) -> Vec<ExternalRef> {
+    // A merged case has several ids in one system, so the repeated key replaces none.
+    let is_replaced =
+        |one: &ExternalRef| sent.iter().any(|other| other.system == one.system && *other != key);
+    stored.retain(|one| *one == key || sent.contains(one) || !is_replaced(one));
+    stored.extend(sent);
+    with_ref(stored, key)
 }

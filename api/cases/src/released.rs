@@ -7,11 +7,13 @@ use permanence_core::CouncilCode;
 use permanence_core::care::{Account, Settled, members};
 use permanence_core::facts::Dictionary;
 use permanence_core::vocabulary::Vocabulary;
+use permanence_service::external::record::ExternalRef;
 use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
+use crate::external::put_clearing;
 use crate::facts::child::Child;
 use crate::facts::record::CaseFact;
 use crate::facts::said::entered_on;
@@ -86,4 +88,20 @@ pub async fn update(
     why: Option<String>,
 ) -> Result<Case, ServiceError> {
     update_with(services, caller, id, admits, (changes, None), why).await
+}
+
+/// Creates a case with this id in another system, or updates the one that has it. Members that are `None` keep their value.
+///
+/// A case without an id in that system gets it if it has the reference.
+///
+/// # Errors
+/// As for creating and updating a case; [`ServiceError::Stale`] if the request names a version of a case that does not exist.
+pub async fn put(
+    services: &Services,
+    caller: &Caller,
+    key: &ExternalRef,
+    admits: Option<Admits>,
+    new: NewCase,
+) -> Result<Case, ServiceError> {
+    put_clearing(services, caller, key, admits, (new, None), &[]).await
 }

@@ -13,12 +13,11 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use crate::care_history::store::care_event_list_for_cases;
-use crate::external::with_others;
 use crate::facts::of_case::note_transfer;
 use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
-use crate::record::{Case, CaseStatus};
+use crate::record::{Case, CaseStatus, with_others};
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, case_find_by_reference, case_get, case_is_visible,
     case_list, case_list_by_ids,

@@ -8,3 +8,4 @@ pub mod scope;
 pub mod service;
 pub mod store;
 pub(crate) mod terms;
+pub(crate) mod views;

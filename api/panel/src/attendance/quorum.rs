@@ -1,21 +1,17 @@
 //! The quorum of a sitting, for each session and for each item.
 
-use std::collections::HashMap;
-
 use itertools::Itertools as _;
 use permanence_core::contract::{Quorum, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::{Answer, Capability, Code};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId};
+use permanence_store::ids::BookingId;
 
 use super::record::Attendance;
 use super::terms::InOffice;
 use crate::bookings::item::present;
 use crate::bookings::record::Booking;
-use crate::members::store::panel_member_get;
-use crate::people::names::Names;
 use crate::sittings::record::Sitting;
 
 #[derive(Debug, Clone)]
@@ -85,36 +81,6 @@ pub(super) async fn quorum(
         });
     }
     Ok((answers, items))
-}
-
-/// The names of the people who attend: from the panel's members, or from the council's people.
-pub(crate) async fn names(
-    context: &CouncilContext,
-    attendance: &[Attendance],
-) -> Result<HashMap<AttendanceId, String>, ServiceError> {
-    let references = attendance.iter().filter_map(Attendance::person);
-    let people = Names::load(context, [], [], references).await?;
-    let members: Vec<(AttendanceId, PanelMemberId)> =
-        attendance.iter().filter_map(|entry| Some((entry.id, entry.member_id()?))).collect();
-    let mut names = context
-        .work()
-        .list(async move |conn, caller| {
-            let mut names = HashMap::new();
-            for (entry, member) in members {
-                if let Some(member) = panel_member_get(conn, &caller.council, member).await? {
-                    names.insert(entry, member.name);
-                }
-            }
-            Ok::<_, ServiceError>(names)
-        })
-        .await?;
-    for entry in attendance {
-        let name = entry.person().and_then(|person| people.by_reference(&person));
-        if let Some(name) = name {
-            names.entry(entry.id).or_insert_with(|| name.to_owned());
-        }
-    }
-    Ok(names)
 }
 
 /// The facts for a policy question about the quorum.

@@ -9,6 +9,7 @@ use uuid::Uuid;
 
 use super::record::Capacity;
 use super::service::{AttendanceList, Present};
+use super::views::{ApologyRecord, InterestRecord};
 use super::{record as stored, service};
 use crate::sittings::routes::SittingPath;
 use crate::sittings::views::SittingDetail;
@@ -40,36 +41,6 @@ pub struct AttendanceRecord {
     #[rule(len(1, 2000))]
     #[schema(example = json!(null))]
     pub reason: Option<String>,
-}
-
-/// The apologies of a person who does not attend.
-#[dto(both, from(apology: stored::Apology))]
-pub struct ApologyRecord {
-    /// Role of the person, a code of the list `roles`.
-    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
-    #[schema(example = "iro_manager")]
-    pub role: String,
-    /// The council's id for the person.
-    #[rule(len(1, 200))]
-    #[schema(example = "p-311")]
-    pub person_ref: Option<String>,
-    /// Reason.
-    #[rule(len(1, 2000))]
-    #[schema(example = "On leave.")]
-    pub reason: Option<String>,
-}
-
-/// An interest that a person declares in a booking.
-#[dto(both, from(interest: stored::Interest))]
-pub struct InterestRecord {
-    /// Id of the booking.
-    pub booking_id: Uuid,
-    /// The interest, in words.
-    #[rule(len(1, 2000))]
-    #[schema(example = "Knows the carers.")]
-    pub interest: String,
-    /// Whether the person stands down for this booking. They then do not count for its quorum.
-    pub stands_down: bool,
 }
 
 /// A person at a sitting.
@@ -125,60 +96,6 @@ pub struct SessionChair {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
     pub chair: String,
-}
-
-/// The recorded attendance of one person.
-#[dto(from(entry: &stored::Attendance, name: Option<&String>))]
-pub struct AttendanceView {
-    /// Id of the attendance record.
-    pub id: Uuid,
-    /// Role of the person.
-    #[rule(len(1, 80))]
-    #[schema(example = "iro_manager")]
-    pub role: String,
-    /// Capacity in which the person attends.
-    pub capacity: Capacity,
-    /// How the person takes part.
-    #[rule(len(1, 80))]
-    #[schema(example = "remote")]
-    pub mode: Option<String>,
-    /// The council's id for the person.
-    #[rule(len(1, 200))]
-    #[schema(example = "p-311")]
-    #[value(entry.person())]
-    pub person_ref: Option<String>,
-    /// Id of the panel member.
-    #[value(entry.member_id().map(Uuid::from))]
-    pub member_id: Option<Uuid>,
-    /// Role that the person substitutes for.
-    #[rule(len(1, 80))]
-    #[schema(example = "connected_persons_team_manager")]
-    pub substitute_for: Option<String>,
-    /// Grade of the substitute.
-    #[rule(len(1, 80))]
-    #[schema(example = "14")]
-    #[value(entry.read_details().ok().and_then(|details| details.grade))]
-    pub grade: Option<String>,
-    /// Grade of the member who is substituted.
-    #[rule(len(1, 80))]
-    #[schema(example = "14")]
-    #[value(entry.read_details().ok().and_then(|details| details.member_grade))]
-    pub member_grade: Option<String>,
-    /// Id of the only booking that the person attends for; null for all.
-    pub booking_id: Option<Uuid>,
-    /// Name of the person, if the council has a record of them.
-    #[rule(len(1, 200))]
-    #[schema(example = "Rowan Ashdown")]
-    #[value(name.cloned())]
-    pub name: Option<String>,
-    /// Interests that the person declared.
-    #[rule(items(0, 100))]
-    #[schema(example = json!([]))]
-    #[value(entry.interests().into_iter().map(InterestRecord::from).collect())]
-    pub interests: Vec<InterestRecord>,
-    /// True if the person was taken off the list by someone who could not see this interest. The entry only keeps the interest.
-    #[value(entry.is_absent().then_some(true))]
-    pub absent: Option<bool>,
 }
 
 impl From<InterestRecord> for stored::Interest {

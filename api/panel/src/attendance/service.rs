@@ -14,7 +14,7 @@ use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::correction::{correct_in_txn, corrected};
-use super::quorum::{ItemQuorum, names, quorum, quorum_facts};
+use super::quorum::{ItemQuorum, quorum, quorum_facts};
 use super::record::{Apology, Attendance, Capacity, Interest};
 use super::scope::Visible;
 use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
@@ -22,6 +22,7 @@ use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
 use crate::members::store::panel_member_get;
+use crate::people::names::attendee_names;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -73,7 +74,7 @@ impl Attended {
         bookings: &[Booking],
     ) -> Result<Self, ServiceError> {
         let (quorum, items) = quorum(context, &sitting, &attendance, bookings).await?;
-        let names = names(context, &attendance).await?;
+        let names = attendee_names(context, &attendance).await?;
         let read =
             async |conn: &mut Conn| Visible::of(conn, &context.caller, bookings, &attendance).await;
         let visible = context.services.store.read(read).await?;

@@ -28,8 +28,7 @@ use crate::legal_advice::record::LegalAdvice;
 use crate::legal_advice::store::legal_advice_list_of_booking;
 use crate::papers::record::Paper;
 use crate::papers::store::paper_list_of_booking;
-use crate::sittings::chair::chair_role;
-use crate::sittings::record::{Sitting, SittingSession, SittingStatus};
+use crate::sittings::record::{Sitting, SittingSession, SittingStatus, chair_role};
 use crate::sittings::store::sitting_get;
 
 pub use crate::released::chaired_by;

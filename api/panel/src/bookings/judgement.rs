@@ -10,11 +10,11 @@ use permanence_core::{Answer, Capability, Code, Finding};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 
+use super::approvals::unconfirmed;
 use super::item::Item;
 use super::terms::{PAPERS_DUE, kept_for};
-use crate::papers::approvals::unconfirmed;
+use super::unknown_papers;
 use crate::papers::record::Paper;
-use crate::papers::unknown;
 use crate::posts::record::OnBehalf;
 use crate::sittings::deadlines::in_date_order;
 
@@ -137,7 +137,7 @@ impl Item {
         let papers = Papers::of(policy, &paperwork);
         let mut findings = paperwork.findings.clone();
         add_new(&mut findings, &booking.findings);
-        findings.extend(unknown::warning(policy, &self.papers));
+        findings.extend(unknown_papers::warning(policy, &self.papers));
         findings.extend(self.posts_not_held(policy));
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         let mut rules = policy.rules(Capability::Paperwork);

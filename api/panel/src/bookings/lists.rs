@@ -13,18 +13,17 @@ use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
+use super::approvals::unconfirmed;
 use super::item::item_load;
 use super::record::{Booking, BookingFilter, BookingStatus};
 use super::store::{booking_list, booking_list_of_sitting};
-use crate::attendance::quorum::names;
 use crate::attendance::record::Capacity;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::store_list::decision_ids_of_bookings;
 use crate::due_work::store::sitting_days;
 use crate::due_work::{About, Extent, catch_up};
-use crate::papers::approvals::unconfirmed;
 use crate::papers::record::{Paper, RECORD};
-use crate::people::names::Names;
+use crate::people::names::{Names, attendee_names};
 use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
@@ -108,7 +107,7 @@ pub async fn agenda(
         Ok::<_, ServiceError>((numbers(&sitting, &bookings), sitting, items, attendance))
     });
     let (numbers, sitting, items, attendance) = read.await?;
-    let names = names(context, &attendance).await?;
+    let names = attendee_names(context, &attendance).await?;
     let workers = items.iter().filter_map(|item| item.child.case.social_worker.clone());
     let people = Names::load(context, [], [], workers).await?;
     let mut entries = Vec::new();

@@ -2,7 +2,10 @@
 
 pub(crate) mod additions;
 pub mod adjournment;
+pub(crate) mod agenda_page;
+mod approvals;
 pub(crate) mod continuation;
+pub(crate) mod due;
 pub mod external;
 pub mod item;
 pub mod judgement;
@@ -10,6 +13,7 @@ pub mod lists;
 pub mod moves;
 pub(crate) mod offers;
 pub mod record;
+mod recorded_papers;
 mod retrospective;
 pub mod routes;
 pub mod routes_external;
@@ -18,4 +22,5 @@ pub(crate) mod siblings;
 pub mod store;
 mod tasks;
 pub(crate) mod terms;
+mod unknown_papers;
 pub mod views;

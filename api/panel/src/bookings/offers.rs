@@ -4,9 +4,7 @@ use chrono::NaiveDate;
 use permanence_core::life_cycle::BookingMove;
 use permanence_service::ServiceError;
 
-use super::record::{Booking, BookingStatus};
-use crate::decisions::recommendation::recommendation_of;
-use crate::due_work::closed::is_deferred_by_closure;
+use super::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
 
 pub(super) type Check = Result<(), ServiceError>;
 

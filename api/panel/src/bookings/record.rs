@@ -2,7 +2,7 @@
 
 use permanence_core::Code;
 pub use permanence_core::panel::BookingStatus;
-use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::ids::{CaseId, DecisionId, SittingId};
 
 pub use permanence_service::records::Booking;
 
@@ -13,4 +13,18 @@ pub struct BookingFilter {
     pub sitting_id: Option<SittingId>,
     pub status: Vec<BookingStatus>,
     pub request_type: Vec<Code>,
+}
+
+/// The reason for deferring the bookings of a closed case, and for cancelling its tasks.
+pub(crate) const CASE_CLOSED: &str = "case_closed";
+
+/// Whether a booking was deferred because its case was closed.
+pub(crate) fn is_deferred_by_closure(booking: &Booking) -> bool {
+    booking.status == BookingStatus::Deferred
+        && booking.status_reason.as_deref() == Some(CASE_CLOSED)
+}
+
+#[must_use]
+pub fn recommendation_of(booking: &Booking) -> Option<DecisionId> {
+    booking.read_details().ok()?.recommendation_id.flatten()
 }

@@ -17,10 +17,10 @@ use permanence_store::ids::{BookingId, CaseId, ItemId};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
+use super::due::{complete_in_txn, due};
 use super::item::Item;
 use super::judgement::Judgement;
 use super::record::{Booking, BookingStatus};
-use crate::due_work::item::{complete_in_txn, due};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};

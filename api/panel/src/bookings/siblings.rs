@@ -1,13 +1,10 @@
 //! Siblings who are heard as one item and have the same carers share the papers and forms about these carers.
 
-use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::facts::stated::{Named, Stated};
-use permanence_cases::record::Case;
 use permanence_core::contract::code::is_about_carers;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
-use permanence_service::case_people::{CasePerson, in_role};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::BookingId;
 use permanence_store::{CaseScope, Conn};
@@ -17,6 +14,7 @@ use serde_json::{Value, json};
 use super::item::{Item, item_load};
 use super::record::Booking;
 use super::store::booking_list_moved_from;
+use crate::follow_ups::siblings::share_carers;
 
 /// The member of a booking's details with the bookings from whose item it was moved. They go on sharing their papers.
 const FORMERLY_WITH: &str = "formerlyWith";
@@ -31,14 +29,6 @@ pub(super) fn note_parting(moved: &mut Booking, siblings: &[BookingId]) {
     if let (Value::Object(details), false) = (&mut moved.details, siblings.is_empty()) {
         details.insert(FORMERLY_WITH.to_owned(), json!(siblings));
     }
-}
-
-/// Whether two children have the same carers, as far as their cases say.
-pub(crate) fn share_carers(one: &Case, other: &Case) -> bool {
-    let [own, theirs] = [one, other].map(|case| in_role(case, "foster_carer", NaiveDate::MAX));
-    let is_both =
-        |it: &CasePerson| own.iter().any(|own| (&own.person, &own.name) == (&it.person, &it.name));
-    own.is_empty() || theirs.is_empty() || theirs.iter().any(is_both)
 }
 
 impl Item {

@@ -11,6 +11,7 @@ use serde_json::{Map, Value, json};
 use super::record::Booking;
 use crate::follow_ups::record::FollowUpKind;
 use crate::follow_ups::service::Draft;
+use crate::sittings::deadlines::{edition_for, papers_due_on};
 use crate::sittings::record::Sitting;
 
 /// The member of a booking's details with the day of the sitting from which the deadline for its papers is counted.
@@ -18,31 +19,6 @@ const DEADLINE_FOR: &str = "papersDueAsFor";
 
 /// The names under which rules give that deadline.
 pub(crate) const PAPERS_DUE: [&str; 2] = ["paperworkDueAt", "paperworkDueOn"];
-
-fn due_on(policy: &Policy, panel: &str, held_on: NaiveDate) -> Option<NaiveDate> {
-    Some(policy.panel(Some(panel))?.papers_due(held_on)?.on)
-}
-
-/// The edition for what is booked on a day for a sitting: the one in force on that day. A new edition does not reach a sitting
-/// whose papers it would make due before it began. The sitting's own edition applies if it gives more time, so that the deadline
-/// which the sitting shows is never too late.
-pub(crate) fn edition_for<'a>(
-    context: &'a CouncilContext,
-    booked_on: NaiveDate,
-    (panel, held_on): (&str, NaiveDate),
-) -> Result<&'a Policy, ServiceError> {
-    let policy = context.policy(booked_on)?;
-    let of_sitting = context.policy(held_on.max(booked_on))?;
-    let deadlines = due_on(policy, panel, held_on).zip(due_on(of_sitting, panel, held_on));
-    // A panel that a later edition adds can be booked ahead.
-    if policy.panel(Some(panel)).is_none() || deadlines.is_some_and(|(own, shown)| own < shown) {
-        return Ok(of_sitting);
-    }
-    let eve = policy.rulebook.edition.effective_from.and_then(|day| day.pred_opt());
-    let Some((eve, due)) = eve.zip(due_on(policy, panel, held_on)) else { return Ok(policy) };
-    let earlier = context.policy(eve)?;
-    Ok(if due <= eve && due_on(earlier, panel, held_on) > Some(due) { earlier } else { policy })
-}
 
 /// The edition that judges a booking for its whole life.
 pub(crate) fn edition<'a>(
@@ -75,7 +51,7 @@ pub(crate) fn keep_deadline(
     (before, after): (&Sitting, &Sitting),
     today: NaiveDate,
 ) -> Option<Draft> {
-    let due = |day: NaiveDate| due_on(policy, after.panel.as_str(), day);
+    let due = |day: NaiveDate| papers_due_on(policy, after.panel.as_str(), day);
     let (mut given, new) = (kept_for(booking).unwrap_or(before.held_on), due(after.held_on));
     let keeps = before.panel == after.panel && new < due(given) && new <= Some(today);
     while due(given) > Some(after.held_on)

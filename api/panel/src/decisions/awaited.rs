@@ -9,13 +9,13 @@ use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
 use super::judgement::Planned;
-use super::recommendation::{recommendation_of, refer};
+use super::recommendation::refer;
 use super::record::{Decision, DecisionKind};
 use super::store::decision_get;
 use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, recommendation_of};
 use crate::follow_ups::completion::complete_by_record_in_txn;
 
 /// The item as the awaited decision finds it: on the list, with a recommendation. Any other item stays as it is.

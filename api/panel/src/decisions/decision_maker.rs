@@ -8,19 +8,17 @@ use permanence_core::rulebook::{Panel, Part};
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
-use super::recommendation::recommendation_of;
 use super::record::DecisionKind;
 use super::service::NewDecision;
 use super::store::decision_get;
-use crate::attendance::quorum::names;
 use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::terms::all_terms;
 use crate::bookings::item::Item;
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, recommendation_of};
 use crate::follow_ups::completion::complete_by_record_in_txn;
 use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::minutes::record::Minutes;
-use crate::people::names::{Names, is_same_name};
+use crate::people::names::{Names, attendee_names, is_same_name};
 use crate::sittings::service::get as sitting;
 
 /// The decisions and recommendations in minutes, if these are sent to the panel's decision maker.
@@ -118,7 +116,7 @@ pub(super) async fn is_member(
         return Ok(Some(members.contains(&context.caller.actor.id)));
     };
     let known = Names::load(context, [], [], members.clone()).await?;
-    let listed = names(context, &sat).await?;
+    let listed = attendee_names(context, &sat).await?;
     let mut written = listed.values().chain(terms.iter().map(|term| &term.name));
     let is_named = written.any(|own| is_same_name(own, name));
     Ok(Some(is_named || members.iter().any(|member| known.is_called(member, name))))

@@ -27,9 +27,6 @@ use crate::duties::findings::clauses_reading;
 use crate::follow_ups::service::Draft;
 use crate::refusal::{AFTER_DISSENT, Member, refuse};
 
-/// Code of the action to review a decision.
-pub(crate) const REVIEW: &str = "review_decision";
-
 /// The facts that members of a decision set.
 pub(crate) const MEMBERS: [Member; 6] = [
     (fact::FACTS, "/facts"),

@@ -15,9 +15,8 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 
 use super::awaited::as_recommended;
-use super::recommendation::recommendation_of;
 use crate::bookings::item::Item;
-use crate::bookings::record::BookingStatus;
+use crate::bookings::record::{BookingStatus, recommendation_of};
 
 /// The outcomes of a decision on the day of the sitting, which is its default date; none if the booking cannot be decided.
 pub(crate) fn outcomes_of(

@@ -12,14 +12,14 @@ use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
-use super::judgement::{Judged, REVIEW};
-use super::recommendation::recommendation_of;
-use super::record::{Decision, DecisionKind};
+use super::judgement::Judged;
+use super::record::{Decision, DecisionKind, REVIEW};
 use super::recorder::{note_posts, own_post, recorder};
-use super::service::{NewAction, NewDecision};
+use super::service::NewDecision;
 use super::store_list::decision_ids_of_bookings;
 use crate::bookings::item::Item;
-use crate::follow_ups::creation::arising;
+use crate::bookings::record::recommendation_of;
+use crate::follow_ups::creation::{NewAction, arising};
 use crate::follow_ups::service::Draft;
 use crate::letters::people::without_known_names;
 

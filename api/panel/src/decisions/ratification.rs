@@ -11,7 +11,6 @@ use permanence_core::contract::code::is_favourable;
 use permanence_core::life_cycle::{DecisionMove, FollowUpMove};
 use permanence_core::rulebook::Policy;
 use permanence_service::codes::postpones;
-use permanence_service::records::RecordIds;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
@@ -30,8 +29,7 @@ use crate::follow_ups::store::follow_up_list_of_decision;
 pub use permanence_core::contract::code::RATIFY;
 pub use permanence_core::panel::RatificationState;
 
-/// The required ratification of a decision made outside panel.
-pub type Ratification = permanence_core::panel::Ratification<RecordIds>;
+pub use super::record::Ratification;
 
 /// Returns the ratification that the policy requires, with the action for it, if any.
 pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> {

@@ -20,6 +20,8 @@ use crate::bookings::offers::takes_recommendation;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
 
+pub use crate::bookings::record::recommendation_of;
+
 /// Records what the panel recommends. The council's rules for decisions apply only to the decision that follows.
 ///
 /// # Errors
@@ -119,9 +121,4 @@ pub(super) fn refer(
     recommendation: Option<DecisionId>,
 ) -> Result<(), StoreError> {
     Ok(booking.edit_details(|details| details.recommendation_id = Some(recommendation))?)
-}
-
-#[must_use]
-pub fn recommendation_of(booking: &Booking) -> Option<DecisionId> {
-    booking.read_details().ok()?.recommendation_id.flatten()
 }

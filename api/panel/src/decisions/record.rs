@@ -3,9 +3,19 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 pub use permanence_core::panel::{DecisionKind, DecisionStatus, MemberView};
+use permanence_service::records::RecordIds;
 use permanence_store::ids::{CaseId, DecisionId, SittingId};
 
 pub use permanence_service::records::Decision;
+
+/// The required ratification of a decision made outside panel.
+pub type Ratification = permanence_core::panel::Ratification<RecordIds>;
+
+/// Code of the action to review a decision.
+pub(crate) const REVIEW: &str = "review_decision";
+
+/// Why a booking is listed again, and why follow-ups were cancelled.
+pub(crate) const DECISION_WITHDRAWN: &str = "decision_withdrawn";
 
 /// Position of a decision in a list: its date, then the order of recording.
 pub type DecisionCursor = (NaiveDate, DecisionId);
@@ -33,4 +43,10 @@ pub struct DecisionPage<'a> {
     /// Position of the last decision of the previous page.
     pub after: Option<&'a DecisionCursor>,
     pub limit: i64,
+}
+
+/// Name of the person who decided, if another user recorded the decision for them.
+#[must_use]
+pub fn on_behalf_of(decision: &Decision) -> Option<String> {
+    decision.details().on_behalf_of.flatten()
 }

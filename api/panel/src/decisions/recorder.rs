@@ -12,13 +12,15 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
 use super::outcomes::outcomes_of;
-use super::recommendation::recommendation_of;
 use super::record::Decision;
 use super::service::NewDecision;
 use crate::bookings::item::Item;
+use crate::bookings::record::recommendation_of;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
+
+pub use super::record::on_behalf_of;
 
 pub(super) async fn recorder(context: &CouncilContext) -> Result<Recorder, ServiceError> {
     let actor = &context.caller.actor;
@@ -84,10 +86,4 @@ pub(super) async fn note_posts(
     }
     OnBehalf::set_in(&mut decision.details, &notes);
     Ok(())
-}
-
-/// Name of the person who decided, if another user recorded the decision for them.
-#[must_use]
-pub fn on_behalf_of(decision: &Decision) -> Option<String> {
-    decision.details().on_behalf_of.flatten()
 }

@@ -18,10 +18,11 @@ use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus, MemberView,
 };
 use super::service;
-use super::service::{Decided, NewAction, NewDecision};
+use super::service::{Decided, NewDecision};
 use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
 use super::views_note::CaseNoteView;
 use crate::bookings::routes::BookingPath;
+use crate::follow_ups::creation::NewAction;
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {

@@ -34,6 +34,8 @@ use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::store::sitting_get;
 
+pub use crate::follow_ups::creation::NewAction;
+
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewDecision {
     pub outcome: Code,
@@ -59,18 +61,6 @@ pub struct NewDecision {
     pub review_on: Option<NaiveDate>,
     /// Whether it also applies to the siblings who are heard as one item with the child.
     pub for_siblings: bool,
-}
-
-/// An action set by the panel, in addition to those required by the policy.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NewAction {
-    pub action: Code,
-    pub description: Option<String>,
-    /// Role responsible for the action. Default: as in the policy.
-    pub responsible_role: Option<Code>,
-    /// Role that carries out the action, if different.
-    pub assigned_to: Option<Code>,
-    pub due_on: Option<NaiveDate>,
 }
 
 /// A decision with its follow-ups.

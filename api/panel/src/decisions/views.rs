@@ -13,13 +13,13 @@ use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::history::is_history;
-use super::ratification::{Ratification, RatificationState};
-use super::record::{Decision, DecisionKind, DecisionStatus, MemberView};
+use super::ratification::RatificationState;
+use super::record::{Decision, DecisionKind, DecisionStatus, MemberView, Ratification};
 use super::service::Decided;
 use super::views_note::CaseNoteView;
-use super::views_status::{RatificationStatus, RatificationView, RecorderView, WithdrawalView};
+use super::views_status::{RatificationStatus, RatificationView, WithdrawalView};
 use crate::follow_ups::views::FollowUpView;
-use crate::posts::views::OnBehalfView;
+use crate::posts::views::{OnBehalfView, RecorderView};
 use crate::views::QuorumState;
 
 /// Whether the members agreed.

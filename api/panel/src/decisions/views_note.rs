@@ -9,8 +9,8 @@ use permanence_core::rulebook::Policy;
 use permanence_service::codes::label;
 use permanence_service::external::record::{ExternalRef, refs_in};
 
-use super::ratification::{Ratification, RatificationState};
-use super::record::{Decision, DecisionKind};
+use super::ratification::RatificationState;
+use super::record::{Decision, DecisionKind, Ratification};
 use super::service::Decided;
 use super::withdrawal::Withdrawal;
 use crate::bookings::record::Booking;

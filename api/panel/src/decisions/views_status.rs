@@ -4,9 +4,8 @@ use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use uuid::Uuid;
 
-use super::ratification::{Ratification, RatificationState};
-use super::record::Decision;
-use super::recorder::Recorder;
+use super::ratification::RatificationState;
+use super::record::{Decision, Ratification};
 use super::withdrawal::Withdrawal;
 
 /// Status of the ratification of a decision made outside panel.
@@ -63,29 +62,6 @@ pub struct WithdrawalView {
     pub reason: String,
     /// Id of the decision that replaces it, if it was corrected.
     pub corrected_by: Option<Uuid>,
-}
-
-/// The user who recorded a decision.
-#[dto]
-pub struct RecorderView {
-    /// Id of the user, by the `sub` claim of their token.
-    #[rule(len(1, 500))]
-    #[schema(example = "pa-7")]
-    pub id: String,
-    /// Role of the user.
-    #[rule(len(1, 80))]
-    #[schema(example = "panel_administrator")]
-    pub role: Option<String>,
-    /// Name of the user, if the council has a record of them.
-    #[rule(len(1, 200))]
-    #[schema(example = "Ellis Marlow")]
-    pub name: Option<String>,
-}
-
-impl From<Recorder> for RecorderView {
-    fn from(recorder: Recorder) -> Self {
-        Self { id: recorder.id, role: recorder.role, name: recorder.name }
-    }
 }
 
 impl WithdrawalView {

@@ -12,9 +12,9 @@ use permanence_store::ids::DecisionId;
 use super::decision_maker::decides_later;
 use super::history::{corrected, is_history};
 use super::judgement::{Planned, judge_item};
-use super::ratification::{Ratification, await_again_in_txn};
+use super::ratification::await_again_in_txn;
 use super::recommendation::forget;
-use super::record::{Decision, DecisionKind};
+use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, Ratification};
 use super::recorder::recorder;
 use super::service::{Decided, NewDecision, create_in_txn, get, write_in_txn};
 use super::store::decision_get;
@@ -25,16 +25,9 @@ use crate::follow_ups::corrections::put_right_in_txn;
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::store::sitting_lock_in_txn;
 
+pub use crate::released::corrects;
+
 pub type Withdrawal = permanence_core::panel::Withdrawal<RecordIds>;
-
-/// Why a booking is listed again, and why follow-ups were cancelled.
-pub(crate) const DECISION_WITHDRAWN: &str = "decision_withdrawn";
-
-/// Returns the id of the decision that this one corrects.
-#[must_use]
-pub fn corrects(decision: &Decision) -> Option<DecisionId> {
-    decision.details().corrects
-}
 
 /// Withdraws a decision. Its booking is on the agenda again, its open follow-ups are cancelled, and an urgent decision that
 /// it ratified or refused awaits ratification again. What was already sent or approved gets a task to put it right.

@@ -9,16 +9,16 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, StoreError};
 
-use super::item::{assess, carry_out_in_txn};
 use super::memory::{PerCase, is_final, keep_final};
 use super::{Done, Extent, closed};
 use crate::bookings::additions::unchanged_in_txn;
+use crate::bookings::due::{assess, carry_out_in_txn};
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::{Placed, booking_list_placed};
-use crate::bookings::terms::edition_for;
 use crate::follow_ups::record::FollowUp;
+use crate::sittings::deadlines::edition_for;
 
 const LOG_TARGET: &str = "permanence_api::panel::bookings::settle";
 

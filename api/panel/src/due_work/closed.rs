@@ -12,13 +12,10 @@ use super::own_work;
 use super::store::bookings_of_closed_cases;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
-use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
+use crate::bookings::record::{BookingFilter, CASE_CLOSED};
 use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::waiting::fill_places_in_txn;
-
-/// The reason for the status of these bookings, and for the cancellation of tasks.
-pub(super) const CASE_CLOSED: &str = "case_closed";
 
 /// Defers the bookings of closed cases, for the case and the sitting of a filter. Returns whether there were any.
 pub(super) async fn defer_all(
@@ -32,12 +29,6 @@ pub(super) async fn defer_all(
         defer(context, *id).await?;
     }
     Ok(!ids.is_empty())
-}
-
-/// Whether a booking was deferred because its case was closed.
-pub(crate) fn is_deferred_by_closure(booking: &Booking) -> bool {
-    booking.status == BookingStatus::Deferred
-        && booking.status_reason.as_deref() == Some(CASE_CLOSED)
 }
 
 /// Whether the case was closed before the panel sat. An item of an earlier sitting stays, because its decision may still have

@@ -7,7 +7,6 @@
 mod bookings;
 mod children;
 pub(crate) mod closed;
-pub(crate) mod item;
 mod memory;
 mod minutes;
 pub(crate) mod overdue;

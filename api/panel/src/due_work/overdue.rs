@@ -11,20 +11,15 @@ use permanence_store::{CaseScope, Conn};
 use serde_json::json;
 
 use crate::duties::actions::is_duty;
-use crate::follow_ups::job_run::JobRun;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpState, TASKS};
+use crate::follow_ups::record::{
+    FollowUp, FollowUpFilter, FollowUpState, JobRun, OVERDUE, REMINDER, TASKS,
+};
 use crate::follow_ups::service::{Origin, notice_about};
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::store::{
     follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
 };
 use crate::follow_ups::store_job_runs::{job_run_claim_in_txn, job_runs_claimed};
-
-/// The code of these notices, and the name of their claims.
-pub(crate) const OVERDUE: &str = "overdue";
-
-/// The same for a reminder on a date that somebody has set.
-pub(crate) const REMINDER: &str = "follow_up_reminder";
 
 /// Number of follow-ups read at a time.
 const PAGE: i64 = 200;

@@ -12,8 +12,7 @@ use serde_json::json;
 
 use super::done::{Evidence, is_of_trackers, shows_done};
 use crate::follow_ups::completion::{apply_move, store_change_in_txn};
-use crate::follow_ups::job_run::JobRun;
-use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState, JobRun};
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};
 use crate::follow_ups::store_job_runs::job_run_claim_in_txn;
 

@@ -1,24 +1,21 @@
-//! The findings on members and sittings that depend on other records of the council. They are computed whenever the record is
+//! The findings on members and forms that depend on other records of the council. They are computed whenever the record is
 //! returned, because a later record can raise or clear them.
 
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_core::calendar::Period;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
-use permanence_core::rulebook::{About, Duty, Form, Policy};
+use permanence_core::rulebook::{About, Form, Policy};
 use permanence_core::{Answer, Capability, ClauseId, FactName, Facts, Finding};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value, json};
 
-use super::done::{council_forms, duty_facts};
+use super::done::council_forms;
 use crate::forms::record::FormSubmission;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
-use crate::sittings::deadlines::{Draft, sitting_facts};
-use crate::sittings::record::{Sitting, SittingStatus};
 
 /// More than the appointments that a council has ever made.
 const MAX_MEMBERS: i64 = 10_000;
@@ -62,74 +59,6 @@ pub(crate) async fn on_form(
         }
     }
     Ok(findings)
-}
-
-/// Adds the findings to sittings that are about to be returned. Such a sitting must not be stored.
-pub(crate) async fn add_to_sittings(
-    context: &CouncilContext,
-    sittings: &mut [Sitting],
-) -> Result<(), ServiceError> {
-    let today = context.services.today();
-    let policy = context.policy(today)?;
-    let given: BTreeSet<FactName> = forms_of(policy).flat_map(|it| facts_of(policy, it)).collect();
-    let of_forms = clauses_reading(policy, Capability::Sittings, &given);
-    let mut questions: Vec<(usize, Facts, BTreeSet<ClauseId>)> = Vec::new();
-    if !of_forms.is_empty() && !sittings.is_empty() {
-        let forms = form_facts(context, policy, None).await?;
-        for (at, sitting) in sittings.iter().enumerate() {
-            let panel = policy.panel(Some(sitting.panel.as_str()));
-            let Some(panel) = panel.filter(|_| sitting.status != SittingStatus::Cancelled) else {
-                continue;
-            };
-            let draft =
-                Draft { held_on: sitting.held_on, starts_at: sitting.starts_at, anchor: None };
-            let mut sheet = FactSheet::from(sitting_facts(panel, &draft));
-            sheet.read(&forms, policy.dictionary());
-            questions.push((at, sheet.into_facts(), of_forms.clone()));
-        }
-    }
-    let left = left_periods(policy, sittings);
-    if let Some(since) = left.iter().map(|(_, _, period)| period.from).min() {
-        let done = duty_facts(context, policy, since).await?;
-        for (at, duty, period) in left {
-            let mut sheet = FactSheet::default();
-            sheet
-                .read(&done, policy.dictionary())
-                .code(fact::PANEL, duty.panel.as_ref())
-                .day(fact::FROM, Some(period.from))
-                .day(fact::TO, Some(period.to));
-            questions.push((at, sheet.into_facts(), duty.clauses.iter().cloned().collect()));
-        }
-    }
-    if questions.is_empty() {
-        return Ok(());
-    }
-    let facts: Vec<Facts> = questions.iter().map(|(_, facts, _)| facts.clone()).collect();
-    let answers = context.ask_each(Capability::Sittings, today, facts).await?;
-    for ((at, _, clauses), answer) in questions.into_iter().zip(answers) {
-        let stored = sittings.get_mut(at).and_then(|it| it.deadlines.get_mut("findings"));
-        let Some(Value::Array(stored)) = stored else { continue };
-        for finding in citing(answer, &clauses).iter().map(|finding| json!(finding)) {
-            if !stored.contains(&finding) {
-                stored.push(finding);
-            }
-        }
-    }
-    Ok(())
-}
-
-/// The periods of duties that sittings have left, by being cancelled or moved; each with the position of its sitting.
-fn left_periods<'a>(policy: &'a Policy, sittings: &[Sitting]) -> Vec<(usize, &'a Duty, Period)> {
-    let mut left = Vec::new();
-    for (at, sitting) in sittings.iter().enumerate() {
-        let cancelled_on = (sitting.status == SittingStatus::Cancelled).then_some(sitting.held_on);
-        let Some(day) = cancelled_on.or(sitting.moved_from) else { continue };
-        let duties = policy.rulebook.duties.iter();
-        for duty in duties.filter(|duty| duty.panel.as_ref() == Some(&sitting.panel)) {
-            left.extend(duty.period_of(day).map(|period| (at, duty, period)));
-        }
-    }
-    left
 }
 
 /// Asks about each of `members` on the first day of the term, or today if it has begun. A term that is over has no findings.
@@ -179,7 +108,7 @@ async fn stored_members(context: &CouncilContext) -> Result<Vec<PanelMember>, Se
 
 /// The facts of the forms about the council: the latest value of each field, and the list of each form's submissions.
 /// `unsaved` takes the place of its stored version.
-async fn form_facts(
+pub(crate) async fn form_facts(
     context: &CouncilContext,
     policy: &Policy,
     unsaved: Option<&FormSubmission>,
@@ -208,12 +137,12 @@ async fn form_facts(
     Ok(facts)
 }
 
-fn forms_of(policy: &Policy) -> impl Iterator<Item = &Form> {
+pub(crate) fn forms_of(policy: &Policy) -> impl Iterator<Item = &Form> {
     policy.rulebook.forms.iter().filter(|form| form.about == About::Council)
 }
 
 /// The facts that a form about the council gives.
-fn facts_of(policy: &Policy, form: &Form) -> Vec<FactName> {
+pub(crate) fn facts_of(policy: &Policy, form: &Form) -> Vec<FactName> {
     let named = |wire: &str| policy.dictionary().by_wire_name(wire).map(|(name, _)| name.clone());
     match named(&camel(&fact::submissions_of(&form.code))) {
         Some(list) => vec![list],
@@ -246,7 +175,7 @@ pub(crate) fn clauses_reading(
     clauses
 }
 
-fn citing(answer: Answer, clauses: &BTreeSet<ClauseId>) -> Vec<Finding> {
+pub(crate) fn citing(answer: Answer, clauses: &BTreeSet<ClauseId>) -> Vec<Finding> {
     let mut findings = answer.findings;
     findings.retain(|finding| finding.clauses.iter().any(|id| clauses.contains(id)));
     findings

@@ -13,9 +13,9 @@ use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
 
 use super::cancellation::cancel_overdue_in_txn;
-use super::distribution::{Disclosure, Sending};
+use super::distribution::Sending;
 use super::judgement::{load, refuse_forbidden};
-use super::record::{FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
+use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
 use super::siblings::{complete_twins_in_txn, was_done_with_sibling};
 
@@ -70,7 +70,7 @@ impl Completion {
     }
 
     /// Stores only the note and the details, because a required recipient is still missing.
-    pub(super) async fn store_partial_in_txn(
+    pub(crate) async fn store_partial_in_txn(
         self,
         unit: &mut Unit<'_>,
         mut follow_up: FollowUp,

@@ -5,7 +5,7 @@ use permanence_core::contract::code::RATIFY;
 use permanence_core::contract::{Output, Reading};
 use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, Effect, Facts};
+use permanence_core::{Answer, Capability, Code, Effect, Facts};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 
@@ -13,7 +13,18 @@ use super::judgement::add_decided;
 use super::record::{FollowUpDetails, FollowUpKind};
 use super::service::{Draft, notices};
 use super::siblings::marked;
-use crate::decisions::service::NewAction;
+
+/// An action set by the panel, in addition to those required by the policy.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NewAction {
+    pub action: Code,
+    pub description: Option<String>,
+    /// Role responsible for the action. Default: as in the policy.
+    pub responsible_role: Option<Code>,
+    /// Role that carries out the action, if different.
+    pub assigned_to: Option<Code>,
+    pub due_on: Option<NaiveDate>,
+}
 
 /// Asks the policy for the follow-ups of a decision: those that it requires with the decision but not without it, and
 /// the actions set by the panel.

@@ -10,24 +10,13 @@ use permanence_core::{Capability, Code};
 use permanence_service::fact_sheet::{FactSheet, code_list, sentence};
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
 use permanence_store::ids::SittingId;
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::completion::Completion;
 use super::judgement::{Known, known};
-use super::record::{FollowUp, FollowUpDetails};
-use crate::sittings::chair::chair_role;
+use super::record::{Disclosure, FollowUp, FollowUpDetails, joined};
+use crate::sittings::record::chair_role;
 use crate::sittings::service::get as sitting;
-
-/// What was obtained before minutes went to a recipient outside the panel.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", default)]
-pub struct Disclosure {
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub legal_advice_taken: Option<bool>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub chair_consent: Option<bool>,
-}
 
 impl Disclosure {
     /// Reads it from the details of a completion.
@@ -146,16 +135,6 @@ impl Sending {
         }
         done.store_partial_in_txn(unit, follow_up).await
     }
-}
-
-/// The earlier recipients with the new ones, each once.
-pub(crate) fn joined(mut earlier: Vec<Code>, more: &[Code]) -> Vec<Code> {
-    for role in more {
-        if !earlier.contains(role) {
-            earlier.push(role.clone());
-        }
-    }
-    earlier
 }
 
 /// The roles that a result of the policy lists in the details of a follow-up.

@@ -13,14 +13,11 @@ use permanence_store::ids::FollowUpId;
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{ESCALATED, FollowUp, FollowUpKind};
 use super::service::{Origin, create_in_txn, notice_about};
 use super::store::NO_DAY;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
-
-/// Code of the notice about an escalated follow-up.
-pub(crate) const ESCALATED: &str = "escalated";
 
 /// Changes to an open follow-up: `None` keeps a member, `Some(None)` clears it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -1,14 +1,12 @@
 //! The follow-up record: an action, a letter, a record, a distribution or a notice.
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
-
-use super::management::ESCALATED;
-use crate::due_work::overdue::{OVERDUE, REMINDER};
+use serde::{Deserialize, Serialize};
 
 pub use permanence_service::records::FollowUp;
 
@@ -17,6 +15,15 @@ pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<Record
 /// The kinds of follow-up that a person has to do, and that can be overdue.
 pub(crate) const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
+
+/// The code of the notices that a follow-up is overdue, and the name of their claims.
+pub(crate) const OVERDUE: &str = "overdue";
+
+/// The same for a reminder on a date that somebody has set.
+pub(crate) const REMINDER: &str = "follow_up_reminder";
+
+/// Code of the notice about an escalated follow-up.
+pub(crate) const ESCALATED: &str = "escalated";
 
 /// The codes of the notices that a follow-up is overdue, has a reminder or was escalated.
 pub(crate) const ABOUT_TASKS: [&str; 3] = [OVERDUE, REMINDER, ESCALATED];
@@ -74,4 +81,39 @@ impl FollowUpFilter {
     pub(crate) fn is_of_one_child(&self) -> bool {
         self.case_id.is_some() || self.booking_id.is_some() || self.decision_id.is_some()
     }
+}
+
+/// A run of a job, which claims each subject once.
+#[derive(Debug, Clone, PartialEq)]
+pub struct JobRun {
+    /// Name of the job, or the code of the notice that it sends.
+    pub job: String,
+    pub subject: String,
+    pub due_on: NaiveDate,
+    /// Date for which the jobs were run.
+    pub as_of: NaiveDate,
+    pub ran_at: DateTime<Utc>,
+    /// Code of the result.
+    pub outcome: &'static str,
+    pub details: serde_json::Value,
+}
+
+/// What was obtained before minutes went to a recipient outside the panel.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Disclosure {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub legal_advice_taken: Option<bool>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub chair_consent: Option<bool>,
+}
+
+/// The earlier recipients with the new ones, each once.
+pub(crate) fn joined(mut earlier: Vec<Code>, more: &[Code]) -> Vec<Code> {
+    for role in more {
+        if !earlier.contains(role) {
+            earlier.push(role.clone());
+        }
+    }
+    earlier
 }

@@ -11,13 +11,13 @@ use permanence_service::CouncilContext;
 use serde_json::{Map, Value, json};
 use uuid::Uuid;
 
+use super::completion;
 use super::completion::Completion;
-use super::distribution::Disclosure;
-use super::letters::LetterDraft as Draft;
-use super::record::{FollowUp, FollowUpDetails};
+use super::record::{Disclosure, FollowUp, FollowUpDetails};
 use super::routes::names;
 use super::views::FollowUpView;
-use super::{completion, letters};
+use crate::letters::issuing;
+use crate::letters::issuing::LetterDraft as Draft;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -190,7 +190,7 @@ async fn draft_letter(
     let context = who.context()?;
     let LetterDraft { facts, text } = body.0;
     let id = path.letter_id.into();
-    let letter = letters::draft(&context, id, admits(version), Draft { facts, text }).await?;
+    let letter = issuing::draft(&context, id, admits(version), Draft { facts, text }).await?;
     shown(&context, &letter).await
 }
 
@@ -210,7 +210,7 @@ async fn issue_letter(
     let context = who.context()?;
     let (done, sent_to) = body.0.read()?;
     let id = path.letter_id.into();
-    shown(&context, &letters::issue(&context, id, admits(version), done, sent_to).await?).await
+    shown(&context, &issuing::issue(&context, id, admits(version), done, sent_to).await?).await
 }
 
 /// Complete a record

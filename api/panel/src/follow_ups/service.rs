@@ -18,6 +18,8 @@ use super::store::{
 use crate::bookings::record::Booking;
 use crate::due_work::{About, Extent, catch_up};
 
+pub use crate::released::standing;
+
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Origin {
     pub case_id: Option<CaseId>,
@@ -175,12 +177,6 @@ pub(super) async fn visible(
         None => caller.scope.all,
     };
     if seen { Ok(found) } else { Err(ServiceError::NotFound) }
-}
-
-/// The status of a follow-up as of a day.
-#[must_use]
-pub fn standing(follow_up: &FollowUp, as_of: NaiveDate) -> &'static str {
-    follow_up.status_on(as_of).as_str()
 }
 
 /// Builds the notices for a follow-up of that kind, one for each role that receives it.

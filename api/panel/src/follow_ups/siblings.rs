@@ -8,6 +8,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::is_about_carers;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
+use permanence_service::case_people::{CasePerson, in_role};
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
@@ -17,7 +18,6 @@ use super::completion::complete_by_record;
 use super::record::{FollowUp, FollowUpState};
 use super::service::Draft;
 use super::store::follow_up_list_of_booking;
-use crate::bookings::siblings::share_carers;
 use crate::bookings::store::{booking_get, booking_list_of_sitting};
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
@@ -131,7 +131,7 @@ pub(crate) async fn complete_twins_in_txn(
 }
 
 /// The note and the evidence stay with the child for whom they were typed.
-pub(super) async fn complete_twin_in_txn(
+pub(crate) async fn complete_twin_in_txn(
     unit: &mut Unit<'_>,
     mut twin: FollowUp,
     on: NaiveDate,
@@ -144,4 +144,12 @@ pub(super) async fn complete_twin_in_txn(
     twin.add_details(Map::from_iter([(WITH_SIBLING.to_owned(), Value::Bool(true))]));
     let twin = unit.update(twin, None).await?;
     cancel_overdue_in_txn(unit, &twin).await
+}
+
+/// Whether two children have the same carers, as far as their cases say.
+pub(crate) fn share_carers(one: &Case, other: &Case) -> bool {
+    let [own, theirs] = [one, other].map(|case| in_role(case, "foster_carer", NaiveDate::MAX));
+    let is_both =
+        |it: &CasePerson| own.iter().any(|own| (&own.person, &own.name) == (&it.person, &it.name));
+    own.is_empty() || theirs.is_empty() || theirs.iter().any(is_both)
 }

@@ -10,7 +10,7 @@ use permanence_store::ids::JobRunId;
 use permanence_store::schema::job_runs;
 use permanence_store::{Conn, Document, Moment, StoreError, Tx, load, on};
 
-use super::job_run::JobRun;
+use super::record::JobRun;
 
 /// Claims a run; returns false if it was already claimed.
 pub async fn job_run_claim_in_txn(

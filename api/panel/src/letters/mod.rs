@@ -1,5 +1,6 @@
-//! The text of letters: the council's templates, and the letters as they were issued.
+//! Letters: the council's templates, drafting and issuing, and the letters as they were issued.
 
+pub mod issuing;
 pub(crate) mod people;
 pub mod record;
 pub mod routes;

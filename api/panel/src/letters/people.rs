@@ -15,15 +15,13 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use serde_json::{Map, Value, json};
 
-use crate::attendance::quorum::names;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
-use crate::decisions::record::Decision;
-use crate::decisions::recorder::on_behalf_of;
+use crate::decisions::record::{Decision, on_behalf_of};
 use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::record::FollowUpKind;
 use crate::follow_ups::service::Draft;
-use crate::people::names::Names;
+use crate::people::names::{Names, attendee_names};
 use crate::sittings::chair::chair_of;
 
 #[derive(Debug, Clone, Default)]
@@ -51,7 +49,7 @@ impl People {
         let (case, facts) = if let Some(id) = decision.booking_id {
             let item = Item::load(context, &all, id).await?;
             let item = item.with_siblings(context, policy).await?.unwrap_or(item);
-            let names = names(context, &item.attendance).await?;
+            let names = attendee_names(context, &item.attendance).await?;
             let there: Vec<&Attendance> = item.attended().collect();
             let chair = chair_of(&item.sitting, &item.booking, &there, &names);
             if let Some((post, name)) = chair {

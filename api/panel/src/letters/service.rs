@@ -20,6 +20,8 @@ use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::siblings::{JOINT_DIGEST, was_done_with_sibling};
 use crate::sittings::page::date_text;
 
+pub use crate::released::letter_page as page;
+
 /// Lists the council's own templates, and the default for each other letter of its policy, sorted by code.
 pub async fn list(context: &CouncilContext) -> Result<Vec<LetterTemplate>, ServiceError> {
     let read = context.read(async |conn, council| letter_template_list(conn, council).await);
@@ -98,15 +100,7 @@ pub async fn example(context: &CouncilContext, code: Code) -> Result<Document, S
     text::sample(context, &get(context, code).await?.text)
 }
 
-/// A letter as it was issued, or as it would be issued today.
-///
-/// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the council's template does not fit it.
-pub async fn page(context: &CouncilContext, id: FollowUpId) -> Result<Document, ServiceError> {
-    Ok(page_with_case(context, id).await?.1)
-}
-
-/// The same with the cases that the letter names.
+/// A letter as it was issued, or as it would be issued today, with the cases that it names.
 pub(crate) async fn page_with_case(
     context: &CouncilContext,
     id: FollowUpId,

@@ -18,8 +18,7 @@ use super::state::{Day, State};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
-use crate::due_work::overdue::{OVERDUE, REMINDER};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, OVERDUE, REMINDER};
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::posts::service::THE_CHAIR;
 

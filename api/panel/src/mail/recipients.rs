@@ -14,7 +14,7 @@ use crate::bookings::record::Booking;
 use crate::members::record::PanelMember;
 use crate::people::record::{Person, PersonKind};
 use crate::posts::service::{OF_EVERY_COUNCIL, THE_CHAIR};
-use crate::sittings::chair::chair_role;
+use crate::sittings::record::chair_role;
 
 /// A person whom a record names, also if the council keeps no record of them.
 #[derive(Clone, Default, PartialEq, Eq)]

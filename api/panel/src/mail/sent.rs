@@ -18,8 +18,7 @@ use super::recipients::Recipient;
 use super::store::job_run_details;
 use super::{Message, ignoring_collision};
 use crate::follow_ups::completion::Completion;
-use crate::follow_ups::job_run::JobRun;
-use crate::follow_ups::record::{FollowUpDetails, FollowUpState};
+use crate::follow_ups::record::{FollowUpDetails, FollowUpState, JobRun};
 use crate::follow_ups::store::{NO_DAY, follow_up_get};
 use crate::follow_ups::store_job_runs::job_run_claim_in_txn;
 

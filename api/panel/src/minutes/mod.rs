@@ -6,7 +6,6 @@ pub(crate) mod facts;
 mod held;
 pub(crate) mod page;
 pub mod record;
-mod released;
 pub mod routes;
 pub mod routes_approval;
 pub mod service;

@@ -10,7 +10,7 @@ use serde_json::{Map, Value};
 
 use crate::attendance::record::Capacity;
 use crate::decisions::record::{DecisionKind, MemberView};
-use crate::follow_ups::distribution::{Disclosure, joined};
+use crate::follow_ups::record::{Disclosure, joined};
 use crate::posts::record::OnBehalf;
 
 /// Status of minutes.

@@ -10,7 +10,7 @@ use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
 use super::routes::{MinutesPath, privileged, tagged};
 use super::sign_off;
 use super::views::MinutesView;
-use crate::follow_ups::distribution::Disclosure;
+use crate::follow_ups::record::Disclosure;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(approve_sitting_minutes).add(distribute_minutes);

@@ -18,13 +18,13 @@ use super::draft::drafted;
 use super::extract::minutes_follow_ups;
 use super::held::keep_wordings;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
-pub use super::released::{draft, get, update};
 use super::store::{
     minutes_create_in_txn, minutes_get, minutes_list_of_sitting, sittings_with_draft,
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding};
+pub use crate::released::minutes::{draft, get, update};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;

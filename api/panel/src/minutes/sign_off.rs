@@ -12,7 +12,6 @@ use permanence_store::ids::{MinutesId, SittingId};
 
 use super::extract::minutes_follow_ups;
 use super::record::{Minutes, MinutesStatus};
-pub use super::released::{approve, distribute};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::attendance::store::attendance_list_of_sitting;
@@ -20,12 +19,15 @@ use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
-use crate::follow_ups::distribution::{Disclosure, Sending};
+use crate::follow_ups::distribution::Sending;
 use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding, FollowUpState};
+use crate::follow_ups::record::{
+    Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
+};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
+pub use crate::released::minutes::{approve, distribute};
 use crate::sittings::service::get as sitting;
 
 /// Records the chair's approval.

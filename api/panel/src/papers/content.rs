@@ -13,8 +13,7 @@ use permanence_store::ids::{FileId, PaperworkId};
 use permanence_store::{Conn, Store, StoreError, Tx};
 use sha2::{Digest as _, Sha256};
 
-use super::file_type::FileType;
-use super::record::PaperFile;
+use super::record::{FileType, PaperFile};
 use super::store::paper_get;
 use super::store_files::{
     file_chunk_add_in_txn, file_chunk_get, file_upload_begin_in_txn, file_upload_list,

@@ -1,6 +1,6 @@
 //! Papers by their ids in other systems.
 
-use permanence_cases::external::with_others;
+use permanence_cases::record::with_others;
 use permanence_service::external::record::{
     ABSENT, ExternalRef, ReferredKind, refs_in, set_refs, with_ref,
 };

@@ -4,26 +4,13 @@
 
 use std::io::{self, BufRead as _, BufReader, Read, Seek, SeekFrom};
 
-use serde::{Deserialize, Serialize};
+pub use super::record::FileType;
 
 /// Number of bytes at the end of a zip file in which its list of entries is sought.
 const DIRECTORY: u64 = 1 << 20;
 
 /// What a client sends if it does not know the type.
 pub const ANY_BYTES: &str = "application/octet-stream";
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum FileType {
-    Pdf,
-    Docx,
-    Doc,
-    Odt,
-    Png,
-    Jpeg,
-    Tiff,
-    Text,
-}
 
 impl FileType {
     #[must_use]

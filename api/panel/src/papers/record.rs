@@ -10,8 +10,6 @@ use permanence_store::ids::{BookingId, CaseId, FileId, PaperworkId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use super::file_type::FileType;
-
 /// The type of document whose files are legally privileged.
 pub const PRIVILEGED_DOCUMENT: &str = "written_legal_advice";
 
@@ -149,4 +147,17 @@ impl Paper {
 pub fn remove_content(details: &mut Value) -> bool {
     let taken = MOVING.map(|name| details.as_object_mut()?.shift_remove(name));
     taken.iter().flatten().any(|value| !value.is_null())
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum FileType {
+    Pdf,
+    Docx,
+    Doc,
+    Odt,
+    Png,
+    Jpeg,
+    Tiff,
+    Text,
 }

@@ -24,8 +24,9 @@ use permanence_store::ids::PaperworkId;
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 
 use super::content::{Arrived, pieces};
-use super::file_type::{ANY_BYTES, FileType};
+use super::file_type::ANY_BYTES;
 use super::files;
+use super::record::FileType;
 use super::routes::PaperPath;
 use super::views::PaperView;
 use crate::legal_advice::routes::check_privilege;

@@ -19,11 +19,11 @@ use serde_json::json;
 
 use super::record::{Paper, PaperDetails};
 use crate::bookings::additions::current_in_txn;
+use crate::bookings::due::{assess, complete_in_txn};
 use crate::bookings::item::Item;
 use crate::bookings::moves::change;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, load, load_as_stored};
-use crate::due_work::item::{assess, complete_in_txn};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, refuse};

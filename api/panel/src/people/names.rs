@@ -7,11 +7,12 @@ use permanence_cases::store_list::case_list_by_ids;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
-use permanence_store::ids::{CaseId, PersonId};
+use permanence_store::ids::{AttendanceId, CaseId, PanelMemberId, PersonId};
 
 use super::record::Person;
 use super::store::person_list_known;
-use crate::members::store::panel_member_names;
+use crate::attendance::record::Attendance;
+use crate::members::store::{panel_member_get, panel_member_names};
 
 /// Names for a list of records. The caller may see all of its records, so also the names.
 #[derive(Debug, Default)]
@@ -92,4 +93,34 @@ impl Names {
 pub fn is_same_name(one: &str, other: &str) -> bool {
     let plain = |name: &str| name.split_whitespace().collect::<String>().to_lowercase();
     !one.trim().is_empty() && plain(one) == plain(other)
+}
+
+/// The names of the people who attend: from the panel's members, or from the council's people.
+pub(crate) async fn attendee_names(
+    context: &CouncilContext,
+    attendance: &[Attendance],
+) -> Result<HashMap<AttendanceId, String>, ServiceError> {
+    let references = attendance.iter().filter_map(Attendance::person);
+    let people = Names::load(context, [], [], references).await?;
+    let members: Vec<(AttendanceId, PanelMemberId)> =
+        attendance.iter().filter_map(|entry| Some((entry.id, entry.member_id()?))).collect();
+    let mut names = context
+        .work()
+        .list(async move |conn, caller| {
+            let mut names = HashMap::new();
+            for (entry, member) in members {
+                if let Some(member) = panel_member_get(conn, &caller.council, member).await? {
+                    names.insert(entry, member.name);
+                }
+            }
+            Ok::<_, ServiceError>(names)
+        })
+        .await?;
+    for entry in attendance {
+        let name = entry.person().and_then(|person| people.by_reference(&person));
+        if let Some(name) = name {
+            names.entry(entry.id).or_insert_with(|| name.to_owned());
+        }
+    }
+    Ok(names)
 }

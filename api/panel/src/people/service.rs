@@ -1,7 +1,7 @@
 //! Creating, reading and updating people.
 
 use chrono::NaiveDate;
-use permanence_cases::external::with_others;
+use permanence_cases::record::with_others;
 use permanence_cases::store::folded;
 use permanence_core::Code;
 use permanence_service::codes::known_code;

@@ -17,8 +17,7 @@ use crate::attendance::record::{Attendance, Capacity};
 use crate::bookings::item::Item;
 use crate::members::store::panel_member_list_of_person;
 use crate::people::store::person_list_known;
-use crate::sittings::chair::chair_role;
-use crate::sittings::record::Sitting;
+use crate::sittings::record::{Sitting, chair_role};
 
 /// The roles whose job is to record what others did: the administrator keeps the panel's records, and the case system passes
 /// on what people did there.

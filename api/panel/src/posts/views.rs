@@ -2,13 +2,36 @@
 
 use permanence_api_macros::dto;
 use permanence_core::Finding;
+use permanence_core::panel::Recorder;
 use permanence_http::Reply;
 use permanence_http::auth::{Authz, Right, Scope};
 use serde_json::Value;
 
 use super::privilege::Privilege;
 use super::record::OnBehalf;
-use crate::decisions::views_status::RecorderView;
+
+/// The user who recorded a decision.
+#[dto]
+pub struct RecorderView {
+    /// Id of the user, by the `sub` claim of their token.
+    #[rule(len(1, 500))]
+    #[schema(example = "pa-7")]
+    pub id: String,
+    /// Role of the user.
+    #[rule(len(1, 80))]
+    #[schema(example = "panel_administrator")]
+    pub role: Option<String>,
+    /// Name of the user, if the council has a record of them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Ellis Marlow")]
+    pub name: Option<String>,
+}
+
+impl From<Recorder> for RecorderView {
+    fn from(recorder: Recorder) -> Self {
+        Self { id: recorder.id, role: recorder.role, name: recorder.name }
+    }
+}
 
 /// Something that a user recorded on behalf of a post.
 #[dto(from(note: &OnBehalf))]

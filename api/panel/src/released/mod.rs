@@ -1,21 +1,26 @@
 //! Functions that the server no longer uses. Each is re-exported at its released path.
 
 pub mod days;
+pub(crate) mod minutes;
 pub(crate) mod store;
 
 use chrono::NaiveDate;
 use permanence_core::panel::Apology;
 use permanence_core::{Answer, Code};
+use permanence_pages::Document;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::ids::{BookingId, LegalAdviceId};
+use permanence_store::ids::{BookingId, DecisionId, FollowUpId, LegalAdviceId};
 
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::lists::{DatedBooking, Listed, list_dated};
 use crate::bookings::record::{Booking, BookingFilter};
+use crate::decisions::record::Decision;
+use crate::follow_ups::record::FollowUp;
 use crate::legal_advice::record::LegalAdvice;
 use crate::legal_advice::service::list_with_case;
+use crate::letters::service::page_with_case;
 use crate::people::external::put_clearing;
 use crate::people::record::Person;
 use crate::people::service::NewPerson;
@@ -97,4 +102,27 @@ pub async fn put_person(
     new: NewPerson,
 ) -> Result<Person, ServiceError> {
     put_clearing(context, key, admits, new, &[]).await
+}
+
+/// Returns the id of the decision that this one corrects.
+#[must_use]
+pub fn corrects(decision: &Decision) -> Option<DecisionId> {
+    decision.details().corrects
+}
+
+/// The status of a follow-up as of a day.
+#[must_use]
+pub fn standing(follow_up: &FollowUp, as_of: NaiveDate) -> &'static str {
+    follow_up.status_on(as_of).as_str()
+}
+
+/// A letter as it was issued, or as it would be issued today.
+///
+/// # Errors
+/// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the council's template does not fit it.
+pub async fn letter_page(
+    context: &CouncilContext,
+    id: FollowUpId,
+) -> Result<Document, ServiceError> {
+    Ok(page_with_case(context, id).await?.1)
 }

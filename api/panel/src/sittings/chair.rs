@@ -6,15 +6,9 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_store::ids::AttendanceId;
 
-use super::record::Sitting;
+use super::record::{Sitting, chair_role};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
-
-/// The role that chairs a session: as the attendance list says, otherwise as planned.
-pub(crate) fn chair_role(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
-    let planned = || sitting.session(session).and_then(|it| it.chair_role.clone());
-    sitting.chaired_by(session).or_else(planned).or_else(|| sitting.chair_role.clone())
-}
 
 /// The post and the name of the chair of an item. There is no name if the list has several people in that post.
 pub(crate) fn chair_of(

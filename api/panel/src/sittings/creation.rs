@@ -16,10 +16,10 @@ use serde_json::json;
 
 use super::calendar::{WithoutStart, clash_in_txn, known_days};
 use super::deadlines::{Draft, anchor_on_record, calendar_clauses, is_off_pattern, judge};
+use super::findings::add_to_sittings;
 use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::store_days::{sitting_day_add_in_txn, sitting_days_lock_in_txn};
-use crate::duties::findings::add_to_sittings;
 
 /// Maximum number of sittings that one request creates.
 const MAX_SITTINGS: usize = 120;

@@ -15,7 +15,6 @@ use serde_json::Value;
 
 use super::record::{Sitting, SittingFilter};
 use super::service::list;
-use crate::bookings::terms::edition_for;
 
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -119,4 +118,36 @@ pub(crate) fn in_date_order(dates: impl IntoIterator<Item = NamedDay>) -> Vec<Na
     let sorted =
         dates.into_iter().sorted_by(|one, other| (one.on, &one.name).cmp(&(other.on, &other.name)));
     sorted.dedup_by(|one, other| one.on == other.on && one.name == other.name).collect()
+}
+
+pub(crate) fn papers_due_on(policy: &Policy, panel: &str, held_on: NaiveDate) -> Option<NaiveDate> {
+    Some(policy.panel(Some(panel))?.papers_due(held_on)?.on)
+}
+
+/// The edition for what is booked on a day for a sitting: the one in force on that day. A new edition does not reach a sitting
+/// whose papers it would make due before it began. The sitting's own edition applies if it gives more time, so that the deadline
+/// which the sitting shows is never too late.
+pub(crate) fn edition_for<'a>(
+    context: &'a CouncilContext,
+    booked_on: NaiveDate,
+    (panel, held_on): (&str, NaiveDate),
+) -> Result<&'a Policy, ServiceError> {
+    let policy = context.policy(booked_on)?;
+    let of_sitting = context.policy(held_on.max(booked_on))?;
+    let deadlines =
+        papers_due_on(policy, panel, held_on).zip(papers_due_on(of_sitting, panel, held_on));
+    // A panel that a later edition adds can be booked ahead.
+    if policy.panel(Some(panel)).is_none() || deadlines.is_some_and(|(own, shown)| own < shown) {
+        return Ok(of_sitting);
+    }
+    let eve = policy.rulebook.edition.effective_from.and_then(|day| day.pred_opt());
+    let Some((eve, due)) = eve.zip(papers_due_on(policy, panel, held_on)) else {
+        return Ok(policy);
+    };
+    let earlier = context.policy(eve)?;
+    Ok(if due <= eve && papers_due_on(earlier, panel, held_on) > Some(due) {
+        earlier
+    } else {
+        policy
+    })
 }

@@ -6,6 +6,7 @@ pub mod changes;
 pub mod creation;
 pub mod deadlines;
 pub(crate) mod dependents;
+pub(crate) mod findings;
 pub mod free;
 pub(crate) mod order;
 pub mod page;

@@ -3,14 +3,14 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::calendar::Pattern;
+use permanence_core::contract::code::RATIFY;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::CaseScope;
 
 use super::calendar::known_days;
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
-use crate::decisions::ratification::{RATIFY, Ratification};
-use crate::decisions::record::Decision;
+use crate::decisions::record::{Decision, Ratification};
 use crate::decisions::store::decision_get;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::follow_ups::store::follow_up_list;

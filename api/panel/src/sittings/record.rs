@@ -33,3 +33,9 @@ pub struct SittingPage<'a> {
     pub after: Option<&'a (NaiveDate, SittingId)>,
     pub limit: i64,
 }
+
+/// The role that chairs a session: as the attendance list says, otherwise as planned.
+pub(crate) fn chair_role(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
+    let planned = || sitting.session(session).and_then(|it| it.chair_role.clone());
+    sitting.chaired_by(session).or_else(planned).or_else(|| sitting.chair_role.clone())
+}

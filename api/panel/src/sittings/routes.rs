@@ -17,16 +17,16 @@ use permanence_store::ids::SittingId;
 use uuid::Uuid;
 
 use super::creation::{Days, NewSittings, SittingsMade};
+use super::findings::add_to_sittings;
 use super::record::{SittingFilter, SittingStatus};
 use super::texts::SittingTexts;
 use super::views::{Agenda, AgendaEntry, SittingDetail, SittingView, SittingsMadeView};
 use super::views_sessions::{SessionInput, settings};
-use super::{creation, page, service};
+use super::{creation, service};
 use crate::attendance::service as attendance;
-use crate::bookings::lists;
 use crate::bookings::record::{BookingFilter, BookingStatus};
 use crate::bookings::views::BookingSummary;
-use crate::duties::findings::add_to_sittings;
+use crate::bookings::{agenda_page, lists};
 use crate::minutes::service::with_draft;
 use crate::people::names::Names;
 
@@ -300,6 +300,6 @@ async fn get_agenda_page(
     let name = format!("agenda-{}", sitting.held_on);
     Ok(About::cases(
         entries.iter().map(|item| item.case.id),
-        Printed::new(name, page::agenda(&context, &sitting, &entries, is_complete)?),
+        Printed::new(name, agenda_page::agenda(&context, &sitting, &entries, is_complete)?),
     ))
 }

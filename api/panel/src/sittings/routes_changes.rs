@@ -9,11 +9,11 @@ use permanence_http::values::{Reason, optional_code, time};
 use permanence_http::{Changes, Clearable, IfMatch, Json, Patch, Path, Reply, Routes, Tagged};
 
 use super::changes::SittingChanges;
+use super::findings::add_to_sittings;
 use super::routes::SittingPath;
 use super::views::SittingView;
 use super::views_sessions::{SessionInput, settings};
 use super::{changes, reinstatement, service};
-use crate::duties::findings::add_to_sittings;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(update_sitting).add(reinstate_sitting);

@@ -1,6 +1,5 @@
 //! Open follow-ups of all kinds as one to-do list.
 
-pub(crate) mod owner;
 pub mod routes;
 pub mod routes_completion;
 pub mod service;

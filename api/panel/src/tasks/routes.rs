@@ -10,10 +10,10 @@ use permanence_http::{Listing, Operations, Page, Query, Reply, Routes};
 use serde_json::Value;
 use uuid::Uuid;
 
-use super::owner::Owner;
 use super::service;
 use super::service::Task;
 use super::views_schema::schema;
+use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter};
 use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};

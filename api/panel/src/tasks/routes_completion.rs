@@ -12,16 +12,15 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
 
-use super::owner::Owner;
 use super::views_schema::recipients;
 use crate::follow_ups::completion::{self, Completion};
-use crate::follow_ups::distribution::Disclosure;
 use crate::follow_ups::judgement::load_any;
-use crate::follow_ups::letters::{LetterDraft, issue_as};
-use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind};
+use crate::follow_ups::owner::Owner;
+use crate::follow_ups::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind};
 use crate::follow_ups::routes_completion::{Evidence, shown};
 use crate::follow_ups::routes_notices::FollowUpPath;
 use crate::follow_ups::views::FollowUpView;
+use crate::letters::issuing::{LetterDraft, issue_as};
 
 pub(super) fn configure(routes: &mut Routes) {
     routes.add(complete_task);

@@ -16,8 +16,8 @@ use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId};
 use serde_json::Value;
 
-use super::owner::Owner;
 use crate::due_work::{About, Extent, catch_up};
+use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS};
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};

@@ -18,7 +18,7 @@ pub(super) fn recipients(task: &FollowUp) -> Vec<Code> {
     let named = task.details.get("recipients").and_then(Value::as_array).into_iter().flatten();
     let mut roles: Vec<Code> = named.filter_map(|role| Code::new(role.as_str()?).ok()).collect();
     for output in [Output::Addressees, Output::Copies, Output::MissingRecipients] {
-        roles = crate::follow_ups::distribution::joined(roles, &roles_in(&task.details, output));
+        roles = crate::follow_ups::record::joined(roles, &roles_in(&task.details, output));
     }
     roles
 }

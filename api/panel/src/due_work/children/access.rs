@@ -18,9 +18,9 @@ use serde_json::json;
 use super::assignment::is_for_worker;
 use super::caused::{Returns, Wanted};
 use super::file::File;
+use crate::follow_ups::owner::{Owner, Staff};
 use crate::follow_ups::record::{ABOUT_TASKS, FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin};
-use crate::tasks::owner::{Owner, Staff};
 
 /// The posts that are responsible for a child.
 const RESPONSIBLE: [&str; 2] = [SOCIAL_WORKER, TEAM_MANAGER];

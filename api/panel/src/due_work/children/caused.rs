@@ -6,7 +6,7 @@ use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 
 use super::file::File;
-use crate::due_work::closed::CASE_CLOSED;
+use crate::bookings::record::CASE_CLOSED;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin};
 

@@ -30,10 +30,10 @@ use spans::Spans;
 use super::memory::PerCase;
 use super::own_work;
 use super::store::case_ids;
+use crate::follow_ups::owner::Staff;
 use crate::follow_ups::record::FollowUp;
 use crate::follow_ups::siblings::complete_twins_in_txn;
 use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
-use crate::tasks::owner::Staff;
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 

@@ -12,8 +12,8 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 
-use crate::follow_ups::own::is_own;
-use crate::follow_ups::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
+use super::own::is_own;
+use super::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
 use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::person_list;
 use crate::posts::service::Posts;

@@ -5,7 +5,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Effect, Finding};
 use serde_json::{Map, json};
 
-use super::record::Paper;
+use crate::papers::record::Paper;
 
 /// Whether the list `documents` has a type, or a checklist of the policy names it.
 pub(crate) fn is_known(policy: &Policy, document: &Code) -> bool {

@@ -6,7 +6,7 @@ use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceEr
 use permanence_store::CaseScope;
 use permanence_store::ids::{MinutesId, SittingId};
 
-use crate::follow_ups::distribution::Disclosure;
+use crate::follow_ups::record::Disclosure;
 use crate::minutes::service::{self, MinutesChanges, MinutesForCaller, Shown};
 use crate::minutes::sign_off;
 

@@ -6,10 +6,10 @@ use permanence_core::panel::places::overlaps;
 use permanence_core::panel::{Assessment, Due};
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit};
 
-use crate::bookings::item::Item;
-use crate::bookings::judgement::Judgement;
-use crate::bookings::record::{Booking, BookingStatus};
-use crate::bookings::store::booking_list_of_sitting;
+use super::item::Item;
+use super::judgement::Judgement;
+use super::record::{Booking, BookingStatus};
+use super::store::booking_list_of_sitting;
 use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};

@@ -2,7 +2,7 @@
 
 use permanence_core::Code;
 
-use super::record::Paper;
+use crate::papers::record::Paper;
 use crate::posts::record::OnBehalf;
 
 /// Each such approval with its paper. It is settled once a holder, or a user who records for others, hands the paper in

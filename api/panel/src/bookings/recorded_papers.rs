@@ -13,8 +13,8 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::PaperworkId;
 use serde_json::{Value, json};
 
-use super::record::{Paper, RECORD};
-use crate::bookings::item::Item;
+use super::item::Item;
+use crate::papers::record::{Paper, RECORD};
 
 impl Item {
     /// The item with all its papers: those that were submitted for it, those that it shares with siblings, and those of its

@@ -16,15 +16,15 @@ use permanence_store::StoreError;
 use permanence_store::ids::{FollowUpId, IssuedLetterId};
 use serde_json::{Map, Value, json};
 
-use super::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
-use super::distribution::{joined, roles_in};
-use super::judgement::{Known, known, load, only_about};
-use super::record::{FollowUp, FollowUpDetails, FollowUpKind};
-use super::siblings::{JOINT_DIGEST, complete_twin_in_txn};
-use crate::letters::people::People;
-use crate::letters::record::{ISSUED_DIGEST, IssuedLetter, digest_of};
-use crate::letters::store::issued_letter_create_in_txn;
-use crate::letters::text;
+use super::people::People;
+use super::record::{ISSUED_DIGEST, IssuedLetter, digest_of};
+use super::store::issued_letter_create_in_txn;
+use super::text;
+use crate::follow_ups::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
+use crate::follow_ups::distribution::roles_in;
+use crate::follow_ups::judgement::{Known, known, load, only_about};
+use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, joined};
+use crate::follow_ups::siblings::{JOINT_DIGEST, complete_twin_in_txn};
 
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct LetterDraft {
