@@ -8,6 +8,7 @@ mod builds;
 mod contract;
 mod dependencies;
 mod documents;
+mod import_order;
 mod layers;
 mod loader;
 mod manifests;
