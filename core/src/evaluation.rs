@@ -13,6 +13,7 @@ use serde_json::{Map, Value};
 
 use crate::code::{ClauseId, Code, FactName};
 use crate::facts::Facts;
+use crate::lists::add_new;
 
 pub use answer::Answer;
 pub(crate) use follow_up::add;
@@ -310,9 +311,7 @@ impl Finding {
     pub(crate) fn lacks(&mut self, facts: impl IntoIterator<Item = FactName>) {
         for name in facts.into_iter().map(|name| name.camel()) {
             self.certainty = Certainty::CannotBeKnown;
-            if !self.missing.contains(&name) {
-                self.missing.push(name);
-            }
+            add_new(&mut self.missing, [name]);
         }
     }
 }

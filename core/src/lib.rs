@@ -19,6 +19,7 @@ pub mod facts;
 pub mod ids;
 pub mod labels;
 pub mod life_cycle;
+mod lists;
 pub mod mechanism;
 pub mod option;
 pub mod outcomes;

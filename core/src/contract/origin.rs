@@ -9,6 +9,7 @@ use super::record::RecordKind;
 use super::source::{is_of_case, records_giving};
 use crate::code::FactName;
 use crate::evaluation::Capability;
+use crate::lists::distinct;
 use crate::rulebook::{About, Policy, Step};
 use crate::vocabulary::{Supplier, Vocabulary};
 
@@ -83,12 +84,8 @@ pub fn origin(policy: &Policy, name: &FactName) -> Origin {
             "the case"
         });
     }
-    let mut places: Vec<String> = Vec::new();
-    for place in records_giving(policy, name).into_iter().flat_map(|it| of_kind(policy, name, it)) {
-        if !places.contains(&place) {
-            places.push(place);
-        }
-    }
+    let kinds = records_giving(policy, name).into_iter();
+    let mut places: Vec<String> = distinct(kinds.flat_map(|it| of_kind(policy, name, it)));
     if !policy.dictionary().wants(text) {
         places.extend(of_requests(text).map(str::to_owned));
     }

@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 
 use super::Finding;
 use crate::code::{ClauseId, Code};
+use crate::lists::add_new;
 
 /// Kind of follow-up.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
@@ -105,16 +106,8 @@ impl FollowUp {
         self.responsible_role = self.responsible_role.take().or(other.responsible_role);
         self.due_on = self.due_on.or(other.due_on);
         self.removes_from_list |= other.removes_from_list;
-        for clause in other.clauses {
-            if !self.clauses.contains(&clause) {
-                self.clauses.push(clause);
-            }
-        }
-        for role in other.to {
-            if !self.to.contains(&role) {
-                self.to.push(role);
-            }
-        }
+        add_new(&mut self.clauses, other.clauses);
+        add_new(&mut self.to, other.to);
         for (name, value) in other.details {
             self.details.entry(name).or_insert(value);
         }

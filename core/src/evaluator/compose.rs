@@ -10,6 +10,7 @@ use super::{Extent, Part, inferred};
 use crate::code::{ClauseId, FactName};
 use crate::contract::Output;
 use crate::evaluation::{Answer, Capability, Question};
+use crate::lists::add_new;
 use crate::mechanism::Combined;
 use crate::rulebook::{OLDER_NAMES_OF_DUE_ON, Policy};
 
@@ -41,12 +42,7 @@ pub(super) fn compose(
     for Part { clauses, said, .. } in &parts {
         for (name, value) in &said.results {
             if whole {
-                let cited = because.entry(name.clone()).or_default();
-                for clause in clauses.iter() {
-                    if !cited.contains(clause) {
-                        cited.push(clause.clone());
-                    }
-                }
+                add_new(because.entry(name.clone()).or_default(), clauses.iter().cloned());
             }
             match results.entry(name) {
                 Entry::Vacant(new) => {
@@ -162,11 +158,7 @@ fn merge(policy: &Policy, name: &str, known: &mut Value, value: Value) -> bool {
         }
         (_, Value::Null) => true,
         (Value::Array(list), Value::Array(more)) => {
-            for entry in more {
-                if !list.contains(&entry) {
-                    list.push(entry);
-                }
-            }
+            add_new(list, more);
             true
         }
         // They differ, so one of them is a yes and the other a no.

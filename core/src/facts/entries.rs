@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Dictionary, FactType, FactValue};
 use crate::code::FactName;
+use crate::lists::add_new;
 
 /// The member under which an entry that is not a record gives itself.
 const ENTRY: &str = "entry";
@@ -47,11 +48,7 @@ impl FactType {
         let mut all: Vec<Self> = Vec::new();
         for kind in kinds {
             let forms = if let Self::OneOf(forms) = kind { forms } else { vec![kind] };
-            for form in forms {
-                if !all.contains(&form) && !matches!(form, Self::Tells(_)) {
-                    all.push(form);
-                }
-            }
+            add_new(&mut all, forms.into_iter().filter(|form| !matches!(form, Self::Tells(_))));
         }
         match <[Self; 1]>::try_from(all) {
             Ok([one]) => one,

@@ -11,6 +11,7 @@ use crate::code::{Code, FactName};
 use crate::condition::Condition;
 use crate::evaluation::{ClauseAnswer, Effect};
 use crate::facts::FactValue;
+use crate::lists::distinct;
 use crate::rulebook::Rule;
 
 /// Parameters.
@@ -103,18 +104,7 @@ impl Works for Lookup {
     }
 
     fn returns(&self) -> Vec<FactName> {
-        let mut names: Vec<FactName> = Vec::new();
-        for name in self
-            .rows
-            .iter()
-            .flat_map(|row| row.gives.keys())
-            .chain(self.otherwise.keys())
-            .chain(self.repeats.keys())
-        {
-            if !names.contains(name) {
-                names.push(name.clone());
-            }
-        }
-        names
+        let of_rows = self.rows.iter().flat_map(|row| row.gives.keys());
+        distinct(of_rows.chain(self.otherwise.keys()).chain(self.repeats.keys()).cloned())
     }
 }

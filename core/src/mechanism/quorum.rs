@@ -24,6 +24,7 @@ use crate::contract::code::PANEL_CHAIR;
 use crate::contract::{Output, fact};
 use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding};
 use crate::facts::FactType;
+use crate::lists::add_new;
 use crate::rulebook::{Part, Rule, Rulebook};
 
 const NOT_QUORATE: &str = "not_quorate";
@@ -149,11 +150,7 @@ fn chairs_of_panel<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Code> 
 /// Names the facts without which a finding is not certain.
 fn doubt<'a>(finding: &mut Finding, facts: impl IntoIterator<Item = &'a str>) {
     finding.certainty = Certainty::CannotBeKnown;
-    for name in facts.into_iter().map(camel) {
-        if !finding.missing.contains(&name) {
-            finding.missing.push(name);
-        }
-    }
+    add_new(&mut finding.missing, facts.into_iter().map(camel));
 }
 
 impl Works for QuorumRule {

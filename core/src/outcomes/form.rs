@@ -2,12 +2,12 @@
 
 use serde_json::{Map, Value, json};
 
-use super::distinct;
 use super::needs::Need;
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::evaluation::Capability;
 use crate::facts::{Dictionary, FactType};
+use crate::lists::distinct;
 use crate::mechanism::Context;
 
 /// The facts that a member of the body sets, with that member.

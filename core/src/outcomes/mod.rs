@@ -16,6 +16,7 @@ use crate::contract::code::{PANEL, is_favourable, postpones};
 use crate::contract::fact;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::facts::{FactValue, Facts};
+use crate::lists::distinct;
 use crate::mechanism::Context;
 use crate::rulebook::{Policy, Rule};
 
@@ -165,16 +166,6 @@ fn set(facts: &mut Facts, name: &str, code: &Code) {
     if let Ok(name) = FactName::new(name) {
         facts.insert(name, FactValue::Code(code.clone()));
     }
-}
-
-fn distinct<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut kept: Vec<T> = Vec::new();
-    for item in items {
-        if !kept.contains(&item) {
-            kept.push(item);
-        }
-    }
-    kept
 }
 
 /// The rules that are put the question.

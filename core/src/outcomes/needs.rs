@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use super::{distinct, rules};
+use super::rules;
 use crate::code::{ClauseId, Code, FactName};
 use crate::condition::{Condition, Literal, Test};
 use crate::contract::code::RECOMMENDATION_MISSING;
 use crate::contract::fact;
 use crate::contract::record::RecordKind;
 use crate::evaluation::Effect;
+use crate::lists::distinct;
 use crate::mechanism::{Checklist, ClosedList, Context, Mechanism};
 use crate::rulebook::{Policy, Recorded, Rule};
 

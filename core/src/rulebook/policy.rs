@@ -13,6 +13,7 @@ use crate::derived;
 use crate::evaluation::Capability;
 use crate::evaluator::REVIEWS_KNOWN_TO;
 use crate::facts::{Dictionary, Facts};
+use crate::lists::add_new;
 use crate::mechanism::{Coded, Combined};
 use crate::story::Stories;
 use crate::vocabulary::Vocabulary;
@@ -299,18 +300,11 @@ impl Policy {
     pub fn returns_of(&self, clause: &ClauseId) -> Vec<FactName> {
         let mut names = Vec::new();
         for rule in self.rules_of(clause) {
-            for name in rule.returns().into_iter().chain(rule.states.keys().cloned()) {
-                if !names.contains(&name) {
-                    names.push(name);
-                }
-            }
+            add_new(&mut names, rule.returns().into_iter().chain(rule.states.keys().cloned()));
         }
         let is_due = |name: &FactName| OLDER_NAMES_OF_DUE_ON.contains(&name.as_str());
-        if names.iter().any(is_due)
-            && let Ok(due_on) = FactName::new("due_on")
-            && !names.contains(&due_on)
-        {
-            names.push(due_on);
+        if names.iter().any(is_due) {
+            add_new(&mut names, [FactName::known("due_on")]);
         }
         names
     }

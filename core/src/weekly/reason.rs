@@ -3,6 +3,7 @@
 use chrono::{Datelike as _, NaiveDate};
 use serde::{Deserialize, Serialize};
 
+use crate::lists::distinct;
 use crate::{Certainty, ClauseId, Code, Finding, statute};
 
 /// The next step if no rule names one.
@@ -67,13 +68,13 @@ impl Reason {
             code: main.code.clone(),
             basis: basis(main, as_of),
             message: main.message.clone(),
-            clauses: distinct(findings.iter().flat_map(|it| &it.clauses)),
+            clauses: distinct(findings.iter().flat_map(|it| &it.clauses).cloned()),
             due_on: due_on(main),
             certainty: main.certainty,
             known_to: main.known_to,
             next_step: next_step.unwrap_or(DEFAULT_STEP).to_owned(),
             owner: findings.iter().find_map(|it| it.responsible_role.clone()),
-            missing: distinct(findings.iter().flat_map(|it| &it.missing)),
+            missing: distinct(findings.iter().flat_map(|it| &it.missing).cloned()),
             accepted_until: None,
         })
     }
@@ -128,14 +129,4 @@ pub(super) fn due_on(finding: &Finding) -> Option<NaiveDate> {
 fn basis(finding: &Finding, as_of: NaiveDate) -> Basis {
     let is_law = |id: &ClauseId| statute::on(as_of).is_some_and(|law| law.clause(id).is_some());
     if finding.clauses.iter().any(is_law) { Basis::Law } else { Basis::Policy }
-}
-
-fn distinct<'a, T: Clone + PartialEq + 'a>(items: impl Iterator<Item = &'a T>) -> Vec<T> {
-    let mut kept = Vec::new();
-    for item in items {
-        if !kept.contains(item) {
-            kept.push(item.clone());
-        }
-    }
-    kept
 }

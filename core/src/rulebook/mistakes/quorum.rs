@@ -2,6 +2,7 @@
 
 use super::Checker;
 use crate::code::Code;
+use crate::lists::add_new;
 use crate::mechanism::{QuorumNeed, QuorumRule, Seat, Seats};
 use crate::rulebook::{Panel, Part, Rule, Rulebook};
 
@@ -68,11 +69,7 @@ pub(super) fn people(rule: &Rule, it: &QuorumRule, found: &mut Checker<'_>) {
 fn size(panel: &Panel, needs: &[QuorumNeed]) -> usize {
     let mut roles: Vec<&Code> = members(panel).collect();
     let named = needs.iter().flat_map(|need| need.of.iter().chain(&need.each_of));
-    for role in chairs(panel).chain(named) {
-        if !roles.contains(&role) {
-            roles.push(role);
-        }
-    }
+    add_new(&mut roles, chairs(panel).chain(named));
     if roles.iter().any(|role| OF_MANY.contains(&role.as_str())) {
         return usize::MAX;
     }
