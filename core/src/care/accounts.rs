@@ -23,6 +23,7 @@ use serde_json::{Map, Value, json};
 
 use super::CareFacts;
 use crate::code::camel;
+use crate::contract::record::day;
 
 /// A source of facts about a child. If all else is equal, the first one takes precedence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -272,10 +273,6 @@ fn precedes(other: &Told, counts: &Told) -> bool {
         (Some(earlier), Some(later)) => earlier < later && later <= other.known_on,
         _ => false,
     }
-}
-
-fn day(value: &Value) -> Option<NaiveDate> {
-    value.as_str()?.parse().ok()
 }
 
 #[cfg(test)]

@@ -34,33 +34,27 @@ pub fn facts(history: &CareHistory, as_of: NaiveDate) -> CareFacts {
     let (history, known_to) = last_seen::known(history, as_of);
     let history = history.as_ref();
     if let Some(day) = known_to {
-        facts.set("records_known_to", CareValue::Day(day), None);
+        facts.set_day("records_known_to", day, None);
     }
     if let Some(born) = history.date_of_birth.filter(|born| *born <= as_of) {
-        facts.set("date_of_birth", CareValue::Day(born), None);
+        facts.set_day("date_of_birth", born, None);
     }
     let standing = Standing::on(history, as_of);
-    if standing.current().is_some() {
+    if let Some(current) = standing.current() {
+        facts.set("looked_after", CareValue::Answer(true), Some(&current.source));
         in_care(&mut facts, &standing);
     } else {
-        if !standing.is_empty() {
-            out_of_care(&mut facts, &standing);
-        }
-        short_breaks::add(&mut facts, history, &standing, as_of);
+        out_of_care(&mut facts, &standing);
+        short_breaks::add(&mut facts, &standing);
     }
-    reviews::add(&mut facts, history, &standing, as_of);
-    adoption_decision(&mut facts, history, &standing, as_of);
-    statutory::add(&mut facts, history, &standing, as_of);
-    leaving::add(&mut facts, history, &standing, as_of);
+    reviews::add(&mut facts, &standing);
+    adoption_decision(&mut facts, &standing);
+    statutory::add(&mut facts, &standing);
+    leaving::add(&mut facts, &standing);
     facts
 }
 
 fn in_care(facts: &mut CareFacts, standing: &Standing<'_>) {
-    facts.set(
-        "looked_after",
-        CareValue::Answer(true),
-        standing.current().map(|episode| &episode.source),
-    );
     for name in PermanenceOption::order_facts() {
         facts.none(name);
     }
@@ -74,11 +68,7 @@ fn in_care(facts: &mut CareFacts, standing: &Standing<'_>) {
             facts.none("placement_order_revoked_on");
         } else if let Some(ended) = standing.placement_order_ended() {
             facts.none("placement_order_on");
-            facts.set(
-                "placement_order_revoked_on",
-                CareValue::Day(ended.started_on),
-                Some(&ended.source),
-            );
+            facts.set_day("placement_order_revoked_on", ended.started_on, Some(&ended.source));
         } else {
             facts.none("placement_order_on");
             if standing.period_is_whole() && !standing.period_has(LegalStatus::PlacementOrder) {
@@ -131,16 +121,10 @@ pub fn provider_type(group: PlacementGroup, provider: Option<Provider>) -> Optio
 }
 
 fn out_of_care(facts: &mut CareFacts, standing: &Standing<'_>) {
-    let Some(latest) = standing.latest() else {
-        return;
-    };
-    let (Some(ended_on), Some(end)) = (latest.ended_on, latest.end) else {
-        return;
-    };
-    if !end.ends_care() {
-        // The next episode is missing from the sources: whether the child is still in care is not known.
-        return;
-    }
+    // The next episode is missing from the sources: whether the child is still in care is not known.
+    let Some(latest) = standing.latest() else { return };
+    let end = latest.end.filter(|end| end.ends_care());
+    let Some((ended_on, end)) = latest.ended_on.zip(end) else { return };
     let source = Some(&latest.source);
     facts.set("looked_after", CareValue::Answer(false), source);
     facts.none("legal_status");
@@ -148,17 +132,13 @@ fn out_of_care(facts: &mut CareFacts, standing: &Standing<'_>) {
     facts.none("placement_started_on");
     facts.none("placement_order_on");
     if let Some(name) = PermanenceOption::ordered_at(end).and_then(PermanenceOption::order_fact) {
-        facts.set(name, CareValue::Day(ended_on), source);
+        facts.set_day(name, ended_on, source);
     }
 }
 
 /// The decision that a child should be placed for adoption. While it is in force, adoption is the plan.
-fn adoption_decision(
-    facts: &mut CareFacts,
-    history: &CareHistory,
-    standing: &Standing<'_>,
-    as_of: NaiveDate,
-) {
+fn adoption_decision(facts: &mut CareFacts, standing: &Standing<'_>) {
+    let Standing { history, as_of, .. } = *standing;
     let latest =
         history.adoption_decisions.iter().rev().find(|decision| decision.decided_on <= as_of);
     let latest = latest.filter(|decision| {
@@ -169,11 +149,7 @@ fn adoption_decision(
     match latest {
         Some(decision) if decision.reversed_on.is_none_or(|on| on > as_of) => {
             facts.set("shobpa_decision", CareValue::Answer(true), Some(&decision.source));
-            facts.set(
-                "shobpa_decision_on",
-                CareValue::Day(decision.decided_on),
-                Some(&decision.source),
-            );
+            facts.set_day("shobpa_decision_on", decision.decided_on, Some(&decision.source));
             let option = CareValue::Code(PermanenceOption::ADOPTION.code());
             facts.set("option", option, Some(&decision.source));
             let care = standing.care();

@@ -99,7 +99,7 @@ impl FromAdmission {
     #[must_use]
     pub fn of(history: &CareHistory, period: Period) -> Option<Self> {
         let (episodes, _) = adoption(&Standing::on(history, period.to), period)?;
-        let first = episodes.last().filter(|it| starts_care(it)).ok_or(Gap::StartOfCare);
+        let first = episodes.last().filter(|it| it.starts_care()).ok_or(Gap::StartOfCare);
         let to = |day: Result<NaiveDate, Gap>| Ok(days(first?.started_on, day?));
         Some(Self {
             to_placement: to(placed_on(&episodes)),
@@ -127,7 +127,7 @@ fn placed_on(latest_first: &[&Episode]) -> Result<NaiveDate, Gap> {
 }
 
 fn to_moving_in(latest_first: &[&Episode], was_fostered: bool) -> Result<u64, Gap> {
-    let first = latest_first.last().filter(|it| starts_care(it)).ok_or(Gap::StartOfCare)?;
+    let first = latest_first.last().filter(|it| it.starts_care()).ok_or(Gap::StartOfCare)?;
     let placements = Placements::of_period(latest_first, None);
     let is_adoptive = |it: super::Placement| it.group() == PlacementGroup::Adoptive;
     let last = placements.stays.last().filter(|stay| stay.placement.is_some_and(is_adoptive));
@@ -232,10 +232,6 @@ fn has_same_carer(latest_first: &[&Episode], before: NaiveDate) -> Result<bool, 
     }
     let is_there = placements.stays.last().is_some_and(|stay| stay.started_on <= first_day);
     (is_there && placements.is_known_after(first_day)).then_some(true).ok_or(Gap::Moves)
-}
-
-fn starts_care(episode: &Episode) -> bool {
-    episode.start == Some(EpisodeStart::StartedCare)
 }
 
 fn days(from: NaiveDate, to: NaiveDate) -> u64 {

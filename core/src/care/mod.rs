@@ -299,6 +299,16 @@ pub struct CareHistory {
     pub coverage: Coverage,
 }
 
+impl Episode {
+    fn starts_care(&self) -> bool {
+        self.start == Some(EpisodeStart::StartedCare)
+    }
+
+    fn is_short_break(&self) -> bool {
+        self.legal_status.is_some_and(LegalStatus::is_short_breaks)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

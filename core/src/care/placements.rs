@@ -52,8 +52,7 @@ impl Placements {
     pub(super) fn of_period(period: &[&Episode], began: Option<NaiveDate>) -> Self {
         let mut placements = Self::default();
         let Some(first) = period.last() else { return placements };
-        let starts_care = first.start == Some(EpisodeStart::StartedCare);
-        let is_whole = began.map_or(starts_care, |began| began >= first.started_on);
+        let is_whole = began.map_or(first.starts_care(), |began| began >= first.started_on);
         if !is_whole {
             placements.known_from = Some(first.started_on);
         }

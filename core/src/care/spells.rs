@@ -29,28 +29,19 @@ pub(super) struct Start<'a> {
 
 /// The state of a child's care on one day.
 pub(super) struct Standing<'a> {
-    as_of: NaiveDate,
+    pub(super) as_of: NaiveDate,
     /// Episodes that began on or before the day, in order, the latest last.
     known: Vec<&'a Episode>,
-    history: &'a CareHistory,
+    pub(super) history: &'a CareHistory,
 }
 
 impl<'a> Standing<'a> {
     /// The state on a day. Short breaks are left out, because no clock runs during them.
     pub(super) fn on(history: &'a CareHistory, as_of: NaiveDate) -> Self {
-        let mut known: Vec<&Episode> = history
-            .episodes
-            .iter()
-            .filter(|episode| episode.started_on <= as_of)
-            .filter(|episode| !episode.legal_status.is_some_and(LegalStatus::is_short_breaks))
-            .collect();
+        let begun = history.episodes.iter().filter(|episode| episode.started_on <= as_of);
+        let mut known: Vec<&Episode> = begun.filter(|episode| !episode.is_short_break()).collect();
         known.sort_by_key(|episode| episode.started_on);
         Self { as_of, known, history }
-    }
-
-    /// Whether no episode began on or before the day.
-    pub(super) fn is_empty(&self) -> bool {
-        self.known.is_empty()
     }
 
     /// The latest episode, open or not.
@@ -80,13 +71,8 @@ impl<'a> Standing<'a> {
     /// An episode and those before it in its period of care, latest first.
     pub(super) fn period_to(&self, current: &Episode) -> Vec<&'a Episode> {
         let mut period: Vec<&Episode> = Vec::new();
-        for episode in self
-            .known
-            .iter()
-            .rev()
-            .copied()
-            .filter(|episode| episode.started_on <= current.started_on)
-        {
+        let latest_first = self.known.iter().rev().copied();
+        for episode in latest_first.filter(|episode| episode.started_on <= current.started_on) {
             let is_broken = |next: &&Episode| {
                 starts_time_in_care(episode, next)
                     || is_left_out(episode, next)
@@ -147,13 +133,9 @@ impl<'a> Standing<'a> {
     pub(super) fn legal_status(&self) -> Option<(Start<'a>, LegalStatus)> {
         let status = self.current()?.legal_status?;
         let period = self.period();
-        let run: Vec<&Episode> = period
-            .iter()
-            .copied()
-            .take_while(|episode| episode.legal_status == Some(status))
-            .collect();
-        let first = run.last().copied()?;
-        let reaches_the_edge = run.len() == period.len();
+        let run = period.iter().take_while(|episode| episode.legal_status == Some(status));
+        let (place, &first) = run.enumerate().last()?;
+        let reaches_the_edge = place + 1 == period.len();
         let start = Start {
             on: first.started_on,
             may_be_earlier: reaches_the_edge
@@ -166,14 +148,12 @@ impl<'a> Standing<'a> {
     /// The episode in this period of care with which another legal status replaced a placement order.
     pub(super) fn placement_order_ended(&self) -> Option<&'a Episode> {
         let period = self.period();
+        let is_order = |it: &Episode| Some(it.legal_status? == LegalStatus::PlacementOrder);
         period
             .iter()
             .zip(period.iter().skip(1))
             .find(|(later, earlier)| {
-                earlier.legal_status == Some(LegalStatus::PlacementOrder)
-                    && later
-                        .legal_status
-                        .is_some_and(|status| status != LegalStatus::PlacementOrder)
+                is_order(earlier) == Some(true) && is_order(later) == Some(false)
             })
             .map(|(later, _)| *later)
     }
@@ -189,16 +169,13 @@ impl<'a> Standing<'a> {
 
 /// Whether the first known episode of a time in care is its true beginning. Short breaks before it are not part of that time.
 pub(super) fn is_admission(first: &Episode, history: &CareHistory) -> bool {
-    first.start == Some(EpisodeStart::StartedCare)
-        || history.episodes.iter().any(|it| {
-            it.legal_status.is_some_and(LegalStatus::is_short_breaks)
-                && it.ended_on == Some(first.started_on)
-        })
+    let leads_to_it = |it: &Episode| it.is_short_break() && it.ended_on == Some(first.started_on);
+    first.starts_care() || history.episodes.iter().any(leads_to_it)
 }
 
 /// Whether the child left care between two episodes that follow each other. Any other gap is one in the records.
 pub(super) fn starts_time_in_care(episode: &Episode, next: &Episode) -> bool {
-    let is_start = next.start == Some(EpisodeStart::StartedCare);
+    let is_start = next.starts_care();
     match episode.end {
         // Without a day out of care, a start is a move with the wrong code.
         Some(end) => end.ends_care() || (is_start && has_gap(episode, next)),

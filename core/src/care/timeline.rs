@@ -95,7 +95,7 @@ impl Timeline {
             let first = episodes.iter().map(|it| it.started_on).min();
             episodes.extend(source.episodes.iter().filter(|episode| {
                 first.is_none_or(|first| is_well_after(first, episode.started_on))
-                    && !episode.legal_status.is_some_and(LegalStatus::is_short_breaks)
+                    && !episode.is_short_break()
             }));
         }
         episodes.retain(|episode| episode.started_on <= as_of);

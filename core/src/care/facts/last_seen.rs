@@ -6,7 +6,7 @@ use std::borrow::Cow;
 
 use chrono::NaiveDate;
 
-use crate::care::{CareHistory, Episode, LegalStatus};
+use crate::care::{CareHistory, Episode};
 
 /// The history as far as the data has the child, and the last day of that data. There is no such day for a history that
 /// is kept by hand.
@@ -31,7 +31,7 @@ pub(in crate::care) fn known(
 
 /// The last day that is known, if the data does not continue the latest episode.
 fn lost_after(history: &CareHistory, latest: &Episode, as_of: NaiveDate) -> Option<NaiveDate> {
-    if latest.legal_status.is_some_and(LegalStatus::is_short_breaks) {
+    if latest.is_short_break() {
         return None;
     }
     let seen = latest.source.years.last();

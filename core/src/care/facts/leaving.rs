@@ -4,15 +4,11 @@ use chrono::{Days, NaiveDate};
 
 use super::{CareFacts, CareValue};
 use crate::care::spells::{Standing, Start};
-use crate::care::{CareHistory, EndReason, Episode, EpisodeStart, LegalStatus};
+use crate::care::{CareHistory, EndReason, Episode, EpisodeStart};
 use crate::statute::pathway::{COUNTED_FROM_AGE, ELIGIBLE_AGE, TIME_IN_CARE, birthday};
 
-pub(super) fn add(
-    facts: &mut CareFacts,
-    history: &CareHistory,
-    standing: &Standing<'_>,
-    as_of: NaiveDate,
-) {
+pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
+    let Standing { history, as_of, .. } = *standing;
     if standing.current().is_none() {
         left(facts, history, standing);
     } else if let Some(start) = eligible(history, as_of) {
@@ -25,7 +21,7 @@ fn eligible(history: &CareHistory, as_of: NaiveDate) -> Option<Start<'_>> {
     let born = history.date_of_birth?;
     let of_age = birthday(born, ELIGIBLE_AGE).filter(|day| *day <= as_of)?;
     let counted_from = birthday(born, COUNTED_FROM_AGE)?;
-    let counts = |it: &&Episode| !it.legal_status.is_some_and(LegalStatus::is_short_breaks);
+    let counts = |it: &&Episode| !it.is_short_break();
     let mut episodes: Vec<&Episode> = history.episodes.iter().filter(counts).collect();
     episodes.sort_by_key(|episode| episode.started_on);
     let first = episodes.first()?;
@@ -49,7 +45,7 @@ fn eligible(history: &CareHistory, as_of: NaiveDate) -> Option<Start<'_>> {
 fn left(facts: &mut CareFacts, history: &CareHistory, standing: &Standing<'_>) {
     let Some(last) = standing.latest().filter(|it| it.end.is_some_and(is_decided)) else { return };
     let Some(ended_on) = last.ended_on else { return };
-    facts.set("left_care_on", CareValue::Day(ended_on), Some(&last.source));
+    facts.set_day("left_care_on", ended_on, Some(&last.source));
     if let Some(status) = last.legal_status {
         facts.set("last_legal_status", CareValue::Code(status.fact()), Some(&last.source));
     }

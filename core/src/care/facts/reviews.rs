@@ -8,21 +8,14 @@ use chrono::NaiveDate;
 
 use super::{CareFacts, CareValue, ReviewOn};
 use crate::care::spells::Standing;
-use crate::care::{CareHistory, Review, Run, Source};
+use crate::care::{Review, Run, Source};
 
-pub(super) fn add(
-    facts: &mut CareFacts,
-    history: &CareHistory,
-    standing: &Standing<'_>,
-    as_of: NaiveDate,
-) {
+pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
+    let Standing { history, as_of, .. } = *standing;
     let Some(care) = standing.care() else { return };
     let (coverage, years) = (&history.coverage, &history.coverage.reviews);
-    let held: Vec<&Review> = history
-        .reviews
-        .iter()
-        .filter(|review| review.held_on >= care.on && review.held_on <= as_of)
-        .collect();
+    let in_care = |review: &&Review| (care.on..=as_of).contains(&review.held_on);
+    let held: Vec<&Review> = history.reviews.iter().filter(in_care).collect();
     let by_hand = !held.is_empty()
         && is_by_hand(&care.shown_by.source)
         && held.iter().all(|review| is_by_hand(&review.source));
@@ -49,7 +42,7 @@ pub(super) fn add(
     let ends = latest.map(|run| run.to);
     let ends = ends.or_else(|| held.last().map(|review| review.held_on));
     if let Some(to) = ends.filter(|to| *to < as_of) {
-        facts.set("reviews_known_to", CareValue::Day(to), None);
+        facts.set_day("reviews_known_to", to, None);
     }
     if !whole {
         let begins = latest.map(|run| {
@@ -58,17 +51,15 @@ pub(super) fn add(
         });
         let begins = begins.or_else(|| held.first().map(|review| review.held_on));
         if let Some(from) = begins {
-            facts.set("reviews_known_from", CareValue::Day(from), None);
+            facts.set_day("reviews_known_from", from, None);
         }
     }
     let Some(covered) = from_start else { return };
     let second = held.get(1).filter(|review| covered.has(review.held_on));
     match second {
-        Some(second) => facts.set(
-            "second_statutory_review_on",
-            CareValue::Day(second.held_on),
-            Some(&second.source),
-        ),
+        Some(second) => {
+            facts.set_day("second_statutory_review_on", second.held_on, Some(&second.source))
+        }
         // There was none up to `reviews_known_to`.
         None if whole && held.len() < 2 => facts.none("second_statutory_review_on"),
         None => {}

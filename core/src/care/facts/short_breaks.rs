@@ -14,22 +14,12 @@ use crate::care::{CareHistory, Episode, LegalStatus};
 /// A series is over after this many months without a break, because reviews are never further apart.
 const SERIES_ENDS_AFTER: Months = Months::new(6);
 
-pub(super) fn add(
-    facts: &mut CareFacts,
-    history: &CareHistory,
-    standing: &Standing<'_>,
-    as_of: NaiveDate,
-) {
+pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
+    let Standing { history, as_of, .. } = *standing;
     let left_care_on = standing.latest().and_then(|latest| latest.ended_on);
-    let mut breaks: Vec<&Episode> = history
-        .episodes
-        .iter()
-        .filter(|episode| {
-            episode.started_on <= as_of
-                && left_care_on.is_none_or(|left| episode.started_on >= left)
-                && episode.legal_status.is_some_and(LegalStatus::is_short_breaks)
-        })
-        .collect();
+    let since_care = left_care_on.unwrap_or(NaiveDate::MIN)..=as_of;
+    let counts = |it: &&Episode| it.is_short_break() && since_care.contains(&it.started_on);
+    let mut breaks: Vec<&Episode> = history.episodes.iter().filter(counts).collect();
     breaks.sort_by_key(|episode| episode.started_on);
     let Some(latest) = breaks.last().copied() else {
         return;
@@ -68,7 +58,7 @@ pub(super) fn add(
         facts.set("short_breaks_reviewed_on", on, Some(&review.source));
         // No source covers the days after it.
         if review.held_on < as_of {
-            facts.set("reviews_known_to", CareValue::Day(review.held_on), None);
+            facts.set_day("reviews_known_to", review.held_on, None);
         }
     }
 }

@@ -9,12 +9,8 @@ use crate::care::spells::Standing;
 use crate::care::{CareHistory, Episode, LegalStatus, PlacementGroup};
 
 /// Adds them to the other facts of a child in care.
-pub(super) fn add(
-    facts: &mut CareFacts,
-    history: &CareHistory,
-    standing: &Standing<'_>,
-    as_of: NaiveDate,
-) {
+pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
+    let Standing { history, as_of, .. } = *standing;
     if facts.get("looked_after").is_none_or(|fact| fact.value != CareValue::Answer(true)) {
         return;
     }
@@ -32,7 +28,7 @@ pub(super) fn add(
         _ => {}
     }
     if let Some(next) = after_adopters(&period) {
-        facts.set("returned_from_adopters_on", CareValue::Day(next.started_on), Some(&next.source));
+        facts.set_day("returned_from_adopters_on", next.started_on, Some(&next.source));
     }
     end_reviews_at_placement(facts, history, as_of);
 }
@@ -54,6 +50,6 @@ fn end_reviews_at_placement(facts: &mut CareFacts, history: &CareHistory, as_of:
         && history.reviews.iter().all(|review| review.held_on < placed)
         && day("reviews_known_to").unwrap_or(as_of) > placed
     {
-        facts.set("reviews_known_to", CareValue::Day(placed), None);
+        facts.set_day("reviews_known_to", placed, None);
     }
 }

@@ -86,6 +86,10 @@ impl CareFacts {
         self.set(name, CareValue::None, None);
     }
 
+    pub(super) fn set_day(&mut self, name: &'static str, day: NaiveDate, source: Option<&Source>) {
+        self.set(name, CareValue::Day(day), source);
+    }
+
     pub(super) fn start(&mut self, name: &'static str, start: Start<'_>) {
         let fact = CareFact {
             value: CareValue::Day(start.on),
