@@ -53,11 +53,8 @@ const LISTS: [&str; 4] = ["flags", "reasons", "errors", "actions"];
 /// What identifies a finding: the group of its code if there is one, otherwise the code.
 #[must_use]
 pub fn identity(vocabulary: &Vocabulary, code: &Code) -> Code {
-    LISTS
-        .iter()
-        .filter_map(|list| vocabulary.lists().get(*list)?.codes.get(code)?.group.clone())
-        .next()
-        .unwrap_or_else(|| code.clone())
+    let group = LISTS.iter().find_map(|list| vocabulary.entry(list, code)?.group.as_ref());
+    group.unwrap_or(code).clone()
 }
 
 /// Compares findings; the same finding given twice by one policy counts once.

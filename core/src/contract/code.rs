@@ -92,8 +92,8 @@ pub fn is_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
 }
 
 fn is_in_group(dictionary: &Dictionary, outcome: &Code, group: &str) -> bool {
-    let list = Code::new("outcomes").ok().and_then(|list| dictionary.vocabulary().list(&list));
-    list.and_then(|list| list.codes.get(outcome)?.group.as_ref()).is_some_and(|own| own == group)
+    let entry = dictionary.vocabulary().entry("outcomes", outcome);
+    entry.and_then(|it| it.group.as_ref()).is_some_and(|own| own == group)
 }
 
 /// Whether a report shows the median of a figure that each child has, such as `daysToPlan`. Other figures are added up.

@@ -9,6 +9,7 @@ use super::{Papers, fact};
 use crate::code::{Code, FactName, camel};
 use crate::evaluation::{Answer, Capability, Question};
 use crate::facts::FactValue;
+use crate::facts::schema::titled;
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::Policy;
 
@@ -30,10 +31,7 @@ impl Papers {
         let before = missing(policy, question, None);
         let lacking = documents.iter().flat_map(|it| missing(policy, question, Some(it)));
         let contents = lacking.filter(|it| !before.contains(it)).collect();
-        let mut document = dictionary.choice(&documents);
-        if let Value::Object(members) = &mut document {
-            members.insert("title".into(), "Paper".into());
-        }
+        let document = titled("Paper", dictionary.choice(&documents));
         let mut members = serde_json::Map::from_iter([("document".to_owned(), document)]);
         for (name, title, codes) in [
             ("approvals", "Approved by", approvers(policy, answer, &documents)),

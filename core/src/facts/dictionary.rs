@@ -150,17 +150,8 @@ impl Dictionary {
             (name.clone(), Known { fact: fact.clone(), older: None })
         };
         let facts = vocabulary.facts().iter().map(known).collect();
-        let mut dictionary = Self {
-            facts,
-            by_wire_name: HashMap::new(),
-            vocabulary,
-            recorded: Vec::new(),
-            derived: HashMap::new(),
-            wanted: BTreeSet::new(),
-            after_care: BTreeSet::new(),
-        };
-        let shared = dictionary.vocabulary.clone();
-        dictionary = dictionary.with_older_forms(shared.older_forms());
+        let shared = Self { facts, vocabulary: vocabulary.clone(), ..Self::default() };
+        let mut dictionary = shared.with_older_forms(vocabulary.older_forms());
         dictionary.facts.extend(own.iter().map(known));
         dictionary.index();
         dictionary

@@ -10,7 +10,7 @@ pub mod dictionary;
 mod entries;
 mod older;
 mod read;
-mod schema;
+pub(crate) mod schema;
 
 use std::collections::{BTreeMap, BTreeSet};
 

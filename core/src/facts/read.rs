@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-use self::day::{date, month, month_end, time};
+use self::day::{date, day_of_moment, month, month_end, time};
 use self::place::{At, Members};
 use super::closest::closest;
 use super::{Dictionary, FactError, FactType, FactValue, Facts, OlderForms};
@@ -21,6 +21,7 @@ use crate::code::{Code, FactName};
 const MAX_TEXT_CHARACTERS: usize = 4_000;
 const MAX_LIST_ENTRIES: usize = 1_000;
 const UNKNOWN: &str = "unknown_fact";
+const A_MONTH: &str = "a month such as 2025-03";
 
 /// Maximum number of suggestions for the unknown names of one question, because each name is compared with the whole
 /// dictionary.
@@ -127,38 +128,22 @@ impl<'a> Reader<'a> {
         if value.is_null() {
             return Some(FactValue::None);
         }
+        let text = value.as_str();
+        let mut expect = |found: Option<FactValue>, what| found.or_else(|| self.wrong(at, what));
         match kind {
-            FactType::Date => match date(value) {
-                Some(day) => Some(FactValue::Date(day)),
-                None => self.wrong(at, "a date such as 2025-03-31"),
-            },
-            FactType::DateTime => match value.as_str().and_then(london::parse) {
-                Some(moment) => Some(FactValue::DateTime(moment)),
-                None => {
-                    self.wrong(at, "a date and time with zone such as 2025-03-31T13:00:00+01:00")
-                }
-            },
-            FactType::Time => match value.as_str().and_then(time) {
-                Some(time) => Some(FactValue::Time(time)),
-                None => self.wrong(at, "a time of day such as 13:45"),
-            },
-            FactType::Month => match value.as_str().and_then(month) {
-                Some(first) => Some(FactValue::Date(first)),
-                None => self.wrong(at, "a month such as 2025-03"),
-            },
-            FactType::MonthEnd => match value.as_str().and_then(month_end) {
-                Some(last) => Some(FactValue::Date(last)),
-                None => self.wrong(at, "a month such as 2025-03"),
-            },
-            FactType::Boolean => match value.as_bool() {
-                Some(answer) => Some(FactValue::Boolean(answer)),
-                None => self.wrong(at, "true or false"),
-            },
-            FactType::Integer => match value.as_i64() {
-                Some(number) => Some(FactValue::Integer(number)),
-                None => self.wrong(at, "a whole number"),
-            },
-            FactType::Text => match value.as_str() {
+            FactType::Date => expect(date(value).map(FactValue::Date), "a date such as 2025-03-31"),
+            FactType::DateTime => expect(
+                text.and_then(london::parse).map(FactValue::DateTime),
+                "a date and time with zone such as 2025-03-31T13:00:00+01:00",
+            ),
+            FactType::Time => {
+                expect(text.and_then(time).map(FactValue::Time), "a time of day such as 13:45")
+            }
+            FactType::Month => expect(text.and_then(month).map(FactValue::Date), A_MONTH),
+            FactType::MonthEnd => expect(text.and_then(month_end).map(FactValue::Date), A_MONTH),
+            FactType::Boolean => expect(value.as_bool().map(FactValue::Boolean), "true or false"),
+            FactType::Integer => expect(value.as_i64().map(FactValue::Integer), "a whole number"),
+            FactType::Text => match text {
                 Some(text) => self.text(at, text),
                 None => self.wrong(at, "text"),
             },
@@ -237,10 +222,7 @@ impl<'a> Reader<'a> {
                 Err(_) => self.text(at, text),
             },
             Value::Array(_) => self.list(at, value, Self::answer),
-            Value::Number(_) => match value.as_i64() {
-                Some(number) => Some(FactValue::Integer(number)),
-                None => self.wrong(at, "a whole number"),
-            },
+            Value::Number(_) => self.value(at, value, &FactType::Integer),
             _ => self.wrong(at, "true or false, a date, a whole number or text"),
         }
     }
@@ -343,7 +325,8 @@ impl<'a> Reader<'a> {
                     record.insert(name.clone(), value);
                 }
             } else if let Some((place, name, kind)) = self.older_member(wire, members) {
-                let value = self.older_value(&at, value, name, kind);
+                let value =
+                    day_of_moment(value, kind).or_else(|| self.member(&at, value, name, kind));
                 by_older_names.extend(value.map(|value| (place, name, value)));
             } else {
                 self.unknown(&at, "this object has no such member", || {

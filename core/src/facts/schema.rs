@@ -12,19 +12,14 @@ impl Dictionary {
     /// The JSON Schema of an object with these facts, for clients that want to know what to send.
     pub fn schema<'a>(&self, names: impl IntoIterator<Item = &'a FactName>) -> Value {
         let writer = Writer { dictionary: self, lists: RefCell::default(), labelled: false };
-        let mut schema = json!({
+        let schema = json!({
             "$schema": "https://json-schema.org/draft/2020-12/schema",
             "type": "object",
             "properties": writer.properties(names.into_iter().collect()),
             "additionalProperties": false
         });
         let lists = writer.lists.into_inner();
-        if let Value::Object(schema) = &mut schema
-            && !lists.is_empty()
-        {
-            schema.insert("$defs".into(), Value::Object(lists.into_iter().collect()));
-        }
-        schema
+        if lists.is_empty() { schema } else { with(schema, "$defs", Map::from_iter(lists)) }
     }
 
     /// The JSON Schema of a value of this type for a form: members have titles, and codes are written with their labels.
@@ -71,12 +66,7 @@ impl Writer<'_> {
         let mut properties = Map::new();
         for name in all {
             if let Some(fact) = self.dictionary.get(name.as_str()) {
-                let mut schema = self.of(&fact.kind);
-                if let Value::Object(schema) = &mut schema
-                    && !fact.means.is_empty()
-                {
-                    schema.insert("description".into(), fact.means.clone().into());
-                }
+                let schema = described(&fact.means, self.of(&fact.kind));
                 properties.insert(name.camel(), nullable(schema));
             }
         }
@@ -115,10 +105,7 @@ impl Writer<'_> {
             FactType::Entries { key, list, members } => {
                 let mut all = members.clone();
                 all.insert(key.clone(), FactType::Code(list.clone()));
-                let mut record = self.record(&all);
-                if let Value::Object(record) = &mut record {
-                    record.insert("required".into(), json!([key.camel()]));
-                }
+                let record = with(self.record(&all), "required", [key.camel()]);
                 json!({
                     "type": ["array", "object"],
                     "maxItems": 1000,
@@ -163,10 +150,8 @@ impl Writer<'_> {
     fn record(&self, members: &BTreeMap<FactName, FactType>) -> Value {
         let member = |(name, kind): (&FactName, &FactType)| {
             let mut schema = nullable(self.of(kind));
-            if let Value::Object(schema) = &mut schema
-                && self.labelled
-            {
-                schema.insert("title".into(), self.dictionary.label(name).into());
+            if self.labelled {
+                schema = titled(&self.dictionary.label(name), schema);
             }
             (name.camel(), schema)
         };
@@ -207,6 +192,23 @@ fn any_code() -> Value {
 
 fn nullable(schema: Value) -> Value {
     json!({ "anyOf": [schema, { "type": "null" }] })
+}
+
+/// A schema with one more keyword.
+fn with(mut schema: Value, keyword: &str, value: impl Into<Value>) -> Value {
+    if let Value::Object(keywords) = &mut schema {
+        keywords.insert(keyword.into(), value.into());
+    }
+    schema
+}
+
+pub(crate) fn titled(title: &str, schema: Value) -> Value {
+    with(schema, "title", title)
+}
+
+/// A schema with the meaning of its fact, if that is stated.
+pub(crate) fn described(means: &str, schema: Value) -> Value {
+    if means.is_empty() { schema } else { with(schema, "description", means) }
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use super::needs::Need;
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::evaluation::Capability;
+use crate::facts::schema::{described, titled};
 use crate::facts::{Dictionary, FactType};
 use crate::lists::distinct;
 use crate::mechanism::Context;
@@ -76,10 +77,7 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
     let posts = context.panel().into_iter().flat_map(|panel| &panel.members);
     let posts: Vec<Code> = distinct(posts.map(|post| post.role.clone()));
     let responsible = policy.rulebook.rules.iter().filter_map(|rule| rule.responsible.clone());
-    let known = |role: &Code| {
-        let roles = Code::new("roles").ok().and_then(|name| dictionary.vocabulary().list(&name));
-        roles.is_some_and(|roles| roles.codes.contains_key(role))
-    };
+    let known = |role: &Code| dictionary.vocabulary().entry("roles", role).is_some();
     let acting: Vec<Code> = distinct(responsible.chain(posts.iter().cloned()).filter(known));
     let agreement = json!({ "type": "string", "oneOf": [
         { "const": "reached", "title": "All members agreed" },
@@ -112,8 +110,7 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
         ("reviewOn", "Date of a review", day()),
         ("onBehalfOf", "Who decided, if you record it for them", text(200)),
     ];
-    let is_read = |name: FactName| policy.capability_reads(Capability::Decision, &name);
-    if FactName::new(fact::CHAIR_DECISION).is_ok_and(is_read) {
+    if policy.capability_reads(Capability::Decision, &FactName::known(fact::CHAIR_DECISION)) {
         let title = "Decision of the chair, if the members did not agree";
         members.push(("chairDecision", title, dictionary.choice(std::slice::from_ref(outcome))));
     }
@@ -123,12 +120,7 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
 /// The field for a fact: its simplest form, with only the values that the rule accepts.
 fn field(dictionary: &Dictionary, need: &Need) -> Option<Value> {
     let definition = dictionary.get(need.fact.as_str())?;
-    let mut schema = of_kind(dictionary, &definition.kind, &need.values);
-    if let Value::Object(schema) = &mut schema
-        && !definition.means.is_empty()
-    {
-        schema.insert("description".into(), definition.means.clone().into());
-    }
+    let schema = described(&definition.means, of_kind(dictionary, &definition.kind, &need.values));
     Some(titled(&dictionary.label(&need.fact), schema))
 }
 
@@ -155,13 +147,6 @@ fn of_kind(dictionary: &Dictionary, kind: &FactType, values: &[Value]) -> Value 
         (_, [Value::Bool(answer)]) => json!({ "type": "boolean", "const": answer }),
         _ => codes.map_or_else(|| json!({ "enum": values }), |codes| dictionary.choice(&codes)),
     }
-}
-
-fn titled(title: &str, mut schema: Value) -> Value {
-    if let Value::Object(members) = &mut schema {
-        members.insert("title".into(), title.into());
-    }
-    schema
 }
 
 fn text(longest: u32) -> Value {

@@ -89,15 +89,10 @@ pub(super) fn check(held: &Held, clause: &Clause, named: &mut Named, found: &mut
 /// Whether a fact of this type can be, or contain, the code. An open list accepts any code, but a reference must name a
 /// listed one.
 fn takes(kind: &FactType, code: &Code, dictionary: &Dictionary) -> bool {
-    let in_list = |list: Option<&Code>| match list {
-        None => true,
-        Some(list) => {
-            dictionary.vocabulary().list(list).is_some_and(|list| list.codes.contains_key(code))
-        }
-    };
     match kind {
-        FactType::Code(list) => in_list(list.as_ref()),
-        FactType::Entries { list, .. } => in_list(list.as_ref()),
+        FactType::Code(list) | FactType::Entries { list, .. } => list
+            .as_ref()
+            .is_none_or(|it| dictionary.vocabulary().entry(it.as_str(), code).is_some()),
         FactType::List(of) | FactType::Keyed { kind: of, .. } => takes(of, code, dictionary),
         FactType::OneOf(kinds) => kinds.iter().any(|kind| takes(kind, code, dictionary)),
         FactType::Answer | FactType::Text => true,

@@ -175,13 +175,9 @@ impl Policy {
             return entry.paper.clone();
         }
         let form = record.members.get("form").filter(|_| record.kind == RecordKind::Form)?;
-        Code::new(form.as_str()?).ok().filter(|code| is_paper(code, dictionary))
+        let is_paper = |code: &Code| dictionary.vocabulary().entry("documents", code).is_some();
+        Code::new(form.as_str()?).ok().filter(is_paper)
     }
-}
-
-fn is_paper(code: &Code, dictionary: &Dictionary) -> bool {
-    let papers = Code::new("documents").ok().and_then(|list| dictionary.vocabulary().list(&list));
-    papers.is_some_and(|list| list.codes.contains_key(code))
 }
 
 /// The facts that a rulebook derives from the records of a child's current spans, by name in snake case.

@@ -118,12 +118,9 @@ impl Words {
         let table: ScopeTable = serde_json::from_str(include_str!("../../vocabulary/scopes.json"))?;
         let mut words = Self { lists, older_forms: Arc::new(older.older_forms), ..Self::default() };
         for (what, scopes) in table {
+            let by_name = words.scopes.entry(what).or_default();
             for (scope, names) in scopes {
-                words
-                    .scopes
-                    .entry(what)
-                    .or_default()
-                    .extend(names.into_iter().map(|it| (it, scope)));
+                by_name.extend(names.into_iter().map(|it| (it, scope)));
             }
         }
         for (name, SharedFact { kind, scope, from, planned, means }) in shared {
@@ -183,6 +180,11 @@ impl Vocabulary {
     /// One list.
     pub fn list(&self, name: &Code) -> Option<&CodeList> {
         self.0.lists.get(name)
+    }
+
+    /// The entry of a code in a list.
+    pub(crate) fn entry(&self, list: &str, code: &Code) -> Option<&CodeEntry> {
+        self.0.lists.get(list)?.codes.get(code)
     }
 
     /// Every list in the order of names.

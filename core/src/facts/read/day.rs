@@ -4,6 +4,7 @@ use chrono::{Datelike, Months, NaiveDate, NaiveTime};
 use serde_json::Value;
 
 use crate::calendar::london;
+use crate::facts::{FactType, FactValue};
 
 pub(super) fn date(value: &Value) -> Option<NaiveDate> {
     let text = value.as_str().filter(|text| london::fits(text, "0000-00-00"))?;
@@ -31,4 +32,10 @@ pub(super) fn time(text: &str) -> Option<NaiveTime> {
         .into_iter()
         .find(|(shape, _)| london::fits(text, shape))
         .and_then(|(_, format)| NaiveTime::parse_from_str(text, format).ok())
+}
+
+/// The day of a moment that was sent for a date. A member may have this form under an older name.
+pub(super) fn day_of_moment(value: &Value, kind: &FactType) -> Option<FactValue> {
+    let text = value.as_str().filter(|_| *kind == FactType::Date)?;
+    Some(FactValue::Date(london::parse(text)?.date()))
 }

@@ -3,7 +3,6 @@
 use serde_json::Value;
 
 use super::{At, Members, Reader};
-use crate::calendar::london;
 use crate::code::FactName;
 use crate::facts::older::translate;
 use crate::facts::{FactType, FactValue, OlderForms};
@@ -79,20 +78,5 @@ impl<'a> Reader<'a> {
         let (documented, place) = self.forms?.member(wire, has)?;
         let (name, kind) = members.named(documented)?;
         Some((place, name, kind))
-    }
-
-    /// The value of a member under an older name, which may be a moment although the documented type is a day.
-    pub(super) fn older_value(
-        &mut self,
-        at: &At<'_>,
-        value: &Value,
-        name: &FactName,
-        kind: &FactType,
-    ) -> Option<FactValue> {
-        let text = value.as_str().filter(|_| *kind == FactType::Date);
-        match text.and_then(london::parse) {
-            Some(moment) => Some(FactValue::Date(moment.date())),
-            None => self.member(at, value, name, kind),
-        }
     }
 }

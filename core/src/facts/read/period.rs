@@ -41,10 +41,9 @@ fn place(members: &Map<String, Value>, dictionary: &Dictionary, told: &str) -> S
         }
         let tells = fact.kind.tells();
         for member in value.as_object().into_iter().flat_map(Map::keys) {
-            let stands_for = tells.and_then(|tells| {
-                let mut named = tells.iter();
-                named.find(|(name, _)| **name == *member.as_str() || name.is_camel(member))
-            });
+            let mut named = tells.into_iter().flatten();
+            let stands_for =
+                named.find(|(name, _)| *name == member.as_str() || name.is_camel(member));
             if stands_for.is_some_and(|(_, fact)| *fact == *told) {
                 within = Some(At::Member(&at, member).pointer());
             }
