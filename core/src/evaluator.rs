@@ -51,10 +51,7 @@ pub struct NoCodedRules;
 
 impl CodedRules for NoCodedRules {
     fn answer(&self, rule: &Coded, _: &[&Question]) -> Result<Vec<ClauseAnswer>, EvaluationError> {
-        Err(EvaluationError::Failed {
-            rule: rule.name.to_string(),
-            reason: "no code was given for it".into(),
-        })
+        Err(EvaluationError::failed(&rule.name, "no code was given for it"))
     }
 }
 
@@ -89,6 +86,12 @@ pub enum EvaluationError {
     },
 }
 
+impl EvaluationError {
+    fn failed(rule: &impl ToString, reason: &str) -> Self {
+        Self::Failed { rule: rule.to_string(), reason: reason.to_owned() }
+    }
+}
+
 /// Answers one question of a capability.
 pub fn evaluate(
     policy: &Policy,
@@ -97,10 +100,7 @@ pub fn evaluate(
     coded: &dyn CodedRules,
 ) -> Result<Answer, EvaluationError> {
     let mut answers = evaluate_batch(policy, capability, &[question], coded)?;
-    answers.pop().ok_or_else(|| EvaluationError::Failed {
-        rule: capability.to_string(),
-        reason: "no answer".into(),
-    })
+    answers.pop().ok_or_else(|| EvaluationError::failed(&capability, "no answer"))
 }
 
 /// Answers many questions of a capability, in their order; coded rules are called once for all of them.

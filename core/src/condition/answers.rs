@@ -47,7 +47,7 @@ const NOT_YET: [&str; 9] = [
 /// Whether an answer is something other than no or not yet.
 pub(crate) fn says_yes(value: &FactValue) -> bool {
     value.is_yes()
-        && !value.as_code().is_some_and(|code| NOT_YET.contains(&code.as_str()))
+        && !is_not_yet(value)
         && !matches!(value, FactValue::Record(members) if none_without_reason(members))
 }
 
@@ -105,12 +105,7 @@ pub(crate) fn says_no(members: &BTreeMap<FactName, FactValue>) -> bool {
         Some(FactValue::None) => true,
         _ => false,
     };
-    let not_yet = |name: &str| {
-        members
-            .get(name)
-            .and_then(FactValue::as_code)
-            .is_some_and(|code| NOT_YET.contains(&code.as_str()))
-    };
+    let not_yet = |name: &str| members.get(name).is_some_and(is_not_yet);
     let no_day = |(one, other): (&str, &str)| {
         let days = [members.get(one), members.get(other)];
         days.contains(&Some(&FactValue::None))
@@ -123,4 +118,8 @@ pub(crate) fn says_no(members: &BTreeMap<FactName, FactValue>) -> bool {
         || ["decision", "outcome"].into_iter().any(none)
         || (none("status") && dayless())
         || DAYS.into_iter().any(no_day)
+}
+
+fn is_not_yet(value: &FactValue) -> bool {
+    value.as_code().is_some_and(|code| NOT_YET.contains(&code.as_str()))
 }

@@ -82,8 +82,8 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
         }
         own.into_iter().map(|text| (None, text)).chain(named).for_each(|fault| add(name, fault));
         let of_lists = derived.lists().iter().filter(|_| derived.reports_unknown());
-        let from: BTreeSet<FactName> =
-            underlying(reads, dictionary).chain(first_days(of_lists, dictionary)).collect();
+        let sources = reads.into_iter().flat_map(|name| dictionary.sources(name)).cloned();
+        let from: BTreeSet<FactName> = sources.chain(first_days(of_lists, dictionary)).collect();
         let mut means = derived.means.clone();
         if !from.is_empty() {
             let names: Vec<String> = from.iter().map(FactName::camel).collect();
@@ -112,17 +112,6 @@ fn next<'a>(
         }
     }
     Some((name, path.into_iter().skip_while(|other| *other != name).collect()))
-}
-
-/// These facts, with those that are derived replaced by the facts that they come from.
-fn underlying<'a>(
-    names: impl IntoIterator<Item = &'a FactName>,
-    dictionary: &'a Dictionary,
-) -> impl Iterator<Item = FactName> {
-    let from = |name: &'a FactName| {
-        dictionary.derived_from(name.as_str()).unwrap_or(std::slice::from_ref(name))
-    };
-    names.into_iter().flat_map(from).cloned()
 }
 
 /// The facts with the days from which these lists are complete.
@@ -172,7 +161,7 @@ pub(crate) fn resolve(rulebook: &mut Rulebook, dictionary: &Dictionary) {
         plan.named.extend(rule.creates.as_ref().and_then(|it| it.occasion.clone()));
         plan.named.retain(|name| rulebook.derived.contains_key(name));
         order(&plan.named, &rulebook.derived, &mut plan.all);
-        plan.underlying.extend(underlying(&plan.named, dictionary));
+        plan.underlying.extend(plan.named.iter().flat_map(|it| dictionary.sources(it)).cloned());
         plan
     };
     let plans: Vec<Plan> = rulebook.rules.iter().map(plan).collect();

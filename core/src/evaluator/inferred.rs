@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use serde_json::{Map, Value};
 
 use super::follow_ups::roles;
-use crate::code::{ClauseId, Code, FactName, snake};
+use crate::code::{ClauseId, Code, snake};
 use crate::contract::Output;
 use crate::contract::code::{RATIFY, REMOVED_FROM_LIST as REMOVED};
 use crate::evaluation::{Answer, Capability, Effect, Finding, FollowUp, FollowUpKind, add};
@@ -140,8 +140,7 @@ fn thing(results: &Map<String, Value>) -> Option<String> {
 
 /// The target of the record, as stated by the clause.
 fn target(clause: &Clause) -> Option<String> {
-    let name = FactName::new("target").ok()?;
-    clause.values.get(&name).and_then(Value::as_str).map(str::to_owned)
+    clause.values.get("target").and_then(Value::as_str).map(str::to_owned)
 }
 
 /// Notices, from the names of the results with their dates; the same clause lists the recipients under `sentTo`.
@@ -169,18 +168,15 @@ fn notices(answer: &Answer) -> Vec<FollowUp> {
 
 /// The notice that a case was removed from the list of its sitting.
 fn removal(answer: &Answer) -> Option<FollowUp> {
-    if answer.results.get(Output::ItemStatus.name())?.as_str()? != REMOVED {
-        return None;
-    }
     let says_so = |results: &Map<String, Value>| {
         results.get(Output::ItemStatus.name()).and_then(Value::as_str) == Some(REMOVED)
     };
-    let own: Vec<ClauseId> = answer
-        .results_by_clause()
-        .into_iter()
-        .filter(|(_, results)| says_so(results))
-        .map(|(clause, _)| clause)
-        .collect();
+    if !says_so(&answer.results) {
+        return None;
+    }
+    let mut by_clause = answer.results_by_clause();
+    by_clause.retain(|_, results| says_so(results));
+    let own: Vec<ClauseId> = by_clause.into_keys().collect();
     Some(FollowUp {
         to: answer.results.get("notifications").map(roles).unwrap_or_default(),
         removes_from_list: true,
@@ -193,9 +189,8 @@ fn responsible_role(policy: &Policy, clause: &ClauseId) -> Option<Code> {
     let by_rule = policy.rules_of(clause).find_map(|rule| rule.responsible.clone());
     by_rule.or_else(|| {
         let entry = policy.clause(clause)?;
-        ["by", "sent_by", "taken_by", "minute_taker", "entered_by"].iter().find_map(|name| {
-            let value = entry.values.get(&FactName::new(*name).ok()?)?;
-            Code::new(value.as_str()?).ok()
-        })
+        ["by", "sent_by", "taken_by", "minute_taker", "entered_by"]
+            .iter()
+            .find_map(|name| Code::new(entry.values.get(*name)?.as_str()?).ok())
     })
 }

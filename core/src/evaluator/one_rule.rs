@@ -47,14 +47,10 @@ pub(super) fn answer(
     match by_code {
         Some(given) => {
             // The library may cite only some of the rule's clauses, but no others.
-            for finding in &given.findings {
-                if let Some(strange) = finding.clauses.iter().find(|id| !rule.clauses.contains(id))
-                {
-                    return Err(EvaluationError::Failed {
-                        rule: strange.to_string(),
-                        reason: "the answer cites a clause that the rule does not implement".into(),
-                    });
-                }
+            let mut cited = given.findings.iter().flat_map(|finding| &finding.clauses);
+            if let Some(strange) = cited.find(|id| !rule.clauses.contains(id)) {
+                let reason = "the answer cites a clause that the rule does not implement";
+                return Err(EvaluationError::failed(strange, reason));
             }
             answer.results = given.results;
             answer.findings = given.findings;

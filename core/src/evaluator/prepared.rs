@@ -52,10 +52,8 @@ impl<'q> Prepared<'q> {
         answers.resize_with(coded.len(), Vec::new);
         for (rule, answers) in coded.iter().zip(answers).rev() {
             if answers.len() != all.len() {
-                return Err(EvaluationError::Failed {
-                    rule: rule.name.to_string(),
-                    reason: "it returned a different number of answers than questions".into(),
-                });
+                let reason = "it returned a different number of answers than questions";
+                return Err(EvaluationError::failed(&rule.name, reason));
             }
             all.iter_mut().zip(answers).for_each(|(it, answer)| it.by_code.push(answer));
         }

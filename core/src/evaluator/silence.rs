@@ -34,11 +34,7 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
     if rule.step.is_none() || on_record.is_empty() {
         return;
     }
-    let sources = |name: &FactName| match context.policy().dictionary().derived_from(name.as_str())
-    {
-        Some(from) => from.to_vec(),
-        None => vec![name.clone()],
-    };
+    let sources = |name: &FactName| context.policy().dictionary().sources(name).to_vec();
     let mut steps: BTreeSet<FactName> = meeting(rule).iter().flat_map(sources).collect();
     steps.retain(|name| is_step(context, name) && *name != Step::TRACKED_FROM);
     if let Mechanism::DueDate(due) = &rule.rule {

@@ -233,6 +233,11 @@ impl Dictionary {
         self.derived.get(name).map(Vec::as_slice)
     }
 
+    /// The facts from which a fact is derived, or else the fact itself.
+    pub(crate) fn sources<'a>(&'a self, name: &'a FactName) -> &'a [FactName] {
+        self.derived_from(name.as_str()).unwrap_or(std::slice::from_ref(name))
+    }
+
     /// Lets the entries of a list have a further member, unless they have one of that name.
     pub(crate) fn add_member(&mut self, list: &str, name: &str, kind: &FactType) {
         if let (Some(known), Ok(name)) = (self.facts.get_mut(list), FactName::new(name)) {

@@ -203,6 +203,11 @@ impl Facts {
             _ => &[],
         }
     }
+
+    /// The days in a list.
+    pub(crate) fn dates(&self, name: &str) -> impl Iterator<Item = NaiveDate> + use<'_> {
+        self.list(name).iter().filter_map(FactValue::as_date)
+    }
 }
 
 impl FromIterator<(FactName, FactValue)> for Facts {
@@ -236,6 +241,16 @@ impl FactValue {
     pub(crate) fn member_date(&self) -> Option<NaiveDate> {
         let Self::Record(members) = self else { return None };
         members.values().find_map(Self::as_date)
+    }
+
+    /// The code that a member of a record has.
+    pub(crate) fn member_code(&self, name: &str) -> Option<&Code> {
+        self.member(name)?.as_code()
+    }
+
+    /// The role of a person, who is given as a plain code or as a record.
+    pub(crate) fn role(&self) -> Option<&Code> {
+        self.as_code().or_else(|| self.member_code("role"))
     }
 
     /// The code.

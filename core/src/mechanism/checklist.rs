@@ -180,7 +180,7 @@ impl Checklist {
             .collect()
     }
 
-    fn items(&self) -> impl Iterator<Item = &Item> {
+    pub(crate) fn items(&self) -> impl Iterator<Item = &Item> {
         let by = self.required_by.iter().flat_map(|by| by.lists.values().flatten());
         self.required.iter().chain(by).chain(&self.optional)
     }

@@ -136,8 +136,7 @@ impl<'a> Context<'a> {
         if *name == fact::AGE && self.policy.dictionary().wants(fact::AGE) {
             return FactName::new(fact::DATE_OF_BIRTH).into_iter().collect();
         }
-        let from = self.policy.dictionary().derived_from(name.as_str());
-        from.unwrap_or(std::slice::from_ref(name)).iter().cloned().collect()
+        self.policy.dictionary().sources(name).iter().cloned().collect()
     }
 
     /// How many: the number itself, or the entries of a list that exist on `as_of`.
@@ -172,20 +171,12 @@ impl<'a> Context<'a> {
 
     /// Whether a code is answered with a no or an empty list, which means that there is none.
     pub fn has_none(&self, lists: &[FactName], code: &Code) -> bool {
-        self.answers(lists, code).into_iter().any(|answer| match answer {
+        let listed = lists.iter().filter_map(|list| self.value(list)?.member(code.as_str()));
+        listed.chain(self.value(code)).any(|answer| match answer {
             FactValue::Boolean(answer) => !answer,
             FactValue::List(items) => items.is_empty(),
             _ => false,
         })
-    }
-
-    /// The answers under a code: in records of answers by code, and of the fact of that name.
-    fn answers(&self, lists: &[FactName], code: &Code) -> Vec<&'a FactValue> {
-        lists
-            .iter()
-            .filter_map(|list| self.value(list)?.member(code.as_str()))
-            .chain(self.value(code))
-            .collect()
     }
 
     /// Whether all days of an entry have come.
@@ -221,8 +212,7 @@ impl<'a> Context<'a> {
     /// The panel's sittings in a period: those that the question lists under `panel_dates`. The pattern gives them if it
     /// lists none, and before [`Self::SITTINGS_KNOWN_FROM`].
     pub fn sittings(&self, panel: &Panel, period: Period) -> Dates {
-        let mut listed: Vec<NaiveDate> =
-            self.facts.list("panel_dates").iter().filter_map(FactValue::as_date).collect();
+        let mut listed: Vec<NaiveDate> = self.facts.dates("panel_dates").collect();
         let pattern = || panel.sits.dates(period, self.anchor_of(panel), panel.on_bank_holiday);
         if listed.is_empty() {
             return pattern();
@@ -231,11 +221,10 @@ impl<'a> Context<'a> {
         if let Some(known_from) = known_from.filter(|day| period.from < *day) {
             listed.extend(pattern().sittings.into_iter().filter(|day| *day < known_from));
         }
-        let mut sittings: Vec<NaiveDate> =
-            listed.into_iter().filter(|day| period.contains(*day)).collect();
-        sittings.sort_unstable();
-        sittings.dedup();
-        Dates { sittings, ..Dates::default() }
+        listed.retain(|day| period.contains(*day));
+        listed.sort_unstable();
+        listed.dedup();
+        Dates { sittings: listed, ..Dates::default() }
     }
 
     /// The first sitting from a day on (that day included) that passes a test, within two years.
@@ -362,12 +351,8 @@ fn stayed_away(members: &BTreeMap<FactName, FactValue>) -> bool {
         "status",
     ];
     const AWAY: [&str; 2] = ["absent", "apologies"];
-    SAYING.into_iter().any(|name| {
-        members
-            .get(name)
-            .and_then(FactValue::as_code)
-            .is_some_and(|code| AWAY.contains(&code.as_str()))
-    })
+    let mut said = SAYING.into_iter().filter_map(|name| members.get(name)?.as_code());
+    said.any(|code| AWAY.contains(&code.as_str()))
 }
 
 impl Panel {

@@ -85,7 +85,7 @@ impl Due {
         }
     }
 
-    fn facts(&self) -> Vec<&FactName> {
+    pub(crate) fn facts(&self) -> Vec<&FactName> {
         match self {
             Self::On(fact) | Self::After { fact, .. } | Self::NextSittingAfter(fact) => vec![fact],
             Self::FirstOf(anchors) => anchors.iter().map(|anchor| &anchor.fact).collect(),
@@ -107,14 +107,13 @@ impl Works for CreateActions {
             entry.insert("responsible".into(), responsible.into());
             entry.insert("responsibleAssumed".into(), spec.responsible_assumed.into());
             entry.insert("dueOn".into(), day(due));
-            for (name, value) in &spec.with {
-                entry.insert(name.camel(), value.clone());
-            }
+
             let mut finding = context.labelled(rule, &spec.action, Effect::CreateAction);
             finding.responsible_role = spec.responsible.clone();
             finding.due_on = due;
             finding.evidence =
                 spec.with.iter().map(|(name, value)| (name.camel(), value.clone())).collect();
+            entry.extend(finding.evidence.clone());
             answer.findings.push(finding);
             list.push(Value::Object(entry));
         }

@@ -180,14 +180,10 @@ impl Works for CutOffRule {
         let passed =
             context.as_of() > due.date() || asked.is_some_and(|asked| !CutOff::met(due, asked));
         // Papers that are all present, without a time of arrival, are not missing.
-        let told_missing =
-            self.submitted.iter().any(|fact| !context.facts().is_absent(fact.as_str()));
-        let unknown = submitted.is_none()
-            && self
-                .submitted
-                .iter()
-                .chain(&self.submitted_in)
-                .all(|fact| context.facts().is_absent(fact.as_str()));
+        let is_absent = |fact: &FactName| context.facts().is_absent(fact.as_str());
+        let told_missing = !self.submitted.iter().all(is_absent);
+        let unknown =
+            submitted.is_none() && !told_missing && self.submitted_in.iter().all(is_absent);
         let missing = submitted.is_none() && passed && (told_missing || !self.complete(context));
         let late = submitted == Some(false) || missing;
         let on_time = submitted.or(if missing { Some(false) } else { None });

@@ -274,9 +274,7 @@ impl Works for DueDate {
             && let Some(anchor) =
                 started::undated(context, self.anchors(), self.started_when.as_ref())
         {
-            let mut finding = context.labelled(rule, flag, Effect::Flag);
-            started::note(&mut finding, anchor);
-            answer.findings.push(finding);
+            answer.findings.push(started::finding(context, rule, flag, anchor));
         }
     }
 

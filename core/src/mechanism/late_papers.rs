@@ -144,8 +144,7 @@ impl LatePapers {
 
 /// The paper that an entry of a list is about.
 fn code_of(entry: &FactValue) -> Option<&Code> {
-    let named = || entry.member("document").and_then(FactValue::as_code);
-    entry.as_code().or_else(named)
+    entry.as_code().or_else(|| entry.member_code("document"))
 }
 
 /// The entries of a list, or the single value.

@@ -33,6 +33,7 @@ use std::collections::BTreeSet;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 pub use age_band::{AgeBand, age_on};
 pub use candidates::{Candidate, Candidates};
@@ -181,61 +182,40 @@ impl Works for Coded {
 
 impl Mechanism {
     pub(crate) fn works(&self) -> &dyn Works {
-        match self {
-            Self::DueDate(it) => it,
-            Self::CutOff(it) => it,
-            Self::Threshold(it) => it,
-            Self::MustBeRecorded(it) => it,
-            Self::Checklist(it) => it,
-            Self::ClosedList(it) => it,
-            Self::CreateActions(it) => it,
-            Self::Seats(it) => it,
-            Self::Quorum(it) => it,
-            Self::SameGrade(it) => it,
-            Self::SessionOf(it) => it,
-            Self::SittingCalendar(it) => it,
-            Self::EveryMonth(it) => it,
-            Self::TargetSitting(it) => it,
-            Self::Slots(it) => it,
-            Self::Lookup(it) => it,
-            Self::Recipients(it) => it,
-            Self::Steps(it) => it,
-            Self::Count(it) => it,
-            Self::Requirements(it) => it,
-            Self::Candidates(it) => it,
-            Self::AgeBand(it) => it,
-            Self::LatePapers(it) => it,
-            Self::Coded(it) => it,
-        }
+        self.name_and_works().1
     }
 
     /// Its name in rulebook files.
     pub fn name(&self) -> &'static str {
+        self.name_and_works().0
+    }
+
+    fn name_and_works(&self) -> (&'static str, &dyn Works) {
         match self {
-            Self::DueDate(_) => "due_date",
-            Self::CutOff(_) => "cut_off",
-            Self::Threshold(_) => "threshold",
-            Self::MustBeRecorded(_) => "must_be_recorded",
-            Self::Checklist(_) => "checklist",
-            Self::ClosedList(_) => "closed_list",
-            Self::CreateActions(_) => "create_actions",
-            Self::Seats(_) => "seats",
-            Self::Quorum(_) => "quorum",
-            Self::SameGrade(_) => "same_grade",
-            Self::SessionOf(_) => "session_of",
-            Self::SittingCalendar(_) => "sitting_calendar",
-            Self::EveryMonth(_) => "every_month",
-            Self::TargetSitting(_) => "target_sitting",
-            Self::Slots(_) => "slots",
-            Self::Lookup(_) => "lookup",
-            Self::Recipients(_) => "recipients",
-            Self::Steps(_) => "steps",
-            Self::Count(_) => "count",
-            Self::Requirements(_) => "requirements",
-            Self::Candidates(_) => "candidates",
-            Self::AgeBand(_) => "age_band",
-            Self::LatePapers(_) => "late_papers",
-            Self::Coded(_) => "coded",
+            Self::DueDate(it) => ("due_date", it),
+            Self::CutOff(it) => ("cut_off", it),
+            Self::Threshold(it) => ("threshold", it),
+            Self::MustBeRecorded(it) => ("must_be_recorded", it),
+            Self::Checklist(it) => ("checklist", it),
+            Self::ClosedList(it) => ("closed_list", it),
+            Self::CreateActions(it) => ("create_actions", it),
+            Self::Seats(it) => ("seats", it),
+            Self::Quorum(it) => ("quorum", it),
+            Self::SameGrade(it) => ("same_grade", it),
+            Self::SessionOf(it) => ("session_of", it),
+            Self::SittingCalendar(it) => ("sitting_calendar", it),
+            Self::EveryMonth(it) => ("every_month", it),
+            Self::TargetSitting(it) => ("target_sitting", it),
+            Self::Slots(it) => ("slots", it),
+            Self::Lookup(it) => ("lookup", it),
+            Self::Recipients(it) => ("recipients", it),
+            Self::Steps(it) => ("steps", it),
+            Self::Count(it) => ("count", it),
+            Self::Requirements(it) => ("requirements", it),
+            Self::Candidates(it) => ("candidates", it),
+            Self::AgeBand(it) => ("age_band", it),
+            Self::LatePapers(it) => ("late_papers", it),
+            Self::Coded(it) => ("coded", it),
         }
     }
 
@@ -259,11 +239,7 @@ fn flag() -> Effect {
 }
 
 /// Sets a result if the rulebook gives it a name.
-pub(crate) fn give(
-    answer: &mut ClauseAnswer,
-    name: &Option<FactName>,
-    value: impl Into<serde_json::Value>,
-) {
+pub(crate) fn give(answer: &mut ClauseAnswer, name: &Option<FactName>, value: impl Into<Value>) {
     if let Some(name) = name {
         answer.set(name, value);
     }
@@ -275,14 +251,14 @@ pub(crate) fn names<const N: usize>(names: [&Option<FactName>; N]) -> Vec<FactNa
 }
 
 /// A day as JSON; null if there is none.
-pub(crate) fn day(day: Option<chrono::NaiveDate>) -> serde_json::Value {
-    day.map_or(serde_json::Value::Null, |day| day.to_string().into())
+pub(crate) fn day(day: Option<chrono::NaiveDate>) -> Value {
+    day.map_or(Value::Null, |day| day.to_string().into())
 }
 
-pub(crate) fn days<'a>(days: impl IntoIterator<Item = &'a chrono::NaiveDate>) -> serde_json::Value {
+pub(crate) fn days<'a>(days: impl IntoIterator<Item = &'a chrono::NaiveDate>) -> Value {
     days.into_iter().map(|day| day.to_string()).collect::<Vec<_>>().into()
 }
 
-pub(crate) fn codes<'a>(codes: impl IntoIterator<Item = &'a Code>) -> serde_json::Value {
+pub(crate) fn codes<'a>(codes: impl IntoIterator<Item = &'a Code>) -> Value {
     codes.into_iter().map(|code| code.to_string()).collect::<Vec<_>>().into()
 }

@@ -25,7 +25,7 @@ use crate::contract::{Output, fact};
 use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding};
 use crate::facts::FactType;
 use crate::lists::add_new;
-use crate::rulebook::{Part, Rule, Rulebook};
+use crate::rulebook::{Panel, Rule, Rulebook};
 
 const NOT_QUORATE: &str = "not_quorate";
 const MEMBERS_PRESENT: &str = "members_present";
@@ -68,8 +68,8 @@ impl QuorumRule {
     fn counts(&self, context: &Context<'_>, role: &Code) -> bool {
         let panel = context.panel();
         let posts = || panel.into_iter().flat_map(|panel| &panel.members);
-        let members = || posts().filter(|post| matches!(post.part, Part::Core | Part::Optional));
-        let chairs = members().map(|post| &post.role).chain(chairs_of_panel(context));
+        let members = || panel.into_iter().flat_map(Panel::counted_roles);
+        let chairs = members().chain(panel.into_iter().flat_map(Panel::chairs));
         if self.roles().chain(chairs).any(|own| is_same_role(own, role)) {
             return true;
         }
@@ -88,7 +88,7 @@ impl QuorumRule {
         let of_needs = self.needs.iter().filter(|need| need.in_the_chair == Some(true));
         let general = Code::new(PANEL_CHAIR).ok();
         let mut roles: Vec<&Code> = of_needs.flat_map(|need| &need.of).collect();
-        roles.extend(chairs_of_panel(context).chain(&general));
+        roles.extend(context.panel().into_iter().flat_map(Panel::chairs).chain(&general));
         if let Some(recorded) = context.code(fact::CHAIR) {
             if !roles.iter().any(|role| is_same_role(role, recorded)) {
                 roles.clear();
@@ -139,12 +139,6 @@ impl QuorumRule {
         }
         Some(finding)
     }
-}
-
-fn chairs_of_panel<'a>(context: &Context<'a>) -> impl Iterator<Item = &'a Code> + use<'a> {
-    context.panel().into_iter().flat_map(|panel| {
-        panel.chair.iter().chain(panel.sessions.iter().flat_map(|session| &session.chair))
-    })
 }
 
 /// Names the facts without which a finding is not certain.

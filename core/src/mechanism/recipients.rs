@@ -62,11 +62,7 @@ pub struct Returns {
 }
 
 fn roles<'a>(context: &Context<'a>, fact: Option<&FactName>) -> Vec<&'a Code> {
-    fact.into_iter().flat_map(|fact| context.entries(fact)).filter_map(role).collect()
-}
-
-fn role(entry: &FactValue) -> Option<&Code> {
-    entry.as_code().or_else(|| entry.member("role").and_then(FactValue::as_code))
+    fact.into_iter().flat_map(|fact| context.entries(fact)).filter_map(FactValue::role).collect()
 }
 
 impl Recipients {
@@ -102,11 +98,11 @@ impl Recipients {
         let name = |entry: &'a FactValue| entry.member("name").filter(|name| name.is_answered());
         let mut seen: Vec<&FactValue> = attended
             .iter()
-            .filter(|entry| role(entry).is_some_and(|role| everybody.contains(&role)))
+            .filter(|entry| entry.role().is_some_and(|role| everybody.contains(&role)))
             .filter_map(|entry| name(entry))
             .collect();
         for entry in attended {
-            let Some(role) = role(entry) else { continue };
+            let Some(role) = entry.role() else { continue };
             let by_post = self.holds_a_post(entry)
                 || holders.iter().any(|(post, holder)| *holder == role && everybody.contains(post));
             let by_name = name(entry).is_some_and(|name| seen.contains(&name));

@@ -96,7 +96,7 @@ impl Seat {
 fn capacity(entry: &FactValue) -> Option<&Code> {
     ["attendance_type", "capacity", "attending_as", "panel_role"]
         .into_iter()
-        .find_map(|name| entry.member(name).and_then(FactValue::as_code))
+        .find_map(|name| entry.member_code(name))
 }
 
 pub(super) fn substitute(entry: &FactValue) -> bool {
@@ -146,20 +146,15 @@ impl Seats {
     }
 
     fn judge(&self, filled: &BTreeSet<&Code>, second: usize, chair: Option<usize>) -> Vec<&Code> {
-        let at_least =
-            |count: usize, wanted: u32| u32::try_from(count).unwrap_or(u32::MAX) >= wanted;
+        let (grade, second) = (&self.second_grade, u32::try_from(second).unwrap_or(u32::MAX));
         let mut reasons = Vec::new();
-        if !at_least(filled.len(), self.minimum) {
+        if u32::try_from(filled.len()).is_ok_and(|count| count < self.minimum) {
             reasons.push(&self.too_few);
         }
         match chair {
-            Some(0) if !at_least(second, self.second_grade.with_first_chair) => {
-                reasons.push(&self.second_grade.missing);
-            }
-            Some(place)
-                if place > 0 && !at_least(second, self.second_grade.with_delegated_chair) =>
-            {
-                reasons.push(&self.second_grade.missing_delegated);
+            Some(0) if second < grade.with_first_chair => reasons.push(&grade.missing),
+            Some(1..) if second < grade.with_delegated_chair => {
+                reasons.push(&grade.missing_delegated)
             }
             None => reasons.push(&self.no_chair),
             _ => {}
@@ -180,11 +175,7 @@ impl Works for Seats {
             if absent(entry) {
                 continue;
             }
-            let Some(role) =
-                entry.member("role").and_then(FactValue::as_code).or_else(|| entry.as_code())
-            else {
-                continue;
-            };
+            let Some(role) = entry.role() else { continue };
             let seats = self.seats.iter().filter(|seat| seat.is_filled_by(role));
             let seats: Vec<&Code> = seats.map(|seat| &seat.seat).collect();
             let counts =

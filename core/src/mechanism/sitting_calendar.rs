@@ -125,10 +125,10 @@ impl Works for SittingCalendar {
                 give(answer, &self.returns.status, "skipped_bank_holiday");
             }
         }
-        let listed = context.facts().list("panel_dates").iter();
+        let listed = context.facts().dates("panel_dates");
         let strange: BTreeSet<String> = entered
             .into_iter()
-            .chain(listed.filter_map(FactValue::as_date))
+            .chain(listed)
             .filter(|day| {
                 !panel.sits.matches(*day, anchor) || (self.flag_skipped && left_out(*day))
             })

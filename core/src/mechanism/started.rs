@@ -1,10 +1,11 @@
 //! Clocks that are known to be running although their first day is not recorded.
 
 use super::Context;
-use crate::code::FactName;
+use crate::code::{Code, FactName};
 use crate::condition::Condition;
-use crate::evaluation::{Certainty, Finding};
+use crate::evaluation::{Effect, Finding};
 use crate::facts::FactValue;
+use crate::rulebook::Rule;
 
 /// The fact that should give the first day of the clock: one that is only a yes, otherwise the first one without a day
 /// if the condition shows that the clock is running. A future day and a plain no are answers: that clock has not
@@ -26,11 +27,14 @@ pub(super) fn undated<'a>(
     absent.or(none).filter(|_| started_when.is_some_and(|started| started.holds(context)))
 }
 
-/// Records in a finding that the first day of the clock is missing.
-pub(super) fn note(finding: &mut Finding, anchor: &FactName) {
-    let name = anchor.camel();
-    if !finding.missing.contains(&name) {
-        finding.missing.push(name);
-    }
-    finding.certainty = Certainty::CannotBeKnown;
+/// A finding that cannot be known, because the first day of the clock is missing.
+pub(super) fn finding(
+    context: &Context<'_>,
+    rule: &Rule,
+    flag: &Code,
+    start: &FactName,
+) -> Finding {
+    let mut finding = context.labelled(rule, flag, Effect::Flag);
+    finding.lacks([start.clone()]);
+    finding
 }

@@ -124,12 +124,9 @@ impl Works for Steps {
             .filter(|(step, taken)| !taken || refusal(&state, step).is_some())
             .map(|(step, _)| *step)
             .collect();
-        for (step, needs) in state
-            .iter()
-            .filter(|(_, taken)| *taken)
-            .filter_map(|(step, _)| Some((*step, refusal(&state, step)?)))
-        {
-            let vocabulary = context.policy().dictionary().vocabulary();
+        let vocabulary = context.policy().dictionary().vocabulary();
+        for (step, _) in state.iter().filter(|(_, taken)| *taken) {
+            let Some(needs) = refusal(&state, step) else { continue };
             let mut finding = context.finding(rule, &needs.error, Effect::Block, |label| {
                 format!("{label}: {} comes first.", vocabulary.label(&needs.step).to_lowercase())
             });
@@ -143,7 +140,6 @@ impl Works for Steps {
         give(answer, &self.missing, codes(missing.iter().map(|step| &step.step)));
         give(answer, &self.complete, missing.is_empty());
         if let (Some(step), Some(flag)) = (next, &self.flag) {
-            let vocabulary = context.policy().dictionary().vocabulary();
             let mut finding = context.finding(rule, flag, Effect::Flag, |label| {
                 format!("{label} Next: {}.", vocabulary.label(&step.step).to_lowercase())
             });
@@ -159,11 +155,9 @@ impl Works for Steps {
     fn facts(&self, into: &mut BTreeSet<FactName>) {
         into.extend(self.done.iter().cloned());
         into.extend(self.answers());
-        for condition in self.steps.iter().flat_map(|step| {
-            let done = step.done_when.iter().chain(&step.or_when);
-            step.when.iter().chain(done)
-        }) {
-            condition.facts(into);
+        for step in &self.steps {
+            let conditions = step.when.iter().chain(&step.done_when).chain(&step.or_when);
+            conditions.for_each(|condition| condition.facts(into));
         }
     }
 

@@ -108,10 +108,10 @@ impl Earliest {
             "as_of" => &today,
             // The day on which papers will be ready and the day to precede may be in the future; an event to follow
             // must have happened.
-            fact => match self {
-                Self::PapersDueFrom(_) | Self::LastBefore(_) => context.facts().get(fact)?,
-                Self::After(_) | Self::AfterOffset { .. } => context.value(self.fact())?,
-            },
+            fact if matches!(self, Self::PapersDueFrom(_) | Self::LastBefore(_)) => {
+                context.facts().get(fact)?
+            }
+            fact => context.value(fact)?,
         };
         let anchor = value.as_date()?;
         match self {
@@ -167,37 +167,13 @@ impl TargetSitting {
             }
         }
     }
-
-    fn note_non_working_day(
-        &self,
-        context: &Context<'_>,
-        rule: &Rule,
-        answer: &mut ClauseAnswer,
-        panel: &Panel,
-        target: Option<NaiveDate>,
-    ) {
-        let due = target.and_then(|target| panel.papers_due_on(target));
-        if let (Some(flag), Some(due)) = (&self.flag_non_working_day, due)
-            && !working_days::is_working_day(due)
-        {
-            let mut finding =
-                context.finding(rule, flag, Effect::Flag, |label| format!("{label}: {due}."));
-            finding.severity = Severity::Information;
-            finding.due_on = Some(due);
-            answer.findings.push(finding);
-        }
-    }
 }
 
 impl Works for TargetSitting {
     fn answer(&self, context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
         let Some(panel) = context.panel() else { return };
-        let full: Vec<NaiveDate> = self
-            .full
-            .iter()
-            .flat_map(|fact| context.facts().list(fact.as_str()))
-            .filter_map(FactValue::as_date)
-            .collect();
+        let full: Vec<NaiveDate> =
+            self.full.iter().flat_map(|fact| context.facts().dates(fact.as_str())).collect();
         let Some((target, follows)) =
             self.earliest.find(context, panel, |day| !full.contains(&day))
         else {
@@ -215,7 +191,16 @@ impl Works for TargetSitting {
             && context.facts().is_absent(ANCHOR);
         give(answer, &self.returns.target, day(target));
         self.papers(answer, panel, target, follows);
-        self.note_non_working_day(context, rule, answer, panel, target);
+        if let Some(flag) = &self.flag_non_working_day
+            && let Some(due) = target.and_then(|target| panel.papers_due_on(target))
+            && !working_days::is_working_day(due)
+        {
+            let mut finding =
+                context.finding(rule, flag, Effect::Flag, |label| format!("{label}: {due}."));
+            finding.severity = Severity::Information;
+            finding.due_on = Some(due);
+            answer.findings.push(finding);
+        }
         let booked = self.booked.as_ref().and_then(|fact| context.facts().date(fact.as_str()));
         let begins = match &self.earliest {
             Earliest::LastBefore(_) => None,
@@ -225,11 +210,9 @@ impl Works for TargetSitting {
         let heard = heard.filter(|day| begins.is_none_or(|begins| *day >= begins)).min();
         let passed = target.is_some_and(|target| context.as_of() > target);
         // The day is over and the case is known not to have been heard, so the booking does not count.
-        let fell_through = passed
-            && self
-                .met_by
-                .iter()
-                .any(|fact| context.facts().get(fact.as_str()) == Some(&FactValue::None));
+        let is_none =
+            |fact: &FactName| context.facts().get(fact.as_str()) == Some(&FactValue::None);
+        let fell_through = passed && self.met_by.iter().any(is_none);
         let booked = booked.filter(|_| !fell_through);
         let in_time = heard.or(booked).and_then(|day| match self.earliest {
             // A sitting outside the pattern may be between the last regular one and the day.
@@ -237,13 +220,10 @@ impl Works for TargetSitting {
             _ => target.map(|target| day <= target),
         });
         give(answer, &self.returns.in_time, in_time);
-        let waiting = self.flag_after_target && !passed;
         // A later booking misses the target at once; without a booking, one may still be made until the target has
         // passed.
-        let missed = match in_time {
-            Some(in_time) => !in_time,
-            None => !waiting,
-        };
+        let waiting = self.flag_after_target && !passed;
+        let missed = !in_time.unwrap_or(waiting);
         if let (true, Some(flag), Some(target)) = (missed, &self.flag, target) {
             let mut finding = context.finding(rule, flag, Effect::Flag, |label| {
                 format!("{label}: the target was the sitting of {target}.")
@@ -263,9 +243,7 @@ impl Works for TargetSitting {
             && heard.is_none()
             && context.as_of() > follows
         {
-            let mut finding = context.labelled(rule, flag, Effect::Flag);
-            started::note(&mut finding, &anchor);
-            answer.findings.push(finding);
+            answer.findings.push(started::finding(context, rule, flag, &anchor));
         }
     }
 

@@ -73,17 +73,10 @@ pub struct Returns {
 }
 
 impl Threshold {
-    fn limit(&self, context: &Context<'_>) -> Offset {
-        self.limit_by
-            .as_ref()
-            .and_then(|by| by.limits.get(context.code(&by.fact)?))
-            .copied()
-            .unwrap_or(self.limit)
-    }
-
     /// The computed date and the first day on which the threshold is passed.
     fn dates(&self, context: &Context<'_>, since: NaiveDate) -> Option<(NaiveDate, NaiveDate)> {
-        let threshold = self.limit(context).from(since)?;
+        let own = self.limit_by.as_ref().and_then(|by| by.limits.get(context.code(&by.fact)?));
+        let threshold = own.unwrap_or(&self.limit).from(since)?;
         let from = match self.comparison {
             Comparison::MoreThan => threshold.succ_opt()?,
             Comparison::AtLeast => threshold,
@@ -109,17 +102,12 @@ impl Works for Threshold {
                 format!("{label} Since {since}; from {from} on.")
             });
             context.anchor(&mut finding, &self.anchor, since);
-            finding.due_on = Some(match self.comparison {
-                Comparison::MoreThan => threshold,
-                Comparison::AtLeast => threshold.pred_opt().unwrap_or(threshold),
-            });
+            finding.due_on = Some(from.pred_opt().unwrap_or(threshold));
             finding.ran_out_on = Some(from);
             answer.findings.push(finding);
         }
         if let (Some(flag), Some(anchor)) = (&self.flag, undated) {
-            let mut finding = context.labelled(rule, flag, Effect::Flag);
-            started::note(&mut finding, anchor);
-            answer.findings.push(finding);
+            answer.findings.push(started::finding(context, rule, flag, anchor));
         }
     }
 

@@ -4,7 +4,7 @@ use chrono::{NaiveDate, NaiveTime};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{Policy, Post, Recommends, Rule};
+use super::{Part, Policy, Post, Recommends, Rule};
 use crate::calendar::{CutOff, Offset, OnBankHoliday, Pattern};
 use crate::code::{ClauseId, Code, FactName};
 use crate::condition::{Condition, Literal, Test};
@@ -105,6 +105,17 @@ pub struct Session {
 }
 
 impl Panel {
+    /// The roles that may chair the panel or one of its sessions.
+    pub(crate) fn chairs(&self) -> impl Iterator<Item = &Code> {
+        self.chair.iter().chain(self.sessions.iter().flat_map(|session| &session.chair))
+    }
+
+    /// The roles of the members who count towards a quorum.
+    pub(crate) fn counted_roles(&self) -> impl Iterator<Item = &Code> {
+        let posts = self.members.iter().filter(|it| matches!(it.part, Part::Core | Part::Optional));
+        posts.map(|post| &post.role)
+    }
+
     /// Whether a sitting that starts at this time is within the panel's hours.
     pub fn may_start_at(&self, start: NaiveTime) -> bool {
         self.starts_from.is_none_or(|from| from <= start)

@@ -95,7 +95,7 @@ fn usual_end(approved: NaiveDate) -> NaiveDate {
 
 /// The last days of the extensions of an approval, in order.
 fn extensions(input: &Input<'_>, approved: NaiveDate) -> Vec<NaiveDate> {
-    let days = input.sent.list(EXTENSIONS).iter().filter_map(FactValue::as_date);
+    let days = input.sent.dates(EXTENSIONS);
     let mut days: Vec<NaiveDate> = days.filter(|day| *day > usual_end(approved)).collect();
     days.sort_unstable();
     days.dedup();

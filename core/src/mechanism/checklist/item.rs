@@ -131,10 +131,7 @@ impl Item {
             return true;
         };
         let may = |role: &FactValue| role.as_code().is_some_and(|role| approval.by.contains(role));
-        let by_one = |roles: &FactValue| match roles {
-            FactValue::List(roles) => roles.iter().any(may),
-            role => may(role),
-        };
+        let by_one = |roles: &FactValue| roles.as_entries().iter().any(may);
         let entries = list.given.iter().flat_map(|fact| context.facts().list(fact.as_str()));
         let is_it = |entry: &&FactValue| match entry {
             FactValue::Record(members) => {

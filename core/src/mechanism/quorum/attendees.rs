@@ -167,15 +167,16 @@ impl<'a> Given<'a> {
         attended.retain(|entry| !came.contains(entry));
         came.extend(attended);
         let came = came.into_iter().filter(|entry| !absent(entry)).map(|entry| {
-            let own = code(entry, fact::ROLE).or(entry.as_code());
+            let own = entry.role();
             match substitute(entry) {
-                true => self.substituting(entry, code(entry, fact::SUBSTITUTE_FOR).or(own)),
+                true => self.substituting(entry, entry.member_code(fact::SUBSTITUTE_FOR).or(own)),
                 false => Place { entry: Some(entry), role: own, grades: None },
             }
         });
         let listed = self.entries(SUBSTITUTES).into_iter().map(|entry| {
-            let role = code(entry, fact::SUBSTITUTE_FOR).or_else(|| role_of(entry.member(MEMBER)?));
-            self.substituting(entry, role.or_else(|| role_of(entry)))
+            let role =
+                entry.member_code(fact::SUBSTITUTE_FOR).or_else(|| entry.member(MEMBER)?.role());
+            self.substituting(entry, role.or_else(|| entry.role()))
         });
         came.chain(listed).chain(self.single_substitute()).collect()
     }
@@ -200,7 +201,7 @@ impl<'a> Given<'a> {
             member,
             self.get(fact::ROLE),
         ];
-        let role = roles.into_iter().flatten().find_map(role_of);
+        let role = roles.into_iter().flatten().find_map(FactValue::role);
         let theirs = [
             member.and_then(|it| it.member(fact::GRADE)),
             of_entry(fact::MEMBER_GRADE),
@@ -212,22 +213,13 @@ impl<'a> Given<'a> {
 
     /// The grade of the member in a role.
     fn grade_of(&self, role: &Code) -> Option<String> {
-        let holders = self.entries(MEMBERS).into_iter().filter(|it| role_of(it) == Some(role));
+        let holders = self.entries(MEMBERS).into_iter().filter(|it| it.role() == Some(role));
         holders.filter_map(|it| it.member(fact::GRADE)).find_map(grade)
     }
 }
 
-fn code<'a>(entry: &'a FactValue, member: &str) -> Option<&'a Code> {
-    entry.member(member)?.as_code()
-}
-
 fn is_code(value: &FactValue, code: &str) -> bool {
     value.as_code().is_some_and(|own| *own == code)
-}
-
-/// A role by itself, or that of a record.
-fn role_of(value: &FactValue) -> Option<&Code> {
-    value.as_code().or_else(|| code(value, fact::ROLE))
 }
 
 /// A grade without capitals and spaces; empty if there is known to be none.

@@ -75,15 +75,7 @@ fn mechanism<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
                 found.parties(&action.responsible);
                 found.conditions(&action.when);
                 results(&action.with, found);
-                match &action.due {
-                    Some(Due::On(fact) | Due::After { fact, .. } | Due::NextSittingAfter(fact)) => {
-                        found.needs("due", Need::Day, [fact]);
-                    }
-                    Some(Due::FirstOf(anchors)) => {
-                        found.needs("due", Need::Day, anchors.iter().map(|it| &it.fact));
-                    }
-                    None => {}
-                }
+                found.needs("due", Need::Day, action.due.iter().flat_map(Due::facts));
             }
         }
         Mechanism::Seats(it) => {
@@ -170,9 +162,8 @@ fn mechanism<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
 }
 
 fn checklist<'a>(it: &'a Checklist, found: &mut Checker<'a>) {
-    let further = it.required_by.iter().flat_map(|by| by.lists.values().flatten());
     let mut codes: Vec<&Code> = Vec::new();
-    for item in it.required.iter().chain(further).chain(&it.optional) {
+    for item in it.items() {
         match item {
             Item::Code(code) => codes.push(code),
             Item::Detailed(detail) => {

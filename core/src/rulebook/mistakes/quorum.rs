@@ -4,7 +4,7 @@ use super::Checker;
 use crate::code::Code;
 use crate::lists::add_new;
 use crate::mechanism::{QuorumNeed, QuorumRule, Seat, Seats};
-use crate::rulebook::{Panel, Part, Rule, Rulebook};
+use crate::rulebook::{Panel, Rule, Rulebook};
 
 /// Roles that any number of members can have.
 const OF_MANY: [&str; 3] = ["member", "independent_member", "specialist_member"];
@@ -13,25 +13,16 @@ const OF_MANY: [&str; 3] = ["member", "independent_member", "specialist_member"]
 fn panels<'a>(rule: &Rule, found: &Checker<'a>) -> Vec<&'a Panel> {
     let all = found.rulebook.panels.iter().filter(|it| !rule.is_for_other_panels(&it.code));
     let is_known = |panel: &Panel| {
-        members(panel).any(|role| chairs(panel).all(|chair| chair != role))
+        panel.counted_roles().any(|role| panel.chairs().all(|chair| chair != role))
             && !found.has_mistake(&format!("panel {}", panel.code))
     };
     if all.clone().all(is_known) { all.collect() } else { Vec::new() }
 }
 
-fn members(panel: &Panel) -> impl Iterator<Item = &Code> {
-    let posts = panel.members.iter().filter(|it| matches!(it.part, Part::Core | Part::Optional));
-    posts.map(|post| &post.role)
-}
-
-fn chairs(panel: &Panel) -> impl Iterator<Item = &Code> {
-    panel.chair.iter().chain(panel.sessions.iter().flat_map(|session| &session.chair))
-}
-
 /// Whether a member or a chair of the panel can attend in this role.
 fn has(panel: &Panel, role: &Code, rulebook: &Rulebook) -> bool {
     let is_chair = *role == "chair" || *role == "panel_chair";
-    let mut roles = panel.members.iter().map(|post| &post.role).chain(chairs(panel));
+    let mut roles = panel.members.iter().map(|post| &post.role).chain(panel.chairs());
     let holders = rulebook.holders.get(role);
     is_chair || roles.any(|own| own == role || holders.is_some_and(|it| it.contains(own)))
 }
@@ -67,9 +58,9 @@ pub(super) fn people(rule: &Rule, it: &QuorumRule, found: &mut Checker<'_>) {
 
 /// The number of members: one for each post, or as many as a need asks of its role.
 fn size(panel: &Panel, needs: &[QuorumNeed]) -> usize {
-    let mut roles: Vec<&Code> = members(panel).collect();
+    let mut roles: Vec<&Code> = panel.counted_roles().collect();
     let named = needs.iter().flat_map(|need| need.of.iter().chain(&need.each_of));
-    add_new(&mut roles, chairs(panel).chain(named));
+    add_new(&mut roles, panel.chairs().chain(named));
     if roles.iter().any(|role| OF_MANY.contains(&role.as_str())) {
         return usize::MAX;
     }
