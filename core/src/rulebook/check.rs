@@ -50,19 +50,12 @@ pub(super) fn editions(document: &PolicyDocument) -> Vec<Problem> {
             _ => {}
         }
     }
-    for rulebook in &document.editions {
-        if let (Some(from), Some(to)) =
-            (rulebook.edition.effective_from, rulebook.edition.effective_to)
-            && to < from
-        {
-            add(&format!("edition {}", rulebook.edition.id), "it ends before it starts");
+    for Rulebook { edition, .. } in &document.editions {
+        if edition.effective_from.zip(edition.effective_to).is_some_and(|(from, to)| to < from) {
+            add(&format!("edition {}", edition.id), "it ends before it starts");
         }
     }
     problems
-}
-
-pub(super) fn rulebook(rulebook: &Rulebook, dictionary: &mut Dictionary) -> Vec<Problem> {
-    fatal(rulebook, dictionary).problems()
 }
 
 /// Adds the derived facts to the dictionary, and finds the mistakes with which a rulebook cannot be used.
@@ -87,17 +80,11 @@ pub(super) fn fatal<'a>(rulebook: &'a Rulebook, dictionary: &'a mut Dictionary) 
 fn others(found: &mut Checker<'_>) {
     let (rulebook, dictionary) = (found.rulebook, found.dictionary);
     clauses(found);
-    for (place, clauses) in entries(rulebook) {
-        found.at(place);
-        clauses.iter().for_each(|id| found.clause(id));
-    }
-    for (place, text) in schemas(rulebook) {
-        found.at(place);
-        found.say(text);
-    }
+    citations(found);
+    schemas(found);
     for panel in &rulebook.panels {
         found.at(format!("panel {}", panel.code));
-        panel.calendar_problems().into_iter().for_each(|text| found.say(text));
+        panel.check_anchor(found);
         hours(panel.starts_from, panel.ends_by, "sitting", found);
         panel.recommends.iter().filter_map(|it| it.problem()).for_each(|text| found.say(text));
     }
@@ -207,43 +194,34 @@ fn references(rule: &Rule, found: &mut Checker<'_>) {
     }
 }
 
-/// The panels, forms, letters, trackers, reports and posts with the clauses that they cite.
-fn entries(rulebook: &Rulebook) -> Vec<(String, &[ClauseId])> {
-    let mut all: Vec<(String, &[ClauseId])> = Vec::new();
+/// Checks that the clauses exist which entries other than rules cite.
+fn citations(found: &mut Checker<'_>) {
+    let rulebook = found.rulebook;
+    let mut check = |place: String, clauses: &[ClauseId]| {
+        found.at(place);
+        clauses.iter().for_each(|id| found.clause(id));
+    };
     for panel in &rulebook.panels {
         let place = format!("panel {}", panel.code);
-        all.push((place.clone(), &panel.clauses));
-        all.extend(panel.recommends.iter().map(|it| (place.clone(), it.clauses.as_slice())));
-        for session in &panel.sessions {
-            all.push((place.clone(), &session.clauses));
-        }
+        check(place.clone(), &panel.clauses);
+        panel.recommends.iter().for_each(|it| check(place.clone(), &it.clauses));
+        panel.sessions.iter().for_each(|it| check(place.clone(), &it.clauses));
     }
-    for form in &rulebook.forms {
-        all.push((format!("form {}", form.code), &form.clauses));
-    }
-    for letter in &rulebook.letters {
-        all.push((format!("letter {}", letter.code), &letter.clauses));
-    }
+    rulebook.forms.iter().for_each(|it| check(format!("form {}", it.code), &it.clauses));
+    rulebook.letters.iter().for_each(|it| check(format!("letter {}", it.code), &it.clauses));
     for tracker in &rulebook.trackers {
-        all.push((format!("tracker {}", tracker.code), &tracker.clauses));
+        check(format!("tracker {}", tracker.code), &tracker.clauses);
         for section in &tracker.sections {
-            let place = format!("tracker {}, section {}", tracker.code, section.code);
-            all.push((place, &section.clauses));
+            check(format!("tracker {}, section {}", tracker.code, section.code), &section.clauses);
         }
     }
-    for report in &rulebook.reports {
-        all.push((format!("report {}", report.code), &report.clauses));
-    }
-    for duty in &rulebook.duties {
-        all.push((format!("duty {}", duty.code), &duty.clauses));
-    }
+    rulebook.reports.iter().for_each(|it| check(format!("report {}", it.code), &it.clauses));
+    rulebook.duties.iter().for_each(|it| check(format!("duty {}", it.code), &it.clauses));
     for panel in &rulebook.panels {
         for post in &panel.members {
-            let place = format!("panel {}, member {}", panel.code, post.role);
-            all.push((place, &post.clauses));
+            check(format!("panel {}, member {}", panel.code, post.role), &post.clauses);
         }
     }
-    all
 }
 
 /// The codes under `holders` must be posts or roles of the API.
@@ -257,27 +235,25 @@ fn holders(found: &mut Checker<'_>) {
 }
 
 /// Errors in the schemas of forms and trackers, and duplicate codes.
-fn schemas(rulebook: &Rulebook) -> Vec<(String, String)> {
-    let mut problems = Vec::new();
+fn schemas(found: &mut Checker<'_>) {
+    let rulebook = found.rulebook;
     let mut seen = BTreeSet::new();
     let forms = rulebook.forms.iter().map(|form| ("form", &form.code, &form.schema));
     let trackers =
         rulebook.trackers.iter().map(|tracker| ("tracker", &tracker.code, &tracker.schema));
     for (what, code, schema) in forms.chain(trackers) {
-        let place = format!("{what} {code}");
-        if !seen.insert(place.clone()) {
-            problems.push((place.clone(), "duplicate code".to_owned()));
+        found.at(format!("{what} {code}"));
+        if !seen.insert((what, code)) {
+            found.say("duplicate code");
         }
         if schema.get("type").and_then(serde_json::Value::as_str) != Some("object") {
-            problems.push((place.clone(), "its schema must describe an object".to_owned()));
+            found.say("its schema must describe an object");
         }
         if !schema.get("properties").is_some_and(serde_json::Value::is_object) {
-            problems.push((place.clone(), "its schema must list its properties".to_owned()));
+            found.say("its schema must list its properties");
         }
         if schema.get("additionalProperties") != Some(&serde_json::Value::Bool(false)) {
-            let text = "its schema must reject unknown members (additionalProperties: false)";
-            problems.push((place, text.to_owned()));
+            found.say("its schema must reject unknown members (additionalProperties: false)");
         }
     }
-    problems
 }

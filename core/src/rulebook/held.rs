@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
-
+use super::mentioned::each_text;
 use super::mistakes::Checker;
 use super::{Clause, ClauseKind, Held, Rulebook};
 use crate::code::{ClauseId, Code};
@@ -105,12 +104,10 @@ fn takes(kind: &FactType, code: &Code, dictionary: &Dictionary) -> bool {
 /// clauses.
 fn named_by(rulebook: &Rulebook, clause: &ClauseId) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
-    for rule in &rulebook.rules {
-        if !rule.clauses.contains(clause) {
-            continue;
-        }
+    let mut add = |text: &str| _ = names.insert(text.to_owned());
+    for rule in rulebook.rules.iter().filter(|rule| rule.clauses.contains(clause)) {
         if let Ok(parameters) = serde_json::to_value(&rule.rule) {
-            collect(&parameters, &mut names);
+            each_text(&parameters, &mut add);
         }
         if matches!(rule.rule, Mechanism::Coded(_)) {
             let own = rulebook
@@ -118,25 +115,9 @@ fn named_by(rulebook: &Rulebook, clause: &ClauseId) -> BTreeSet<String> {
                 .iter()
                 .filter(|entry| entry.kind == ClauseKind::Rule && rule.clauses.contains(&entry.id));
             for value in own.flat_map(|entry| entry.values.values()) {
-                collect(value, &mut names);
+                each_text(value, &mut add);
             }
         }
     }
     names
-}
-
-fn collect(value: &Value, into: &mut BTreeSet<String>) {
-    match value {
-        Value::String(text) => {
-            into.insert(text.clone());
-        }
-        Value::Array(entries) => entries.iter().for_each(|entry| collect(entry, into)),
-        Value::Object(members) => {
-            for (name, value) in members {
-                into.insert(name.clone());
-                collect(value, into);
-            }
-        }
-        _ => {}
-    }
 }

@@ -43,28 +43,26 @@ impl Rulebook {
 fn collect(part: &impl Serialize, found: &mut BTreeSet<String>) {
     // A rulebook comes from JSON, so it can be written as JSON.
     if let Ok(value) = serde_json::to_value(part) {
-        walk(&value, found);
+        each_text(&value, &mut |text| {
+            if !text.contains(' ') {
+                found.extend(text.split('|').map(str::to_owned));
+            }
+        });
     }
 }
 
-fn walk(value: &Value, found: &mut BTreeSet<String>) {
+/// Visits the texts in a value and the names of its members, at every depth.
+pub(super) fn each_text(value: &Value, visit: &mut impl FnMut(&str)) {
     match value {
-        Value::String(text) => add(text, found),
-        Value::Array(items) => items.iter().for_each(|item| walk(item, found)),
+        Value::String(text) => visit(text),
+        Value::Array(items) => items.iter().for_each(|item| each_text(item, visit)),
         Value::Object(members) => {
             for (name, value) in members {
-                add(name, found);
-                walk(value, found);
+                visit(name);
+                each_text(value, visit);
             }
         }
         _ => {}
-    }
-}
-
-/// Adds a code, or each of several codes such as `head_of_service|chair`. Sentences contain spaces and are skipped.
-fn add(text: &str, found: &mut BTreeSet<String>) {
-    if !text.contains(' ') {
-        found.extend(text.split('|').map(str::to_owned));
     }
 }
 

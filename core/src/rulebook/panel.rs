@@ -4,6 +4,7 @@ use chrono::{NaiveDate, NaiveTime};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::mistakes::Checker;
 use super::{Part, Policy, Post, Recommends, Rule};
 use crate::calendar::{CutOff, Offset, OnBankHoliday, Pattern};
 use crate::code::{ClauseId, Code, FactName};
@@ -135,16 +136,14 @@ impl Panel {
     }
 
     /// Errors in its anchor.
-    pub(super) fn calendar_problems(&self) -> Vec<String> {
-        let mut problems = Vec::new();
+    pub(super) fn check_anchor(&self, found: &mut Checker<'_>) {
         if self.anchor.is_some() && !self.sits.needs_anchor() {
-            problems.push("only a panel that sits every_days has an anchor".to_owned());
+            found.say("only a panel that sits every_days has an anchor");
         }
         if let Some(anchor) = self.anchor.filter(|anchor| !self.sits.takes_anchor(*anchor)) {
             let (weekday, sits) = (anchor.format("%A"), self.sits);
-            problems.push(format!("the anchor {anchor} is a {weekday}, but the panel sits {sits}"));
+            found.say(format!("the anchor {anchor} is a {weekday}, but the panel sits {sits}"));
         }
-        problems
     }
 }
 

@@ -117,7 +117,7 @@ impl Policy {
     /// Checks one edition; every problem is reported.
     pub fn new(council: &Council, mut rulebook: Rulebook) -> Result<Self, Vec<Problem>> {
         let mut dictionary = rulebook.dictionary();
-        let problems = check::rulebook(&rulebook, &mut dictionary);
+        let problems = check::fatal(&rulebook, &mut dictionary).problems();
         if !problems.is_empty() {
             return Err(problems);
         }
@@ -125,20 +125,13 @@ impl Policy {
         derived::resolve(&mut rulebook, &dictionary);
         dictionary.after_care = reads::after_care(&rulebook);
         dictionary.want(reads::on_demand(&rulebook));
-        let clauses: HashMap<ClauseId, usize> = rulebook
-            .clauses
-            .iter()
-            .enumerate()
-            .map(|(index, clause)| (clause.id.clone(), index))
-            .collect();
+        let clauses: HashMap<ClauseId, usize> =
+            rulebook.clauses.iter().map(|clause| clause.id.clone()).zip(0..).collect();
         let mut by_capability: BTreeMap<Capability, Vec<usize>> = BTreeMap::new();
         for (index, rule) in rulebook.rules.iter().enumerate() {
-            let own = rule.clauses.iter().filter_map(|id| {
-                clauses
-                    .get(id)
-                    .and_then(|at| rulebook.clauses.get(*at))
-                    .and_then(Clause::capability)
-            });
+            let cited =
+                rule.clauses.iter().filter_map(|id| rulebook.clauses.get(*clauses.get(id)?));
+            let own = cited.filter_map(Clause::capability);
             let all: BTreeSet<Capability> = own.chain(rule.also.iter().copied()).collect();
             for capability in all {
                 by_capability.entry(capability).or_default().push(index);
@@ -285,9 +278,8 @@ impl Policy {
         let mut facts = BTreeSet::new();
         for rule in self.rules_of(clause) {
             rule.facts(&mut facts);
+            facts.extend(reads::of_its_papers(&self.rulebook, rule));
         }
-        let rules = self.rules_of(clause);
-        facts.extend(rules.flat_map(|rule| reads::of_its_papers(&self.rulebook, rule)));
         facts
     }
 

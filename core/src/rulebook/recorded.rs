@@ -253,6 +253,6 @@ fn combined(take: Take, found: &[(NaiveDate, Value)]) -> Value {
 }
 
 /// The items of a list, or a single value.
-fn each(value: &Value) -> &[Value] {
+pub(super) fn each(value: &Value) -> &[Value] {
     value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice)
 }

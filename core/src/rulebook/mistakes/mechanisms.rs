@@ -10,6 +10,7 @@ use super::words::PARTIES;
 use crate::code::{Code, FactName};
 use crate::mechanism::{Checklist, Due, Item, Mechanism, Recipients};
 use crate::rulebook::Rule;
+use crate::rulebook::recorded::each;
 
 pub(super) fn check<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
     let own = rule.when.iter().chain(&rule.concerns).chain(&rule.certain_when);
@@ -242,8 +243,7 @@ fn results(results: &BTreeMap<FactName, Value>, found: &mut Checker<'_>) {
             "item_status" => &["statuses"],
             _ => continue,
         };
-        let values = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
-        let texts = values.iter().filter_map(Value::as_str);
+        let texts = each(value).iter().filter_map(Value::as_str);
         for text in texts.filter(|text| text.starts_with(char::is_alphabetic)) {
             text.split('|').for_each(|word| found.in_lists(word, lists, &[]));
         }

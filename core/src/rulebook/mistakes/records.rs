@@ -9,7 +9,7 @@ use crate::code::{Code, FactName};
 use crate::condition::Literal;
 use crate::contract::record::{CARE_EVENT_KINDS, DATE, RecordKind};
 use crate::facts::FactType;
-use crate::rulebook::Recorded;
+use crate::rulebook::{Recorded, recorded};
 
 pub(super) fn check(found: &mut Checker<'_>) {
     for (index, entry) in found.rulebook.recorded.iter().enumerate() {
@@ -31,8 +31,7 @@ pub(super) fn check(found: &mut Checker<'_>) {
 
 /// The items of a list, or a single value, without null.
 fn each(value: &Value) -> impl Iterator<Item = &Value> {
-    let values = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
-    values.iter().filter(|value| !value.is_null())
+    recorded::each(value).iter().filter(|value| !value.is_null())
 }
 
 /// A record must be able to have the value under this member.

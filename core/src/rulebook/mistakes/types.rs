@@ -273,36 +273,32 @@ impl<'a> Checker<'a> {
         let list = |list: &'a Option<Code>| list.as_ref().map(Code::as_str);
         codes.lists.extend(fact.key_of.and_then(list));
         for kind in &fact.forms {
-            let inner = match kind {
+            match kind {
                 FactType::Code(Some(list)) | FactType::Entries { list: Some(list), .. } => {
                     codes.lists.push(list.as_str());
-                    continue;
                 }
-                FactType::Code(None) if fact.key_of.is_some_and(Option::is_some) => continue,
+                FactType::Code(None) if fact.key_of.is_some_and(Option::is_some) => {}
                 FactType::Code(None) if self.rulebook.derived.contains_key(fact.name) => {
                     codes.add(self.chosen(fact.name));
-                    continue;
                 }
                 FactType::Code(None) => {
                     codes.lists.extend(self.implied(fact.name));
                     codes.is_open = true;
-                    continue;
                 }
                 FactType::Record(members) => {
                     codes.names.extend(members.keys().map(FactName::as_str));
-                    continue;
                 }
                 FactType::List(of) if !matches!(**of, FactType::Record(_)) => {
-                    Typed::new(fact.name, of)
+                    codes.add(self.codes_of(&Typed::new(fact.name, of)));
                 }
-                FactType::Keyed { key, kind, .. } => Typed::new(key.as_str(), kind),
+                FactType::Keyed { key, kind, .. } => {
+                    codes.add(self.codes_of(&Typed::new(key.as_str(), kind)))
+                }
                 FactType::Entries { .. } | FactType::Answer | FactType::Text => {
                     codes.is_open = true;
-                    continue;
                 }
-                _ => continue,
-            };
-            codes.add(self.codes_of(&inner));
+                _ => {}
+            }
         }
         codes
     }

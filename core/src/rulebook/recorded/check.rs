@@ -19,7 +19,7 @@ pub(in crate::rulebook) fn check(entry: &Recorded, found: &mut Checker<'_>) {
         .filter(|_| matches!(entry.take, Take::Last | Take::First | Take::All) && ways(entry) == 0);
     let filters = entry.only.keys().chain(entry.unless.keys()).chain(&entry.dated_by);
     for name in filters.chain(&entry.member).chain(entry.members.values()).chain(own_name) {
-        if !has_member(entry.from, name, rulebook, dictionary) {
+        if !has_member(entry.from, name, found) {
             let hint = format!("Choose from {DATE}, {}", entry.from.members().join(", "));
             let members = members(entry.from, rulebook, dictionary);
             found.unknown(name, "a member of the record", &members, &hint);
@@ -60,7 +60,7 @@ pub(in crate::rulebook) fn check(entry: &Recorded, found: &mut Checker<'_>) {
         }
         None => {}
         Some(name) => {
-            if let Some(text) = of_fact(entry, name, rulebook, dictionary) {
+            if let Some(text) = of_fact(entry, name, found) {
                 found.say(text);
             }
         }
@@ -73,12 +73,8 @@ fn ways(entry: &Recorded) -> usize {
     stated.into_iter().filter(|is| *is).count()
 }
 
-fn of_fact(
-    entry: &Recorded,
-    name: &FactName,
-    rulebook: &Rulebook,
-    dictionary: &Dictionary,
-) -> Option<String> {
+fn of_fact(entry: &Recorded, name: &FactName, found: &Checker<'_>) -> Option<String> {
+    let (rulebook, dictionary) = (found.rulebook, found.dictionary);
     let first = rulebook.recorded.iter().find(|other| other.fact == entry.fact)?;
     if (first.take, first.or_none) != (entry.take, entry.or_none) {
         return Some(format!("all entries for {name} need the same take and or_none"));
@@ -95,12 +91,8 @@ fn of_fact(
     read.is_err().then(|| format!("it gives a value such as {sample}, which {name} cannot have"))
 }
 
-fn has_member(
-    kind: RecordKind,
-    name: &FactName,
-    rulebook: &Rulebook,
-    dictionary: &Dictionary,
-) -> bool {
+fn has_member(kind: RecordKind, name: &FactName, found: &Checker<'_>) -> bool {
+    let (rulebook, dictionary) = (found.rulebook, found.dictionary);
     let wire = name.camel();
     let is_field = |(field, _): (&str, &Value)| field == wire;
     let of_content = match kind {
