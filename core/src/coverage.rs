@@ -95,17 +95,10 @@ pub fn of(policy: &Policy, clause: &Clause) -> Met {
 
 fn enforced(rule: &Rule, clause: &Clause) -> Link {
     let asked = clause.capability().into_iter().chain(rule.also.iter().copied());
-    Link {
-        by: By::Rule,
-        target: match rule.rule.coded() {
-            Some(coded) => format!("coded {}", coded.name),
-            None => rule.rule.name().to_owned(),
-        },
-        entries: Vec::new(),
-        operations: std::iter::once("evaluateClause".to_owned())
-            .chain(asked.map(|capability| capability.operation().to_owned()))
-            .collect(),
-    }
+    let mut operations = vec!["evaluateClause"];
+    operations.extend(asked.map(Capability::operation));
+    let coded = rule.rule.coded().map(|coded| format!("coded {}", coded.name));
+    link(By::Rule, coded.as_deref().unwrap_or(rule.rule.name()), NONE, &operations)
 }
 
 fn recorded(policy: &Policy, clause: &Clause, held: &Held) -> Link {
@@ -128,24 +121,15 @@ fn recorded(policy: &Policy, clause: &Clause, held: &Held) -> Link {
             link(By::Entries, other.as_str(), entries, capability.map_or(&[], hands_out))
         }
         Held::Tracker { tracker, sections, fields } => {
-            let entries: Vec<String> =
-                sections.iter().map(ToString::to_string).chain(fields.iter().cloned()).collect();
-            link(
-                By::Tracker,
-                tracker.as_str(),
-                &entries,
-                &["recordTrackerEntry", "listTrackerEntries"],
-            )
+            let entries =
+                sections.iter().map(Code::as_str).chain(fields.iter().map(String::as_str));
+            let operations = ["recordTrackerEntry", "listTrackerEntries"];
+            link(By::Tracker, tracker.as_str(), entries, &operations)
         }
         Held::Report { report, indicators } => {
             link(By::Report, report.as_str(), indicators, &["listReports"])
         }
-        Held::Operation { operation, member } => Link {
-            by: By::Operation,
-            target: member.clone(),
-            entries: Vec::new(),
-            operations: vec![operation.clone()],
-        },
+        Held::Operation { operation, member } => link(By::Operation, member, NONE, &[operation]),
         Held::Edition => link(By::Edition, &policy.rulebook.edition.id, NONE, &["getCouncil"]),
         Held::Values { names } => link(By::Values, clause.id.as_str(), names, &["getClause"]),
     }

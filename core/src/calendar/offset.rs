@@ -26,6 +26,21 @@ pub enum Unit {
     Years,
 }
 
+const UNITS: [Unit; 5] =
+    [Unit::CalendarDays, Unit::WorkingDays, Unit::Weeks, Unit::CalendarMonths, Unit::Years];
+
+impl Unit {
+    fn code(self) -> &'static str {
+        match self {
+            Self::CalendarDays => "calendar_days",
+            Self::WorkingDays => "working_days",
+            Self::Weeks => "weeks",
+            Self::CalendarMonths => "calendar_months",
+            Self::Years => "years",
+        }
+    }
+}
+
 /// A number of units after a day, or before it when negative. Written as text, such as `14 calendar_days`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(try_from = "Written", into = "String")]
@@ -59,10 +74,9 @@ impl TryFrom<Written> for Offset {
 impl Offset {
     /// Reads the text of a rulebook. The error is for its author, and ends with the closest right words.
     pub fn read(text: &str) -> Result<Self, String> {
-        const UNITS: [&str; 5] =
-            ["calendar_days", "working_days", "weeks", "calendar_months", "years"];
+        let units = UNITS.map(Unit::code);
         text.parse().map_err(|OffsetError| {
-            let choices = UNITS.join(", ");
+            let choices = units.join(", ");
             let parts = text.trim().split_once(' ');
             let Some((amount, unit)) = parts.filter(|(amount, _)| amount.parse::<i64>().is_ok())
             else {
@@ -71,14 +85,14 @@ impl Offset {
                 );
             };
             let unit = unit.trim();
-            if UNITS.contains(&unit) {
+            if units.contains(&unit) {
                 return format!("{amount} is too large for a period. The limit is 10000.");
             }
             let plural = format!("{}s", unit.to_lowercase().trim_end_matches('s'));
             let meant = match plural.as_str() {
                 "days" => Some("calendar_days or working_days"),
                 "months" => Some("calendar_months"),
-                other => closest_word(other, &UNITS),
+                other => closest_word(other, &units),
             };
             match meant {
                 Some(meant) => format!("{unit} is not a unit. Did you mean {meant}?"),
@@ -112,14 +126,7 @@ impl Offset {
 
 impl fmt::Display for Offset {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let unit = match self.unit {
-            Unit::CalendarDays => "calendar_days",
-            Unit::WorkingDays => "working_days",
-            Unit::Weeks => "weeks",
-            Unit::CalendarMonths => "calendar_months",
-            Unit::Years => "years",
-        };
-        write!(f, "{} {unit}", self.amount)
+        write!(f, "{} {}", self.amount, self.unit.code())
     }
 }
 
@@ -127,14 +134,7 @@ impl FromStr for Offset {
     type Err = OffsetError;
     fn from_str(text: &str) -> Result<Self, OffsetError> {
         let (amount, unit) = text.trim().split_once(' ').ok_or(OffsetError)?;
-        let unit = match unit.trim() {
-            "calendar_days" => Unit::CalendarDays,
-            "working_days" => Unit::WorkingDays,
-            "weeks" => Unit::Weeks,
-            "calendar_months" => Unit::CalendarMonths,
-            "years" => Unit::Years,
-            _ => return Err(OffsetError),
-        };
+        let unit = UNITS.into_iter().find(|it| it.code() == unit.trim()).ok_or(OffsetError)?;
         let amount: i32 = amount.parse().map_err(|_| OffsetError)?;
         if amount.unsigned_abs() > 10_000 {
             return Err(OffsetError);

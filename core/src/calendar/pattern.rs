@@ -136,10 +136,7 @@ impl Pattern {
                 .filter(|day| period.contains(*day))
                 .collect(),
             Self::EveryWeek(weekday) => {
-                let weekday: chrono::Weekday = weekday.into();
-                let ahead = (7 + weekday.num_days_from_monday()
-                    - period.from.weekday().num_days_from_monday())
-                    % 7;
+                let ahead = chrono::Weekday::from(weekday).days_since(period.from.weekday());
                 every(period.from.checked_add_days(Days::new(u64::from(ahead))), 7, period.to)
             }
             Self::EveryDays { days, .. } => {
@@ -147,11 +144,8 @@ impl Pattern {
                 let (Some(anchor), true) = (anchor, days > 0) else {
                     return Vec::new();
                 };
-                let behind = (period.from - anchor).num_days().rem_euclid(i64::from(days));
-                let ahead = if behind == 0 { 0 } else { i64::from(days) - behind };
-                let first = u64::try_from(ahead)
-                    .ok()
-                    .and_then(|ahead| period.from.checked_add_days(Days::new(ahead)));
+                let ahead = (anchor - period.from).num_days().rem_euclid(i64::from(days));
+                let first = period.from.checked_add_days(Days::new(ahead.unsigned_abs()));
                 every(first, days, period.to)
             }
             Self::AsCalled => Vec::new(),

@@ -1,6 +1,6 @@
 //! The dates in an answer, and the deadline for a panel's papers.
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::{DateTime, NaiveDate, NaiveDateTime, Utc};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -68,26 +68,23 @@ fn days(answer: &Answer, computed: &[String]) -> Vec<NamedDay> {
 impl Panel {
     /// The deadline for the papers of a sitting.
     pub fn papers_due(&self, sitting: NaiveDate) -> Option<NamedDay> {
-        let (name, on, at) = match self.papers {
-            PapersDue::On(offset) => ("paperworkDueOn", offset.from(sitting)?, None),
-            PapersDue::At(cut_off) => {
-                let due = cut_off.before(sitting)?;
-                ("paperworkDueAt", due.date(), Some(london::text(due)))
-            }
-            PapersDue::NotSaid => return None,
-        };
+        let (on, at) = (self.papers_due_on(sitting)?, self.cut_off(sitting).map(london::text));
+        let name = if at.is_some() { "paperworkDueAt" } else { "paperworkDueOn" };
         Some(NamedDay { name: name.into(), on, at, clauses: self.clauses.clone() })
     }
 
     /// Whether a paper was received after the deadline for a sitting.
     pub fn is_late(&self, sitting: NaiveDate, received_at: DateTime<Utc>) -> bool {
         let received = london::local(received_at);
-        match self.papers {
-            PapersDue::On(offset) => offset.from(sitting).is_some_and(|due| received.date() > due),
-            PapersDue::At(cut_off) => {
-                cut_off.before(sitting).is_some_and(|due| !CutOff::met(due, received))
-            }
-            PapersDue::NotSaid => false,
+        match self.cut_off(sitting) {
+            Some(due) => !CutOff::met(due, received),
+            None => self.papers_due_on(sitting).is_some_and(|due| received.date() > due),
         }
+    }
+
+    /// The moment by which papers are due, if the panel states a time of day.
+    pub(crate) fn cut_off(&self, sitting: NaiveDate) -> Option<NaiveDateTime> {
+        let PapersDue::At(cut_off) = self.papers else { return None };
+        cut_off.before(sitting)
     }
 }

@@ -33,14 +33,8 @@ impl Origin {
     pub fn of_shared(name: &str) -> Self {
         let of_child = Vocabulary::shared().supplier(name).map(Supplier::words);
         let of_settings = (name == Step::TRACKED_FROM).then_some("the configuration");
-        Self(
-            of_child
-                .into_iter()
-                .chain(of_requests(name))
-                .chain(of_settings)
-                .map(str::to_owned)
-                .collect(),
-        )
+        let places = of_child.into_iter().chain(of_requests(name)).chain(of_settings);
+        Self(places.map(str::to_owned).collect())
     }
 
     /// Whether no record gives the fact, so that a user has to set it on each case.
@@ -59,7 +53,7 @@ impl fmt::Display for Origin {
     }
 }
 
-fn of_requests(name: &str) -> impl Iterator<Item = &'static str> {
+pub(super) fn of_requests(name: &str) -> impl Iterator<Item = &'static str> {
     OF_REQUESTS.iter().filter(move |(group, _)| group.contains(&name)).map(|(_, words)| *words)
 }
 
@@ -132,7 +126,11 @@ fn of_kind(policy: &Policy, name: &FactName, kind: RecordKind) -> Vec<String> {
 }
 
 /// The forms that have the fact as a field.
-fn forms(policy: &Policy, name: &FactName, about: About) -> impl Iterator<Item = String> {
+pub(super) fn forms(
+    policy: &Policy,
+    name: &FactName,
+    about: About,
+) -> impl Iterator<Item = String> {
     let forms = policy.rulebook.forms.iter().filter(move |form| form.about == about);
     let giving = forms.filter(|form| {
         fact::submissions_of(&form.code) == name.as_str()

@@ -3,22 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::fact;
+use super::origin::{forms, of_requests};
 use super::source::records_giving;
 use crate::code::FactName;
 use crate::evaluation::Capability;
 use crate::mechanism::Context;
 use crate::rulebook::{About, Policy, Rule, SURROUNDINGS, Step};
-
-/// The facts that describe an occasion. Any other fact can be set on a case.
-const OF_OCCASIONS: [&[&str]; 7] = [
-    fact::OF_SITTING,
-    fact::OF_BOOKING,
-    fact::OF_DECISION,
-    fact::OF_DRIFT,
-    fact::OF_POSTS,
-    fact::OF_REPORT,
-    fact::OF_MEMBERSHIP,
-];
 
 /// The facts that a rule reads and that no question about stored records has: the day of a decision in a rule about a child,
 /// or the age of a child in a rule on the quorum.
@@ -52,14 +42,9 @@ pub(super) fn is_supplied(policy: &Policy, capability: Capability, name: &FactNa
     let text = name.as_str();
     let is_in = |groups: &[&[&str]]| groups.iter().any(|group| group.contains(&text));
     let rulebook = &policy.rulebook;
-    let is_field = |about: About| {
-        let mut forms = rulebook.forms.iter().filter(|form| form.about == about);
-        forms.any(|form| {
-            fact::submissions_of(&form.code) == text
-                || form.fields().any(|(field, _)| name.is_camel(field))
-        })
-    };
-    let of_child = || !is_in(&OF_OCCASIONS) || !records_giving(policy, name).is_empty();
+    let is_field = |about: About| forms(policy, name, about).next().is_some();
+    let of_child =
+        || of_requests(text).next().is_none() || !records_giving(policy, name).is_empty();
     let of_booking = || of_child() || is_in(&[fact::OF_SITTING, fact::OF_BOOKING]);
     let of_decision = || of_booking() || is_in(&[fact::OF_DECISION, fact::OF_POSTS]);
     if is_in(&[&SURROUNDINGS, &[Step::TRACKED_FROM]]) {

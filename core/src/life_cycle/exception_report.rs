@@ -24,26 +24,17 @@ pub enum ExceptionReportMove {
     Waive,
 }
 
+const NOT_SIGNED_OFF: &[ExceptionReportState] =
+    &[ExceptionReportState::AwaitingSignatures, ExceptionReportState::NoSignatureRule];
+
 impl LifeCycle for ExceptionReportState {
     type Move = ExceptionReportMove;
 
     const FIRST: Self = Self::AwaitingSignatures;
 
     const TABLE: &'static [Row<Self>] = &[
-        (
-            ExceptionReportMove::Sign,
-            &[Self::AwaitingSignatures, Self::NoSignatureRule],
-            Self::AwaitingSignatures,
-        ),
-        (
-            ExceptionReportMove::SignOff,
-            &[Self::AwaitingSignatures, Self::NoSignatureRule],
-            Self::SignedOff,
-        ),
-        (
-            ExceptionReportMove::Waive,
-            &[Self::AwaitingSignatures, Self::NoSignatureRule],
-            Self::NoSignatureRule,
-        ),
+        (ExceptionReportMove::Sign, NOT_SIGNED_OFF, Self::AwaitingSignatures),
+        (ExceptionReportMove::SignOff, NOT_SIGNED_OFF, Self::SignedOff),
+        (ExceptionReportMove::Waive, NOT_SIGNED_OFF, Self::NoSignatureRule),
     ];
 }

@@ -15,7 +15,7 @@ use crate::calendar::CutOff;
 use crate::code::{ClauseId, Code, FactName};
 use crate::evaluation::{ClauseAnswer, Effect, Question};
 use crate::facts::FactValue;
-use crate::rulebook::{PapersDue, Rule};
+use crate::rulebook::Rule;
 
 /// Parameters.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -160,10 +160,7 @@ impl Works for LatePapers {
         let sitting = context.facts().date(self.sitting.as_str());
         let Some((sitting, panel)) = sitting.zip(context.panel()) else { return };
         let Some(due) = panel.papers_due_on(sitting) else { return };
-        let at = match panel.papers {
-            PapersDue::At(cut_off) => cut_off.before(sitting),
-            PapersDue::On(_) | PapersDue::NotSaid => None,
-        };
+        let at = panel.cut_off(sitting);
         let deadline = Deadline { on: due, at };
         let came_late = self.arrivals(context).into_iter().any(|it| deadline.is_missed_by(it));
         let passed = context.as_of() > due

@@ -8,6 +8,8 @@ use crate::ids::Ids;
 use crate::rejection::{Fault, Rejection};
 use crate::rulebook::{Panel, Policy, Session};
 
+pub(super) const NO_SUCH_SESSION: &str = "The sitting has no session with this code.";
+
 /// Settings of one session. A member that is `None` has the value of the policy, or none.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SessionSettings {
@@ -156,11 +158,7 @@ impl<I: Ids> Sitting<I> {
             let Some(own) = own.filter(|_| !again) else {
                 faults.push(match again {
                     true => Fault::new(pointer, "repeated", "The session is listed twice."),
-                    false => Fault::new(
-                        pointer,
-                        "unknown_code",
-                        "The sitting has no session with this code.",
-                    ),
+                    false => Fault::new(pointer, "unknown_code", NO_SUCH_SESSION),
                 });
                 continue;
             };

@@ -2,6 +2,7 @@
 
 use chrono::NaiveTime;
 
+use super::hours::NO_SUCH_SESSION;
 use super::{Booking, Hours, Sitting, SittingSession, WAITING};
 use crate::code::Code;
 use crate::ids::Ids;
@@ -87,14 +88,9 @@ fn placed<I: Ids>(
     sitting: &Sitting<I>,
     others: &[Booking<I>],
 ) -> Result<(), Rejection> {
+    let unknown = || Rejection::invalid("/session", "unknown_code", NO_SUCH_SESSION);
     let session = match &place.session {
-        Some(code) => Some(sitting.session(Some(code)).ok_or_else(|| {
-            Rejection::invalid(
-                "/session",
-                "unknown_code",
-                "The sitting has no session with this code.",
-            )
-        })?),
+        Some(code) => Some(sitting.session(Some(code)).ok_or_else(unknown)?),
         None => sitting.session_for(&booking.request_type, service),
     };
     booking.session = session.map(|session| session.session.clone());
