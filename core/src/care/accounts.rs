@@ -263,8 +263,7 @@ fn agree(counts: &Told, other: &Told) -> bool {
     counts.value == other.value
         || (counts.may_be_earlier && precedes(other, counts))
         || (other.may_be_earlier
-            && day(&counts.value) < day(&other.value)
-            && day(&counts.value).is_some())
+            && day(&counts.value).is_some_and(|it| Some(it) < day(&other.value)))
 }
 
 /// Whether `other` gives an earlier day, and its data reaches the later one.

@@ -43,6 +43,7 @@ pub(super) fn is_supplied(policy: &Policy, capability: Capability, name: &FactNa
     let is_in = |groups: &[&[&str]]| groups.iter().any(|group| group.contains(&text));
     let rulebook = &policy.rulebook;
     let is_field = |about: About| forms(policy, name, about).next().is_some();
+    // Any fact that does not describe an occasion can be set on a case.
     let of_child =
         || of_requests(text).next().is_none() || !records_giving(policy, name).is_empty();
     let of_booking = || of_child() || is_in(&[fact::OF_SITTING, fact::OF_BOOKING]);

@@ -12,7 +12,7 @@ use crate::contract::Output;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::lists::add_new;
 use crate::mechanism::Combined;
-use crate::rulebook::{OLDER_NAMES_OF_DUE_ON, Policy};
+use crate::rulebook::{OLDER_NAMES_OF_DUE_ON, Policy, Silence};
 
 const QUORATE: &str = Output::Quorate.name();
 
@@ -135,15 +135,11 @@ fn by_clause(parts: &[Part<'_>], wanted: impl Fn(&str) -> bool) -> Option<Map<St
 /// would look like consent.
 fn silent(policy: &Policy, capability: Option<Capability>) -> Vec<String> {
     let no_rule = capability.filter(|it| policy.rules(*it).next().is_none());
-    let topics = policy
-        .rulebook
-        .silent
-        .iter()
-        .filter(|silence| {
-            silence.capabilities.is_empty()
-                || capability.is_some_and(|it| silence.capabilities.contains(&it))
-        })
-        .map(|silence| silence.topic.clone());
+    let applies = |silence: &&Silence| {
+        silence.capabilities.is_empty()
+            || capability.is_some_and(|it| silence.capabilities.contains(&it))
+    };
+    let topics = policy.rulebook.silent.iter().filter(applies).map(|silence| silence.topic.clone());
     no_rule.map(|it| it.to_string()).into_iter().chain(topics).collect()
 }
 

@@ -132,7 +132,7 @@ pub struct Dictionary {
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
     derived: HashMap<FactName, Vec<FactName>>,
-    wanted: BTreeSet<FactName>,
+    pub(crate) wanted: BTreeSet<FactName>,
     pub(crate) after_care: BTreeSet<FactName>,
 }
 
@@ -178,11 +178,6 @@ impl Dictionary {
     /// Which record gives which fact, and completes which follow-up.
     pub fn recorded(&self) -> &[Recorded] {
         &self.recorded
-    }
-
-    /// Names the facts that are [worked out on demand](crate::contract::fact::ON_DEMAND) for this council.
-    pub(crate) fn want(&mut self, names: BTreeSet<FactName>) {
-        self.wanted = names;
     }
 
     /// Whether a fact is [worked out on demand](crate::contract::fact::ON_DEMAND): a rule reads it, and the rulebook gives it

@@ -63,7 +63,8 @@ pub(super) fn translate(value: FactValue, kind: &FactType) -> FactValue {
         (FactType::Record(members), FactValue::List(codes))
             if codes.iter().all(|code| code.as_code().is_some()) =>
         {
-            let is_there = |name: &FactName| codes.iter().any(|code| is(code, name));
+            let given = || codes.iter().filter_map(FactValue::as_code);
+            let is_there = |name: &FactName| given().any(|code| code == name.as_str());
             let there = members.keys().filter(|name| is_there(name));
             FactValue::Record(there.map(|name| (name.clone(), FactValue::Boolean(true))).collect())
         }
@@ -134,10 +135,6 @@ fn keyed(item: FactValue, key: &FactName) -> FactValue {
 fn answered(answers: BTreeMap<FactName, FactValue>) -> impl Iterator<Item = (Code, FactValue)> {
     let yes = answers.into_iter().filter(|(_, answer)| says_yes(answer));
     yes.filter_map(|(name, answer)| Some((Code::new(name.as_str()).ok()?, answer)))
-}
-
-fn is(value: &FactValue, name: &FactName) -> bool {
-    value.as_code().is_some_and(|code| code.as_str() == name.as_str())
 }
 
 fn holds(kind: &FactType, value: &FactValue) -> bool {

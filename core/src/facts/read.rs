@@ -129,20 +129,20 @@ impl<'a> Reader<'a> {
             return Some(FactValue::None);
         }
         let text = value.as_str();
-        let mut expect = |found: Option<FactValue>, what| found.or_else(|| self.wrong(at, what));
+        let mut check = |found: Option<FactValue>, what| found.or_else(|| self.wrong(at, what));
         match kind {
-            FactType::Date => expect(date(value).map(FactValue::Date), "a date such as 2025-03-31"),
-            FactType::DateTime => expect(
+            FactType::Date => check(date(value).map(FactValue::Date), "a date such as 2025-03-31"),
+            FactType::DateTime => check(
                 text.and_then(london::parse).map(FactValue::DateTime),
                 "a date and time with zone such as 2025-03-31T13:00:00+01:00",
             ),
             FactType::Time => {
-                expect(text.and_then(time).map(FactValue::Time), "a time of day such as 13:45")
+                check(text.and_then(time).map(FactValue::Time), "a time of day such as 13:45")
             }
-            FactType::Month => expect(text.and_then(month).map(FactValue::Date), A_MONTH),
-            FactType::MonthEnd => expect(text.and_then(month_end).map(FactValue::Date), A_MONTH),
-            FactType::Boolean => expect(value.as_bool().map(FactValue::Boolean), "true or false"),
-            FactType::Integer => expect(value.as_i64().map(FactValue::Integer), "a whole number"),
+            FactType::Month => check(text.and_then(month).map(FactValue::Date), A_MONTH),
+            FactType::MonthEnd => check(text.and_then(month_end).map(FactValue::Date), A_MONTH),
+            FactType::Boolean => check(value.as_bool().map(FactValue::Boolean), "true or false"),
+            FactType::Integer => check(value.as_i64().map(FactValue::Integer), "a whole number"),
             FactType::Text => match text {
                 Some(text) => self.text(at, text),
                 None => self.wrong(at, "text"),

@@ -44,11 +44,10 @@ impl Count {
     }
 
     fn day_of(&self, entry: &FactValue) -> Option<NaiveDate> {
-        match (entry, &self.on) {
-            (FactValue::Record(members), Some(on)) => members.get(on).and_then(FactValue::as_date),
-            (FactValue::Record(members), None) => members.values().find_map(FactValue::as_date),
-            (other, _) => other.as_date(),
-        }
+        entry.as_date().or_else(|| match &self.on {
+            Some(on) => entry.member(on.as_str())?.as_date(),
+            None => entry.member_date(),
+        })
     }
 
     /// Whether the entry is marked as one that counts.

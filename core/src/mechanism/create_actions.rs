@@ -107,7 +107,6 @@ impl Works for CreateActions {
             entry.insert("responsible".into(), responsible.into());
             entry.insert("responsibleAssumed".into(), spec.responsible_assumed.into());
             entry.insert("dueOn".into(), day(due));
-
             let mut finding = context.labelled(rule, &spec.action, Effect::CreateAction);
             finding.responsible_role = spec.responsible.clone();
             finding.due_on = due;

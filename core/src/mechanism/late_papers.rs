@@ -68,14 +68,16 @@ impl Deadline {
 }
 
 impl LatePapers {
-    fn is_optional(&self, paper: Option<&Code>) -> bool {
+    /// Whether an entry of a list is about an optional paper.
+    fn is_optional(&self, entry: &FactValue) -> bool {
+        let paper = entry.as_code().or_else(|| entry.member_code("document"));
         paper.is_some_and(|paper| self.optional.contains(paper))
     }
 
     /// The facts under `received`, unless they are about an optional paper.
     fn received<'a>(&self, context: &Context<'a>) -> Vec<&'a FactValue> {
         let paper = self.paper.as_ref().and_then(|fact| context.code(fact));
-        if self.is_optional(paper) {
+        if paper.is_some_and(|paper| self.optional.contains(paper)) {
             return Vec::new();
         }
         self.received.iter().filter_map(|fact| context.facts().get(fact.as_str())).collect()
@@ -85,7 +87,7 @@ impl LatePapers {
     fn arrivals<'a>(&self, context: &Context<'a>) -> Vec<&'a FactValue> {
         let mut all: Vec<&FactValue> = match context.facts().get(self.papers.as_str()) {
             Some(FactValue::List(papers)) => {
-                papers.iter().filter(|paper| !self.is_optional(code_of(paper))).collect()
+                papers.iter().filter(|paper| !self.is_optional(paper)).collect()
             }
             Some(FactValue::Record(papers)) => {
                 let required = papers.iter().filter(|(name, _)| {
@@ -128,9 +130,7 @@ impl LatePapers {
             return true;
         }
         match self.missing.as_ref().and_then(|fact| context.facts().get(fact.as_str())) {
-            Some(FactValue::List(named)) => {
-                named.iter().any(|paper| !self.is_optional(code_of(paper)))
-            }
+            Some(FactValue::List(named)) => named.iter().any(|paper| !self.is_optional(paper)),
             Some(told) => told.is_yes(),
             None => papers.is_some() && self.lacks_required(context),
         }
@@ -140,11 +140,6 @@ impl LatePapers {
         let mut rules = self.required_by.iter().flat_map(|it| context.policy().rules_of(it));
         rules.any(|rule| !rule.missing(context).is_empty())
     }
-}
-
-/// The paper that an entry of a list is about.
-fn code_of(entry: &FactValue) -> Option<&Code> {
-    entry.as_code().or_else(|| entry.member_code("document"))
 }
 
 /// The entries of a list, or the single value.

@@ -201,11 +201,9 @@ impl Works for Seats {
             ("notCounted", codes(&not_counted)),
         ];
         answer.results.extend(results.map(|(name, value)| (name.to_owned(), value)));
-        let refuses = !reasons.is_empty()
-            && self.blocks.as_ref().is_some_and(|blocks| {
-                context.code(&blocks.fact).is_some_and(|code| !blocks.unless.contains(code))
-            });
-        let told = self.blocks.as_ref().and_then(|blocks| context.code(&blocks.fact));
+        let told = self.blocks.as_ref().and_then(|it| Some((context.code(&it.fact)?, &it.unless)));
+        let refuses =
+            !reasons.is_empty() && told.is_some_and(|(code, unless)| !unless.contains(code));
         if told.is_some() {
             answer.results.insert("accepted".into(), (!refuses).into());
         }

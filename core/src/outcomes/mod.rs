@@ -162,10 +162,8 @@ fn candidates(policy: &Policy, panel: Option<&Code>) -> Vec<Code> {
     codes
 }
 
-fn set(facts: &mut Facts, name: &str, code: &Code) {
-    if let Ok(name) = FactName::new(name) {
-        facts.insert(name, FactValue::Code(code.clone()));
-    }
+fn set(facts: &mut Facts, name: &'static str, code: &Code) {
+    facts.insert(FactName::known(name), FactValue::Code(code.clone()));
 }
 
 /// The rules that are put the question.

@@ -194,7 +194,7 @@ fn references(rule: &Rule, found: &mut Checker<'_>) {
     }
 }
 
-/// Checks that the clauses exist which entries other than rules cite.
+/// Checks the clauses that panels, forms, letters, trackers, reports, duties and posts cite.
 fn citations(found: &mut Checker<'_>) {
     let rulebook = found.rulebook;
     let mut check = |place: String, clauses: &[ClauseId]| {

@@ -44,6 +44,7 @@ fn collect(part: &impl Serialize, found: &mut BTreeSet<String>) {
     // A rulebook comes from JSON, so it can be written as JSON.
     if let Ok(value) = serde_json::to_value(part) {
         each_text(&value, &mut |text| {
+            // A code, or several such as `head_of_service|chair`. Sentences contain spaces and are skipped.
             if !text.contains(' ') {
                 found.extend(text.split('|').map(str::to_owned));
             }

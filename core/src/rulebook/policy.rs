@@ -124,7 +124,7 @@ impl Policy {
         super::matters::separate(&mut rulebook.rules);
         derived::resolve(&mut rulebook, &dictionary);
         dictionary.after_care = reads::after_care(&rulebook);
-        dictionary.want(reads::on_demand(&rulebook));
+        dictionary.wanted = reads::on_demand(&rulebook);
         let clauses: HashMap<ClauseId, usize> =
             rulebook.clauses.iter().map(|clause| clause.id.clone()).zip(0..).collect();
         let mut by_capability: BTreeMap<Capability, Vec<usize>> = BTreeMap::new();

@@ -111,7 +111,7 @@ pub(super) fn reads(fact: &str) -> bool {
 pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> (Facts, Quiet) {
     let derived = Facts::with_capacity(USUAL_FACTS);
     let mut input = Input { sent, as_of, derived, quiet: Quiet::default() };
-    if input.is_adult() {
+    if input.age() >= Some(ADULT_AGE.into()) {
         return (input.derived, input.quiet);
     }
     AS_SENT.iter().for_each(|name| input.copy(name));
@@ -266,10 +266,6 @@ impl Input<'_> {
             Known::None => self.set(name, FactValue::None),
             Known::Unknown => {}
         }
-    }
-
-    fn is_adult(&self) -> bool {
-        self.age() >= Some(ADULT_AGE.into())
     }
 
     pub(super) fn age(&self) -> Option<i64> {
