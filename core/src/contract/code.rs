@@ -85,10 +85,23 @@ pub fn is_favourable(dictionary: &Dictionary, outcome: &Code) -> bool {
 
 /// Whether a role, a paper, a form or a task is in the group `carers`. Siblings with the same carers share these.
 pub fn is_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
+    is_in_carers_group(vocabulary, code, |_| true)
+}
+
+/// Whether a type of request is in the group `carers`. A paper with the same code, such as `sgo_financial_assessment`,
+/// does not put it there.
+pub fn is_request_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
+    is_in_carers_group(vocabulary, code, |list| list == "request_types")
+}
+
+fn is_in_carers_group(vocabulary: &Vocabulary, code: &str, is_searched: fn(&Code) -> bool) -> bool {
     // A rulebook that only gives a shared code another label does not take it out of its group.
-    [vocabulary, &Vocabulary::shared()].iter().flat_map(|it| it.lists().values()).any(|list| {
-        list.codes.get(code).and_then(|it| it.group.as_ref()).is_some_and(|own| own == "carers")
-    })
+    [vocabulary, &Vocabulary::shared()]
+        .iter()
+        .flat_map(|it| it.lists())
+        .filter(|(name, _)| is_searched(name))
+        .filter_map(|(_, list)| list.codes.get(code)?.group.as_ref())
+        .any(|group| group == "carers")
 }
 
 fn is_in_group(dictionary: &Dictionary, outcome: &Code, group: &str) -> bool {

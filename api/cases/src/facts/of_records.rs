@@ -7,6 +7,7 @@ use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::care::{ADULT_AGE, Account, GROUPS, Teller, Told};
 use permanence_core::code::camel;
+use permanence_core::contract::code::is_request_about_carers;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{RecordKind, day};
 use permanence_core::scope::Scoped;
@@ -100,15 +101,11 @@ fn is_carer(sheet: &Sheet<'_>) -> bool {
     let bookings = child.records_of(RecordKind::Booking);
     let mut requests =
         bookings.filter_map(|it| it.record.text(&camel(fact::REQUEST_TYPE))).peekable();
-    let is_about_carer = |request: &str| {
-        let types = vocabulary.lists().get("request_types");
-        types.and_then(|it| it.codes.get(request)?.group.as_ref()).is_some_and(|it| it == "carers")
-    };
     child.events.is_empty()
         && child.listed.is_empty()
         && age.is_none_or(|age| age >= Some(ADULT_AGE))
         && requests.peek().is_some()
-        && requests.all(is_about_carer)
+        && requests.all(|request| is_request_about_carers(vocabulary, request))
 }
 
 fn request_of(named: &Named) -> Map<String, Value> {
