@@ -18,9 +18,6 @@ pub struct PdfFile {
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum PdfError {
-    /// Never returned: see [`PdfFile::unprintable`]. It remains for callers that name it.
-    #[error("the fonts do not have {0} of the characters")]
-    Characters(usize),
     #[error("the file could not be written: {0}")]
     Writing(String),
 }
