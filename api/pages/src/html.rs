@@ -2,6 +2,8 @@
 
 use std::fmt::Write as _;
 
+use strum::IntoEnumIterator as _;
+
 use super::direction::{is_direction_control, right_to_left};
 use super::model::{Bar, Block, Document, Run, Text};
 use super::timeline::{SpanKind, Timeline};
@@ -86,14 +88,9 @@ fn render(document: &Document, more_style: &str, data: &str) -> String {
 
 fn write_block(out: &mut String, block: &Block) {
     match block {
-        Block::Heading(level, text) => {
-            let tag = match level {
-                0 | 1 => "h1",
-                2 => "h2",
-                _ => "h3",
-            };
-            element(out, tag, text);
-        }
+        Block::Heading(0 | 1, text) => element(out, "h1", text),
+        Block::Heading(2, text) => element(out, "h2", text),
+        Block::Heading(_, text) => element(out, "h3", text),
         Block::Paragraph(text) => element(out, "p", text),
         Block::List { numbered, entries } => {
             let tag = if *numbered { "ol" } else { "ul" };
@@ -120,12 +117,9 @@ fn write_block(out: &mut String, block: &Block) {
         Block::Timeline(timeline) => {
             picture(out, timeline);
             out.push_str("<p class=\"key\">");
-            for (label, colour) in SpanKind::ALL.map(SpanKind::look) {
-                let _ = write!(
-                    out,
-                    "<span><i style=\"background:{}\"></i>{label}</span> ",
-                    hex(colour)
-                );
+            for (label, colour) in SpanKind::iter().map(SpanKind::look) {
+                let fill = hex::encode(colour);
+                let _ = write!(out, "<span><i style=\"background:#{fill}\"></i>{label}</span> ");
             }
             out.push_str("</p>");
         }
@@ -162,17 +156,14 @@ fn picture(out: &mut String, timeline: &Timeline) {
     escape(out, &timeline.text);
     out.push_str("</title>");
     for span in &timeline.spans {
-        let ([x, y, width, height], fill) = (span.area(160.0, 20.0), hex(span.kind.look().1));
+        let [x, y, width, height] = span.area(160.0, 20.0);
+        let fill = hex::encode(span.kind.look().1);
         let _ = write!(
             out,
-            "<rect x=\"{x:.1}\" y=\"{y:.0}\" width=\"{width:.1}\" height=\"{height:.0}\" fill=\"{fill}\"/>"
+            "<rect x=\"{x:.1}\" y=\"{y:.0}\" width=\"{width:.1}\" height=\"{height:.0}\" fill=\"#{fill}\"/>"
         );
     }
     out.push_str("</svg>");
-}
-
-fn hex([red, green, blue]: [u8; 3]) -> String {
-    format!("#{red:02x}{green:02x}{blue:02x}")
 }
 
 fn element(out: &mut String, tag: &str, text: &Text) {

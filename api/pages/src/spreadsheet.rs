@@ -57,10 +57,9 @@ pub fn is_formula(text: &str) -> bool {
 fn written(cell: &Cell) -> String {
     match cell {
         Cell::Text(text) if is_formula(text) => format!("'{text}"),
-        Cell::Text(text) => text.clone(),
+        Cell::Text(text) | Cell::Value(text) => text.clone(),
         Cell::Number(number) => number.to_string(),
         Cell::Day(day) => day.to_string(),
-        Cell::Value(value) => value.clone(),
         Cell::Empty => String::new(),
     }
 }

@@ -21,7 +21,7 @@ pub struct Span {
     pub to: u16,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::EnumIter)]
 #[serde(rename_all = "camelCase")]
 pub enum SpanKind {
     NotInCare,
@@ -35,17 +35,6 @@ pub enum SpanKind {
 }
 
 impl SpanKind {
-    pub(crate) const ALL: [Self; 8] = [
-        Self::NotInCare,
-        Self::InCare,
-        Self::Section20,
-        Self::Proceedings,
-        Self::CareOrder,
-        Self::PlacementOrder,
-        Self::Placement,
-        Self::PermanentHome,
-    ];
-
     /// Its name in the key, and its colour. The colours differ for colour-blind readers too.
     pub(crate) const fn look(self) -> (&'static str, [u8; 3]) {
         match self {

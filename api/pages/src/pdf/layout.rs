@@ -1,5 +1,7 @@
 //! Divides a document into pages.
 
+use strum::IntoEnumIterator as _;
+
 use super::super::model::{Bar, Block, Document, Text};
 use super::super::timeline::{SpanKind, Timeline};
 use super::lines::{self, Line, Piece};
@@ -298,9 +300,8 @@ impl Writer<'_> {
         }
         self.y += TIMELINE_HEIGHT + PADDING;
         let (node, mut x) = (self.node(None, Role::Paragraph), MARGIN);
-        let shown = SpanKind::ALL
-            .into_iter()
-            .filter(|kind| timeline.spans.iter().any(|it| it.kind == *kind));
+        let shown =
+            SpanKind::iter().filter(|kind| timeline.spans.iter().any(|it| it.kind == *kind));
         for (label, colour) in shown.map(SpanKind::look) {
             let label = self.label(label, SMALL);
             if x + SIZE + lines::width(&label) > MARGIN + USABLE {
@@ -333,14 +334,9 @@ impl Writer<'_> {
     }
 
     fn draw(&mut self, line: &[Piece], x: f32, y: f32, size: f32, node: usize) {
+        let baseline = y + size * 1.07;
         for piece in line {
-            self.mark(Mark::Text {
-                x,
-                baseline: y + size * 1.07,
-                size,
-                piece: piece.clone(),
-                node,
-            });
+            self.mark(Mark::Text { x, baseline, size, piece: piece.clone(), node });
         }
     }
 
