@@ -57,12 +57,9 @@ const PLAN: Column = ("Plan", |report, row| {
 });
 const REVIEW: Column = ("Last review", |_, row| of_stage(row, |it| it.last_review_on.into()));
 const PROGRESS: [Column; 5] = [STAGE, SINCE, IN_CARE, PLAN, REVIEW];
-const NEW: Column = ("New", |report, row| {
-    let is_new = report
-        .earlier
-        .as_ref()
-        .is_some_and(|it| !it.references.contains(&row.child.case.reference));
-    if is_new { text("New") } else { Cell::Empty }
+const NEW: Column = ("New", |report, row| match &report.earlier {
+    Some(earlier) if !earlier.references.contains(&row.child.case.reference) => text("New"),
+    _ => Cell::Empty,
 });
 
 pub(super) fn all(report: &Report) -> Vec<Sheet> {
@@ -120,14 +117,9 @@ fn of_stage(row: &Row<'_>, cell: impl Fn(&Progress) -> Cell) -> Cell {
 
 fn children(report: &Report, name: &'static str, rows: &[Row<'_>], columns: &[Column]) -> Sheet {
     let columns = || CHILD.iter().chain(columns);
-    Sheet {
-        name,
-        head: columns().map(|(heading, _)| *heading).collect(),
-        rows: rows
-            .iter()
-            .map(|row| columns().map(|(_, cell)| cell(report, row)).collect())
-            .collect(),
-    }
+    let cells = |row: &Row<'_>| columns().map(|(_, cell)| cell(report, row)).collect();
+    let head = columns().map(|(heading, _)| *heading).collect();
+    Sheet { name, head, rows: rows.iter().map(cells).collect() }
 }
 
 fn missing(report: &Report) -> Sheet {
@@ -140,23 +132,10 @@ fn missing(report: &Report) -> Sheet {
             text(&fact.name),
         ]
     };
-    Sheet {
-        name: "Missing data",
-        head: vec![
-            "What is missing",
-            "Children",
-            "What would settle it",
-            "Clauses not checked",
-            "Fact",
-        ],
-        rows: report
-            .lists
-            .missing
-            .iter()
-            .filter(|it| it.with_missing_data() > 0)
-            .map(row)
-            .collect(),
-    }
+    let head =
+        vec!["What is missing", "Children", "What would settle it", "Clauses not checked", "Fact"];
+    let facts = report.lists.missing.iter().filter(|it| it.with_missing_data() > 0);
+    Sheet { name: "Missing data", head, rows: facts.map(row).collect() }
 }
 
 fn missing_by_child(report: &Report) -> Sheet {

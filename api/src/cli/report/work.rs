@@ -8,6 +8,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use indicatif::ProgressBar;
+use itertools::Itertools as _;
 use permanence_core::care::CollectionYear;
 use permanence_drift::weekly::service::{WeeklyQuestion, weekly};
 use permanence_host::plugins::{Council, Councils, from_document};
@@ -118,15 +119,11 @@ fn council(options: &Options, config: &Config) -> Result<(Councils, Arc<Council>
     };
     let chosen = match &options.council {
         Some(code) => councils.get(code).ok_or("there is no such council"),
-        None => councils
-            .iter()
-            .next()
-            .filter(|_| councils.iter().len() == 1)
-            .ok_or("there are several rulebooks"),
+        None => councils.iter().exactly_one().map_err(|_| "there are several rulebooks"),
     };
     let council = chosen.map(Arc::clone).map_err(|why| {
-        let codes: Vec<&str> = councils.iter().map(|council| council.code().as_str()).collect();
-        format!("--council: {why}; choose one of: {}", codes.join(", "))
+        let codes = councils.iter().map(|council| council.code().as_str()).join(", ");
+        format!("--council: {why}; choose one of: {codes}")
     })?;
     Ok((councils, council))
 }

@@ -1,11 +1,12 @@
 //! `permanence rulebook check`: where each clause acts, and whether the examples and stories hold.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::io::{Write, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use clap::Args;
+use itertools::Itertools as _;
 use permanence_core::contract::{Acts, effects, fact, origin};
 use permanence_core::facts::FactType;
 use permanence_core::rulebook::{Clause, Policy, Rule, Step};
@@ -108,12 +109,12 @@ fn works_with_returns(policy: &Policy, clause: &Clause) -> bool {
 }
 
 fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<(), Failure> {
-    let acts: Vec<String> = effects(policy, &clause.id).iter().map(ToString::to_string).collect();
-    writeln!(out, "\n{}: {}\n  acts: {}", clause.id, clause.says.trim(), acts.join("; "))?;
+    let acts = effects(policy, &clause.id).iter().join("; ");
+    writeln!(out, "\n{}: {}\n  acts: {acts}", clause.id, clause.says.trim())?;
     let flags: BTreeSet<&str> =
         policy.rules_of(&clause.id).filter_map(Rule::flag).map(Code::as_str).collect();
     if !flags.is_empty() {
-        writeln!(out, "  finding: {}", Vec::from_iter(flags).join(", "))?;
+        writeln!(out, "  finding: {}", flags.iter().join(", "))?;
     }
     let mut facts = policy.facts_of(&clause.id);
     if facts.contains(Step::TRACKED_FROM) {
@@ -125,16 +126,13 @@ fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<()
         !is_technical(name)
             && policy.dictionary().get(name.as_str()).is_some_and(|it| it.kind != FactType::Answer)
     });
-    let (never, mut origins) = (never_known(policy, clause), BTreeMap::<String, Vec<&str>>::new());
-    for fact in &facts {
-        let origin = match never.contains(fact) {
-            true => "never known to this clause".to_owned(),
-            false => origin(policy, fact).to_string(),
-        };
-        origins.entry(origin).or_default().push(fact.as_str());
-    }
-    for (origin, names) in origins {
-        writeln!(out, "  {origin}: {}", names.join(", "))?;
+    let never = never_known(policy, clause);
+    let origins = facts.iter().into_group_map_by(|fact| match never.contains(*fact) {
+        true => "never known to this clause".to_owned(),
+        false => origin(policy, fact).to_string(),
+    });
+    for (origin, names) in origins.into_iter().sorted() {
+        writeln!(out, "  {origin}: {}", names.iter().join(", "))?;
     }
     Ok(())
 }
@@ -176,7 +174,7 @@ pub(super) fn prove(
         )?);
     }
     let council = from_document(&compiled.json).map_err(|problems| {
-        problems.iter().map(|problem| format!("{file}: {problem}")).collect::<Vec<_>>().join("\n")
+        problems.iter().map(|problem| format!("{file}: {problem}")).join("\n")
     })?;
     let council = Arc::new(council);
     let book = match &options.stories {
@@ -210,12 +208,7 @@ fn run_stories(book: Book, options: &Options, out: &mut impl Write) -> Result<us
     let failures: Vec<&str> =
         report.outcomes.iter().filter_map(|it| it.failure.as_deref()).collect();
     if !failures.is_empty() {
-        return Err(format!(
-            "{}\n{}",
-            counted(failures.len(), "failed story"),
-            failures.join("\n")
-        )
-        .into());
+        return Err(listed(&failures, "failed story"));
     }
     for (clause, standing) in report.standings.iter().filter(|_| lists_unproved) {
         if let Standing::NotProved { reason } = standing {

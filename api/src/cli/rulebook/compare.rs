@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use clap::Args;
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::care::CollectionYear;
 use permanence_drift::comparisons::service::{self, Side, Two};
@@ -137,10 +138,9 @@ fn in_files(
         let compared = service::draft(context, Vec::new(), &two, draft, options.edition.as_deref());
         let compared = compared.await.map_err(|error| match error {
             ServiceError::Invalid(faults) => {
-                let lines = faults.iter().map(|it| format!("{}: {}", it.pointer, it.message));
-                Failure::from(lines.collect::<Vec<_>>().join("\n"))
+                faults.iter().map(|it| format!("{}: {}", it.pointer, it.message)).join("\n").into()
             }
-            other => other.into(),
+            other => Failure::from(other),
         })?;
         Ok(serde_json::to_value(PolicyComparison::of_draft(&two, compared))?)
     };

@@ -4,6 +4,7 @@ mod check;
 pub mod compare;
 mod trial;
 
+use std::fmt::Display;
 use std::fs::{File, Permissions};
 use std::io::Write;
 use std::os::unix::fs::PermissionsExt;
@@ -11,9 +12,10 @@ use std::path::{Path, PathBuf};
 
 use chrono::NaiveDate;
 use clap::{Args, Subcommand};
+use itertools::Itertools as _;
 use permanence_core::{ClauseId, CouncilCode};
 use permanence_host::plugins::{Digest, FileKind, RULEBOOK_SUFFIX};
-use permanence_plugin::build::{self, Compiled, RulebookProblem};
+use permanence_plugin::build::{self, Compiled};
 use permanence_plugin::{RulebookOnly, page};
 use permanence_service::config::Config;
 use tempfile::NamedTempFile;
@@ -97,9 +99,8 @@ fn read(file: &Path) -> Result<Compiled, Failure> {
     build::read(file).map_err(|mistakes| listed(&mistakes, "mistake"))
 }
 
-fn listed(problems: &[RulebookProblem], what: &str) -> Failure {
-    let lines: Vec<String> = problems.iter().map(ToString::to_string).collect();
-    format!("{}\n{}", counted(lines.len(), what), lines.join("\n")).into()
+fn listed(problems: &[impl Display], what: &str) -> Failure {
+    format!("{}\n{}", counted(problems.len(), what), problems.iter().join("\n")).into()
 }
 
 fn counted(count: usize, noun: &str) -> String {

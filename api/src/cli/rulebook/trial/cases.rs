@@ -30,8 +30,6 @@ pub(super) enum Mode {
 pub(super) struct Cases<'a> {
     pub trial: &'a Trial<'a>,
     pub rules: Vec<&'a Rule>,
-    /// What is counted.
-    pub noun: &'static str,
     pub is_about_children: bool,
     /// Whether it is written with `due`, `requires` or `task`.
     pub is_short: bool,
@@ -46,14 +44,6 @@ impl<'a> Cases<'a> {
     pub fn new(trial: &'a Trial<'a>, clause: &'a Clause) -> Self {
         let policy = trial.policy;
         let rules: Vec<&Rule> = policy.rules_of(&clause.id).collect();
-        let noun = match clause.capability() {
-            Some(Capability::Sittings | Capability::Quorum) => "sittings",
-            Some(Capability::Booking | Capability::Paperwork | Capability::Routing) => "bookings",
-            Some(Capability::Decision | Capability::UrgentDecision | Capability::FollowUp) => {
-                "decisions"
-            }
-            _ => "children",
-        };
         let mut asked = rules.iter().flat_map(|it| it.also.clone()).chain(clause.capability());
         let is_about_children =
             asked.all(|it| matches!(it, Capability::Checkpoints | Capability::Exceptions));
@@ -73,31 +63,30 @@ impl<'a> Cases<'a> {
             .collect();
         let mut derived = policy.rulebook.derived.clone();
         derived.retain(|name, _| {
-            policy
-                .dictionary()
-                .derived_from(name.as_str())
-                .into_iter()
-                .flatten()
-                .all(|it| reads.contains(it))
+            let sources = policy.dictionary().derived_from(name.as_str()).unwrap_or_default();
+            sources.iter().all(|it| reads.contains(it))
         });
         let values = Values::new(policy, trial.as_of, &json!([rules, checklists, derived]));
-        Self {
-            trial,
-            rules,
-            noun,
-            is_about_children,
-            is_short,
-            clause,
-            panels,
-            never,
-            reads,
-            values,
+        Self { trial, rules, is_about_children, is_short, clause, panels, never, reads, values }
+    }
+
+    /// What is counted.
+    pub fn noun(&self) -> &'static str {
+        match self.clause.capability() {
+            Some(Capability::Sittings | Capability::Quorum) => "sittings",
+            Some(Capability::Booking | Capability::Paperwork | Capability::Routing) => "bookings",
+            Some(Capability::Decision | Capability::UrgentDecision | Capability::FollowUp) => {
+                "decisions"
+            }
+            _ => "children",
         }
     }
 
     /// What the clause needs and can never have.
     pub fn lack(&self) -> Option<String> {
-        if self.panels.is_empty() && matches!(self.noun, "bookings" | "decisions") && self.is_short
+        if self.panels.is_empty()
+            && matches!(self.noun(), "bookings" | "decisions")
+            && self.is_short
         {
             return Some("it never fires, because its panel is not under panels.".to_owned());
         }
@@ -105,7 +94,7 @@ impl<'a> Cases<'a> {
         (self.is_short && !never.is_empty()).then(|| {
             format!(
                 "it can never act on {never}, which the server does not have for {}. If the clause is about a booking or a decision, say so with about; for a child's hearing write {{ heard_at: PANEL }}.",
-                self.noun
+                self.noun()
             )
         })
     }
@@ -162,6 +151,7 @@ impl<'a> Cases<'a> {
     }
 
     fn question(&mut self, mut facts: Facts, drawn: &BTreeSet<FactName>, mode: Mode) -> Question {
+        let is_decided = self.noun() == "decisions";
         let values = &mut self.values;
         // A clause may name a day that is years ahead.
         let is_later = mode == Mode::Varied && values.random.u8(..4) == 0;
@@ -174,11 +164,9 @@ impl<'a> Cases<'a> {
             values.of(name).into_iter().for_each(|value| facts.insert(name.clone(), value));
         }
         if let Some(panel) = values.random.choice(&self.panels) {
-            facts = values
-                .add_item(facts, panel, &self.rules, self.noun == "decisions")
-                .only(&self.reads);
+            facts = values.add_item(facts, panel, &self.rules, is_decided).only(&self.reads);
             // What follows a decision is asked about again later.
-            if mode == Mode::Varied && self.noun == "decisions" && !self.is_short {
+            if mode == Mode::Varied && is_decided && !self.is_short {
                 values.as_of += TimeDelta::days(values.random.i64(0..100));
             }
         }

@@ -10,6 +10,7 @@ mod warnings;
 use std::collections::BTreeSet;
 
 use chrono::{Months, NaiveDate};
+use itertools::Itertools as _;
 use permanence_core::contract::{fact, never_supplied};
 use permanence_core::evaluator::{Survey, Verdict};
 use permanence_core::mechanism::Context;
@@ -47,15 +48,10 @@ type Results = [(Question, Verdict)];
 
 impl<'a> Trial<'a> {
     pub fn new(policy: &'a Policy) -> Result<Self, Failure> {
-        let a_year_on = policy
-            .rulebook
-            .edition
-            .effective_from
-            .and_then(|it| it.checked_add_months(Months::new(12)));
+        let first_day = policy.rulebook.edition.effective_from;
+        let a_year_on = first_day.and_then(|it| it.checked_add_months(Months::new(12)));
         let as_of = DAY.max(a_year_on).unwrap_or_default();
-        let children = (0..CHILDREN)
-            .map(|seed| lives::child(policy, as_of, seed))
-            .collect::<Result<_, _>>()?;
+        let children = (0..CHILDREN).map(|seed| lives::child(policy, as_of, seed)).try_collect()?;
         Ok(Self { policy, survey: Survey::new(policy), as_of, children })
     }
 
@@ -69,7 +65,7 @@ impl<'a> Trial<'a> {
             return Ok(tried);
         }
         let mut results = cases.round(Mode::Usual)?;
-        tried.lines.push(format!("of {CHILDREN} invented {}: {}", cases.noun, counts(&results)));
+        tried.lines.push(format!("of {CHILDREN} invented {}: {}", cases.noun(), counts(&results)));
         let (usual_example, unknown) = (example(&results, "for example"), always_unknown(&results));
         for _ in 0..MAX_ROUNDS {
             if fault(&cases, &results).is_none() {
@@ -147,17 +143,13 @@ fn counts(results: &Results) -> String {
 /// The facts of the first case in which the clause acts.
 fn example(results: &Results, start: &str) -> Option<String> {
     let first = |is: fn(&Verdict) -> bool| {
-        let mut acting = results.iter().filter(|(_, verdict)| is(verdict));
-        acting
-            .clone()
-            .find(|(it, _)| it.facts.list(fact::PRESENT).len() <= MAX_PEOPLE_SHOWN)
-            .or(acting.next())
+        let acting = results.iter().filter(|(_, verdict)| is(verdict));
+        acting.find_or_first(|(it, _)| it.facts.list(fact::PRESENT).len() <= MAX_PEOPLE_SHOWN)
     };
     let (question, verdict) = first(|it| it.fires).or(first(|it| it.has_task))?;
     let facts = question.facts.iter().filter(|(name, _)| !is_technical(name));
-    let facts: Vec<String> =
-        facts.map(|(name, value)| format!("{name}: {}", worded(value))).collect();
+    let facts = facts.map(|(name, value)| format!("{name}: {}", worded(value))).join("; ");
     let due = verdict.due_on.map(|day| format!(", due on {day},")).unwrap_or_default();
     let acts = if verdict.fires { "it fires" } else { "there is a task" };
-    Some(format!("{start}, on {} {acts}{due} with {}", question.as_of, facts.join("; ")))
+    Some(format!("{start}, on {} {acts}{due} with {facts}", question.as_of))
 }

@@ -2,6 +2,7 @@
 
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
 use fastrand::Rng;
+use itertools::Itertools as _;
 use permanence_core::contract::fact;
 use permanence_core::facts::{FactType, FactValue};
 use permanence_core::rulebook::Policy;
@@ -104,11 +105,8 @@ impl<'a> Values<'a> {
     /// The codes of a list that the rules name.
     pub fn named(&self, list: Option<&str>) -> Vec<Code> {
         let list = list.and_then(|name| self.policy.dictionary().vocabulary().lists().get(name));
-        self.words
-            .iter()
-            .filter(|word| list.is_none_or(|it| it.codes.contains_key(*word)))
-            .cloned()
-            .collect()
+        let is_in_list = |word: &&Code| list.is_none_or(|it| it.codes.contains_key(*word));
+        self.words.iter().filter(is_in_list).cloned().collect()
     }
 
     pub fn code(&mut self, list: Option<&str>) -> Option<Code> {
@@ -144,11 +142,11 @@ impl<'a> Values<'a> {
 pub(super) fn worded(value: &FactValue) -> String {
     match value {
         _ if !value.is_answered() => "none".to_owned(),
-        FactValue::List(entries) => entries.iter().map(worded).collect::<Vec<_>>().join(", "),
+        FactValue::List(entries) => entries.iter().map(worded).join(", "),
         FactValue::Record(members) => match members.get(fact::ROLE).or(members.get(fact::DOCUMENT))
         {
             Some(main) => worded(main),
-            None => members.values().map(worded).collect::<Vec<_>>().join(" "),
+            None => members.values().map(worded).join(" "),
         },
         _ => value.to_json().to_string().replace('"', ""),
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use itertools::Itertools as _;
 use permanence_core::FactName;
 use permanence_core::code::snake;
 use permanence_core::condition::Condition;
@@ -81,17 +82,14 @@ fn facts_of(condition: &Condition) -> String {
 }
 
 pub(super) fn names<'a>(facts: impl IntoIterator<Item = &'a FactName>) -> String {
-    facts.into_iter().map(FactName::as_str).collect::<Vec<_>>().join(" and ")
+    facts.into_iter().map(FactName::as_str).join(" and ")
 }
 
 /// A warning if the clause puts many children under missing data, and hardly any on the list.
 pub(super) fn mostly_unknown(cases: &Cases<'_>, results: &Results) -> Option<String> {
     let unknown = results.iter().filter(|(question, verdict)| {
-        let mut whens = cases
-            .rules
-            .iter()
-            .filter(|it| cases.is_short && it.flag().is_some())
-            .flat_map(|it| &it.when);
+        let flagging = cases.rules.iter().filter(|it| cases.is_short && it.flag().is_some());
+        let mut whens = flagging.flat_map(|it| &it.when);
         is_unknown(verdict) || whens.any(|when| cases.settled(when, question).is_none())
     });
     let (unknown, fired) = (unknown.count(), count(results, |it| it.fires));
@@ -116,7 +114,6 @@ pub(super) fn always_unknown(results: &Results) -> Option<String> {
 }
 
 fn missing(results: &Results) -> String {
-    let names: BTreeSet<String> =
-        results.iter().flat_map(|(_, it)| &it.missing).map(|it| snake(it)).collect();
-    Vec::from_iter(names).join(" or ")
+    let names = results.iter().flat_map(|(_, it)| &it.missing).map(|it| snake(it));
+    names.sorted().dedup().join(" or ")
 }
