@@ -210,18 +210,18 @@ impl Expansion<'_> {
     fn due_rule(&mut self, clause: &ShortClause, due: &Due, node: &Node) -> Option<Value> {
         let source = node.get("due").unwrap_or(node);
         let mut deadline = self.deadline(due, source)?;
-        let flag = clause.flag.clone().unwrap_or(deadline.flag);
-        let ends: Vec<Value> = self.ends(clause).into_iter().map(|it| json!(it)).collect();
+        let flag = clause.flag.clone().unwrap_or(deadline.met.flag);
+        let ends = self.ends(clause);
         let more = json!({ "flag": flag, "ends_when": (!ends.is_empty()).then(|| json!({ "any": ends })) });
         extend(&mut deadline.parameters, more);
         let mut rule =
-            self.finding_rule(clause, flag, clause.when.iter().map(|it| json!(it)).collect());
+            self.finding_rule(clause, Some(flag), clause.when.iter().map(|it| json!(it)).collect());
         let more = json!({
             "step": deadline.step,
             "settled_by": deadline.settled_by,
             "certain_when": deadline.certain_when,
-            "next_step": clause.next_step.clone().or(deadline.next_step),
-            "book_as": if clause.book_as.is_empty() { &deadline.book_as[..] } else { &clause.book_as[..] },
+            "next_step": clause.next_step.clone().or(deadline.met.next_step),
+            "book_as": if clause.book_as.is_empty() { &deadline.met.book_as[..] } else { &clause.book_as[..] },
             "rule": { "due_date": deadline.parameters },
         });
         extend(&mut rule, more);
@@ -257,10 +257,10 @@ impl Expansion<'_> {
     fn finding_rule(
         &mut self,
         clause: &ShortClause,
-        flag: impl Into<Option<Code>>,
+        flag: Option<Code>,
         when: Vec<Value>,
     ) -> Value {
-        self.new_codes.extend(flag.into().map(|flag| ("flags", flag)));
+        self.new_codes.extend(flag.map(|flag| ("flags", flag)));
         let mut rule = clause.rule(when);
         let more = json!({
             "also": if clause.about == Subject::Child { &["exceptions"][..] } else { &[] },
@@ -284,53 +284,33 @@ impl ShortClause {
             return Some((key, format!("{key} has no effect without due, requires or task.")));
         }
         let is_child = self.about == Subject::Child;
-        let all = [
+        let has_long_rules = !self.rules.is_empty();
+        let (key, text) = if self.when.is_some() && self.when == self.until {
+            ("until", "until is the same as when, so the clause never applies.")
+        } else if !has_rule && !has_long_rules && self.kind.is_none() && !self.examples.is_empty() {
+            ("examples", "a clause without a rule has no examples.")
+        } else if has_long_rules && self.topic.is_none() && !has_rule {
+            ("rules", "rules in the long form need the clause's topic, such as checkpoint.")
+        } else if self.clocks.is_some() && (self.effective_from.is_none() || self.clock().is_none())
+        {
             (
-                self.when.is_some() && self.when == self.until,
-                "until",
-                "until is the same as when, so the clause never applies.",
-            ),
-            (
-                !has_rule
-                    && self.rules.is_empty()
-                    && self.kind.is_none()
-                    && !self.examples.is_empty(),
-                "examples",
-                "a clause without a rule has no examples.",
-            ),
-            (
-                !self.rules.is_empty() && self.topic.is_none() && !has_rule,
-                "rules",
-                "rules in the long form need the clause's topic, such as checkpoint.",
-            ),
-            (
-                self.clocks.is_some() && (self.effective_from.is_none() || self.clock().is_none()),
                 "clocks",
                 "clocks needs effective_from, and a date under of or by. For a requirement, compare a date under when.",
-            ),
-            (
-                is_child && self.panel.is_some(),
-                "panel",
-                "panel needs about: booking or about: decision.",
-            ),
-            (
-                self.otherwise.is_some() && self.requires.is_none(),
-                "otherwise",
-                "otherwise needs requires.",
-            ),
-            (self.since.is_some() && self.requires.is_none(), "since", "since needs requires."),
-            (
-                is_child && self.otherwise == Some(Otherwise::Refuse),
-                "otherwise",
-                "only a booking or a decision can be refused: add about.",
-            ),
-            (
-                self.about == Subject::Decision && self.due.is_some(),
-                "due",
-                "what is due after a decision is a task.",
-            ),
-        ];
-        all.into_iter().find(|(is, ..)| *is).map(|(_, key, text)| (key, text.to_owned()))
+            )
+        } else if is_child && self.panel.is_some() {
+            ("panel", "panel needs about: booking or about: decision.")
+        } else if self.otherwise.is_some() && self.requires.is_none() {
+            ("otherwise", "otherwise needs requires.")
+        } else if self.since.is_some() && self.requires.is_none() {
+            ("since", "since needs requires.")
+        } else if is_child && self.otherwise == Some(Otherwise::Refuse) {
+            ("otherwise", "only a booking or a decision can be refused: add about.")
+        } else if self.about == Subject::Decision && self.due.is_some() {
+            ("due", "what is due after a decision is a task.")
+        } else {
+            return None;
+        };
+        Some((key, text.to_owned()))
     }
 
     /// A rule of this clause that applies if all of `when` hold.

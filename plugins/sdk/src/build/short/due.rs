@@ -3,11 +3,11 @@
 mod met;
 mod window;
 
+use permanence_core::FactName;
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::{Condition, Test};
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Step;
-use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use super::forms::{Either, Many};
 use super::{Expansion, england};
 use crate::build::yaml::Node;
-use met::Hearing;
+use met::{Hearing, Met};
 
 /// A deadline: `within` or `before` with `of`, or `by` alone. It is met by anything on or before its day, and is not moved
 /// for weekends or bank holidays.
@@ -61,12 +61,10 @@ enum NotRecorded {
 pub(super) struct Deadline {
     /// Those of the mechanism `due_date`.
     pub parameters: Value,
-    pub flag: Code,
     pub step: Option<Step>,
     pub certain_when: Option<Value>,
     pub settled_by: Vec<&'static str>,
-    pub next_step: Option<String>,
-    pub book_as: Vec<Code>,
+    pub met: Met,
 }
 
 pub(super) fn backwards(offset: Offset) -> Offset {
@@ -129,10 +127,8 @@ impl Expansion<'_> {
             certain_when: (due.if_not_recorded == NotRecorded::Overdue).then(|| {
                 json!({ "any": [{ "fact": "records_known_to", "absent": true }, { "fact": Step::TRACKED_FROM, "known": true }] })
             }),
-            flag: met.flag,
             step: is_step.then_some(step),
-            next_step: met.next_step,
-            book_as: met.book_as,
+        met,
         })
     }
 
@@ -160,8 +156,7 @@ impl Expansion<'_> {
                 "means": "For an imported child, the day from which the council records its own steps here.",
                 "first_of": [{ "when": imported, "fact": Step::TRACKED_FROM }],
             });
-            let node = |value: Value| Node::from_json(value, &source.at);
-            self.draft.define("derived", &node(json!(NAME)), &node(fact));
+            self.derive(NAME, fact, &source.at);
         }
         NAME
     }

@@ -55,17 +55,13 @@ impl Expansion<'_> {
             self.draft.report.warn(&from.at, text);
         }
         if let Some(of) = clock.get("before").and(clock.get("of"))
-            && self
-                .own_fact(of.word().unwrap_or_default())
-                .is_some_and(|it| it.get("type").is_some() && it.get("planned").is_none())
+            && let Some(date) = self.entered_fact(of.word().unwrap_or_default())
+            && date.get("planned").is_none()
         {
             let text = "a rule does not see this date until it has come, so nothing is due before it. Add planned: true to the fact.";
             self.draft.report.warn(&of.at, text);
         }
-        let is_entered = |date: &Node| {
-            self.own_fact(date.word().unwrap_or_default())
-                .is_some_and(|it| it.get("type").is_some())
-        };
+        let is_entered = |date: &Node| self.entered_fact(date.word().unwrap_or_default()).is_some();
         if let Some(met) =
             clock.get("met_by").filter(|it| it.word().is_none_or(|name| self.recurs(name)))
             && clock.get("before").and(clock.get("of")).or(clock.get("by")).is_some_and(is_entered)

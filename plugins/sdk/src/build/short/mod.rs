@@ -131,7 +131,14 @@ pub(super) fn editions(
             report.error(start, format!("its editions have more than {MAX_WORDS} words together."));
             return Vec::new();
         }
-        let mut expansion = Expansion::new(Draft::new(edition, report), &files, examples);
+        let mut expansion = Expansion {
+            draft: Draft::new(edition, report),
+            files: &files,
+            examples,
+            new_codes: Vec::new(),
+            new_facts: BTreeMap::new(),
+            of_panels: BTreeSet::new(),
+        };
         // The texts of a panel use the labels of the council's codes.
         let entries = files.iter().flat_map(Node::entries);
         let (codes, others): (Vec<_>, Vec<_>) =
@@ -170,18 +177,7 @@ struct Expansion<'a> {
     of_panels: BTreeSet<(ClauseId, String)>,
 }
 
-impl<'a> Expansion<'a> {
-    fn new(draft: Draft<'a>, files: &'a [Node], examples: &'a mut Vec<Example>) -> Self {
-        Self {
-            draft,
-            files,
-            examples,
-            new_codes: Vec::new(),
-            new_facts: BTreeMap::new(),
-            of_panels: BTreeSet::new(),
-        }
-    }
-
+impl Expansion<'_> {
     fn add(&mut self, key: &Node, content: &Node) {
         match key.word().unwrap_or_default() {
             "clauses" => {
@@ -196,11 +192,9 @@ impl<'a> Expansion<'a> {
             }
             "facts" => {
                 for (name, fact) in self.draft.report.entries("facts", content) {
-                    let is_typed = ["type", "aliases"].iter().any(|key| fact.get(key).is_some())
-                        || fact
-                            .entries()
-                            .iter()
-                            .all(|(key, _)| matches!(key.word(), Some("means" | "planned")));
+                    let mut keys = fact.entries().iter().map(|(key, _)| key.word());
+                    let is_typed = keys.clone().any(|key| matches!(key, Some("type" | "aliases")))
+                        || keys.all(|key| matches!(key, Some("means" | "planned")));
                     self.check_where(fact);
                     self.warn_of_tests(fact, false);
                     self.draft.define(if is_typed { "facts" } else { "derived" }, name, fact);
@@ -244,10 +238,8 @@ impl<'a> Expansion<'a> {
                 "{word} is not a shared code list.{hint} A new list needs a title and codes."
             );
             self.draft.report.error(&name.at, text);
-            return list
-                .entries()
-                .iter()
-                .for_each(|(code, _)| self.draft.report.excuse(Some(code)));
+            list.entries().iter().for_each(|(code, _)| self.draft.report.excuse(Some(code)));
+            return;
         };
         for ((_, label), (code, entry)) in list.entries().iter().zip(list.entries().iter().skip(1))
         {
@@ -275,6 +267,11 @@ impl<'a> Expansion<'a> {
     /// Adds an entry of the long form that follows from `source`.
     fn push(&mut self, list: &str, entry: Value, source: &Node) {
         self.draft.push(list, &Node::from_json(entry, &source.at), source);
+    }
+
+    /// Defines a derived fact that follows from this line.
+    fn derive(&mut self, name: &str, fact: Value, at: &At) {
+        self.draft.define("derived", &Node::from_json(name.into(), at), &Node::from_json(fact, at));
     }
 
     /// Defines a fact unless the rulebook does. Returns whether this is its first use.

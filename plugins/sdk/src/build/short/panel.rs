@@ -239,26 +239,20 @@ impl ShortPanel {
         if let Some((own, base)) = self.papers.to_members.zip(base.papers.to_members)
             && is_longer(base, own)
         {
-            laxer.push((
-                "to_members",
-                format!("to_members: {name} needs at least {}.", period(base)),
-            ));
+            let text = format!("to_members: {name} needs at least {}.", period(base));
+            laxer.push(("to_members", text));
         }
         let Some((own, base)) = self.recommends.as_ref().zip(base.recommends.as_ref()) else {
             return laxer;
         };
         if own.to != base.to {
-            laxer.push((
-                "recommends",
-                format!("recommends: under {name} the decision is that of the {}.", base.to),
-            ));
+            let text = format!("recommends: under {name} the decision is that of the {}.", base.to);
+            laxer.push(("recommends", text));
         }
         for ((key, own), (_, base)) in own.periods().into_iter().zip(base.periods()) {
             if let Some((_, base)) = own.zip(base).filter(|(own, base)| is_longer(*own, *base)) {
-                laxer.push((
-                    "recommends",
-                    format!("{key}: {name} allows at most {}.", period(base)),
-                ));
+                let text = format!("{key}: {name} allows at most {}.", period(base));
+                laxer.push(("recommends", text));
             }
         }
         laxer
@@ -281,22 +275,17 @@ impl<'a> Writer<'a, '_> {
     }
 
     fn clause_with(&mut self, part: Part, mut long: Value) -> String {
-        let start = self
-            .panel
-            .id
-            .clone()
-            .unwrap_or_else(|| self.code.as_str().replace('_', "-").to_uppercase());
         let none = Wording::default();
         let own = self.panel.clauses.get(&part).unwrap_or(&none);
-        let id = own
-            .id
-            .as_ref()
-            .map_or_else(|| format!("{start}-{}", part.word().to_uppercase()), ClauseId::to_string);
-        let at = own
-            .at
-            .as_ref()
-            .or(self.panel.at.as_ref())
-            .unwrap_or(&self.to.draft.rulebook.edition.title);
+        let id = match (&own.id, &self.panel.id) {
+            (Some(id), _) => id.to_string(),
+            (None, Some(start)) => format!("{start}-{}", part.word().to_uppercase()),
+            (None, None) => {
+                format!("{}-{}", self.code.as_str().replace('_', "-"), part.word()).to_uppercase()
+            }
+        };
+        let title = &self.to.draft.rulebook.edition.title;
+        let at = own.at.as_ref().or(self.panel.at.as_ref()).unwrap_or(title);
         extend(&mut long, json!({ "id": id, "at": at, "reading": own.reading }));
         own.says.iter().for_each(|says| extend(&mut long, json!({ "says": says })));
         self.written.push(part);

@@ -35,10 +35,8 @@ impl Values {
         {
             let Some(name) = report.read::<FactName>(key) else { continue };
             if is_taken(name.as_str(), files) {
-                report.error(
-                    &key.at,
-                    format!("{name} is also a fact or a code: give the value another name."),
-                );
+                let text = format!("{name} is also a fact or a code: give the value another name.");
+                report.error(&key.at, text);
                 continue;
             }
             let changes = changes(value, report);
@@ -147,20 +145,14 @@ impl InForce<'_> {
 fn changes(value: &Node, report: &mut Report) -> BTreeMap<Option<NaiveDate>, Node> {
     let mut changes = BTreeMap::new();
     for (day, content) in value.entries() {
-        match (day.word(), day.typed::<NaiveDate>()) {
-            (Some("initially"), _) => changes.insert(None, content.clone()),
-            (_, Ok(day)) => changes.insert(Some(day), content.clone()),
-            (word, Err(_)) => {
-                let word = word.unwrap_or_default();
-                report.error(
-                    &day.at,
-                    format!(
-                        "{word} is neither initially nor a day of the calendar, such as 2026-09-01."
-                    ),
-                );
-                changes.insert(None, content.clone())
-            }
-        };
+        let (word, first_day) = (day.word().unwrap_or_default(), day.typed::<NaiveDate>().ok());
+        if first_day.is_none() && word != "initially" {
+            let text = format!(
+                "{word} is neither initially nor a day of the calendar, such as 2026-09-01."
+            );
+            report.error(&day.at, text);
+        }
+        changes.insert(first_day, content.clone());
     }
     if value.entries().is_empty() {
         changes.insert(None, value.clone());

@@ -50,9 +50,7 @@ impl Expansion<'_> {
         let mut reads = read_by(clause.when.iter().chain(&clause.until).chain(&clause.requires));
         reads.extend(clause.due.as_ref().and_then(Due::anchor).cloned());
         reads.extend(clause.task.as_ref().and_then(|task| task.of.clone()));
-        let is_own = |fact: &FactName| {
-            self.own_fact(fact.as_str()).is_some_and(|it| it.get("type").is_some())
-        };
+        let is_own = |fact: &FactName| self.entered_fact(fact.as_str()).is_some();
         let goes_on = clause.after_care.unwrap_or_else(|| {
             clause.about != Subject::Child
                 || reads.iter().all(|it| is_own(it) || it == "age" || it == "date_of_birth")

@@ -7,7 +7,7 @@ use permanence_core::vocabulary::{Supplier, Vocabulary};
 use permanence_core::{Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{Due, Either, Expansion, Many, england};
 use crate::build::short::clause::extend;
@@ -32,7 +32,7 @@ pub(super) struct Hearing {
 }
 
 /// What follows from `met_by`.
-pub(super) struct Met {
+pub(in crate::build::short) struct Met {
     pub facts: Vec<String>,
     /// Whether one of them happens again and again, so that an earlier time was about something else.
     pub recurs: bool,
@@ -66,26 +66,10 @@ impl Expansion<'_> {
                     };
                     self.check_hearing(panel, kind == AGREED, types, source);
                     recurs = true;
-                    facts.push(self.hearings(
-                        kind,
-                        panel,
-                        types,
-                        due.earlier_counts == Some(true),
-                        source,
-                    ));
-                    let name = self
-                        .files
-                        .iter()
-                        .find_map(|it| it.get("panels")?.get(panel.as_str())?.get("name")?.word());
-                    let step = format!(
-                        "Book the child onto the {}.",
-                        name.unwrap_or(&panel.label().to_lowercase())
-                    );
-                    first = first.or(Some((
-                        format!("not_{kind}_at_{panel}"),
-                        Some(step),
-                        types.to_vec(),
-                    )));
+                    let is_ever = due.earlier_counts == Some(true);
+                    facts.push(self.hearings(kind, panel, types, is_ever, source));
+                    let flag = format!("not_{kind}_at_{panel}");
+                    first = first.or(Some((flag, Some(self.booking_step(panel)), types.to_vec())));
                 }
             }
         }
@@ -95,6 +79,13 @@ impl Expansion<'_> {
         };
         let flag = Code::new(flag.chars().take(MAX_NAME).collect::<String>()).ok()?;
         Some(Met { facts, recurs, flag, next_step, book_as })
+    }
+
+    /// The next step for a child whom this panel has not heard.
+    fn booking_step(&self, panel: &Code) -> String {
+        let mut files = self.files.iter();
+        let name = files.find_map(|it| it.get("panels")?.get(panel.as_str())?.get("name")?.word());
+        format!("Book the child onto the {}.", name.unwrap_or(&panel.label().to_lowercase()))
     }
 
     fn check_meets(&mut self, fact: &FactName, anchor: &FactName, source: &Node) {
@@ -118,6 +109,11 @@ impl Expansion<'_> {
         own.find_map(|facts| facts?.get(name))
     }
 
+    /// The rulebook's own entry for a fact that staff enter by hand.
+    pub(in crate::build::short) fn entered_fact(&self, name: &str) -> Option<&Node> {
+        self.own_fact(name).filter(|fact| fact.get("type").is_some())
+    }
+
     /// The type of a fact that is not derived.
     pub(in crate::build::short) fn type_of(&self, name: &str) -> Option<FactType> {
         match self.own_fact(name) {
@@ -135,14 +131,10 @@ impl Expansion<'_> {
             match self.own_fact(name).filter(|it| it.get("type").is_none()) {
                 _ if !seen.insert(name) => {}
                 Some(derived) => {
-                    let named = derived
-                        .all()
-                        .into_iter()
-                        .flat_map(|it| NAMING.map(|key| it.get(key)))
-                        .flatten();
-                    left.extend(
-                        named.flat_map(|it| it.items().iter().chain([it])).filter_map(Node::word),
-                    );
+                    let nodes = derived.all().into_iter();
+                    let named = nodes.flat_map(|it| NAMING.map(|key| it.get(key))).flatten();
+                    let names = named.flat_map(|it| it.items().iter().chain([it]));
+                    left.extend(names.filter_map(Node::word));
                 }
                 None => sources.extend(FactName::new(name).ok()),
             }
@@ -200,18 +192,11 @@ impl Expansion<'_> {
             "first_of": [{ "when": { "not": is_left_over }, "fact": fact }],
         });
         let start: String = fact.as_str().chars().take(MAX_NAME - 20).collect();
-        let names = (1..).map(|n| {
-            if n == 1 {
-                format!("{start}_in_this_care")
-            } else {
-                format!("{start}_in_this_care_{n}")
-            }
-        });
-        let mut names =
-            names.filter(|name| !self.draft.rulebook.derived.contains_key(name.as_str()));
-        let name = names.next().unwrap_or_default();
-        let node = |value: Value| Node::from_json(value, &source.at);
-        self.draft.define("derived", &node(json!(name)), &node(derived));
+        let numbered = (2..).map(|number| format!("{start}_in_this_care_{number}"));
+        let mut names = std::iter::once(format!("{start}_in_this_care")).chain(numbered);
+        let is_free = |name: &String| !self.draft.rulebook.derived.contains_key(name.as_str());
+        let name = names.find(is_free).unwrap_or_default();
+        self.derive(&name, derived, &source.at);
         name
     }
 
@@ -252,15 +237,10 @@ impl Expansion<'_> {
         let mut name = format!("{kind}_at_{panel}");
         let mut means =
             format!("The days on which the {} {kind} the case", panel.label().to_lowercase());
-        let mut only = json!({ "panel": panel, "outside_panel": false });
-        extend(
-            &mut only,
-            if kind == AGREED {
-                json!({ "favourable": true })
-            } else {
-                json!({ "postponed": false })
-            },
-        );
+        let mut only = match kind {
+            AGREED => json!({ "panel": panel, "outside_panel": false, "favourable": true }),
+            _ => json!({ "panel": panel, "outside_panel": false, "postponed": false }),
+        };
         if !types.is_empty() {
             let words: Vec<&str> = types.iter().map(Code::as_str).collect();
             name = format!("{name}_for_{}", words.join("_or_"));

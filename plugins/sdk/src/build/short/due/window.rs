@@ -3,7 +3,7 @@
 use permanence_core::FactName;
 use permanence_core::contract::fact;
 use permanence_core::facts::FactType;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{Due, Expansion, backwards};
 use crate::build::yaml::Node;
@@ -42,8 +42,7 @@ impl Expansion<'_> {
         };
         let name = format!("days_that_count_{}", self.draft.rulebook.derived.len() + 1);
         let days = json!({ "means": format!("The days of {met} that can meet a deadline."), "all": day, "of": met, "where": [only] });
-        let node = |value: Value| Node::from_json(value, &source.at);
-        self.draft.define("derived", &node(json!(name)), &node(days));
+        self.derive(&name, days, &source.at);
         name
     }
 
@@ -59,11 +58,8 @@ impl Expansion<'_> {
                 panel == same && (types.is_empty() || types.contains(own))
             }
             (Some((_, types)), None) if list == fact::PANEL_DECISIONS => {
-                types.is_empty()
-                    || derived
-                        .all()
-                        .iter()
-                        .any(|it| types.split("_or_").any(|one| it.word() == Some(one)))
+                let mut words = derived.all().into_iter().filter_map(Node::word);
+                types.is_empty() || words.any(|word| types.split("_or_").any(|one| one == word))
             }
             _ => met == list,
         }

@@ -80,10 +80,8 @@ impl Writer<'_, '_> {
     pub(super) fn urgent(&mut self) {
         let Some(Urgent { decided_by, ratified }) = &self.panel.urgent else { return };
         if !decided_by.is_empty() {
-            let says = format!(
-                "In an emergency only the {} may decide outside panel.",
-                self.words(decided_by.iter(), "or the")
-            );
+            let roles = self.words(decided_by.iter(), "or the");
+            let says = format!("In an emergency only the {roles} may decide outside panel.");
             let id = self.clause(Part::Urgent, "urgent_decision", says);
             self.rule("urgent", &id, only_by(decided_by));
         }
@@ -128,11 +126,8 @@ impl Writer<'_, '_> {
             self.rule("minutes", &id, task("distribution", "distribution_due_on"));
             let returns = json!({ "recipients": "recipients", "missing": "missing_recipients" });
             let recipients = json!({ "to": **to, "sent": "sent_to", "returns": returns });
-            self.rule(
-                "minutes",
-                &id,
-                json!({ "when": when, "rule": { "recipients": recipients } }),
-            );
+            let rule = json!({ "when": when, "rule": { "recipients": recipients } });
+            self.rule("minutes", &id, rule);
         }
     }
 
@@ -174,10 +169,8 @@ impl Writer<'_, '_> {
             clauses.push(id);
         }
         self.notices(to, orally, in_writing);
-        extend(
-            &mut self.long,
-            json!({ "recommends": { "to": [to], "within": within, "clauses": clauses } }),
-        );
+        let long = json!({ "to": [to], "within": within, "clauses": clauses });
+        extend(&mut self.long, json!({ "recommends": long }));
     }
 
     fn only_after_recommendation(&mut self, id: &str, to: &Code) {
@@ -211,11 +204,8 @@ impl Writer<'_, '_> {
         });
         let (words, actions): (Vec<String>, Vec<Value>) = notices.unzip();
         if !actions.is_empty() {
-            let id = self.clause(
-                Part::Notice,
-                "action",
-                format!("The decision is given {}.", words.join(", and ")),
-            );
+            let says = format!("The decision is given {}.", words.join(", and "));
+            let id = self.clause(Part::Notice, "action", says);
             let rule = json!({
                 "when": [{ "fact": "decided_by", "is": to }],
                 "creates": { "kind": "action" },

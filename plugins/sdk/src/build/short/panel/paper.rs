@@ -65,13 +65,10 @@ impl Writer<'_, '_> {
             "when": all_of(paper.when.iter().map(|it| json!(it)).chain(of_request).collect()),
             "met_when": is_detailed.then(|| json!({ "fact": self.count(paper), "at_least": 1 })),
         });
-        extend(
-            &mut item,
-            match codes.as_slice() {
-                [one] => json!({ "item": one }),
-                several => json!({ "any_of": several }),
-            },
-        );
+        match codes.as_slice() {
+            [one] => extend(&mut item, json!({ "item": one })),
+            several => extend(&mut item, json!({ "any_of": several })),
+        }
         item
     }
 
@@ -106,7 +103,7 @@ impl Writer<'_, '_> {
         let name = format!("papers_that_count_{}", self.to.draft.rulebook.derived.len() + 1);
         let means = format!("The papers that count as {}.", self.described(paper));
         let count = json!({ "means": means, "count": fact::DOCUMENTS, "where": only, "if_unknown": "ignore" });
-        self.to.draft.define("derived", &node(json!(name)), &node(count));
+        self.to.derive(&name, count, at);
         name
     }
 

@@ -88,10 +88,8 @@ impl Writer<'_, '_> {
             }
             (None, None) => None,
         };
-        extend(
-            &mut self.long,
-            json!({ "papers": due.as_ref().map_or(json!("not_said"), |(long, _)| long.clone()) }),
-        );
+        let long = due.as_ref().map_or(json!("not_said"), |(long, _)| long.clone());
+        extend(&mut self.long, json!({ "papers": long }));
         if let Some((long, when)) = due {
             self.deadline(&long, &when, checklist);
         }
@@ -125,12 +123,8 @@ impl Writer<'_, '_> {
                 let list = if paper.optional { &mut optional } else { &mut *own };
                 list.push(self.item(request, paper));
             }
-            let words = papers.iter().map(|paper| self.described(paper));
-            says.push(format!(
-                "Papers for {}: {}.",
-                self.words([request], "and"),
-                listed(words, "and")
-            ));
+            let words = listed(papers.iter().map(|paper| self.described(paper)), "and");
+            says.push(format!("Papers for {}: {words}.", self.words([request], "and")));
         }
         let id = self.clause(Part::Papers, "paperwork", says.join(" "));
         let lists = json!({ "required_by": { "fact": "request_type", "lists": required }, "optional": optional });

@@ -50,11 +50,8 @@ impl Writer<'_, '_> {
             self.to.draft.report.error(self.source("sessions").line_of(Some(code.as_str())), text);
         }
         let says = sessions.iter().map(|(code, it)| {
-            format!(
-                "The session \"{}\" hears {}.",
-                self.vocabulary.label(code),
-                self.words(it.hears.iter(), "and")
-            )
+            let requests = self.words(it.hears.iter(), "and");
+            format!("The session \"{}\" hears {requests}.", self.vocabulary.label(code))
         });
         let id = self.clause(Part::Sessions, "booking", says.collect::<Vec<_>>().join(" "));
         let long = sessions.iter().map(|(code, it)| {

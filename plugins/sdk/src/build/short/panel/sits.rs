@@ -103,11 +103,8 @@ impl Writer<'_, '_> {
             "flag_skipped": true,
             "returns": { "dates": "panel_dates", "skipped": "skipped_dates" },
         });
-        self.rule(
-            "sits",
-            id,
-            json!({ "severity": "information", "rule": { "sitting_calendar": calendar } }),
-        );
+        let rule = json!({ "severity": "information", "rule": { "sitting_calendar": calendar } });
+        self.rule("sits", id, rule);
         // A deferred item goes to the next sitting, even if that is not stored yet.
         let fact = json!({ "type": "date", "planned": true, "means": "The day of the sitting from which the item is deferred." });
         self.to.implied_fact("deferred_on", Node::from_json(fact, &self.node.at));
@@ -117,11 +114,9 @@ impl Writer<'_, '_> {
             "returns": { "target": "target_panel_on" },
         });
         let when = json!([{ "fact": "deferred_on", "known": true }]);
-        self.rule(
-            "sits",
-            id,
-            json!({ "also": ["booking"], "when": when, "rule": { "target_sitting": target } }),
-        );
+        let rule =
+            json!({ "also": ["booking"], "when": when, "rule": { "target_sitting": target } });
+        self.rule("sits", id, rule);
     }
 }
 
