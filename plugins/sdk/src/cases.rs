@@ -16,7 +16,7 @@
 //! `results` lists only the results to compare; the answer may contain others.
 //! `findings` lists the codes of all findings of the clause, in any order. Without it, findings are not compared.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use permanence_core::code::camel;
@@ -27,7 +27,7 @@ use permanence_core::{ClauseAnswer, ClauseId, CodedRules, EvaluationError, Facts
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::{CodedError, CouncilPlugin, joined};
+use crate::{CodedError, CouncilPlugin, joined, read_text};
 
 /// A worked case.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
@@ -83,9 +83,7 @@ impl Case {
         files.sort();
         let mut cases = Vec::new();
         for file in files {
-            let text = std::fs::read_to_string(&file)
-                .map_err(|error| format!("{}: {error}", file.display()))?;
-            let more: Vec<Self> = serde_saphyr::from_str(&text)
+            let more: Vec<Self> = serde_saphyr::from_str(&read_text(&file)?)
                 .map_err(|error| format!("{}: {error}", file.display()))?;
             cases.extend(more);
         }
@@ -101,8 +99,12 @@ impl Case {
     /// Whether the case expects a result other than null, or a finding.
     #[must_use]
     pub fn has_answer(&self) -> bool {
-        self.results.values().any(|result| !result.is_null())
-            || self.findings.as_ref().is_some_and(|findings| !findings.is_empty())
+        self.results.values().any(|result| !result.is_null()) || self.has_finding()
+    }
+
+    /// Whether the case expects a finding.
+    pub(crate) fn has_finding(&self) -> bool {
+        self.findings.as_ref().is_some_and(|findings| !findings.is_empty())
     }
 
     /// The differences between an answer and the expected one; empty if there are none.
@@ -240,15 +242,12 @@ pub fn run<P: CouncilPlugin>(
     P::new(policy).map_err(|error| error.to_string())?;
     let mut report = Vec::new();
     for case in cases {
-        match answer::<P>(policy, case) {
-            Ok(None) => {}
-            Ok(Some(answer)) => report.extend(
-                case.differences(&answer)
-                    .into_iter()
-                    .map(|difference| format!("{}: {difference}", case.title())),
-            ),
-            Err(error) => report.push(format!("{}: {error}", case.title())),
-        }
+        let problems = match answer::<P>(policy, case) {
+            Ok(None) => continue,
+            Ok(Some(answer)) => case.differences(&answer),
+            Err(error) => vec![error],
+        };
+        report.extend(problems.iter().map(|problem| format!("{}: {problem}", case.title())));
     }
     Ok(report)
 }
@@ -256,20 +255,9 @@ pub fn run<P: CouncilPlugin>(
 /// The clauses of kind `rule` for which no case expects a result or a finding.
 #[must_use]
 pub fn unproved(policy: &CouncilPolicy, cases: &[Case]) -> BTreeSet<ClauseId> {
-    let mut proofs: BTreeMap<&ClauseId, usize> = BTreeMap::new();
-    for case in cases {
-        let says = !case.results.is_empty()
-            || case.findings.as_ref().is_some_and(|findings| !findings.is_empty());
-        *proofs.entry(&case.clause).or_default() += usize::from(says);
-    }
-    policy
-        .editions()
-        .iter()
-        .flat_map(|edition| &edition.rulebook.clauses)
-        .filter(|clause| {
-            clause.kind == ClauseKind::Rule
-                && proofs.get(&clause.id).is_none_or(|count| *count == 0)
-        })
-        .map(|clause| clause.id.clone())
-        .collect()
+    let proofs = cases.iter().filter(|case| !case.results.is_empty() || case.has_finding());
+    let proved: BTreeSet<&ClauseId> = proofs.map(|case| &case.clause).collect();
+    let clauses = policy.editions().iter().flat_map(|edition| &edition.rulebook.clauses);
+    let rules = clauses.filter(|clause| clause.kind == ClauseKind::Rule);
+    rules.map(|clause| &clause.id).filter(|id| !proved.contains(id)).cloned().collect()
 }

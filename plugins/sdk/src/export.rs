@@ -218,7 +218,7 @@ fn forward_events_to(host: HostLog) {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         // In tests, a plugin is linked into the program and shares its `tracing`, which may already have a subscriber.
-        let _ = tracing::subscriber::set_global_default(Forward::new(host));
+        let _ = tracing::subscriber::set_global_default(Forward { log: host });
     });
 }
 

@@ -10,13 +10,7 @@ use tracing::{Event, Level, Metadata, Subscriber};
 
 /// Sends every event to the server as one line. Spans are not forwarded, because each call is one question.
 pub(crate) struct Forward {
-    log: HostLog,
-}
-
-impl Forward {
-    pub(crate) fn new(log: HostLog) -> Self {
-        Self { log }
-    }
+    pub log: HostLog,
 }
 
 impl Subscriber for Forward {

@@ -29,7 +29,12 @@ pub use permanence_plugin_abi as abi;
 
 include!(concat!(env!("OUT_DIR"), "/versions.rs"));
 
-/// Several errors as one message.
-fn joined(errors: &[impl ToString], separator: &str) -> String {
-    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(separator)
+/// Several things as one text.
+fn joined(parts: impl IntoIterator<Item: ToString>, separator: &str) -> String {
+    parts.into_iter().map(|part| part.to_string()).collect::<Vec<_>>().join(separator)
+}
+
+/// The text of a file. An error names the file.
+fn read_text(file: &std::path::Path) -> Result<String, String> {
+    std::fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))
 }

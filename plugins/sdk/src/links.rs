@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_core::facts::{Dictionary, FactType};
-use permanence_core::rulebook::{CouncilPolicy, Held, Policy};
+use permanence_core::rulebook::{CouncilPolicy, Held, Policy, Rulebook};
 use permanence_core::{ClauseId, Code};
 use serde_json::Value;
 
@@ -65,14 +65,10 @@ fn collect(value: &Value, into: &mut BTreeSet<String>) {
 /// Fields of forms and trackers that have the name of a fact but another type, with a message for each.
 #[must_use]
 pub fn misfits(policy: &Policy) -> Vec<String> {
-    let forms = policy
-        .rulebook
-        .forms
-        .iter()
-        .flat_map(|form| form.fields().map(|field| ("form", &form.code, field)));
-    let trackers = policy
-        .rulebook
-        .trackers
+    let Rulebook { forms, trackers, .. } = &policy.rulebook;
+    let forms =
+        forms.iter().flat_map(|form| form.fields().map(|field| ("form", &form.code, field)));
+    let trackers = trackers
         .iter()
         .flat_map(|tracker| tracker.fields().map(|field| ("tracker", &tracker.code, field)));
     forms
@@ -99,11 +95,10 @@ fn fits(schema: &Value, kind: &FactType, dictionary: &Dictionary) -> bool {
         FactType::OneOf(kinds) => kinds.iter().any(|kind| fits(schema, kind, dictionary)),
         FactType::Date => only("string") && format == Some("date"),
         FactType::DateTime => only("string") && format == Some("date-time"),
-        FactType::Month | FactType::MonthEnd | FactType::Time => only("string"),
+        FactType::Month | FactType::MonthEnd | FactType::Time | FactType::Text => only("string"),
         FactType::Tells(_) => false,
         FactType::Boolean => only("boolean"),
         FactType::Integer => only("integer"),
-        FactType::Text => only("string"),
         FactType::Code(list) => only("string") && codes_fit(schema, list.as_ref(), dictionary),
         FactType::List(of) => items.is_some_and(|items| fits(items, of, dictionary)),
         FactType::Entries { list, .. } => {
@@ -136,9 +131,9 @@ fn codes_fit(schema: &Value, list: Option<&Code>, dictionary: &Dictionary) -> bo
         return true;
     };
     match schema.get("enum").and_then(Value::as_array) {
-        Some(codes) => codes.iter().all(|code| {
-            code.as_str().is_some_and(|code| list.codes.keys().any(|own| own.as_str() == code))
-        }),
+        Some(codes) => {
+            codes.iter().all(|code| code.as_str().is_some_and(|code| list.codes.contains_key(code)))
+        }
         None => list.open,
     }
 }

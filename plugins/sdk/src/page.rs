@@ -5,7 +5,7 @@
 mod claims;
 mod words;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::Path;
 
@@ -17,8 +17,8 @@ use permanence_core::weekly::long_date;
 use permanence_core::{ClauseId, Code, Facts, Question};
 use serde_json::Value;
 
-use crate::CouncilPlugin;
 use crate::cases::{Case, InProcess};
+use crate::{CouncilPlugin, joined, read_text};
 
 /// Generates the page of the newest edition.
 pub fn write<P: CouncilPlugin>(policy: &CouncilPolicy, cases: &[Case]) -> Result<String, String> {
@@ -29,18 +29,10 @@ pub fn write<P: CouncilPlugin>(policy: &CouncilPolicy, cases: &[Case]) -> Result
     let mut page =
         Page { policy: edition, coded: &coded, cases, standings, titles, text: String::new() };
     page.head();
-    let mut topics: Vec<&Code> = Vec::new();
-    for clause in &edition.rulebook.clauses {
-        if !topics.contains(&&clause.topic) {
-            topics.push(&clause.topic);
-        }
-    }
-    for topic in topics {
+    for topic in distinct(edition.rulebook.clauses.iter().map(|clause| &clause.topic)) {
         page.line(&format!("## {}\n", topic.label()));
-        for clause in &edition.rulebook.clauses {
-            if clause.topic == *topic {
-                page.clause(clause)?;
-            }
+        for clause in edition.rulebook.clauses.iter().filter(|clause| clause.topic == *topic) {
+            page.clause(clause)?;
         }
     }
     Ok(format!("{}\n", page.text.trim_end()))
@@ -64,10 +56,7 @@ impl<P: CouncilPlugin> Page<'_, P> {
 
     fn head(&mut self) {
         let rulebook = &self.policy.rulebook;
-        let count = |kind: ClauseKind| {
-            let of_kind = rulebook.clauses.iter().filter(|clause| clause.kind == kind);
-            of_kind.count()
-        };
+        let count = |kind: ClauseKind| rulebook.clauses.iter().filter(|it| it.kind == kind).count();
         let head = format!(
             "# {}: what the software does for each clause\n\n\
              This page is generated from the council's rulebook. To change it, change the rulebook.\n\
@@ -93,12 +82,8 @@ impl<P: CouncilPlugin> Page<'_, P> {
         self.line(&proof);
         if !rulebook.silent.is_empty() {
             self.line("The policy does not cover the points below. The software records and flags them, and blocks nothing:\n");
-            let silent: Vec<String> = rulebook
-                .silent
-                .iter()
-                .map(|silence| format!("- {}", words::spaced(&silence.topic)))
-                .collect();
-            self.line(&format!("{}\n", silent.join("\n")));
+            let silent = rulebook.silent.iter().map(|it| format!("- {}", words::spaced(&it.topic)));
+            self.line(&format!("{}\n", joined(silent, "\n")));
         }
     }
 
@@ -113,13 +98,7 @@ impl<P: CouncilPlugin> Page<'_, P> {
             self.line("**Not covered**: the software has nothing for this clause.\n");
         }
         if clause.kind == ClauseKind::Rule {
-            let mut rules: Vec<String> = Vec::new();
-            for rule in self.policy.rules_of(&clause.id).map(|rule| self.rule(rule)) {
-                if !rules.contains(&rule) {
-                    rules.push(rule);
-                }
-            }
-            for rule in rules {
+            for rule in distinct(self.policy.rules_of(&clause.id).map(|rule| self.rule(rule))) {
                 self.line(&format!("{rule}\n"));
             }
             self.proof(clause);
@@ -176,8 +155,7 @@ impl<P: CouncilPlugin> Page<'_, P> {
     /// The first worked case of the clause that has a finding, or else its first one, with its actual answer.
     fn example(&mut self, clause: &Clause) -> Result<(), String> {
         let own = || self.cases.iter().filter(|case| case.clause == clause.id);
-        let speaks = |case: &&Case| case.findings.as_ref().is_some_and(|all| !all.is_empty());
-        let Some(case) = own().find(speaks).or_else(|| own().next()) else {
+        let Some(case) = own().find(|case| case.has_finding()).or_else(|| own().next()) else {
             return Ok(());
         };
         let answer = self.work_out(case)?;
@@ -254,6 +232,12 @@ impl<P: CouncilPlugin> Page<'_, P> {
     }
 }
 
+/// Each item once, in the order in which they first occur.
+fn distinct<T: Ord + Clone>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut seen = BTreeSet::new();
+    items.filter(|item| seen.insert(item.clone())).collect()
+}
+
 /// Whether to show a result in an example: absent results and those that repeat another one are left out.
 fn says_more(name: &str, value: &Value) -> bool {
     let repeats = ["due", "dueDate", "byClause"].contains(&name);
@@ -271,8 +255,7 @@ pub fn same(folder: &Path, written: &str) -> Result<(), String> {
     if std::env::var_os("PERMANENCE_WRITE_PAGES").is_some() {
         return std::fs::write(&file, written).map_err(|error| format!("{name}: {error}"));
     }
-    let committed = std::fs::read_to_string(&file).map_err(|error| format!("{name}: {error}"))?;
-    if committed == written {
+    if read_text(&file)? == written {
         Ok(())
     } else {
         Err(format!(

@@ -17,7 +17,7 @@ use serde_json::{Map, Value};
 
 use crate::cases::{self, Case, InProcess};
 use crate::register::{self, Register};
-use crate::{CouncilPlugin, gaps, joined, links, page, planted};
+use crate::{CouncilPlugin, gaps, joined, links, page, planted, read_text};
 
 /// The date of questions without facts; any date would do.
 const SOME_DAY: &str = "2026-11-22";
@@ -61,10 +61,7 @@ impl<P: CouncilPlugin> Proof<P> {
 
     /// The register, next to the rulebook.
     pub fn register(&self) -> Result<Register, String> {
-        let file = self.folder.join("register.csv");
-        let text = std::fs::read_to_string(&file)
-            .map_err(|error| format!("{}: {error}", file.display()))?;
-        register::read(&text)
+        register::read(&read_text(&self.folder.join("register.csv"))?)
     }
 
     /// The worked cases, next to the rulebook.
@@ -103,13 +100,13 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The worked cases whose answer is not the expected one.
     #[must_use]
     pub fn differing_cases(&self) -> Vec<String> {
-        sentences(self.cases().and_then(|cases| cases::run::<P>(&self.policy, &cases)))
+        problems_or_error(self.cases().and_then(|cases| cases::run::<P>(&self.policy, &cases)))
     }
 
     /// The clauses that give too certain an answer while a fact is missing; see [`gaps`].
     #[must_use]
     pub fn too_sure(&self) -> Vec<String> {
-        sentences(gaps::listed(&self.folder).and_then(|silent| {
+        problems_or_error(gaps::listed(&self.folder).and_then(|silent| {
             let cases = self.cases()?;
             gaps::too_sure::<P>(&self.policy, &cases, &silent)
         }))
@@ -118,7 +115,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The clauses of kind `rule` for which no worked case expects a result or a finding.
     #[must_use]
     pub fn unproved_rules(&self) -> Vec<String> {
-        sentences(self.cases().map(|cases| {
+        problems_or_error(self.cases().map(|cases| {
             let unproved = cases::unproved(&self.policy, &cases).into_iter();
             unproved.map(|clause| format!("no case tests {clause}")).collect()
         }))
@@ -127,7 +124,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The differences between rulebook and register, the clauses that are not covered, and those without text.
     #[must_use]
     pub fn unlike_the_register(&self) -> Vec<String> {
-        sentences(self.register().map(|register| {
+        problems_or_error(self.register().map(|register| {
             let of_edition = |edition| {
                 let mut wrong = register::differences(edition, &register);
                 let unmet = register::unmet(edition).into_iter();
@@ -144,7 +141,9 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The linked entries of rules that no worked case returns.
     #[must_use]
     pub fn entries_not_handed_out(&self) -> Vec<String> {
-        sentences(self.cases().and_then(|cases| links::not_handed_out::<P>(&self.policy, &cases)))
+        problems_or_error(
+            self.cases().and_then(|cases| links::not_handed_out::<P>(&self.policy, &cases)),
+        )
     }
 
     /// The fields of forms and trackers whose type does not fit their fact.
@@ -156,7 +155,9 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The faults that could be planted into the rulebook without being reported.
     #[must_use]
     pub fn uncaught_faults(&self) -> Vec<String> {
-        sentences(self.register().and_then(|register| planted::uncaught(&self.document, &register)))
+        problems_or_error(
+            self.register().and_then(|register| planted::uncaught(&self.document, &register)),
+        )
     }
 
     /// The names that belong to two facts.
@@ -208,7 +209,7 @@ impl<P: CouncilPlugin> Proof<P> {
             .cases()
             .and_then(|cases| page::write::<P>(&self.policy, &cases))
             .and_then(|written| page::same(&self.folder, &written));
-        sentences(page.map(|()| Vec::new()))
+        problems_or_error(page.map(|()| Vec::new()))
     }
 }
 
@@ -220,7 +221,7 @@ pub fn codes(answer: &Answer) -> Vec<&str> {
 }
 
 /// The problems that a check found, or the error that stopped it.
-fn sentences(problems: Result<Vec<String>, String>) -> Vec<String> {
+fn problems_or_error(problems: Result<Vec<String>, String>) -> Vec<String> {
     problems.unwrap_or_else(|error| vec![error])
 }
 
@@ -231,7 +232,7 @@ pub fn told<P: CouncilPlugin>(
     folder: &str,
     check: impl FnOnce(&Proof<P>) -> Vec<String>,
 ) -> Vec<String> {
-    sentences(Proof::new(rulebook, folder).map(|proof| check(&proof)))
+    problems_or_error(Proof::new(rulebook, folder).map(|proof| check(&proof)))
 }
 
 /// Generates the tests that every council has. A council's `tests/register.rs` needs this one line.

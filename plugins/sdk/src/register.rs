@@ -41,27 +41,20 @@ pub fn compare(rulebook: &Rulebook, register: &Register) -> Vec<String> {
         rulebook.clauses.iter().map(|clause| (clause.id.as_str(), clause)).collect();
     let mut differences = Vec::new();
     for (id, (topic, kind)) in register {
-        match clauses.get(id.as_str()) {
-            None => differences.push(format!("{id} is not in the rulebook")),
-            Some(clause) => {
-                if kind_name(clause.kind) != kind {
-                    differences.push(format!(
-                        "{id} is of kind {kind}, the rulebook has {}",
-                        kind_name(clause.kind)
-                    ));
-                }
-                if clause.topic.as_str() != topic {
-                    differences
-                        .push(format!("{id} is about {topic}, the rulebook has {}", clause.topic));
-                }
-            }
+        let Some(clause) = clauses.get(id.as_str()) else {
+            differences.push(format!("{id} is not in the rulebook"));
+            continue;
+        };
+        let own_kind = kind_name(clause.kind);
+        if own_kind != kind {
+            differences.push(format!("{id} is of kind {kind}, the rulebook has {own_kind}"));
+        }
+        if clause.topic.as_str() != topic {
+            differences.push(format!("{id} is about {topic}, the rulebook has {}", clause.topic));
         }
     }
-    for id in clauses.keys() {
-        if !register.contains_key(*id) {
-            differences.push(format!("{id} is not in the register"));
-        }
-    }
+    let unlisted = clauses.keys().filter(|id| !register.contains_key(**id));
+    differences.extend(unlisted.map(|id| format!("{id} is not in the register")));
     differences
 }
 

@@ -11,6 +11,7 @@ use schemars::generate::SchemaSettings;
 use serde_json::{Map, Value, json};
 
 use super::short::File;
+use crate::joined;
 pub use officer::reference;
 
 /// The JSON Schema of a rulebook file, for completion in an editor.
@@ -97,7 +98,7 @@ pub fn long_reference() -> String {
             Some(group) => format!("`{code}` ({group})"),
             None => format!("`{code}`"),
         });
-        let _ = writeln!(text, "| `{name}` | {} |", cell(&codes.collect::<Vec<_>>().join(", ")));
+        let _ = writeln!(text, "| `{name}` | {} |", cell(&joined(codes, ", ")));
     }
     text
 }
@@ -135,16 +136,11 @@ impl<'a> Page<'a> {
         if let Some(description) = schema.get("description").and_then(Value::as_str) {
             let _ = write!(self.text, "{}\n\n", cell(description));
         }
-        let rows: Vec<String> = match choices(schema) {
-            [] => self.keys(schema),
-            choices => choices.iter().flat_map(|choice| self.choice(choice)).collect(),
+        let (head, rows): (&str, String) = match choices(schema) {
+            [] => ("Key", self.keys(schema).concat()),
+            choices => ("One of", choices.iter().flat_map(|choice| self.choice(choice)).collect()),
         };
-        let head = if choices(schema).is_empty() { "Key" } else { "One of" };
-        let _ = write!(
-            self.text,
-            "| {head} | Takes | Meaning |\n| --- | --- | --- |\n{}\n",
-            rows.concat()
-        );
+        let _ = write!(self.text, "| {head} | Takes | Meaning |\n| --- | --- | --- |\n{rows}\n");
     }
 
     fn keys(&mut self, schema: &Value) -> Vec<String> {
@@ -188,27 +184,16 @@ impl<'a> Page<'a> {
             };
         }
         if let Some(keys) = properties(schema) {
-            return keys
-                .iter()
-                .map(|(key, entry)| format!("`{key}`: {}", self.takes(entry)))
-                .collect::<Vec<_>>()
-                .join("; ");
+            let keys = keys.iter().map(|(key, entry)| format!("`{key}`: {}", self.takes(entry)));
+            return joined(keys, "; ");
         }
         if let words @ [_, ..] = list(schema, "enum") {
-            return words
-                .iter()
-                .filter_map(Value::as_str)
-                .map(|word| format!("`{word}`"))
-                .collect::<Vec<_>>()
-                .join(", ");
+            let words = words.iter().filter_map(Value::as_str).map(|word| format!("`{word}`"));
+            return joined(words, ", ");
         }
         let kind =
             schema.get("type").and_then(|kind| kind.as_str().or_else(|| kind.get(0)?.as_str()));
-        let patterned = schema
-            .get("patternProperties")
-            .and_then(Value::as_object)
-            .and_then(|all| all.values().next());
-        match (kind, patterned.or(schema.get("additionalProperties"))) {
+        match (kind, each_member(schema)) {
             (Some("array"), _) => {
                 format!("list of {}", self.takes(schema.get("items").unwrap_or(&Value::Null)))
             }
@@ -268,6 +253,13 @@ fn properties(schema: &Value) -> Option<&Map<String, Value>> {
     schema.get("properties")?.as_object()
 }
 
+/// The schema of each member of an object whose keys are names.
+fn each_member(schema: &Value) -> Option<&Value> {
+    let patterned =
+        schema.get("patternProperties").and_then(|all| all.as_object()?.values().next());
+    patterned.or(schema.get("additionalProperties"))
+}
+
 fn list<'a>(schema: &'a Value, key: &str) -> &'a [Value] {
     schema.get(key).and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
@@ -282,7 +274,7 @@ fn choices(schema: &Value) -> &[Value] {
 fn type_of_fact(kind: &Value) -> String {
     let members = |members: &Value| {
         let names = members.as_object().into_iter().flatten().map(|(name, _)| format!("`{name}`"));
-        names.collect::<Vec<_>>().join(", ")
+        joined(names, ", ")
     };
     match kind.as_object().and_then(|it| it.iter().next()).map(|(key, inner)| (key.as_str(), inner))
     {
@@ -290,9 +282,7 @@ fn type_of_fact(kind: &Value) -> String {
         Some(("code", Value::String(list))) => format!("code of `{list}`"),
         Some(("code", _)) => "code".to_owned(),
         Some(("list", item)) => format!("list of {}", type_of_fact(item)),
-        Some(("one_of", Value::Array(kinds))) => {
-            kinds.iter().map(type_of_fact).collect::<Vec<_>>().join(" or ")
-        }
+        Some(("one_of", Value::Array(kinds))) => joined(kinds.iter().map(type_of_fact), " or "),
         Some(("record" | "tells", inner)) => format!("entries with {}", members(inner)),
         Some((_, inner)) => {
             let key = inner.get("key").and_then(Value::as_str).unwrap_or_default();

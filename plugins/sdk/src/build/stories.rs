@@ -53,8 +53,7 @@ pub(super) fn read(
 /// Whether a worked case has a flag or a block. A build cannot run coded rules, so each of their findings counts that
 /// is not an action.
 fn raises(policy: &CouncilPolicy, case: &Case) -> bool {
-    let expects = case.findings.as_ref().is_some_and(|findings| !findings.is_empty());
-    let Some(edition) = policy.on(case.as_of).filter(|_| expects) else { return false };
+    let Some(edition) = policy.on(case.as_of).filter(|_| case.has_finding()) else { return false };
     match answer(edition, case) {
         Ok(answer) => answer.findings.iter().any(|finding| needs_clearing(finding.effect)),
         Err(_) => {

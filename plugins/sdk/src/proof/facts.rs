@@ -1,17 +1,15 @@
 //! Checks on the facts of a council: names that clients use stay accepted, each fact has a description, and facts reported as
 //! unused do not change the answer.
 
-use std::fs;
-
 use permanence_core::Facts;
 use permanence_core::code::camel;
 use permanence_core::rulebook::{Clause, Policy};
 use permanence_core::unused;
 use serde_json::{Map, Value};
 
-use super::{Proof, sentences};
+use super::{Proof, problems_or_error};
 use crate::cases::{self, Case};
-use crate::{CouncilPlugin, joined};
+use crate::{CouncilPlugin, joined, read_text};
 
 impl<P: CouncilPlugin> Proof<P> {
     /// The names in `tests/accepted_names.txt` that no longer belong to their fact; empty if there is no such file.
@@ -19,7 +17,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// Entries have the form `fact=older,older` and are separated by spaces.
     #[must_use]
     pub fn lost_names(&self) -> Vec<String> {
-        sentences(self.test_file("accepted_names.txt").map(|text| {
+        problems_or_error(self.test_file("accepted_names.txt").map(|text| {
             let lines = text.lines().filter(|line| !line.starts_with('#'));
             let entries: Vec<&str> = lines.flat_map(str::split_whitespace).collect();
             self.editions().flat_map(|edition| lost(edition, &entries)).collect()
@@ -31,7 +29,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// Each line contains the facts of one question as JSON, in a form that clients use.
     #[must_use]
     pub fn refused_forms(&self) -> Vec<String> {
-        sentences(self.test_file("accepted_forms.jsonl").map(|text| {
+        problems_or_error(self.test_file("accepted_forms.jsonl").map(|text| {
             let of_edition = |edition| text.lines().filter_map(move |line| refused(edition, line));
             self.editions().flat_map(of_edition).collect()
         }))
@@ -40,10 +38,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The text of a file in the council's `tests`; empty if there is no such file.
     fn test_file(&self, name: &str) -> Result<String, String> {
         let file = self.folder.join("tests").join(name);
-        if !file.exists() {
-            return Ok(String::new());
-        }
-        fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))
+        if file.exists() { read_text(&file) } else { Ok(String::new()) }
     }
 
     /// The facts without a description.
@@ -57,7 +52,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The worked cases whose answer, or that of their capability, changes if the facts reported as unused are left out.
     #[must_use]
     pub fn unused_facts_that_matter(&self) -> Vec<String> {
-        sentences(self.cases().and_then(|all| {
+        problems_or_error(self.cases().and_then(|all| {
             let changed = all.iter().map(|case| self.changed_without_unused(case));
             changed.collect::<Result<Vec<_>, _>>().map(|changed| changed.concat())
         }))
@@ -102,7 +97,7 @@ impl<P: CouncilPlugin> Proof<P> {
     /// The clauses whose example has no answer, and those with a worked case with an answer but without an example.
     #[must_use]
     pub fn examples_without_answer(&self) -> Vec<String> {
-        sentences(self.cases().map(|cases| {
+        problems_or_error(self.cases().map(|cases| {
             let mut wrong = Vec::new();
             for edition in self.editions() {
                 let examples = &edition.rulebook.examples;

@@ -8,8 +8,9 @@ use permanence_core::contract::Origin;
 use permanence_core::vocabulary::Vocabulary;
 use serde_json::{Value, json};
 
-use super::{cell, choices, list, properties, type_of_fact, typed};
+use super::{cell, choices, each_member, list, properties, type_of_fact, typed};
 use crate::build::yaml::{Content, Node};
+use crate::joined;
 
 /// A longer example is cut after its first entry.
 const MAX_EXAMPLE: usize = 56;
@@ -50,7 +51,7 @@ pub fn reference() -> String {
             Some(group) if name == "outcomes" => format!("{code} ({group})"),
             _ => code.to_string(),
         });
-        let _ = writeln!(text, "\n`{name}`: {}", codes.collect::<Vec<_>>().join(", "));
+        let _ = writeln!(text, "\n`{name}`: {}", joined(codes, ", "));
     }
     text
 }
@@ -78,9 +79,7 @@ impl<'a> Used<'a> {
     fn note(&mut self, name: &'a str, schema: &'a Value, node: &'a Node) -> Vec<&'a str> {
         let mut found = Vec::new();
         for (name, form) in self.forms(name, schema) {
-            let patterned =
-                form.get("patternProperties").and_then(|all| all.as_object()?.values().next());
-            let each = patterned.or(form.get("additionalProperties"));
+            let each = each_member(form);
             let items = node.items().iter().filter_map(|it| Some((form.get("items")?, it)));
             let named = node.entries().iter().filter_map(|(_, it)| Some((each?, it)));
             found.extend(items.chain(named).flat_map(|(schema, it)| self.note(name, schema, it)));
@@ -151,10 +150,10 @@ fn on_one_line(node: &Node) -> String {
     match &node.content {
         Content::Word(_, word) => word.clone(),
         Content::List(items) => {
-            format!("[{}]", items.iter().map(on_one_line).collect::<Vec<_>>().join(", "))
+            format!("[{}]", joined(items.iter().map(on_one_line), ", "))
         }
         Content::Map(entries) => {
-            format!("{{ {} }}", entries.iter().map(pair).collect::<Vec<_>>().join(", "))
+            format!("{{ {} }}", joined(entries.iter().map(pair), ", "))
         }
     }
 }

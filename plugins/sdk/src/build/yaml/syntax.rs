@@ -17,11 +17,8 @@ pub(super) fn problem(file: &Path, source: &str, error: &serde_saphyr::Error) ->
     let cause = error.without_snippet().to_string().to_lowercase();
     let says = |words: &[&str]| words.iter().any(|word| cause.contains(word));
     if says(&["depth", "recursion", "nesting"]) {
-        return RulebookProblem::new(
-            file,
-            stopped,
-            format!("entries are nested more than {MAX_DEPTH} levels deep"),
-        );
+        let text = format!("entries are nested more than {MAX_DEPTH} levels deep");
+        return RulebookProblem::new(file, stopped, text);
     }
     if says(&["replay", "budget"]) {
         let text =

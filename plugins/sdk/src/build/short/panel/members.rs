@@ -5,6 +5,7 @@ use permanence_core::contract::code::PANEL_CHAIR;
 use serde_json::{Value, json};
 
 use super::{Part, Writer, extend};
+use crate::joined;
 
 impl Writer<'_, '_> {
     pub(super) fn members(&mut self) {
@@ -22,16 +23,11 @@ impl Writer<'_, '_> {
         if roles.is_empty() {
             return;
         }
-        let mut says = format!(
-            "{} has these members: {}.",
-            self.the_panel,
-            self.words(roles.iter().copied(), "and")
-        );
+        let members = self.words(roles.iter().copied(), "and");
+        let mut says = format!("{} has these members: {members}.", self.the_panel);
         if !panel.chair.is_empty() {
-            says = format!(
-                "{says} It is chaired by the {}.",
-                self.words(panel.chair.iter(), "or the")
-            );
+            let chairs = self.words(panel.chair.iter(), "or the");
+            says = format!("{says} It is chaired by the {chairs}.");
         }
         let held_in = json!([{ "posts": { "panel": self.code, "roles": roles } }]);
         let long =
@@ -52,11 +48,8 @@ impl Writer<'_, '_> {
             let is_it = json!({ "fact": "session", "is": code });
             others.push(json!({ "not": is_it }));
             let when = vec![is_it, json!({ "fact": "present", "recorded": true })];
-            chairs.push((
-                format!("The session \"{}\"", self.vocabulary.label(code)),
-                &*session.chair,
-                when,
-            ));
+            let subject = format!("The session \"{}\"", self.vocabulary.label(code));
+            chairs.push((subject, &*session.chair, when));
         }
         chairs.extend(
             (!panel.chair.is_empty()).then(|| (self.the_panel.clone(), &*panel.chair, others)),
@@ -69,28 +62,22 @@ impl Writer<'_, '_> {
             let is_there = json!({ "any": [{ "fact": "present", "has": roles }, { "fact": "present", "has": PANEL_CHAIR }] });
             let requires = json!({ "any": [{ "fact": "chair", "is": roles }, { "all": [is_unnamed, is_there] }] });
             let check = json!({ "must_be_recorded": { "requires": requires, "flag": "chair_not_as_policy" } });
-            self.rule(
-                "chair",
-                &id,
-                json!({ "also": ["decision"], "when": when, "message": says, "rule": check }),
-            );
+            let rule =
+                json!({ "also": ["decision"], "when": when, "message": says, "rule": check });
+            self.rule("chair", &id, rule);
         }
     }
 
     pub(super) fn chair(&mut self) {
-        let chair = match (self.panel.independent_chair, self.panel.chair.first()) {
-            (false, _) => None,
-            (true, None) => {
-                self.to.refuse(self.source("independent_chair"), "independent_chair needs chair.")
-            }
-            (true, chair) => chair,
+        if !self.panel.independent_chair {
+            return;
+        }
+        let Some(chair) = self.panel.chair.first() else {
+            let source = self.source("independent_chair");
+            return self.to.draft.report.error(&source.at, "independent_chair needs chair.");
         };
-        let Some(chair) = chair else { return };
-        let id = self.clause(
-            Part::Chair,
-            "chair",
-            format!("{} has an independent chair.", self.the_panel),
-        );
+        let says = format!("{} has an independent chair.", self.the_panel);
+        let id = self.clause(Part::Chair, "chair", says);
         let flag = "chair_not_independent";
         self.to.new_codes.extend(Code::new(flag).ok().map(|flag| ("flags", flag)));
         let quorum = json!({ "needs": [{ "of": [chair], "independent": true }], "flag": flag });
@@ -101,9 +88,8 @@ impl Writer<'_, '_> {
     pub(super) fn quorum(&mut self) {
         let needs = &*self.panel.quorum;
         if !needs.is_empty() {
-            let words: Vec<String> =
-                needs.iter().map(|need| need.words(&self.vocabulary)).collect();
-            let says = format!("{} decides only with {}.", self.the_panel, words.join("; "));
+            let words = joined(needs.iter().map(|need| need.words(&self.vocabulary)), "; ");
+            let says = format!("{} decides only with {words}.", self.the_panel);
             let id = self.clause(Part::Quorum, "quorum", says);
             self.rule("quorum", &id, json!({ "rule": { "quorum": { "needs": needs } } }));
         }
@@ -112,9 +98,8 @@ impl Writer<'_, '_> {
     pub(super) fn attendance(&mut self) {
         let needs = &*self.panel.should_attend;
         if !needs.is_empty() {
-            let words: Vec<String> =
-                needs.iter().map(|need| need.words(&self.vocabulary)).collect();
-            let says = format!("{} needs {}.", self.the_panel, words.join("; "));
+            let words = joined(needs.iter().map(|need| need.words(&self.vocabulary)), "; ");
+            let says = format!("{} needs {words}.", self.the_panel);
             let (id, flag) =
                 (self.clause(Part::Attendance, "quorum", says), "needed_member_missing");
             self.to.new_codes.extend(Code::new(flag).ok().map(|flag| ("flags", flag)));
