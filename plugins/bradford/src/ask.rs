@@ -1,14 +1,8 @@
 //! Helpers to read facts and roles of entries.
 
-use chrono::NaiveDate;
 use permanence_core::facts::FactValue;
 use permanence_plugin::Context;
-use permanence_plugin::reading::{day, member, text, value};
-
-/// The date of the first of these facts that has one.
-pub(crate) fn first_day(context: &Context<'_>, names: &[&str]) -> Option<NaiveDate> {
-    names.iter().find_map(|name| day(context, name))
-}
+use permanence_plugin::reading::{member, text, value};
 
 /// The code of a fact, or its text if it is written like a code.
 pub(crate) fn word<'a>(context: &Context<'a>, name: &str) -> Option<&'a str> {
@@ -20,11 +14,6 @@ pub(crate) fn yes(context: &Context<'_>, name: &str) -> bool {
     value(context, name).is_some_and(FactValue::is_yes)
 }
 
-/// Whether the answer is no.
-pub(crate) fn no(context: &Context<'_>, name: &str) -> bool {
-    value(context, name) == Some(&FactValue::Boolean(false))
-}
-
 /// Whether a fact is unknown, or known to be none.
 pub(crate) fn unknown(context: &Context<'_>, name: &str) -> bool {
     !value(context, name).is_some_and(FactValue::is_answered)
@@ -32,7 +21,12 @@ pub(crate) fn unknown(context: &Context<'_>, name: &str) -> bool {
 
 /// The role of an entry: the code itself, or the member `role`.
 pub(crate) fn role(entry: &FactValue) -> Option<&str> {
-    text(entry).or_else(|| member(entry, &["role"]).and_then(text))
+    text_or_member(entry, "role")
+}
+
+/// The text of an entry or, for a record, of this member.
+pub(crate) fn text_or_member<'a>(entry: &'a FactValue, name: &str) -> Option<&'a str> {
+    text(entry).or_else(|| member(entry, &[name]).and_then(text))
 }
 
 /// Whether the facts are those of a stored child: the server then says how far its sources reach.

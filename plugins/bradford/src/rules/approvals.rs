@@ -9,7 +9,7 @@ use permanence_plugin::answering::give;
 use permanence_plugin::reading::{member, text, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::ask::{papers, word, yes};
+use crate::ask::{papers, role, word, yes};
 
 const SERVICE_MANAGERS: [&str; 4] = [
     "service_manager",
@@ -27,11 +27,6 @@ fn given_by(entry: &FactValue, day: NaiveDate) -> bool {
     entry.member("approved_on").is_none_or(|on| on.as_date().is_some_and(|on| on <= day))
 }
 
-/// The role that gave an approval: the code itself, or the member that names it.
-fn approver(entry: &FactValue) -> Option<&str> {
-    text(entry).or_else(|| member(entry, &["role"]).and_then(text))
-}
-
 /// The roles in a list of approvals. Entries that were not approved, or only after the date, are left out.
 fn approvers(given: Option<&FactValue>, by: NaiveDate) -> Vec<&str> {
     match given {
@@ -39,20 +34,20 @@ fn approvers(given: Option<&FactValue>, by: NaiveDate) -> Vec<&str> {
             .iter()
             .filter(|entry| entry.member("approved") != Some(&FactValue::Boolean(false)))
             .filter(|entry| given_by(entry, by))
-            .filter_map(approver)
+            .filter_map(role)
             .collect(),
         _ => Vec::new(),
     }
 }
 
-fn missing(document: &str, approved_by: &[&str]) -> Vec<&'static str> {
+/// The approvals that any of the papers lacks. Each paper comes with the roles that approved it.
+fn missing(papers: &[(&str, Vec<&str>)]) -> Vec<&'static str> {
     let mut missing = Vec::new();
-    if !approved_by.contains(&"team_manager") {
+    if papers.iter().any(|(_, roles)| !roles.contains(&"team_manager")) {
         missing.push("team_manager");
     }
-    if needs_service_manager(document)
-        && !approved_by.iter().any(|role| SERVICE_MANAGERS.contains(role))
-    {
+    let mut needing = papers.iter().filter(|(document, _)| needs_service_manager(document));
+    if needing.any(|(_, roles)| !roles.iter().any(|role| SERVICE_MANAGERS.contains(role))) {
         missing.push("service_manager");
     }
     missing
@@ -79,25 +74,18 @@ pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
         _ => "",
     };
     let papers = papers(context, context.facts().list("documents").iter().collect());
-    let lacking: Vec<&str> = match word(context, "document") {
-        Some(document) => missing(document, &given),
-        None if papers.is_empty() => missing(of_request(), &given),
-        None => {
-            let all: Vec<&str> = papers
-                .iter()
-                .flat_map(|paper| {
-                    let document = member(paper, &["document"]).and_then(text).unwrap_or("");
-                    let mut roles = approvers(paper.member("approved_by"), context.as_of());
-                    roles.extend(&given);
-                    missing(document, &roles)
-                })
-                .collect();
-            ["team_manager", "service_manager"]
-                .into_iter()
-                .filter(|role| all.contains(role))
-                .collect()
-        }
+    let approvals: Vec<(&str, Vec<&str>)> = match word(context, "document") {
+        Some(document) => vec![(document, given)],
+        None if papers.is_empty() => vec![(of_request(), given)],
+        None => papers
+            .iter()
+            .map(|paper| {
+                let mut roles = approvers(paper.member("approved_by"), context.as_of());
+                roles.extend(&given);
+                (member(paper, &["document"]).and_then(text).unwrap_or(""), roles)
+            })
+            .collect(),
     };
-    give(&mut answer, "missing_approvals", lacking);
+    give(&mut answer, "missing_approvals", missing(&approvals));
     answer
 }

@@ -4,7 +4,7 @@
 
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::give;
-use permanence_plugin::reading::{member, named, text};
+use permanence_plugin::reading::{member, member_day, named, text};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
 
@@ -13,9 +13,7 @@ const NAMES: [&str; 4] = ["id", "action", "name", "description"];
 
 fn finished(context: &Context<'_>, action: &FactValue) -> bool {
     let says = action.member("done").is_some_and(FactValue::is_yes);
-    let dated = member(action, &["done_on"])
-        .and_then(FactValue::as_date)
-        .is_some_and(|day| day <= context.as_of());
+    let dated = member_day(action, &["done_on"]).is_some_and(|day| day <= context.as_of());
     let stated = member(action, &["status", "completed_or_updated"])
         .and_then(text)
         .map(str::to_lowercase)

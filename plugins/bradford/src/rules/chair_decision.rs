@@ -6,20 +6,17 @@
 use permanence_core::facts::FactValue;
 use permanence_core::{Effect, FactName};
 use permanence_plugin::answering::{give, labelled, raise};
-use permanence_plugin::reading::{entries, member, text, value};
+use permanence_plugin::reading::{entries, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
 
-use crate::ask::{role, unknown, word, yes};
+use crate::ask::{role, text_or_member, unknown, word, yes};
 
 const CHAIRS: [&str; 3] = ["head_of_service", "through_care_service_manager", "panel_chair"];
 
 fn dissents(view: &FactValue) -> bool {
     let is = |name: &str, answer: bool| view.member(name) == Some(&FactValue::Boolean(answer));
-    let says = match view {
-        FactValue::Record(_) => member(view, &["view"]).and_then(text),
-        single => text(single),
-    };
+    let says = text_or_member(view, "view");
     is("dissents", true)
         || is("agrees", false)
         || says.is_some_and(|view| {
@@ -75,55 +72,40 @@ fn consensus(context: &Context<'_>) -> Option<bool> {
 
 pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let json = |name: &str| value(context, name).map_or(Value::Null, FactValue::to_json);
+    let recorded = value(context, "outcome").map_or(Value::Null, FactValue::to_json);
     let agreed = consensus(context);
-    let chair_decided = match value(context, "chair_decision") {
-        Some(record @ FactValue::Record(_)) => member(record, &["outcome"]).and_then(text),
-        Some(single) => text(single),
-        None => None,
-    };
+    let chair_decided =
+        value(context, "chair_decision").and_then(|decision| text_or_member(decision, "outcome"));
     let chair = chair(context);
     let chair_may = chair.is_some_and(|role| CHAIRS.contains(&role));
     let heard = !unknown(context, "member_views") || yes(context, "dissenting_members");
     give(&mut answer, "chair", chair);
     give(&mut answer, "consensus", agreed);
     give(&mut answer, "error", Value::Null);
-    match agreed {
-        None => {
-            give(&mut answer, "accepted", Value::Null);
-            give(&mut answer, "decided_by", Value::Null);
-            give(&mut answer, "outcome", json("outcome"));
-        }
-        Some(true) => {
-            give(&mut answer, "accepted", true);
-            give(&mut answer, "decided_by", "panel");
-            let outcome = match (json("outcome"), chair_decided) {
-                (Value::Null, Some(same)) => same.into(),
-                (outcome, _) => outcome,
-            };
-            give(&mut answer, "outcome", outcome);
-        }
+    let (accepted, decided_by, outcome) = match agreed {
+        None => (None, None, recorded),
+        Some(true) if recorded.is_null() => (Some(true), Some("panel"), chair_decided.into()),
+        Some(true) => (Some(true), Some("panel"), recorded),
         Some(false) if chair_may && heard && chair_decided.is_some() => {
-            give(&mut answer, "accepted", true);
-            give(&mut answer, "decided_by", "panel_chair");
-            give(&mut answer, "outcome", chair_decided);
+            (Some(true), Some("panel_chair"), chair_decided.into())
         }
-        Some(false) => {
-            give(&mut answer, "accepted", false);
-            give(&mut answer, "decided_by", Value::Null);
-            give(&mut answer, "outcome", Value::Null);
-            give(&mut answer, "error", "chair_decision_required");
-            let refusal = labelled(context, rule, "chair_decision_required", Effect::Block);
-            // The chair's decision is recorded, but nothing says who was in the chair.
-            let chairless = ["chair", "present"].iter().all(|name| context.facts().is_absent(name));
-            if let Some(finding) = raise(&mut answer, refusal)
-                && heard
-                && chair_decided.is_some()
-                && chairless
-                && let Ok(name) = FactName::new("chair")
-            {
-                context.unsettled(finding, &[name]);
-            }
+        Some(false) => (Some(false), None, Value::Null),
+    };
+    give(&mut answer, "accepted", accepted);
+    give(&mut answer, "decided_by", decided_by);
+    give(&mut answer, "outcome", outcome);
+    if accepted == Some(false) {
+        give(&mut answer, "error", "chair_decision_required");
+        let refusal = labelled(context, rule, "chair_decision_required", Effect::Block);
+        // The chair's decision is recorded, but nothing says who was in the chair.
+        let chairless = ["chair", "present"].iter().all(|name| context.facts().is_absent(name));
+        if let Some(finding) = raise(&mut answer, refusal)
+            && heard
+            && chair_decided.is_some()
+            && chairless
+            && let Ok(name) = FactName::new("chair")
+        {
+            context.unsettled(finding, &[name]);
         }
     }
     answer

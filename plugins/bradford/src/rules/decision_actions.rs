@@ -6,12 +6,12 @@
 use permanence_core::facts::FactValue;
 use permanence_core::{Code, Effect};
 use permanence_plugin::answering::give;
-use permanence_plugin::reading::{member, text, value};
+use permanence_plugin::reading::{member, member_day, text, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
 
-const REPORTED: [(&str, &str); 2] =
-    [("reported_to", "service_manager"), ("reported_at", "performance_meeting")];
+const REPORTED_TO: &str = "service_manager";
+const REPORTED_AT: &str = "performance_meeting";
 
 /// The person who carries out an action, if it names one.
 fn assignee(action: &FactValue) -> Option<&FactValue> {
@@ -21,36 +21,30 @@ fn assignee(action: &FactValue) -> Option<&FactValue> {
 pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     let actions = context.facts().list("actions");
-    let of_one = || match actions {
-        [one] => assignee(one),
-        _ => None,
+    let assigned = match actions {
+        [one] => value(context, "assigned_to").or(assignee(one)),
+        _ => value(context, "assigned_to"),
     };
-    let assigned =
-        value(context, "assigned_to").or_else(of_one).map_or(Value::Null, FactValue::to_json);
     give(&mut answer, "responsible", "team_manager");
-    give(&mut answer, "assigned_to", assigned);
-    for (name, whom) in REPORTED {
-        give(&mut answer, name, whom);
-    }
+    give(&mut answer, "assigned_to", assigned.map(FactValue::to_json));
+    give(&mut answer, "reported_to", REPORTED_TO);
+    give(&mut answer, "reported_at", REPORTED_AT);
     for action in actions {
-        let named = match action {
-            FactValue::Record(_) => member(action, &["action", "name"]),
-            other => Some(other),
-        };
+        let named = member(action, &["action", "name"]).unwrap_or(action);
         // If the action is free text, the text becomes its description.
-        let words = named.and_then(text).unwrap_or_default();
+        let words = text(named).unwrap_or_default();
         let Ok(code) = Code::new(words).or_else(|_| Code::new("follow_up_action")) else {
             continue;
         };
         let mut finding =
             context.finding(rule, &code, Effect::CreateAction, |label| format!("{label}."));
-        finding.due_on = member(action, &["target_date"]).and_then(FactValue::as_date);
+        finding.due_on = member_day(action, &["target_date"]);
         let to = assignee(action).map(FactValue::to_json);
         let evidence = &mut finding.evidence;
         evidence.insert("description".into(), words.into());
         evidence.insert("assignedTo".into(), to.unwrap_or(Value::Null));
-        evidence.insert("reportedTo".into(), "service_manager".into());
-        evidence.insert("reportedAt".into(), "performance_meeting".into());
+        evidence.insert("reportedTo".into(), REPORTED_TO.into());
+        evidence.insert("reportedAt".into(), REPORTED_AT.into());
         answer.findings.push(finding);
     }
     answer

@@ -4,10 +4,11 @@
 //! No advice, or the lawyer's statement that none was needed: nothing to confirm.
 
 use permanence_plugin::answering::{flag, give, overdue, raise};
+use permanence_plugin::reading::day;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
 use super::legal_advice::{Mode, recorded};
-use crate::ask::{first_day, no, word, yes};
+use crate::ask::{word, yes};
 
 fn confirmed(context: &Context<'_>) -> bool {
     let facts = context.facts();
@@ -25,19 +26,19 @@ fn confirmed(context: &Context<'_>) -> bool {
 
 pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let given = !no(context, "legal_advice_given")
+    let given = context.facts().boolean("legal_advice_given") != Some(false)
         && recorded(context).iter().any(|advice| advice.mode != Mode::NotRequired);
-    let day = first_day(context, &["panel_date", "given_on", "legal_advice_given"]);
+    let day =
+        ["panel_date", "given_on", "legal_advice_given"].iter().find_map(|name| day(context, name));
     let passed = day.is_none_or(|day| context.as_of() > day);
     let by_task = context.facts().date("advice_confirmed_by_task_on");
     let open = given && passed && !confirmed(context) && by_task.is_none_or(|on| Some(on) < day);
     give(&mut answer, "legal_advice_unconfirmed", open);
-    if open {
-        let raised = raise(&mut answer, flag(context, rule, "legal_advice_unconfirmed"));
-        if let Some(finding) = raised {
-            finding.since = day;
-            overdue(finding, day);
-        }
+    if open
+        && let Some(finding) = raise(&mut answer, flag(context, rule, "legal_advice_unconfirmed"))
+    {
+        finding.since = day;
+        overdue(finding, day);
     }
     answer
 }

@@ -8,7 +8,7 @@ use permanence_core::calendar::Offset;
 use permanence_core::facts::FactValue;
 use permanence_core::{Certainty, FactName};
 use permanence_plugin::answering::{flag, give, raise};
-use permanence_plugin::reading::{day, entries, integer, member, period, value};
+use permanence_plugin::reading::{day, entries, integer, member, member_day, period, value};
 use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
 
 use crate::ask::yes;
@@ -21,7 +21,7 @@ struct Review {
     /// Its date. If it is unknown, a plan that exists on the `as_of` date is enough.
     on: Option<NaiveDate>,
     /// Whether the review's own record says that there was a plan.
-    says: Option<bool>,
+    had_plan: Option<bool>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,9 +34,7 @@ enum Status {
 
 /// The listed reviews that were held by the `as_of` date, each with its recorded number or else its position.
 fn listed(context: &Context<'_>) -> Vec<Review> {
-    let day_of = |entry: &FactValue| {
-        entry.as_date().or_else(|| member(entry, &["review_on"]).and_then(FactValue::as_date))
-    };
+    let day_of = |entry: &FactValue| entry.as_date().or_else(|| member_day(entry, &["review_on"]));
     let mut reviews: Vec<(Option<NaiveDate>, &FactValue)> = entries(context, "reviews")
         .into_iter()
         .map(|entry| (day_of(entry), entry))
@@ -49,16 +47,11 @@ fn listed(context: &Context<'_>) -> Vec<Review> {
         .map(|((on, entry), place)| Review {
             number: member(entry, &["review_number"]).and_then(integer).or(Some(place)),
             on,
-            says: member(entry, &["has_permanence_plan"])
-                .and_then(|has_plan| match has_plan {
-                    FactValue::Boolean(has_plan) => Some(*has_plan),
-                    _ => None,
-                })
-                .or_else(|| {
-                    let plan =
-                        member(entry, &["permanence_plan_on"]).and_then(FactValue::as_date)?;
-                    Some(on.is_none_or(|on| plan <= on))
-                }),
+            had_plan: match entry.member("has_permanence_plan") {
+                Some(FactValue::Boolean(has_plan)) => Some(*has_plan),
+                _ => member_day(entry, &["permanence_plan_on"])
+                    .map(|plan| on.is_none_or(|on| plan <= on)),
+            },
         })
         .collect()
 }
@@ -82,7 +75,7 @@ fn status(context: &Context<'_>) -> Status {
     let review = judged(context).unwrap_or_default();
     let plan = day(context, "permanence_plan_on");
     let in_time = plan.is_some_and(|plan| review.on.is_none_or(|on| plan <= on));
-    let presented = yes(context, "has_permanence_plan") || review.says.unwrap_or(in_time);
+    let presented = yes(context, "has_permanence_plan") || review.had_plan.unwrap_or(in_time);
     match review.number {
         _ if presented => Status::Presented,
         Some(number) if number >= 2 => Status::MissingAtSecond,
@@ -102,7 +95,7 @@ fn missing_from(context: &Context<'_>, within: Offset) -> Option<NaiveDate> {
 
 /// Raises a flag. It is certain if the record of a review says that there was no plan.
 fn no_plan(answer: &mut ClauseAnswer, context: &Context<'_>, rule: &Rule, code: &str) {
-    let no_plan_recorded = judged(context).is_some_and(|review| review.says == Some(false));
+    let no_plan_recorded = judged(context).is_some_and(|review| review.had_plan == Some(false));
     let Some(finding) = raise(answer, flag(context, rule, code)) else {
         return;
     };
