@@ -2,7 +2,6 @@
 
 mod papers;
 mod period;
-mod refusal;
 mod rules;
 
 use permanence_plugin::{

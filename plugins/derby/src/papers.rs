@@ -58,22 +58,13 @@ pub(crate) fn required_for(context: &Context<'_>, kind: &str) -> Vec<Code> {
 }
 
 /// Whether the question has information on individual papers: a list of papers, or a required paper as a fact of its own.
-pub(crate) fn are_told(context: &Context<'_>) -> bool {
+pub(crate) fn has_details(context: &Context<'_>) -> bool {
     let facts = context.facts();
-    if !facts.is_absent("documents") || !facts.is_absent("missing_documents") {
-        return true;
-    }
-    let Ok(clause) = ClauseId::new(REQUIRED) else {
-        return false;
+    let is_given = |name: &str| !facts.is_absent(name);
+    let has_paper = |kind: &Code| {
+        required_for(context, kind.as_str()).iter().any(|paper| is_given(paper.as_str()))
     };
-    let kind = facts.code("request_type");
-    context
-        .policy()
-        .rules_of(&clause)
-        .filter_map(|rule| match &rule.rule {
-            Mechanism::Checklist(list) => list.required_by.as_ref()?.lists.get(kind?),
-            _ => None,
-        })
-        .flatten()
-        .any(|item| matches!(item, Item::Code(paper) if !facts.is_absent(paper.as_str())))
+    is_given("documents")
+        || is_given("missing_documents")
+        || facts.code("request_type").is_some_and(has_paper)
 }

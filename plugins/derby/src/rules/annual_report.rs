@@ -31,6 +31,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
                 && member_day(decision, &DECIDED)
                     .is_some_and(|day| period.contains(day) && day <= context.as_of())
                 && by_panel(decision)
+                && KINDS.iter().any(|kind| is(decision, "request_type", kind))
         })
         .collect();
     let mut counts = Map::new();
@@ -38,11 +39,7 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
         let count = agreed.iter().filter(|decision| is(decision, "request_type", kind)).count();
         counts.insert(kind.to_owned(), count.into());
     }
-    let of_panel: Vec<&&FactValue> = agreed
-        .iter()
-        .filter(|decision| KINDS.iter().any(|kind| is(decision, "request_type", kind)))
-        .collect();
-    let ended = of_panel
+    let ended = agreed
         .iter()
         .filter(|decision| match decision.member("ended_on").and_then(FactValue::as_date) {
             Some(day) => day <= period.to.min(context.as_of()),
@@ -53,13 +50,9 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
             }
         })
         .count();
-    give(
-        &mut answer,
-        "period",
-        json!({ "from": period.from.to_string(), "to": period.to.to_string() }),
-    );
+    give(&mut answer, "period", json!({ "from": period.from, "to": period.to }));
     give(&mut answer, "agreed", Value::Object(counts));
-    give(&mut answer, "stability", json!({ "continuing": of_panel.len() - ended, "ended": ended }));
+    give(&mut answer, "stability", json!({ "continuing": agreed.len() - ended, "ended": ended }));
     Ok(answer)
 }
 

@@ -28,14 +28,10 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
     if requested_on.is_none_or(|requested_on| is_explained(context, requested_on)) {
         return Ok(answer);
     }
+    let message = "The Special Guardianship timetable is delayed, and no reason is recorded.";
     if let Some(slip) = slip(context)?
-        && let Some(mut finding) = finding(
-            context,
-            rule,
-            "delay_reason_missing",
-            Effect::Flag,
-            "The Special Guardianship timetable is delayed, and no reason is recorded.",
-        )
+        && let Some(mut finding) =
+            finding(context, rule, "delay_reason_missing", Effect::Flag, message)
     {
         finding.ran_out_on = slip.on;
         if !slip.missing.is_empty() {
@@ -71,10 +67,7 @@ fn slip(context: &Context<'_>) -> Result<Option<Slip>, CodedError> {
 /// The answer of another clause to the same question.
 fn ask(context: &Context<'_>, clause: &str) -> Result<Answer, CodedError> {
     let question = Question { as_of: context.as_of(), facts: context.facts().clone() };
-    ClauseId::new(clause)
-        .ok()
-        .and_then(|clause| {
-            evaluate_clause(context.policy(), &clause, &question, &NoCodedRules).ok()
-        })
-        .ok_or(CodedError::NotAnswered)
+    let clause = ClauseId::new(clause).map_err(|_| CodedError::NotAnswered)?;
+    evaluate_clause(context.policy(), &clause, &question, &NoCodedRules)
+        .map_err(|_| CodedError::NotAnswered)
 }

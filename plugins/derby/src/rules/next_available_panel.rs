@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{give, json_day};
-use permanence_plugin::reading::{day, integer};
+use permanence_plugin::reading::{day, integer, member_day};
 use permanence_plugin::{ClauseAnswer, Context};
 
 /// Facts that may contain the date of the deferral, the most specific first.
@@ -30,28 +30,16 @@ fn has_room(context: &Context<'_>, sitting: NaiveDate) -> bool {
     if full.filter_map(FactValue::as_date).any(|day| day == sitting) {
         return false;
     }
-    let session = session_of(
-        context,
-        facts.code("session"),
-        facts.code("request_type"),
-        facts.code("service"),
-    );
+    let session = session_of(context, |name| facts.code(name));
     if free(context, sitting, session).is_some_and(|free| free <= 0) {
         return false;
     }
     let Some(capacity) = capacity(context, session) else {
         return true;
     };
-    let booked = facts
-        .list("bookings")
-        .iter()
-        .filter(|entry| entry.member("panel_date").and_then(FactValue::as_date) == Some(sitting))
-        .filter(|entry| {
-            let code = |name: &str| entry.member(name).and_then(FactValue::as_code);
-            let theirs =
-                session_of(context, code("session"), code("request_type"), code("service"));
-            theirs.is_none() || session.is_none() || theirs == session
-        })
+    let booked = at_sitting(facts.list("bookings"), sitting)
+        .map(|entry| session_of(context, |name| entry.member(name)?.as_code()))
+        .filter(|theirs| may_be_same(*theirs, session))
         .count();
     i64::try_from(booked).is_ok_and(|booked| booked < capacity)
 }
@@ -59,17 +47,19 @@ fn has_room(context: &Context<'_>, sitting: NaiveDate) -> bool {
 /// The recorded number of free slots of a sitting; if recorded by session, that of the session.
 fn free(context: &Context<'_>, sitting: NaiveDate, session: Option<&Code>) -> Option<i64> {
     let number = |entry: &FactValue| entry.member("free_slots").and_then(integer);
-    context
-        .facts()
-        .list("free_slots")
-        .iter()
-        .filter(|entry| entry.member("panel_date").and_then(FactValue::as_date) == Some(sitting))
-        .filter(|entry| {
-            let theirs = entry.member("session").and_then(FactValue::as_code);
-            theirs.is_none() || session.is_none() || theirs == session
-        })
+    at_sitting(context.facts().list("free_slots"), sitting)
+        .filter(|entry| may_be_same(entry.member("session").and_then(FactValue::as_code), session))
         .filter_map(number)
         .reduce(|all, more| all + more)
+}
+
+fn at_sitting(entries: &[FactValue], sitting: NaiveDate) -> impl Iterator<Item = &FactValue> {
+    entries.iter().filter(move |entry| member_day(entry, &["panel_date"]) == Some(sitting))
+}
+
+/// Whether two sessions are the same, or one of them is unknown.
+fn may_be_same(one: Option<&Code>, other: Option<&Code>) -> bool {
+    one.is_none() || other.is_none() || one == other
 }
 
 /// The number of cases that a session can hear: one number for all sessions, or one for each.
@@ -83,11 +73,10 @@ fn capacity(context: &Context<'_>, session: Option<&Code>) -> Option<i64> {
 /// The given session, else the only one for this request type and service.
 fn session_of<'a>(
     context: &Context<'a>,
-    named: Option<&'a Code>,
-    request_type: Option<&Code>,
-    service: Option<&Code>,
+    code: impl Fn(&str) -> Option<&'a Code>,
 ) -> Option<&'a Code> {
-    named.or_else(|| match context.panel()?.sessions_for(request_type, service).as_slice() {
+    let (request_type, service) = (code("request_type"), code("service"));
+    code("session").or_else(|| match context.panel()?.sessions_for(request_type, service)[..] {
         [session] => Some(&session.code),
         _ => None,
     })

@@ -17,11 +17,7 @@ pub(crate) fn answer(context: &Context<'_>) -> ClauseAnswer {
     let facts = as_of_a_match(context);
     let context = &Context::new(context.policy(), context.as_of(), &facts);
     let missing = papers::missing_on(context, context.as_of());
-    give(
-        &mut answer,
-        "paperwork_complete",
-        missing.map_or(Value::Null, |missing| missing.is_empty().into()),
-    );
+    give(&mut answer, "paperwork_complete", missing.map(|missing| missing.is_empty()));
     give(&mut answer, "item_status", status(context));
     answer
 }
@@ -50,12 +46,10 @@ fn as_of_a_match(context: &Context<'_>) -> Facts {
 
 /// The status of the case according to the clause on removal. Without a sitting, the case cannot have been removed from a list.
 fn status(context: &Context<'_>) -> Value {
-    let by_removal = removal_from_list::answer(context).results.remove("itemStatus");
-    match by_removal {
-        Some(status) if !status.is_null() => status,
-        _ if context.facts().is_absent("panel_date") => {
+    match removal_from_list::status(context) {
+        Value::Null if context.facts().is_absent("panel_date") => {
             context.facts().code("item_status").map_or("listed", Code::as_str).into()
         }
-        _ => Value::Null,
+        status => status,
     }
 }

@@ -55,7 +55,7 @@ fn is_removed(context: &Context<'_>) -> Option<bool> {
     if off.is_some_and(|status| *status == REMOVED) {
         return Some(true);
     }
-    if papers::are_told(context) {
+    if papers::has_details(context) {
         return papers::missing_on(context, due).map(|missing| !missing.is_empty());
     }
     // There is no information on individual papers, but on all of them together.

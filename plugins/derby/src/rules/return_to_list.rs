@@ -4,13 +4,11 @@
 //! Fails: requested by `social_worker` (`role_not_authorised`); agreed by a person who does not chair that session
 //! (`decision_maker_not_authorised`).
 
-use permanence_core::Code;
 use permanence_core::facts::FactValue;
-use permanence_plugin::answering::give;
+use permanence_core::{Code, Effect, FactName};
+use permanence_plugin::answering::{finding, give, raise};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
-
-use crate::refusal::{refuse, refuse_without};
 
 /// The only role that may ask.
 const ASKS: &str = "team_manager";
@@ -44,15 +42,26 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     give(&mut answer, "error", Value::Null);
     // A role that is known to be missing is not the right one.
     let none = |name: &str| facts.get(name) == Some(&FactValue::None);
-    if none("requested_by") || asked_by.is_some_and(|role| *role != ASKS) {
-        refuse(&mut answer, context, rule, NOT_ASKED.0, NOT_ASKED.1);
-    } else if none("decided_by") || decided_by.is_some_and(|role| !may_decide(context, role)) {
-        refuse(&mut answer, context, rule, NOT_AGREED.0, NOT_AGREED.1);
-    } else if decided_by.is_none() {
-        // The chair has not answered yet.
-        give(&mut answer, "accepted", Value::Null);
-    } else if asked_by.is_none() {
-        refuse_without(&mut answer, context, rule, "requested_by", NOT_ASKED);
+    let ((code, message), missing_fact) =
+        if none("requested_by") || asked_by.is_some_and(|role| *role != ASKS) {
+            (NOT_ASKED, None)
+        } else if none("decided_by") || decided_by.is_some_and(|role| !may_decide(context, role)) {
+            (NOT_AGREED, None)
+        } else if decided_by.is_none() {
+            // The chair has not answered yet.
+            give(&mut answer, "accepted", Value::Null);
+            return answer;
+        } else if asked_by.is_none() {
+            (NOT_ASKED, FactName::new("requested_by").ok())
+        } else {
+            return answer;
+        };
+    give(&mut answer, "accepted", false);
+    give(&mut answer, "error", code);
+    let refusal = raise(&mut answer, finding(context, rule, code, Effect::Block, message));
+    // A refusal because a fact is missing is uncertain: only this fact can settle it.
+    if let Some((refusal, fact)) = refusal.zip(missing_fact) {
+        context.unsettled(refusal, &[fact]);
     }
     answer
 }

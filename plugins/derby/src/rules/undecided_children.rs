@@ -9,7 +9,7 @@ use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{finding, give, json_day};
 use permanence_plugin::reading::member;
 use permanence_plugin::{ClauseAnswer, CodedError, Context, Rule};
-use serde_json::{Map, Value};
+use serde_json::{Value, json};
 
 use crate::period::Periods;
 
@@ -24,18 +24,12 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> Result<ClauseAnswer,
     for child in in_long_term_care(context).filter(|child| !is_decided(child, by)) {
         let reference = child.member("child").map_or(Value::Null, FactValue::to_json);
         let reason = member(child, &["reason"]);
-        let mut entry = Map::new();
-        entry.insert("child".into(), reference.clone());
-        entry.insert("reason".into(), reason.map_or(Value::Null, FactValue::to_json));
-        listed.push(Value::Object(entry));
+        listed.push(json!({ "child": reference, "reason": reason.map(FactValue::to_json) }));
+        let message =
+            "A child in long-term care has no permanence decision, and no reason is given.";
         if reason.is_none()
-            && let Some(mut finding) = finding(
-                context,
-                rule,
-                "rationale_missing",
-                Effect::Flag,
-                "A child in long-term care has no permanence decision, and no reason is given.",
-            )
+            && let Some(mut finding) =
+                finding(context, rule, "rationale_missing", Effect::Flag, message)
         {
             finding.evidence.insert("child".into(), reference);
             answer.findings.push(finding);
