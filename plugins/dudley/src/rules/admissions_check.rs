@@ -9,7 +9,7 @@ use chrono::{Datelike, Days, NaiveDate, TimeDelta};
 use permanence_core::calendar::Period;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::give;
-use permanence_plugin::reading::{day, entries, member, named, text};
+use permanence_plugin::reading::{day, entries, member, member_day, named, text};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
 
@@ -40,12 +40,9 @@ fn dated_by_gateway(entry: &FactValue) -> bool {
 /// The weekly lists in the question. The list of a future week does not exist yet.
 fn reports<'a>(context: &Context<'a>) -> Vec<&'a FactValue> {
     let all = context.facts().list("admissions_reports");
-    all.iter()
-        .filter(|report| {
-            let week = member(report, &WEEK).and_then(FactValue::as_date);
-            week.is_none_or(|week| week <= context.as_of())
-        })
-        .collect()
+    let exists =
+        |report: &&FactValue| member_day(report, &WEEK).is_none_or(|week| week <= context.as_of());
+    all.iter().filter(exists).collect()
 }
 
 /// The children of all lists, in order.
@@ -71,12 +68,8 @@ fn to_invite(context: &Context<'_>) -> Vec<Value> {
     if admitted(context).len() == 1 && context.facts().date("gateway_panel_date").is_some() {
         return Vec::new();
     }
-    let dated: Vec<Value> = context
-        .facts()
-        .list("children_with_gateway_date")
-        .iter()
-        .filter_map(|entry| named(entry, &CHILD))
-        .collect();
+    let dated = context.facts().list("children_with_gateway_date").iter();
+    let dated: Vec<Value> = dated.filter_map(|entry| named(entry, &CHILD)).collect();
     let mut invited = Vec::new();
     for entry in admitted(context) {
         let Some(child) = named(entry, &CHILD) else {
@@ -102,34 +95,28 @@ fn listed_weeks<'a>(context: &Context<'a>) -> Vec<&'a FactValue> {
 }
 
 /// The dates on which the list was checked.
-fn checks(context: &Context<'_>) -> Vec<NaiveDate> {
+fn checks(context: &Context<'_>) -> BTreeSet<NaiveDate> {
     let of_day = |entry: &FactValue| member(entry, &["checked_on"]).unwrap_or(entry).as_date();
     let days = entries(context, "report_checked_on");
     let days = days.into_iter().filter_map(of_day);
     let of_weeks = listed_weeks(context).into_iter().filter_map(|entry| {
         match (entry.member("checked_on"), entry.member("checked")) {
             (Some(checked), _) => checked.as_date(),
-            (None, Some(FactValue::Boolean(true))) => member(entry, &WEEK)?.as_date(),
+            (None, Some(FactValue::Boolean(true))) => member_day(entry, &WEEK),
             _ => None,
         }
     });
-    let mut all: Vec<NaiveDate> =
-        days.chain(of_weeks).filter(|day| *day <= context.as_of()).collect();
-    all.sort_unstable();
-    all.dedup();
-    all
+    days.chain(of_weeks).filter(|day| *day <= context.as_of()).collect()
 }
 
 /// The Mondays of the weeks in the question: listed weeks, else the weeks of the given range, else those from the first known
 /// week to the `as_of` date.
-fn weeks(context: &Context<'_>, checks: &[NaiveDate]) -> BTreeSet<NaiveDate> {
+fn weeks(context: &Context<'_>, checks: &BTreeSet<NaiveDate>) -> BTreeSet<NaiveDate> {
     let facts = context.facts();
     let listed = facts.list("report_weeks").iter();
     let named: BTreeSet<NaiveDate> = listed
         .filter_map(FactValue::as_date)
-        .chain(
-            listed_weeks(context).into_iter().filter_map(|entry| member(entry, &WEEK)?.as_date()),
-        )
+        .chain(listed_weeks(context).into_iter().filter_map(|entry| member_day(entry, &WEEK)))
         .filter_map(monday)
         .collect();
     if !named.is_empty() {

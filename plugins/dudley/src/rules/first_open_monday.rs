@@ -78,10 +78,8 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let target = mondays.iter().find(|(_, reason)| reason.is_none()).map(|(monday, _)| *monday);
     let ruled_out: Vec<Value> = mondays
         .iter()
-        .filter_map(|(monday, reason)| {
-            let reason = (*reason)?;
-            Some(json!({ "date": monday.to_string(), "reason": reason }))
-        })
+        .filter(|(_, reason)| reason.is_some())
+        .map(|(monday, reason)| json!({ "date": monday, "reason": reason }))
         .collect();
     let due = day(context, LAST_DAY);
     give(&mut answer, "target_panel_on", json_day(target));
@@ -92,7 +90,7 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     };
     let has_added_date = of_booking(context, "panel_date").is_some_and(fits);
     let code = (target.is_none() && !has_added_date).then_some("no_compliant_slot");
-    give(&mut answer, "flag", code.map_or(Value::Null, Value::from));
+    give(&mut answer, "flag", code);
     if let Some(code) = code {
         let raised = flag(&mut answer, context, rule, code, |label| {
             format!("{label}: choose late papers or a further date.")

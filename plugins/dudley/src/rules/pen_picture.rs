@@ -6,7 +6,7 @@
 use chrono::NaiveDate;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::give;
-use permanence_plugin::reading::{day, named, text, to_come, value};
+use permanence_plugin::reading::{day, member_day, named, text, to_come, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 use serde_json::Value;
 
@@ -48,13 +48,10 @@ impl Group {
     fn of(value: &FactValue, counts: impl Fn(&FactValue) -> bool) -> Option<Self> {
         match value {
             FactValue::Integer(number) => Some(Self::Number(*number)),
-            FactValue::List(items) => Some(Self::Named(
-                items
-                    .iter()
-                    .filter(|item| counts(item))
-                    .filter_map(|item| named(item, &CARER))
-                    .collect(),
-            )),
+            FactValue::List(items) => {
+                let counted = items.iter().filter(|item| counts(item));
+                Some(Self::Named(counted.filter_map(|item| named(item, &CARER)).collect()))
+            }
             FactValue::None => Some(Self::Number(0)),
             _ => None,
         }
@@ -83,10 +80,7 @@ fn not_sent(context: &Context<'_>) -> Option<i64> {
     let received = |entry: &FactValue| {
         entry.member("sent") != Some(&FactValue::Boolean(false))
             && entry.member("sent_on") != Some(&FactValue::None)
-            && entry
-                .member("sent_on")
-                .and_then(FactValue::as_date)
-                .is_none_or(|day| day <= context.as_of())
+            && member_day(entry, &["sent_on"]).is_none_or(|day| day <= context.as_of())
     };
     let Some(sent) = value(context, "pen_picture_sent_to").or_else(|| value(context, "sent_to"))
     else {
@@ -122,11 +116,7 @@ pub(super) fn answer(context: &Context<'_>, _: &Rule) -> ClauseAnswer {
         Some(number) if number > 1 => missing.push(format!("{number} carers not sent").into()),
         _ => {}
     }
-    let complete = match carers {
-        _ if !missing.is_empty() => Value::Bool(false),
-        Some(_) => Value::Bool(true),
-        None => Value::Null,
-    };
+    let complete = if missing.is_empty() { carers.map(|_| true) } else { Some(false) };
     give(&mut answer, "pen_picture_complete", complete);
     give(&mut answer, "missing_parts", missing);
     answer

@@ -7,11 +7,11 @@ use chrono::NaiveDate;
 use permanence_core::FactName;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::give;
-use permanence_plugin::reading::{day, integer, member, value};
+use permanence_plugin::reading::{day, integer, member, member_day, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
 use crate::ask::{flag, is_code};
-use crate::done::done;
+use crate::done::is_done;
 
 const SECOND: i64 = 2;
 const MISSING: &str = "sgo_recommendation_missing_at_second_review";
@@ -36,7 +36,7 @@ fn listed(context: &Context<'_>) -> Vec<Review> {
         .iter()
         .map(|entry| Review {
             number: member(entry, &["review_number"]).and_then(integer),
-            on: member(entry, &["review_on"]).and_then(FactValue::as_date),
+            on: member_day(entry, &["review_on"]),
             recommended: entry.member(RECOMMENDED).is_some_and(FactValue::is_yes),
         })
         .collect();
@@ -51,7 +51,7 @@ fn listed(context: &Context<'_>) -> Vec<Review> {
 }
 
 /// Whether the record of a review says if special guardianship was recommended. A statutory return has only the dates of reviews.
-fn says(review: &FactValue) -> bool {
+fn records_recommendation(review: &FactValue) -> bool {
     review.member(RECOMMENDED).is_some()
 }
 
@@ -106,7 +106,7 @@ fn recommendations(
     let listed = context.facts().list("sgo_recommendations").iter();
     listed
         .filter_map(|entry| {
-            let on = member(entry, &["recommended_on"]).and_then(FactValue::as_date);
+            let on = member_day(entry, &["recommended_on"]);
             if on.is_some_and(|on| on > context.as_of()) {
                 return None;
             }
@@ -131,17 +131,14 @@ fn made(context: &Context<'_>, reviews: &[Review], second: Option<NaiveDate>) ->
     let review_number = value(context, "sgo_recommendation_review_number").and_then(integer);
     // A recommendation with a date in the future has not been made yet.
     let not_yet = on.is_none() && !context.facts().is_absent(name);
-    let at_second = "recommend_at_second_review";
-    if done(context, &[at_second], &["actions_done"], at_second).is_some() {
+    if is_done(context, "recommend_at_second_review") {
         at.push(true);
     }
     at.extend(recommendations(context, reviews, second));
     match (review_number, on) {
         _ if not_yet => {}
         (Some(number), _) => at.push(number == SECOND),
-        (None, Some(on)) => {
-            at.push(on_second(reviews, second, on));
-        }
+        (None, Some(on)) => at.push(on_second(reviews, second, on)),
         // Recommended, without a review: assume the second review, the only one that is recorded.
         (None, None)
             if reviews.is_empty()
@@ -202,10 +199,8 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
                 .then_some("second_statutory_review_on")
         };
         let open = plan_unknown.then_some("option").into_iter();
-        for name in open.chain(which_review) {
-            if let Ok(name) = FactName::new(name) {
-                context.unsettled(finding, &[name]);
-            }
+        for name in open.chain(which_review).flat_map(FactName::new) {
+            context.unsettled(finding, &[name]);
         }
         if let Some(second) = second {
             if let Ok(anchor) = FactName::new("second_statutory_review_on") {
@@ -222,7 +217,7 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
             && !was_a_task
             && let Ok(settling) = FactName::new(recommended_on(context))
             && SOURCES.iter().all(|name| absent(name))
-            && !context.facts().list("reviews").iter().any(says)
+            && !context.facts().list("reviews").iter().any(records_recommendation)
         {
             context.unsettled(finding, &[settling]);
         }
