@@ -8,8 +8,6 @@ use permanence_core::facts::{FactValue, Facts};
 use permanence_plugin::answering::flag;
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
-use crate::reading::member_of;
-
 /// Facts that may contain the date of the meeting, the most specific first.
 const MEETING: [&str; 5] =
     ["panel_date", "starts_at", "permanence_panel_on", "meeting_on", "meeting_date"];
@@ -20,7 +18,10 @@ const WHEN: [&str; 3] = ["date", "on", "starts_at"];
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     let facts = context.facts();
-    let of = |panel: &str, members: &[&str]| member_of(context, panel, members);
+    // A panel may be a record, such as `{adoption_panel: {starts_at: 09:30}}`.
+    let of = |panel: &str, members: &[&str]| {
+        members.iter().find_map(|name| facts.get(panel)?.member(name))
+    };
     let meeting = MEETING
         .into_iter()
         .find_map(|name| facts.date(name))

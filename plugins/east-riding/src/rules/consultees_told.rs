@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use permanence_core::evaluation::Certainty;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{flag, give};
-use permanence_plugin::reading::{entries, value};
+use permanence_plugin::reading::{entries, member_day, value};
 use permanence_plugin::{ClauseAnswer, Code, Context, Rule};
 
 use crate::people::{called, denied, same};
@@ -72,10 +72,8 @@ fn consulted<'a>(context: &Context<'a>) -> Vec<Cow<'a, FactValue>> {
         Some(FactValue::List(people)) => people
             .iter()
             .filter(|person| {
-                let to_come = person
-                    .member("consulted_on")
-                    .and_then(FactValue::as_date)
-                    .is_some_and(|day| day > context.as_of());
+                let to_come =
+                    member_day(person, &["consulted_on"]).is_some_and(|day| day > context.as_of());
                 let denied = denied(person, "consulted") || denied(person, "consulted_on");
                 let not_applicable = person.member("not_applicable").is_some_and(FactValue::is_yes);
                 !to_come
@@ -97,7 +95,7 @@ fn consulted<'a>(context: &Context<'a>) -> Vec<Cow<'a, FactValue>> {
 
 /// Whether a person's own entry says that the person was informed by the `as_of` date.
 fn informed_by_entry(context: &Context<'_>, person: &FactValue) -> bool {
-    let on = person.member("notified_on").and_then(FactValue::as_date);
+    let on = member_day(person, &["notified_on"]);
     on.map_or_else(
         || person.member("notified").is_some_and(FactValue::is_yes),
         |day| day <= context.as_of(),

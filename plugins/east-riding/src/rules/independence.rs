@@ -75,19 +75,16 @@ fn with_declaration<'a>(context: &Context<'a>, entry: &'a FactValue) -> Appointm
 fn appointment<'a>(of: impl Fn(&str) -> Option<&'a FactValue>) -> Appointment<'a> {
     let code = |name: &str| of(name).and_then(FactValue::as_code).map(|code| code.as_str());
     let date = |name: &str| of(name).and_then(FactValue::as_date);
-    let by_council = match of("employed_by_council") {
-        Some(FactValue::Boolean(now)) => Some(*now),
-        _ => None,
-    };
+    let by_council = of("employed_by_council") == Some(&FactValue::Boolean(true));
     Appointment {
         post: code("panel_role").or_else(|| code("role")).unwrap_or("chair"),
         appointed_on: date("appointed_on"),
-        employer: code("employed_by").or_else(|| by_council.filter(|now| *now).map(|_| COUNCIL)),
+        employer: code("employed_by").or(by_council.then_some(COUNCIL)),
         started_on: date("employment_started_on"),
         ended: match of("employment_ended_on") {
             Some(FactValue::Date(day)) => Ended::On(*day),
             Some(_) => Ended::GoesOn,
-            None if by_council == Some(true) => Ended::GoesOn,
+            None if by_council => Ended::GoesOn,
             None => Ended::NotKnown,
         },
     }

@@ -6,7 +6,7 @@
 
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{flag, give};
-use permanence_plugin::reading::{day, entries, value};
+use permanence_plugin::reading::{day, entries, member_day, value};
 use permanence_plugin::{ClauseAnswer, Context, Rule};
 
 use crate::reading::{is_stored, word};
@@ -54,9 +54,6 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
 
 /// Every person in the list, even if the discussion is still in the future.
 fn all_entries<'a>(context: &Context<'a>) -> Vec<&'a FactValue> {
-    if context.facts().is_absent("persons") {
-        return Vec::new();
-    }
     match value(context, "persons") {
         Some(FactValue::List(people)) => people.iter().collect(),
         _ => entries(context, "persons"),
@@ -96,10 +93,7 @@ fn is_same(one: &FactValue, other: &FactValue) -> bool {
 
 fn heard(context: &Context<'_>, person: &FactValue) -> bool {
     let yes = |name: &str| person.member(name).is_some_and(FactValue::is_yes);
-    let talked = person
-        .member("discussed_on")
-        .and_then(FactValue::as_date)
-        .is_some_and(|day| day <= context.as_of());
+    let talked = member_day(person, &["discussed_on"]).is_some_and(|day| day <= context.as_of());
     yes(REASON) || (talked && yes("options_explained") && yes("view_recorded"))
 }
 

@@ -9,7 +9,7 @@ use permanence_core::code::camel;
 use permanence_core::evaluation::Certainty;
 use permanence_core::facts::FactValue;
 use permanence_plugin::answering::{flag, give};
-use permanence_plugin::reading::{member_day, value};
+use permanence_plugin::reading::member_day;
 use permanence_plugin::{ClauseAnswer, Code, Context, Rule};
 use serde_json::{Value, json};
 
@@ -91,12 +91,8 @@ fn was_informed(context: &Context<'_>, event: &Event<'_>) -> bool {
 
 fn events<'a>(context: &Context<'a>) -> Vec<Event<'a>> {
     let informed = Informed::of(context.facts().get(INFORMED));
-    let mut events: Vec<Event<'a>> = match value(context, "events") {
-        Some(FactValue::List(listed)) => {
-            listed.iter().map(|event| listed_event(event, informed)).collect()
-        }
-        _ => Vec::new(),
-    };
+    let listed = context.facts().list("events").iter();
+    let mut events: Vec<Event<'a>> = listed.map(|event| listed_event(event, informed)).collect();
     for (what, fact) in [("significant_event", "significant_event_on"), ("setback", "setback_on")] {
         let given = context.facts().get(fact);
         if given.is_some_and(FactValue::is_yes) {
