@@ -258,7 +258,7 @@ async fn list_import_issues(
     let id: ImportId = path.import_id.into();
     let (issues, next) =
         service::list_issues(who.services(), &who.caller(), id, filter, after, query.limit).await?;
-    listing.page(issues.into_iter().map(ImportIssueView::from), next)
+    listing.page(issues.iter().map(ImportIssueView::from), next)
 }
 
 pub(crate) fn location(caller: &Caller, import: &Import) -> String {

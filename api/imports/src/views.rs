@@ -7,9 +7,10 @@ use permanence_http::problem::Problem;
 use permanence_returns::YearFrom;
 use permanence_returns::report::Section;
 use permanence_service::rights::Right;
+use serde::Deserialize as _;
 use uuid::Uuid;
 
-use crate::record::{Import, ImportStatus};
+use crate::record::{Import, ImportFile, ImportStatus};
 use crate::service::{ImportResult, Progress, Stage};
 use crate::sync::record::SYNC;
 use crate::undo::record::ImportUndo;
@@ -94,7 +95,7 @@ pub struct ImportView {
 }
 
 /// A file of an import.
-#[dto]
+#[dto(from(file: &ImportFile))]
 pub struct ImportFileView {
     /// File name.
     #[rule(len(1, 1000))]
@@ -107,11 +108,12 @@ pub struct ImportFileView {
     /// Collection year stated in the request.
     #[rule(len(7, 7))]
     #[schema(example = "2024-25")]
+    #[value(file.collection_year.map(year_text))]
     pub collection_year: Option<String>,
 }
 
 /// Progress of an import.
-#[dto]
+#[dto(from(progress: &Progress))]
 pub struct ImportProgressView {
     /// Number of children in the files; 0 until they are read.
     #[rule(range(0, 10000000))]
@@ -125,7 +127,7 @@ pub struct ImportProgressView {
 
 /// Result of an import. `rowsRead` is always the sum of `rowsUsed` and `rowsNotUsed`, and the report lists everything that was
 /// not used.
-#[dto]
+#[dto(from(result: &ImportResult))]
 pub struct ImportResultView {
     /// Rows in all files.
     #[rule(range(0, 100000000))]
@@ -201,7 +203,7 @@ pub struct ImportResultView {
 }
 
 /// Totals for one table in one file.
-#[dto]
+#[dto(from(section: &Section))]
 pub struct ImportSectionView {
     /// File name.
     #[rule(len(1, 1000))]
@@ -210,24 +212,29 @@ pub struct ImportSectionView {
     /// Name of the table, recognised by its columns; null if it was not recognised.
     #[rule(len(1, 50))]
     #[schema(example = "reviews")]
+    #[value(section.table.map(|table| table.name().to_owned()))]
     pub table: Option<String>,
     /// Collection year of the table.
     #[rule(len(7, 7))]
     #[schema(example = "2024-25")]
+    #[value(section.year.map(|year| year.to_string()))]
     pub collection_year: Option<String>,
     /// How the collection year was determined.
     pub year_from: Option<ImportYearFrom>,
     /// Rows read.
     #[rule(range(0, 100000000))]
     #[schema(example = 1)]
+    #[value(section.read)]
     pub rows_read: u32,
     /// Rows used.
     #[rule(range(0, 100000000))]
     #[schema(example = 1)]
+    #[value(section.used)]
     pub rows_used: u32,
     /// Rows not used.
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
+    #[value(section.not_used)]
     pub rows_not_used: u32,
     /// Columns of the table that this service does not store.
     #[rule(items(0, 100))]
@@ -244,79 +251,32 @@ fn year_text(first: i32) -> String {
 impl ImportView {
     /// Builds the view of an import and its request to undo it.
     pub(crate) fn of(import: &Import, undo: Option<&ImportUndo>) -> Result<Self, Problem> {
-        let progress: Progress =
-            serde_json::from_value(import.progress.clone()).map_err(Problem::internal)?;
-        let result = match import.status {
-            ImportStatus::Succeeded => {
-                let result: ImportResult =
-                    serde_json::from_value(import.result.clone()).map_err(Problem::internal)?;
-                Some(result.into())
-            }
-            _ => None,
-        };
+        let progress = Progress::deserialize(&import.progress).map_err(Problem::internal)?;
+        let has_succeeded = import.status == ImportStatus::Succeeded;
+        let result = has_succeeded.then(|| ImportResult::deserialize(&import.result));
+        let result = result.transpose().map_err(Problem::internal)?;
+        let can_be_undone =
+            has_succeeded && !import.dry_run && import.kind != SYNC && undo.is_none();
         Ok(Self {
             id: import.id.into(),
             kind: ImportKind::from_code(&import.kind).unwrap_or(ImportKind::Ssda903),
             status: import.status,
             dry_run: import.dry_run,
-            complete: Progress::of(import).declared.complete,
-            files: import
-                .files
-                .iter()
-                .map(|file| ImportFileView {
-                    name: file.name.clone(),
-                    bytes: file.bytes,
-                    collection_year: file.collection_year.map(year_text),
-                })
-                .collect(),
-            progress: ImportProgressView {
-                children: progress.children,
-                children_done: progress.children_done,
-            },
+            complete: progress.declared.complete,
+            files: import.files.iter().map(ImportFileView::from).collect(),
+            progress: ImportProgressView::from(&progress),
             stage: match progress.stage {
                 Stage::None => None,
                 Stage::Reading => Some(ImportStage::Reading),
                 Stage::Writing => Some(ImportStage::Writing),
             },
-            result,
+            result: result.as_ref().map(ImportResultView::from),
             problem: import.problem.clone(),
             undo: undo.map(ImportUndoView::try_from).transpose()?,
-            operations: Operations::of([(
-                "undoImport",
-                Right::ImportsWrite,
-                import.status == ImportStatus::Succeeded
-                    && !import.dry_run
-                    && import.kind != SYNC
-                    && undo.is_none(),
-            )]),
+            operations: Operations::of([("undoImport", Right::ImportsWrite, can_be_undone)]),
             created_at: import.created_at,
             finished_at: import.finished_at,
         })
-    }
-}
-
-impl From<ImportResult> for ImportResultView {
-    fn from(result: ImportResult) -> Self {
-        Self {
-            rows_read: result.rows_read,
-            rows_used: result.rows_used,
-            rows_not_used: result.rows_not_used,
-            children: result.children,
-            cases_created: result.cases_created,
-            cases_updated: result.cases_updated,
-            cases_closed: result.cases_closed,
-            cases_reopened: result.cases_reopened,
-            events_created: result.events_created,
-            events_changed: result.events_changed,
-            events_withdrawn: result.events_withdrawn,
-            records_created: result.records_created,
-            records_changed: result.records_changed,
-            errors: result.errors,
-            warnings: result.warnings,
-            notices: result.notices,
-            collection_years: result.collection_years,
-            sections: result.sections.into_iter().map(ImportSectionView::from).collect(),
-        }
     }
 }
 
@@ -328,22 +288,6 @@ impl From<YearFrom> for ImportYearFrom {
             YearFrom::Name => Self::Name,
             YearFrom::LatestDate => Self::LatestDate,
             YearFrom::OtherFiles => Self::OtherFiles,
-        }
-    }
-}
-
-impl From<Section> for ImportSectionView {
-    fn from(section: Section) -> Self {
-        Self {
-            file: section.file,
-            table: section.table.map(|table| table.name().to_owned()),
-            collection_year: section.year.map(|year| year.to_string()),
-            year_from: section.year_from.map(ImportYearFrom::from),
-            rows_read: section.read,
-            rows_used: section.used,
-            rows_not_used: section.not_used,
-            columns_not_kept: section.columns_not_kept,
-            last_day: section.last_day,
         }
     }
 }

@@ -17,7 +17,7 @@ pub enum IssueSeverity {
 }
 
 /// An issue in the report: what was wrong and what was done. It never contains a value from the files.
-#[dto]
+#[dto(from(issue: &ImportIssue))]
 pub struct ImportIssueView {
     /// File name; null if the issue is not about a file.
     #[rule(len(1, 1000))]
@@ -27,16 +27,19 @@ pub struct ImportIssueView {
     /// file.
     #[rule(range(1, 100000000))]
     #[schema(example = 17)]
+    #[value(issue.line)]
     pub row: Option<i64>,
     /// Column name. If the issue is not about a file: the table, or the member that a user corrected.
     #[rule(len(1, 200))]
     #[schema(example = "DECOM")]
+    #[value(issue.field.clone())]
     pub column: Option<String>,
     /// The rule: a number of the department's validation rules, or a name defined by this service.
     #[rule(len(1, 50))]
     #[schema(example = "141")]
     pub rule: String,
     /// Severity.
+    #[value(IssueSeverity::from_code(&issue.severity).unwrap_or(IssueSeverity::Notice))]
     pub severity: IssueSeverity,
     /// The action taken, such as `row_not_used` or `kept_as_it_stands`.
     #[rule(len(1, 50))]
@@ -48,23 +51,4 @@ pub struct ImportIssueView {
     pub message: String,
     /// The related case.
     pub case_id: Option<Uuid>,
-}
-
-impl From<ImportIssue> for ImportIssueView {
-    fn from(issue: ImportIssue) -> Self {
-        Self {
-            file: issue.file,
-            row: issue.line,
-            column: issue.field,
-            rule: issue.rule,
-            severity: match issue.severity.as_str() {
-                "error" => IssueSeverity::Error,
-                "warning" => IssueSeverity::Warning,
-                _ => IssueSeverity::Notice,
-            },
-            action: issue.action,
-            message: issue.message,
-            case_id: issue.case_id.map(Uuid::from),
-        }
-    }
 }

@@ -43,13 +43,14 @@ pub struct SyncResult {
 }
 
 /// What was wrong or notable, and what was done. It never contains a value about the child.
-#[dto]
+#[dto(from(issue: &SyncIssue))]
 pub struct SyncIssueView {
     /// The rule, as in the report of an import, or the code of an error in a care event.
     #[rule(len(1, 50))]
     #[schema(example = "correction_kept")]
     pub rule: String,
     /// Severity.
+    #[value(IssueSeverity::from_code(&issue.severity).unwrap_or(IssueSeverity::Error))]
     pub severity: IssueSeverity,
     /// The action taken, such as `child_not_used` or `value_not_used`.
     #[rule(len(1, 50))]
@@ -62,6 +63,7 @@ pub struct SyncIssueView {
     /// Your id of the care event.
     #[rule(len(1, 200))]
     #[schema(example = "R-902")]
+    #[value(issue.event.clone())]
     pub event_id: Option<String>,
     /// Description.
     #[rule(len(1, 500))]
@@ -85,21 +87,8 @@ impl SyncResults {
             events_created: result.counts.events_created,
             events_changed: result.counts.events_changed,
             events_withdrawn: result.counts.events_withdrawn,
-            issues: result.issues.into_iter().map(SyncIssueView::from).collect(),
+            issues: result.issues.iter().map(SyncIssueView::from).collect(),
         });
         Self { not_used, results: results.collect() }
-    }
-}
-
-impl From<SyncIssue> for SyncIssueView {
-    fn from(issue: SyncIssue) -> Self {
-        Self {
-            rule: issue.rule,
-            severity: IssueSeverity::from_code(&issue.severity).unwrap_or(IssueSeverity::Error),
-            action: issue.action,
-            member: issue.member,
-            event_id: issue.event,
-            message: issue.message,
-        }
     }
 }

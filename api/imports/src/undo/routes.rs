@@ -5,6 +5,7 @@ use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Accepted, Json, Path, Reply, Routes};
+use serde::Deserialize as _;
 
 use super::record::ImportUndo;
 use super::work::FAILED;
@@ -28,7 +29,7 @@ pub struct ImportUndoCreate {
 }
 
 /// A request to undo an import, with its progress and result.
-#[dto]
+#[dto(from(undo: &ImportUndo, progress: &UndoProgress, result: &UndoResult))]
 pub struct ImportUndoView {
     /// Status.
     pub status: ImportStatus,
@@ -39,34 +40,42 @@ pub struct ImportUndoView {
     /// Number of cases changed by the import; 0 until they are counted.
     #[rule(range(0, 10000000))]
     #[schema(example = 1)]
+    #[value(progress.cases)]
     pub cases: u32,
     /// Number of cases processed.
     #[rule(range(0, 10000000))]
     #[schema(example = 1)]
+    #[value(progress.cases_done)]
     pub cases_done: u32,
     /// Cases created by the import and now closed.
     #[rule(range(0, 10000000))]
     #[schema(example = 1)]
+    #[value(result.cases_closed)]
     pub cases_closed: u32,
     /// Cases that the import changed, closed or reopened, now restored to their earlier state.
     #[rule(range(0, 10000000))]
     #[schema(example = 0)]
+    #[value(result.cases_restored)]
     pub cases_restored: u32,
     /// Care events created by the import and now withdrawn.
     #[rule(range(0, 100000000))]
     #[schema(example = 1)]
+    #[value(result.events_withdrawn)]
     pub events_withdrawn: u32,
     /// Care events that the import changed or withdrew, now restored to their earlier state.
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
+    #[value(result.events_restored)]
     pub events_restored: u32,
     /// Facts, decisions and actions that the council's own tables created, now withdrawn, and people, who now count as having left.
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
+    #[value(result.records_withdrawn)]
     pub records_withdrawn: u32,
     /// Such records that the import changed, now restored to their earlier state.
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
+    #[value(result.records_restored)]
     pub records_restored: u32,
     /// Reason for the failure.
     #[rule(len(1, 2000))]
@@ -82,25 +91,9 @@ impl TryFrom<&ImportUndo> for ImportUndoView {
     type Error = Problem;
 
     fn try_from(undo: &ImportUndo) -> Result<Self, Problem> {
-        let progress: UndoProgress =
-            serde_json::from_value(undo.progress.clone()).map_err(Problem::internal)?;
-        let result: UndoResult =
-            serde_json::from_value(undo.result.clone()).map_err(Problem::internal)?;
-        Ok(Self {
-            status: undo.status,
-            reason: undo.reason.clone(),
-            cases: progress.cases,
-            cases_done: progress.cases_done,
-            cases_closed: result.cases_closed,
-            cases_restored: result.cases_restored,
-            events_withdrawn: result.events_withdrawn,
-            events_restored: result.events_restored,
-            records_withdrawn: result.records_withdrawn,
-            records_restored: result.records_restored,
-            problem: undo.problem.clone(),
-            created_at: undo.created_at,
-            finished_at: undo.finished_at,
-        })
+        let progress = UndoProgress::deserialize(&undo.progress).map_err(Problem::internal)?;
+        let result = UndoResult::deserialize(&undo.result).map_err(Problem::internal)?;
+        Ok(Self::new(undo, &progress, &result))
     }
 }
 
