@@ -3,31 +3,24 @@
 //! Table `import_issues`. Issues are written together with the changes that they are about.
 //! Their positions sort them by file and row, independent of the order in which they were written.
 
-use diesel::sql_types::{BigInt, Nullable, Text};
-use diesel::{ExpressionMethods as _, QueryDsl as _, SelectableHelper as _};
+use diesel::sql_types::{Array, BigInt, Nullable, Text};
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
+};
 use permanence_core::CouncilCode;
 use permanence_store::bulk::{columns, insertion};
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::schema::import_issues;
 use permanence_store::types::Uid;
-use permanence_store::{Conn, Prepared, StoreError, Tx, on};
+use permanence_store::{Conn, Filters as _, Prepared, Row as _, StoreError, Tx, load, on, row};
 
 use crate::record::{ImportIssue, IssueFilter};
 
-#[derive(diesel::Queryable, diesel::Selectable, diesel::Insertable)]
-#[diesel(table_name = import_issues)]
-struct IssueRow {
-    council: String,
-    import_id: ImportId,
-    seq: i64,
-    file: Option<String>,
-    line: Option<i64>,
-    field: Option<String>,
-    rule: String,
-    severity: String,
-    action: String,
-    message: String,
-    case_id: Option<CaseId>,
+row! {
+    ImportIssue in import_issues {
+        key { seq }
+        fields { file, line, field, rule, severity, action, message, case_id }
+    }
 }
 
 /// Adds issues to an import's report.
@@ -44,17 +37,23 @@ pub async fn import_issues_add_in_txn(
     if issues.is_empty() {
         return Ok(());
     }
-    let rows = issues.into_iter().map(|issue| IssueRow::of(council, import_id, issue));
     match tx.either() {
         Conn::Pg(shared) => {
-            let insert =
-                Prepared(Columns::of(rows).bound_to(&insertion("import_issues", Columns::NAMES)));
-            diesel_async::RunQueryDsl::execute(insert, &mut shared.diesel()).await?;
+            let names = [Columns::NAMES, &["council", "import_id"]].concat();
+            let count = issues.len();
+            let insert = Columns::of(issues)
+                .bound_to(&insertion("import_issues", &names))
+                .bind::<Array<Text>, _>(vec![council.to_string(); count])
+                .bind::<Array<Uid>, _>(vec![import_id; count]);
+            diesel_async::RunQueryDsl::execute(Prepared(insert), &mut shared.diesel()).await?;
         }
         Conn::Sqlite(sqlite) => {
-            for row in rows {
-                let insert = Prepared(diesel::insert_into(import_issues::table).values(&row));
-                sqlite.run(insert)?;
+            for issue in &issues {
+                let row = (
+                    import_issues::import_id.eq(import_id),
+                    ImportIssue::insertion(council, issue)?,
+                );
+                sqlite.run(Prepared(diesel::insert_into(import_issues::table).values(row)))?;
             }
         }
     }
@@ -68,26 +67,20 @@ pub async fn import_issues_remove_in_txn(
     import_id: ImportId,
     limit: i64,
 ) -> Result<usize, StoreError> {
-    let of_import = || {
-        import_issues::table
-            .filter(import_issues::council.eq(council.as_str()))
-            .filter(import_issues::import_id.eq(import_id))
-    };
-    let first: Vec<i64> = on!(
-        tx,
-        load(of_import().order(import_issues::seq.asc()).limit(limit).select(import_issues::seq))
-    )?;
+    let of_import = import_issues::table
+        .filter(import_issues::council.eq(council.as_str()))
+        .filter(import_issues::import_id.eq(import_id));
+    let positions = of_import.order(import_issues::seq.asc()).select(import_issues::seq);
+    let first: Vec<i64> = load!(tx, positions.limit(limit))?;
     let Some(last) = first.last() else {
         return Ok(0);
     };
-    let removed = of_import().filter(import_issues::seq.le(last));
+    let removed = of_import.filter(import_issues::seq.le(last));
     Ok(on!(tx, execute(diesel::delete(removed)))?)
 }
 
 columns! {
-    Columns of IssueRow {
-        council: Text => String,
-        import_id: Uid => ImportId,
+    Columns of ImportIssue {
         seq: BigInt => i64,
         file: Nullable<Text> => Option<String>,
         line: Nullable<BigInt> => Option<i64>,
@@ -109,68 +102,23 @@ pub async fn import_issue_list(
     after: Option<i64>,
     limit: i64,
 ) -> Result<Vec<ImportIssue>, StoreError> {
-    let rows: Vec<IssueRow> = on!(
+    let is_visible =
+        import_issues::case_id.is_null().or(import_issues::case_id.ne_all(&filter.hidden));
+    load!(
         conn,
-        load({
-            let mut query = import_issues::table
-                .filter(import_issues::council.eq(council.as_str()))
-                .filter(import_issues::import_id.eq(import_id))
-                .order(import_issues::seq.asc())
-                .limit(limit)
-                .select(IssueRow::as_select())
-                .into_boxed::<Db>();
-            if !filter.severity.is_empty() {
-                query = query.filter(import_issues::severity.eq_any(&filter.severity));
-            }
-            if !filter.rule.is_empty() {
-                query = query.filter(import_issues::rule.eq_any(&filter.rule));
-            }
-            if !filter.hidden.is_empty() {
-                let others = import_issues::case_id.ne_all(&filter.hidden);
-                query = query.filter(diesel::BoolExpressionMethods::or(
-                    import_issues::case_id.is_null(),
-                    others,
-                ));
-            }
-            if let Some(after) = after {
-                query = query.filter(import_issues::seq.gt(after));
-            }
-            query
-        })
-    )?;
-    Ok(rows.into_iter().map(ImportIssue::from).collect())
-}
-
-impl IssueRow {
-    fn of(council: &CouncilCode, import_id: ImportId, issue: ImportIssue) -> Self {
-        Self {
-            council: council.to_string(),
-            import_id,
-            seq: issue.seq,
-            file: issue.file,
-            line: issue.line,
-            field: issue.field,
-            rule: issue.rule,
-            severity: issue.severity,
-            action: issue.action,
-            message: issue.message,
-            case_id: issue.case_id,
-        }
-    }
-}
-
-impl From<IssueRow> for ImportIssue {
-    fn from(row: IssueRow) -> Self {
-        Self {
-            seq: row.seq,
-            file: row.file,
-            line: row.line,
-            field: row.field,
-            rule: row.rule,
-            severity: row.severity,
-            action: row.action,
-            message: row.message,
-            case_id: row.case_id,
-        }
-    }
+        import_issues::table
+            .filter(import_issues::council.eq(council.as_str()))
+            .filter(import_issues::import_id.eq(import_id))
+            .order(import_issues::seq.asc())
+            .limit(limit)
+            .select(ImportIssue::as_select())
+            .into_boxed::<Db>()
+            .filter_if(
+                !filter.severity.is_empty(),
+                import_issues::severity.eq_any(&filter.severity)
+            )
+            .filter_if(!filter.rule.is_empty(), import_issues::rule.eq_any(&filter.rule))
+            .filter_if(!filter.hidden.is_empty(), is_visible)
+            .filter_some(after, |after| import_issues::seq.gt(after))
+    )
 }
