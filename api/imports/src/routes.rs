@@ -139,22 +139,11 @@ async fn list_imports(
     listing: Listing,
 ) -> Reply<Page<ImportView>> {
     let before = listing.after::<ImportId>(&query.0)?;
-    let status = query.status.clone();
-    let found = service::list_of(
-        who.services(),
-        &who.caller(),
-        query.system.clone(),
-        status,
-        before,
-        query.limit,
-    )
-    .await?;
-    let views: Vec<ImportView> = found
-        .0
-        .iter()
-        .map(|followed| ImportView::of(&followed.import, followed.undo.as_ref()))
-        .collect::<Reply<_>>()?;
-    listing.page(views, found.1)
+    let ListImports { system, status, limit, .. } = query.0;
+    let (found, next) =
+        service::list_of(who.services(), &who.caller(), system, status, before, limit).await?;
+    let views = found.iter().map(|it| ImportView::of(&it.import, it.undo.as_ref()));
+    listing.page(views.collect::<Reply<Vec<ImportView>>>()?, next)
 }
 
 /// Import files

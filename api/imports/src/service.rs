@@ -210,16 +210,18 @@ pub async fn get(
     caller: &Caller,
     id: ImportId,
 ) -> Result<Followed, ServiceError> {
-    services
-        .store
-        .read(async |conn: &mut Conn| {
-            let import = import_get(conn, &caller.council, id).await?;
-            Ok(Followed {
-                import: without_content(import.ok_or(ServiceError::NotFound)?),
-                undo: import_undo_get(conn, &caller.council, id).await?,
-            })
-        })
-        .await
+    services.store.read(async |conn: &mut Conn| with_undo(conn, caller, id).await).await
+}
+
+/// Loads an import with the request to undo it.
+pub(crate) async fn with_undo(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: ImportId,
+) -> Result<Followed, ServiceError> {
+    let import = import_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
+    let undo = import_undo_get(conn, &caller.council, id).await?;
+    Ok(Followed { import: without_content(import), undo })
 }
 
 /// Lists imports, latest first. The second value is the position of the next page, if there is one.
@@ -242,27 +244,19 @@ pub(crate) async fn list_of(
     before: Option<ImportId>,
     limit: u16,
 ) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
-    let found = services.work(caller).list(async move |conn, caller| {
-        let imports = import_list_of(
-            conn,
-            &caller.council,
-            system.as_deref(),
-            &status,
-            before,
-            one_more(limit),
-        )
-        .await?;
+    let key = |followed: &Followed| followed.import.id;
+    let page = services.work(caller).page(limit, key, async move |conn, caller, rows| {
+        let imports =
+            import_list_of(conn, &caller.council, system.as_deref(), &status, before, rows).await?;
         let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
         let undos = import_undo_list(conn, &caller.council, &ids).await?;
-        Ok::<_, ServiceError>((imports, undos))
+        let followed = imports.into_iter().map(|import| Followed {
+            undo: undos.iter().find(|undo| undo.import_id == import.id).cloned(),
+            import: without_content(import),
+        });
+        Ok(followed.collect())
     });
-    let (imports, undos) = found.await?;
-    let (imports, next) = page(imports, limit, |import| import.id);
-    let followed = imports.into_iter().map(|import| Followed {
-        undo: undos.iter().find(|undo| undo.import_id == import.id).cloned(),
-        import: without_content(import),
-    });
-    Ok((followed.collect(), next))
+    page.await
 }
 
 /// Lists the issues of an import. The second value is the position of the next page, if there is one.

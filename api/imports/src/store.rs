@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_store::coverage::is_not_undone;
 use permanence_store::ids::ImportId;
 use permanence_store::schema::imports;
-use permanence_store::{Conn, StoreError, code_fields, on, row};
+use permanence_store::{Conn, Filters as _, StoreError, code_fields, load, row};
 
 use crate::record::{Import, ImportStatus};
 pub use permanence_store::coverage::import_coverage;
@@ -49,28 +49,19 @@ pub(crate) async fn import_list_of(
     limit: i64,
 ) -> Result<Vec<Import>, StoreError> {
     let status: Vec<&str> = status.iter().map(|status| status.as_str()).collect();
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = imports::table
-                .filter(imports::council.eq(council.as_str()))
-                .order(imports::id.desc())
-                .limit(limit)
-                .select(Import::as_select())
-                .into_boxed::<Db>();
-            query = match system {
-                Some(system) => query.filter(imports::system.eq(system)),
-                None => query.filter(imports::system.is_null()),
-            };
-            if !status.is_empty() {
-                query = query.filter(imports::status.eq_any(&status));
-            }
-            if let Some(before) = before {
-                query = query.filter(imports::id.lt(before));
-            }
-            query
-        })
-    )?)
+        imports::table
+            .filter(imports::council.eq(council.as_str()))
+            .order(imports::id.desc())
+            .limit(limit)
+            .select(Import::as_select())
+            .into_boxed::<Db>()
+            .filter_some(system, |system| imports::system.eq(system))
+            .filter_if(system.is_none(), imports::system.is_null())
+            .filter_if(!status.is_empty(), imports::status.eq_any(&status))
+            .filter_some(before, |before| imports::id.lt(before))
+    )
 }
 
 /// The latest import of a council, without dry runs, failed imports and imports with a request to undo them.
@@ -78,19 +69,13 @@ pub async fn import_latest(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Option<Import>, StoreError> {
-    Ok(on!(
-        conn,
-        get_result(
-            imports::table
-                .filter(imports::council.eq(council.as_str()))
-                .filter(imports::system.is_null())
-                .filter(imports::dry_run.eq(false))
-                .filter(imports::status.ne(ImportStatus::Failed.as_str()))
-                .filter(is_not_undone())
-                .order(imports::id.desc())
-                .limit(1)
-                .select(Import::as_select())
-        )
-    )
-    .optional()?)
+    let latest = imports::table
+        .filter(imports::council.eq(council.as_str()))
+        .filter(imports::system.is_null())
+        .filter(imports::dry_run.eq(false))
+        .filter(imports::status.ne(ImportStatus::Failed.as_str()))
+        .filter(is_not_undone())
+        .order(imports::id.desc())
+        .limit(1);
+    Ok(load!(conn, latest.select(Import::as_select()))?.pop())
 }

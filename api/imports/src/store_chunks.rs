@@ -8,7 +8,7 @@ use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::ids::ImportId;
 use permanence_store::schema::{import_chunks, imports};
-use permanence_store::{Conn, Prepared, StoreError, Tx, on};
+use permanence_store::{Conn, Prepared, StoreError, Tx, load, on};
 
 use crate::record::ImportStatus;
 
@@ -41,15 +41,8 @@ pub async fn import_chunk_get(
     import_id: ImportId,
     (file, seq): (i64, i64),
 ) -> Result<Option<Vec<u8>>, StoreError> {
-    Ok(on!(
-        conn,
-        get_result(
-            import_chunks::table
-                .find((council.as_str(), import_id, file, seq))
-                .select(import_chunks::content)
-        )
-    )
-    .optional()?)
+    let chunk = import_chunks::table.find((council.as_str(), import_id, file, seq));
+    Ok(on!(conn, get_result(chunk.select(import_chunks::content))).optional()?)
 }
 
 /// Removes the last chunks of an import and returns their number.
@@ -64,23 +57,16 @@ pub async fn import_chunks_remove_in_txn(
     let of_import = import_chunks::table
         .filter(import_chunks::council.eq(council.as_str()))
         .filter(import_chunks::import_id.eq(import_id));
-    let last: Vec<(i64, i64)> = on!(
-        tx,
-        load(
-            of_import
-                .order((import_chunks::file.desc(), import_chunks::seq.desc()))
-                .limit(limit)
-                .select((import_chunks::file, import_chunks::seq))
-        )
-    )?;
+    let from_the_end = of_import.order((import_chunks::file.desc(), import_chunks::seq.desc()));
+    let last: Vec<(i64, i64)> =
+        load!(tx, from_the_end.limit(limit).select((import_chunks::file, import_chunks::seq)))?;
     for (file, seq) in &last {
         let row = import_chunks::table.find((council.as_str(), import_id, file, seq));
         on!(tx, execute(Prepared(diesel::delete(row))))?;
     }
     // SQLite can leave a copy of a moved row in the table's first page. Deleting without a condition overwrites that page.
     if matches!(tx.either(), Conn::Sqlite(_)) {
-        let any: Vec<i64> =
-            on!(tx, load(import_chunks::table.select(import_chunks::seq).limit(1)))?;
+        let any: Vec<i64> = load!(tx, import_chunks::table.select(import_chunks::seq).limit(1))?;
         if any.is_empty() && !last.is_empty() {
             on!(tx, execute(diesel::delete(import_chunks::table)))?;
         }
@@ -94,21 +80,14 @@ pub async fn import_chunks_left(
     conn: &mut Conn,
     began_before: DateTime<Utc>,
 ) -> Result<Option<(CouncilCode, ImportId)>, StoreError> {
-    let kept: Vec<(String, ImportId)> = on!(
-        conn,
-        load(
-            import_chunks::table
-                .filter(import_chunks::file.eq(0))
-                .filter(import_chunks::seq.eq(0))
-                .select((import_chunks::council, import_chunks::import_id))
-        )
-    )?;
+    let first_chunks = import_chunks::table
+        .filter(import_chunks::file.eq(0))
+        .filter(import_chunks::seq.eq(0))
+        .select((import_chunks::council, import_chunks::import_id));
+    let kept: Vec<(String, ImportId)> = load!(conn, first_chunks)?;
     for (council, id) in kept {
-        let status: Option<String> = on!(
-            conn,
-            get_result(imports::table.find((council.as_str(), id)).select(imports::status))
-        )
-        .optional()?;
+        let import = imports::table.find((council.as_str(), id));
+        let status: Option<String> = load!(conn, import.select(imports::status))?.pop();
         let open = [ImportStatus::Queued, ImportStatus::Running].map(ImportStatus::as_str);
         let is_needed = match status {
             Some(status) => open.contains(&status.as_str()),

@@ -7,13 +7,13 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::ids::ImportId;
 use permanence_store::schema::{import_undos, imports};
-use permanence_store::{Conn, Document, Moment, StoreError, Tx, on};
+use permanence_store::{Conn, Document, Moment, StoreError, Tx, load, on};
 
 use crate::record::{Import, ImportStatus, ImportTask};
 use crate::store::import_get;
 use crate::undo::store::import_undo_get;
 
-type Open = (String, ImportId, String, Moment, Moment);
+type OpenTask = (String, ImportId, String, Moment, Moment);
 
 /// The next task that a worker can start or resume: the oldest one that is queued or has not been updated since `untouched_since`.
 ///
@@ -24,39 +24,17 @@ pub async fn import_next(
 ) -> Result<Option<(CouncilCode, ImportTask)>, StoreError> {
     let since = Moment::new(untouched_since);
     let open = [ImportStatus::Queued, ImportStatus::Running].map(ImportStatus::as_str);
-    let of_imports: Vec<Open> = on!(
-        conn,
-        load(
-            imports::table
-                .filter(imports::status.eq_any(open))
-                .order((imports::council.asc(), imports::id.asc()))
-                .limit(1_000)
-                .select((
-                    imports::council,
-                    imports::id,
-                    imports::status,
-                    imports::created_at,
-                    imports::updated_at
-                ))
-        )
-    )?;
-    let of_undos: Vec<Open> = on!(
-        conn,
-        load(
-            import_undos::table
-                .filter(import_undos::status.eq_any(open))
-                .order((import_undos::council.asc(), import_undos::import_id.asc()))
-                .limit(1_000)
-                .select((
-                    import_undos::council,
-                    import_undos::import_id,
-                    import_undos::status,
-                    import_undos::created_at,
-                    import_undos::updated_at
-                ))
-        )
-    )?;
-    let mut tasks: Vec<(bool, Open)> = of_undos.into_iter().map(|open| (true, open)).collect();
+    let of_imports: Vec<OpenTask> = {
+        use imports::{council, created_at, id, status, table, updated_at};
+        let unfinished = table.filter(status.eq_any(open)).order((council.asc(), id.asc()));
+        load!(conn, unfinished.limit(1_000).select((council, id, status, created_at, updated_at)))?
+    };
+    let of_undos: Vec<OpenTask> = {
+        use import_undos::{council, created_at, import_id as id, status, table, updated_at};
+        let unfinished = table.filter(status.eq_any(open)).order((council.asc(), id.asc()));
+        load!(conn, unfinished.limit(1_000).select((council, id, status, created_at, updated_at)))?
+    };
+    let mut tasks: Vec<(bool, OpenTask)> = of_undos.into_iter().map(|open| (true, open)).collect();
     tasks.extend(of_imports.into_iter().map(|open| (false, open)));
     tasks.sort_by_key(|(_, (_, id, _, created_at, _))| (*created_at, *id));
     let held: Vec<&String> = tasks
@@ -73,11 +51,9 @@ pub async fn import_next(
     let council = CouncilCode::new(council.clone())
         .map_err(|_| StoreError::Corrupt("an import has an invalid council code"))?;
     let task = if *is_undo {
-        let undo = import_undo_get(conn, &council, *id).await?;
-        undo.map(ImportTask::Undo)
+        import_undo_get(conn, &council, *id).await?.map(ImportTask::Undo)
     } else {
-        let import = import_get(conn, &council, *id).await?;
-        import.map(ImportTask::Import)
+        import_get(conn, &council, *id).await?.map(ImportTask::Import)
     };
     Ok(task.map(|task| (council, task)))
 }

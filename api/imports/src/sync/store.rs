@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::schema::{external_refs, imports, people};
-use permanence_store::{Conn, StoreError, Tx, on};
+use permanence_store::{Conn, StoreError, Tx, load, on};
 
 /// The cases that have these ids, by id.
 pub(crate) async fn case_ids_by_external_ids(
@@ -17,17 +17,13 @@ pub(crate) async fn case_ids_by_external_ids(
     system: &str,
     ids: &[String],
 ) -> Result<HashMap<String, CaseId>, StoreError> {
-    let rows: Vec<(String, CaseId)> = on!(
-        conn,
-        load(
-            external_refs::table
-                .filter(external_refs::council.eq(council.as_str()))
-                .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
-                .filter(external_refs::system.eq(system))
-                .filter(external_refs::external_id.eq_any(ids))
-                .select((external_refs::external_id, external_refs::record_id))
-        )
-    )?;
+    let of_cases = external_refs::table
+        .filter(external_refs::council.eq(council.as_str()))
+        .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
+        .filter(external_refs::system.eq(system))
+        .filter(external_refs::external_id.eq_any(ids))
+        .select((external_refs::external_id, external_refs::record_id));
+    let rows: Vec<(String, CaseId)> = load!(conn, of_cases)?;
     Ok(rows.into_iter().collect())
 }
 
@@ -43,11 +39,11 @@ pub(super) async fn ids_of_people(
         .filter(external_refs::kind.eq(ReferredKind::Person.as_str()))
         .filter(external_refs::system.eq(system))
         .filter(external_refs::external_id.eq_any(workers));
-    let ids: Vec<String> = on!(conn, load(ids.select(external_refs::external_id)))?;
+    let ids: Vec<String> = load!(conn, ids.select(external_refs::external_id))?;
     let users = people::table
         .filter(people::council.eq(council.as_str()))
         .filter(people::reference.eq_any(&ids));
-    let users: Vec<Option<String>> = on!(conn, load(users.select(people::reference)))?;
+    let users: Vec<Option<String>> = load!(conn, users.select(people::reference))?;
     Ok(ids.into_iter().filter(|id| !users.iter().flatten().any(|it| it == id)).collect())
 }
 

@@ -6,7 +6,7 @@ use permanence_core::contract::code::OTHER_ACTION;
 use permanence_panel::follow_ups::record::FollowUpState;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::{decisions, follow_ups};
-use permanence_store::{Conn, Document, StoreError, on};
+use permanence_store::{Conn, Document, StoreError, load};
 
 /// The case, the id and the details of some records.
 type Details<C> = Vec<(C, AnyId, Document)>;
@@ -16,25 +16,15 @@ pub(super) async fn unbooked_details(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<(Details<CaseId>, Details<Option<CaseId>>), StoreError> {
-    let decided: Details<CaseId> = on!(
-        conn,
-        load(
-            decisions::table
-                .filter(decisions::council.eq(council.as_str()))
-                .filter(decisions::booking_id.is_null())
-                .filter(decisions::withdrawn_on.is_null())
-                .select((decisions::case_id, decisions::id, decisions::details))
-        )
-    )?;
-    let actions: Details<Option<CaseId>> = on!(
-        conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::code.eq(OTHER_ACTION))
-                .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
-                .select((follow_ups::case_id, follow_ups::id, follow_ups::details))
-        )
-    )?;
-    Ok((decided, actions))
+    let decided = decisions::table
+        .filter(decisions::council.eq(council.as_str()))
+        .filter(decisions::booking_id.is_null())
+        .filter(decisions::withdrawn_on.is_null())
+        .select((decisions::case_id, decisions::id, decisions::details));
+    let actions = follow_ups::table
+        .filter(follow_ups::council.eq(council.as_str()))
+        .filter(follow_ups::code.eq(OTHER_ACTION))
+        .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
+        .select((follow_ups::case_id, follow_ups::id, follow_ups::details));
+    Ok((load!(conn, decided)?, load!(conn, actions)?))
 }

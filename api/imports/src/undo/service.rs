@@ -27,8 +27,8 @@ use serde_json::Value;
 use super::record::ImportUndo;
 use super::store::{import_undo_create_in_txn, import_undo_get, import_undo_update_in_txn};
 use crate::record::{Import, ImportStatus};
-use crate::service::{Followed, without_content};
-use crate::store::{import_get, import_list};
+use crate::service::{Followed, with_undo};
+use crate::store::import_list;
 use crate::sync::record::SYNC;
 
 /// Number of audit events read at a time.
@@ -80,9 +80,7 @@ pub async fn undo(
 ) -> Result<Followed, ServiceError> {
     let strict = services.access.strict;
     let found = services.work(caller).list(async move |conn, caller| {
-        let import = import_get(conn, &caller.council, id).await?;
-        let import = without_content(import.ok_or(ServiceError::NotFound)?);
-        let known = import_undo_get(conn, &caller.council, id).await?;
+        let Followed { import, undo: known } = with_undo(conn, caller, id).await?;
         if known.as_ref().is_none_or(|undo| undo.status == ImportStatus::Failed) {
             may_be_undone(conn, caller, &import, strict).await?;
         }

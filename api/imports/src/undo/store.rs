@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::ImportId;
 use permanence_store::schema::import_undos;
-use permanence_store::{Conn, StoreError, on, row};
+use permanence_store::{Conn, StoreError, load, row};
 
 use super::record::ImportUndo;
 
@@ -30,13 +30,8 @@ pub async fn import_undo_list(
     council: &CouncilCode,
     imports: &[ImportId],
 ) -> Result<Vec<ImportUndo>, StoreError> {
-    Ok(on!(
-        conn,
-        load(
-            import_undos::table
-                .filter(import_undos::council.eq(council.as_str()))
-                .filter(import_undos::import_id.eq_any(imports))
-                .select(ImportUndo::as_select())
-        )
-    )?)
+    let undos = import_undos::table
+        .filter(import_undos::council.eq(council.as_str()))
+        .filter(import_undos::import_id.eq_any(imports));
+    load!(conn, undos.select(ImportUndo::as_select()))
 }
