@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use itertools::Itertools as _;
 use permanence_cases::merged::is_by_merge;
 use permanence_service::JOBS_ACTOR;
 use permanence_store::StoreError;
@@ -13,7 +14,7 @@ use serde_json::Value;
 
 use crate::edits::overrides;
 
-pub(super) const UNDONE: &str = "undoImport";
+pub(crate) const UNDONE: &str = "undoImport";
 
 /// The changes of some records, each oldest first.
 #[derive(Debug, Default)]
@@ -22,7 +23,7 @@ pub(crate) struct History {
     records: HashMap<AnyId, Vec<AuditEvent>>,
 }
 
-pub(super) fn document<T: DeserializeOwned>(event: &AuditEvent) -> Result<T, StoreError> {
+pub(crate) fn document<T: DeserializeOwned>(event: &AuditEvent) -> Result<T, StoreError> {
     Ok(serde_json::from_str(event.document.as_deref().unwrap_or_default())?)
 }
 
@@ -32,16 +33,9 @@ pub(super) fn is_of_user(event: &AuditEvent) -> bool {
 
 impl History {
     pub(crate) fn of(events: impl IntoIterator<Item = AuditEvent>) -> Self {
-        let mut history = Self::default();
-        for event in events {
-            let Some(id) = event.subject_id else { continue };
-            let changes = history.records.entry(id).or_default();
-            if changes.is_empty() {
-                history.order.push(id);
-            }
-            changes.push(event);
-        }
-        history
+        let keyed = events.into_iter().filter_map(|it| Some((it.subject_id?, it))).collect_vec();
+        let order = keyed.iter().map(|(id, _)| *id).unique().collect();
+        Self { order, records: keyed.into_iter().into_group_map() }
     }
 
     fn changes(&self, id: AnyId) -> &[AuditEvent] {

@@ -4,8 +4,6 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::store::case_fact_put_in_txn;
 use permanence_cases::imported::IMPORT_UNDONE;
-use permanence_cases::record::Case;
-use permanence_cases::store::case_update_all_in_txn;
 use permanence_core::CouncilCode;
 use permanence_panel::decisions::record::Decision;
 use permanence_panel::decisions::store::{decision_create_in_txn, decision_update_in_txn};
@@ -21,12 +19,12 @@ use permanence_store::{StoreError, Tx};
 use serde_json::json;
 
 use super::history::document;
+use crate::work::changes::for_history_as;
 
 /// A record with its next version; 1 creates it.
 #[derive(Debug, Clone)]
 #[allow(clippy::large_enum_variant, reason = "only those of one transaction are in memory")]
 pub(crate) enum Record {
-    Case(Case),
     Fact(CaseFact),
     Decision(Decision),
     Action(FollowUp),
@@ -36,7 +34,6 @@ impl Record {
     /// The record for the history of its case.
     pub(crate) fn audited(&self) -> Result<ChangedRecord, StoreError> {
         match self {
-            Self::Case(case) => audited(case),
             Self::Fact(fact) => audited(fact),
             Self::Decision(decision) => audited(decision),
             Self::Action(action) => audited(action),
@@ -50,7 +47,6 @@ impl Record {
         council: &CouncilCode,
     ) -> Result<(), ServiceError> {
         let is_stored = match self {
-            Self::Case(case) => case_update_all_in_txn(tx, council, &[case]).await?,
             Self::Fact(fact) => {
                 let fact = CaseFact { version: fact.version - 1, ..fact };
                 case_fact_put_in_txn(tx, council, fact).await?.is_some()
@@ -111,18 +107,12 @@ impl Record {
 }
 
 fn audited(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
-    let subject = record.subject();
     let mut document = serde_json::to_value(record)?;
     // The audit trail reads the id of a changed record from its content, and a fact has none.
     if let Some(members) = document.as_object_mut() {
-        members.entry("id").or_insert_with(|| json!(subject.id));
+        members.entry("id").or_insert_with(|| json!(record.subject().id));
     }
-    Ok(ChangedRecord {
-        kind: subject.kind,
-        id: subject.id,
-        version: subject.version,
-        document: document.to_string(),
-    })
+    for_history_as(record, &document)
 }
 
 /// The reason in the log of a person. People belong to no case, so an undo finds their changes by it.

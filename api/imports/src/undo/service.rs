@@ -7,9 +7,9 @@
 //! - A case created by the import cannot be undone while other records need it, such as bookings, decisions and forms. Withdrawn
 //!   records and facts do not block.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
-use chrono::{DateTime, Utc};
+use itertools::Itertools as _;
 use permanence_cases::imported::{BLANKED, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
 use permanence_core::contract::code::task::SEAL_CASE;
@@ -19,7 +19,7 @@ use permanence_store::audit::imports::{
 };
 use permanence_store::audit::record::{AuditEvent, CaseEvent};
 use permanence_store::audit::redaction::REDACTION;
-use permanence_store::ids::{AnyId, CaseId, ImportId};
+use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::{Conn, StoreError};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -30,6 +30,7 @@ use crate::record::{Import, ImportStatus};
 use crate::service::{Followed, with_undo};
 use crate::store::import_list;
 use crate::sync::record::SYNC;
+use crate::tables::history::UNDONE;
 
 /// Number of audit events read at a time.
 const STRIDE: i64 = 1_000;
@@ -282,40 +283,19 @@ pub(crate) struct Undoing<'a> {
 impl<'a> Undoing<'a> {
     /// Builds the changes from all audit events of the case.
     pub(crate) fn of(import: ImportId, events: &'a [CaseEvent]) -> Self {
-        let mut records: HashMap<(&str, AnyId), Vec<&CaseEvent>> = HashMap::new();
-        let mut order = Vec::new();
-        let mut is_done = false;
-        for event in events.iter().filter(|it| it.event.subject_kind != REDACTION) {
-            let own = event.import_id == Some(import);
-            is_done |= own && event.event.operation == "undoImport";
-            let Some(id) = event.event.subject_id else {
-                continue;
-            };
-            let key = (event.event.subject_kind.as_str(), id);
-            let of_record = records.entry(key).or_default();
-            if of_record.is_empty() {
-                order.push(key);
-            }
-            of_record.push(event);
-        }
+        let is_own = |event: &&CaseEvent| event.import_id == Some(import);
+        let events = events.iter().filter(|it| it.event.subject_kind != REDACTION);
+        let is_done = events.clone().any(|it| is_own(&it) && it.event.operation == UNDONE);
+        let keyed =
+            events.filter_map(|it| Some(((&it.event.subject_kind, it.event.subject_id?), it)));
+        let mut records = keyed.clone().into_group_map();
         let (mut touched, mut others) = (Vec::new(), Vec::new());
-        for key in order {
-            let of_record = records.remove(&key).unwrap_or_default();
-            let own = |event: &&&CaseEvent| event.import_id == Some(import);
-            let Some(now) = of_record.last() else {
-                continue;
-            };
-            let first = of_record.iter().position(|event| own(&event));
-            match (first, of_record.iter().rfind(own)) {
-                (Some(first), Some(left)) => touched.push(Touched {
-                    before: first
-                        .checked_sub(1)
-                        .and_then(|before| of_record.get(before))
-                        .map(|before| &before.event),
-                    left: &left.event,
-                    now: &now.event,
-                }),
-                _ => others.push(&now.event),
+        for changes in keyed.filter_map(|(key, _)| records.remove(&key)) {
+            let Some(now) = changes.last().map(|it| &it.event) else { continue };
+            let before = changes.iter().take_while(|it| !is_own(it)).last().map(|it| &it.event);
+            match changes.into_iter().rfind(is_own) {
+                Some(left) => touched.push(Touched { before, left: &left.event, now }),
+                None => others.push(now),
             }
         }
         Self { is_done, touched, others }
@@ -339,30 +319,19 @@ impl<'a> Undoing<'a> {
             );
             Fault::new("", code, message)
         };
-        let changed = self
-            .touched
+        let Self { touched, others, .. } = self;
+        let changed = touched
             .iter()
             .filter(|record| content(record.left) != content(record.now) && !record.is_gone())
             .map(|record| fault(record.now, "later_change"));
-        let opened = self
-            .touched
-            .iter()
-            .any(|record| record.left.subject_kind == "case" && record.before.is_none());
-        let others = self
-            .others
-            .iter()
-            .filter(|event| opened && is_in_use(event))
-            .map(|event| fault(event, "later_record"));
+        let opened = touched.iter().any(|it| it.left.subject_kind == "case" && it.before.is_none());
+        let in_use = others.iter().filter(|event| opened && is_in_use(event));
+        let others = in_use.map(|event| fault(event, "later_record"));
         let is_blanked =
             |event: &&AuditEvent| content(event).is_some_and(|it| it.get(BLANKED).is_some());
-        let blanked =
-            self.touched.iter().filter_map(|record| record.before.filter(is_blanked)).map(|_| {
-                Fault::new(
-                    "",
-                    "redacted",
-                    "A redaction has removed the values that the undo would restore.",
-                )
-            });
+        let message = "A redaction has removed the values that the undo would restore.";
+        let blanked = touched.iter().filter_map(|record| record.before.filter(is_blanked));
+        let blanked = blanked.map(|_| Fault::new("", "redacted", message));
         changed.chain(others).chain(blanked).collect()
     }
 }
@@ -391,6 +360,3 @@ fn is_in_use(event: &AuditEvent) -> bool {
     let is_proposal = record.get("code").is_some_and(|code| code == SEAL_CASE);
     !is_fact && !is_proposal && !ended && !is_over && !has_left(event)
 }
-
-/// A timestamp shared by all records of one transaction.
-pub(crate) type At = DateTime<Utc>;

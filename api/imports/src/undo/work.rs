@@ -4,32 +4,29 @@
 
 use std::time::{Duration, Instant};
 
-use chrono::NaiveDate;
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::care_events::store::care_event_update_all_in_txn;
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
 use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::store::case_update_all_in_txn;
 use permanence_core::CouncilCode;
-use permanence_service::{Audited, Caller, ServiceError, Services};
-use permanence_store::audit::audit_record_changes_in_txn;
+use permanence_service::{Audited as _, Caller, ServiceError, Services};
 use permanence_store::audit::imports::{audit_cases_of_import, audit_changes_of_cases};
-use permanence_store::audit::record::{Actor, AuditEvent, CaseChanges};
+use permanence_store::audit::record::{Actor, CaseChanges, ChangedRecord};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError, Tx};
 
 use super::record::ImportUndo;
-use super::service::{At, UndoProgress, UndoResult, Undoing, by_case};
+use super::service::{Touched, UndoProgress, UndoResult, Undoing, by_case};
 use super::store::import_undo_update_in_txn;
 use crate::record::ImportStatus;
 use crate::store::import_get;
+use crate::tables::history::{UNDONE, document};
 use crate::tables::records::Record;
 use crate::tables::undo::people;
-use crate::work::changes::{of_case, of_event};
+use crate::work::changes::{Changes, for_history};
 use crate::work::pace::Pace;
-use crate::work::sources::of_list;
+use crate::work::sources::list_for_history;
 
 const LOG_TARGET: &str = "permanence_api::imports::undo::work";
 
@@ -75,13 +72,9 @@ struct Work<'a> {
 }
 
 /// Cases in their state before the import.
-#[derive(Default)]
 struct Restored {
-    cases: Vec<Case>,
-    events: Vec<CareEvent>,
-    lists: Vec<ListedFacts>,
-    plain: Vec<Record>,
-    history: Vec<CaseChanges>,
+    changes: Changes,
+    /// The totals of the undo, with these cases.
     result: UndoResult,
 }
 
@@ -122,12 +115,10 @@ impl Work<'_> {
     async fn next(&self, after: i64, count: usize) -> Result<Vec<(i64, CaseId)>, StoreError> {
         let (council, id) = (self.council.clone(), self.request.import_id);
         let limit = i64::try_from(count).unwrap_or(1);
-        self.services
-            .store
-            .list(async move |conn: &mut Conn| {
-                audit_cases_of_import(conn, &council, id, after, limit).await
-            })
-            .await
+        let read = async move |conn: &mut Conn| {
+            audit_cases_of_import(conn, &council, id, after, limit).await
+        };
+        self.services.store.list(read).await
     }
 
     async fn count(&self) -> Result<u32, StoreError> {
@@ -145,13 +136,11 @@ impl Work<'_> {
     /// Determines the state of these cases before the import.
     async fn restored(&self, cases: Vec<CaseId>) -> Result<Restored, ServiceError> {
         let council = self.council.clone();
-        let events = self
-            .services
-            .store
-            .list(async move |conn: &mut Conn| audit_changes_of_cases(conn, &council, &cases).await)
-            .await?;
+        let read =
+            async move |conn: &mut Conn| audit_changes_of_cases(conn, &council, &cases).await;
+        let events = self.services.store.list(read).await?;
         let (now, today) = (self.services.now(), self.services.today());
-        let mut restored = Restored::default();
+        let mut restored = Restored { changes: Changes::default(), result: self.progress.restored };
         for (case_id, events) in by_case(events) {
             let undoing = Undoing::of(self.request.import_id, &events);
             if undoing.is_done {
@@ -162,38 +151,13 @@ impl Work<'_> {
             if !faults.is_empty() {
                 return Err(ServiceError::BuiltOn(faults));
             }
-            let mut records = Vec::new();
-            for record in &undoing.touched {
-                if let Some(plain) = Record::undone(record.before, record.now, (now, today))? {
-                    restored.result.records_withdrawn += u32::from(record.before.is_none());
-                    restored.result.records_restored += u32::from(record.before.is_some());
-                    records.push(plain.audited()?);
-                    restored.plain.push(plain);
-                    continue;
-                }
-                match record.now.subject_kind.as_str() {
-                    "case" => {
-                        let case = restored.case(record.before, record.now, (now, today))?;
-                        records.push(of_case(&case)?);
-                        restored.cases.push(case);
-                    }
-                    SOURCE_FACTS => {
-                        let list = list_before(record.before, record.now, now)?;
-                        records.push(of_list(&list)?);
-                        restored.lists.push(list);
-                    }
-                    _ => {
-                        let event = restored.event(record.before, record.now, (now, today))?;
-                        records.push(of_event(&event)?);
-                        restored.events.push(event);
-                    }
-                }
-            }
-            restored.history.push(CaseChanges {
+            let records = undoing.touched.iter().map(|record| restored.add(record, now, today));
+            let records = records.collect::<Result<_, _>>()?;
+            restored.changes.history.push(CaseChanges {
                 council: self.council.clone(),
                 occurred_at: now,
                 actor: self.caller().actor,
-                operation: "undoImport".to_owned(),
+                operation: UNDONE.to_owned(),
                 case_id,
                 why: Some(self.request.reason.clone()),
                 request_id: None,
@@ -219,37 +183,22 @@ impl Work<'_> {
         let mut progress = self.progress;
         progress.after = after;
         progress.cases_done += u32::try_from(count).unwrap_or_default();
-        progress.restored.add(&restored.result);
+        progress.restored = restored.result;
         let request = ImportUndo {
             progress: serde_json::to_value(progress).map_err(StoreError::from)?,
             updated_at: permanence_store::clock::Clock::System.now(),
             ..self.request.clone()
         };
         let council = self.council.clone();
-        let outcome = self
-            .services
-            .store
-            .write_once(async move |tx: &mut Tx| {
-                let begun = Instant::now();
-                let Some(held) = import_undo_update_in_txn(tx, &council, request).await? else {
-                    return Ok(None);
-                };
-                let current = case_update_all_in_txn(tx, &council, &restored.cases).await?
-                    && care_event_update_all_in_txn(tx, &council, &restored.events).await?;
-                if !current {
-                    return Err(ServiceError::Stale);
-                }
-                source_facts_replace_in_txn(tx, &council, &restored.lists).await?;
-                for record in restored.plain {
-                    record.store(tx, &council).await?;
-                }
-                for case in restored.history {
-                    audit_record_changes_in_txn(tx, case);
-                }
-                Ok(Some((held, begun)))
-            })
-            .await?;
-        let Some((held, begun)) = outcome else {
+        let written = self.services.store.write_once(async move |tx: &mut Tx| {
+            let begun = Instant::now();
+            let Some(held) = import_undo_update_in_txn(tx, &council, request).await? else {
+                return Ok(None);
+            };
+            restored.changes.write_in_txn(tx, &council).await?;
+            Ok::<_, ServiceError>(Some((held, begun)))
+        });
+        let Some((held, begun)) = written.await? else {
             return Ok(false);
         };
         self.pace.learn(count, begun.elapsed());
@@ -285,85 +234,55 @@ impl Work<'_> {
 }
 
 impl Restored {
-    /// The case before the import. A case that the import created is closed, because nothing is deleted.
-    fn case(
+    /// Adds a record in its state before the import, and returns it for the history.
+    fn add(
         &mut self,
-        before: Option<&AuditEvent>,
-        now: &AuditEvent,
-        (at, today): (At, NaiveDate),
-    ) -> Result<Case, StoreError> {
-        let current: Case = record(now)?;
-        let mut case: Case = match before {
-            Some(before) => {
-                self.result.cases_restored += 1;
-                record(before)?
-            }
-            None => {
-                self.result.cases_closed += 1;
-                Case {
-                    status: CaseStatus::Closed,
-                    closed_on: Some(today),
-                    closed_reason: Some(IMPORT_UNDONE.to_owned()),
-                    ..current.clone()
-                }
-            }
-        };
-        case.version = current.version + 1;
-        case.updated_at = at;
-        Ok(case)
+        &Touched { before, now, .. }: &Touched<'_>,
+        at: DateTime<Utc>,
+        today: NaiveDate,
+    ) -> Result<ChangedRecord, StoreError> {
+        let Self { changes, result } = self;
+        let (created, changed) = (u32::from(before.is_none()), u32::from(before.is_some()));
+        let logged;
+        if let Some(record) = Record::undone(before, now, (at, today))? {
+            result.records_withdrawn += created;
+            result.records_restored += changed;
+            logged = record.audited()?;
+            changes.plain.records.push(record);
+        } else if now.subject_kind == "case" {
+            result.cases_closed += created;
+            result.cases_restored += changed;
+            // A case that the import created is closed, because nothing is deleted.
+            let closed = Case {
+                status: CaseStatus::Closed,
+                closed_on: Some(today),
+                closed_reason: Some(IMPORT_UNDONE.to_owned()),
+                ..document(now)?
+            };
+            let version = closed.version + 1;
+            let case = Case { version, updated_at: at, ..before.map_or(Ok(closed), document)? };
+            logged = for_history(&case)?;
+            changes.changed_cases.push(case);
+        } else if now.subject_kind == SOURCE_FACTS {
+            // A list that the import added is emptied and given the earliest date, so that any other version of it takes precedence.
+            let emptied =
+                ListedFacts { known_on: NaiveDate::default(), facts: Vec::new(), ..document(now)? };
+            let version = emptied.version + 1;
+            let list =
+                ListedFacts { version, recorded_at: at, ..before.map_or(Ok(emptied), document)? };
+            logged = list_for_history(&list)?;
+            changes.listed.push(list);
+        } else {
+            result.events_withdrawn += created;
+            result.events_restored += changed;
+            // An event that the import created is withdrawn.
+            let withdrawn = CareEvent { withdrawn_on: Some(today), ..document(now)? };
+            let version = withdrawn.version + 1;
+            let event =
+                CareEvent { version, updated_at: at, ..before.map_or(Ok(withdrawn), document)? };
+            logged = for_history(&event)?;
+            changes.changed_events.push(event);
+        }
+        Ok(logged)
     }
-
-    /// The event before the import. An event that the import created is withdrawn.
-    fn event(
-        &mut self,
-        before: Option<&AuditEvent>,
-        now: &AuditEvent,
-        (at, today): (At, NaiveDate),
-    ) -> Result<CareEvent, StoreError> {
-        let current: CareEvent = record(now)?;
-        let mut event: CareEvent = match before {
-            Some(before) => {
-                self.result.events_restored += 1;
-                record(before)?
-            }
-            None => {
-                self.result.events_withdrawn += 1;
-                CareEvent { withdrawn_on: Some(today), ..current.clone() }
-            }
-        };
-        event.version = current.version + 1;
-        event.updated_at = at;
-        Ok(event)
-    }
-}
-
-impl UndoResult {
-    fn add(&mut self, other: &Self) {
-        self.cases_closed += other.cases_closed;
-        self.cases_restored += other.cases_restored;
-        self.events_withdrawn += other.events_withdrawn;
-        self.events_restored += other.events_restored;
-        self.records_withdrawn += other.records_withdrawn;
-        self.records_restored += other.records_restored;
-    }
-}
-
-/// The list before the import. A list that the import added is emptied and given the earliest date, so that any other version of
-/// it takes precedence.
-fn list_before(
-    before: Option<&AuditEvent>,
-    now: &AuditEvent,
-    at: At,
-) -> Result<ListedFacts, StoreError> {
-    let current: ListedFacts = record(now)?;
-    let version = current.version + 1;
-    let list = match before {
-        Some(before) => record(before)?,
-        None => ListedFacts { known_on: NaiveDate::default(), facts: Vec::new(), ..current },
-    };
-    Ok(ListedFacts { version, recorded_at: at, ..list })
-}
-
-fn record<T: serde::de::DeserializeOwned>(event: &AuditEvent) -> Result<T, StoreError> {
-    Ok(serde_json::from_str(event.document.as_deref().unwrap_or_default())?)
 }

@@ -7,7 +7,6 @@
 use std::collections::HashMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_cases::care_events::history::EventDraft;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::store::{
     care_event_create_in_txn, care_event_update_all_in_txn,
@@ -25,12 +24,13 @@ use permanence_core::case::Reopening;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Child, Refresh, reference_key};
-use permanence_service::{Caller, ServiceError};
+use permanence_service::{Audited, Caller, ServiceError, Subject};
 use permanence_store::audit::audit_record_changes_in_txn;
 use permanence_store::audit::imports::IMPORTED;
 use permanence_store::audit::record::{CaseChanges, ChangedRecord};
-use permanence_store::ids::{CareEventId, CaseId, ImportId};
+use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::{StoreError, Tx};
+use serde::Serialize;
 
 use super::counts::Counts;
 use super::disposed;
@@ -154,10 +154,10 @@ impl Changes {
         if case != before {
             case.version += 1;
             case.updated_at = context.now;
-            records.insert(0, of_case(&case)?);
+            records.insert(0, for_history(&case)?);
         }
         if is_new {
-            records.insert(0, of_case(&before)?);
+            records.insert(0, for_history(&before)?);
             self.counts.cases_created += 1;
             self.new_cases.push(case);
         } else if case.version != before.version {
@@ -344,45 +344,16 @@ pub(super) fn new_case(context: &Context, child: &Child) -> Case {
     }
 }
 
-/// A new event from a source.
-pub(crate) fn new_event(
-    context: &Context,
-    case_id: CaseId,
-    source: &str,
-    draft: EventDraft,
-) -> CareEvent {
-    CareEvent {
-        id: CareEventId::generate(),
-        case_id,
-        kind: draft.kind.to_owned(),
-        started_on: draft.started_on,
-        ended_on: draft.ended_on,
-        details: draft.details,
-        source: source.to_owned(),
-        source_key: Some(draft.source_key),
-        withdrawn_on: None,
-        version: 1,
-        created_at: context.now,
-        updated_at: context.now,
-    }
+/// A record as the history of its case stores it.
+pub(crate) fn for_history(record: &impl Audited) -> Result<ChangedRecord, StoreError> {
+    for_history_as(record, record)
 }
 
-/// A case, for the history.
-pub(crate) fn of_case(case: &Case) -> Result<ChangedRecord, ServiceError> {
-    Ok(ChangedRecord {
-        kind: "case",
-        id: case.id.untyped(),
-        version: case.version,
-        document: serde_json::to_string(case).map_err(StoreError::from)?,
-    })
-}
-
-/// A care event, for the history.
-pub(crate) fn of_event(event: &CareEvent) -> Result<ChangedRecord, ServiceError> {
-    Ok(ChangedRecord {
-        kind: "care_event",
-        id: event.id.untyped(),
-        version: event.version,
-        document: serde_json::to_string(event).map_err(StoreError::from)?,
-    })
+/// The same with a document that is not the record itself.
+pub(crate) fn for_history_as(
+    record: &impl Audited,
+    document: &impl Serialize,
+) -> Result<ChangedRecord, StoreError> {
+    let Subject { kind, id, version, .. } = record.subject();
+    Ok(ChangedRecord { kind, id, version, document: serde_json::to_string(document)? })
 }

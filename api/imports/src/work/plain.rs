@@ -20,7 +20,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use super::TRIES;
-use super::changes::{Changes, Context, new_case, sent_under};
+use super::changes::{Changes, Context, for_history, new_case, sent_under};
 use super::ended::Ended;
 use super::matching::Matcher;
 use super::writer::Writer;
@@ -272,16 +272,15 @@ impl Work<'_, '_> {
                 rows.append(&mut own);
             }
         }
-        let Plan { case: after, mut records, .. } = plan;
+        let Plan { case: after, records, .. } = plan;
         let mut logged = records.iter().map(Record::audited).collect::<Result<Vec<_>, _>>()?;
         logged.iter().for_each(|record| changes.counts.record(record.version));
         if after != *case {
             let shown = Case { details: case.details.clone(), ..after.clone() };
             changes.counts.cases_updated += u32::from(shown != *case);
             let after = Case { version: case.version + 1, updated_at: self.run.now, ..after };
-            let record = Record::Case(after);
-            logged.insert(0, record.audited()?);
-            records.insert(0, record);
+            logged.insert(0, for_history(&after)?);
+            changes.changed_cases.push(after);
         }
         // Rows under several references of a merged case are compared together, so their changes name none.
         let named: BTreeSet<_> =

@@ -11,9 +11,10 @@ use permanence_cases::care_events::repeats::is_near;
 use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Teller};
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
+use permanence_store::ids::CareEventId;
 use serde_json::Value;
 
-use super::changes::{Update, new_event, of_event};
+use super::changes::{Update, for_history};
 
 impl Update<'_> {
     /// Creates, changes and withdraws events so that they show this history. Returns its episodes, with the corrections.
@@ -69,9 +70,22 @@ impl Update<'_> {
         source: &str,
         draft: EventDraft,
     ) -> Result<Option<&CareEvent>, ServiceError> {
-        let event = new_event(self.context, self.case.id, source, draft);
+        let event = CareEvent {
+            id: CareEventId::generate(),
+            case_id: self.case.id,
+            kind: draft.kind.to_owned(),
+            started_on: draft.started_on,
+            ended_on: draft.ended_on,
+            details: draft.details,
+            source: source.to_owned(),
+            source_key: Some(draft.source_key),
+            withdrawn_on: None,
+            version: 1,
+            created_at: self.context.now,
+            updated_at: self.context.now,
+        };
         self.changes.counts.events_created += 1;
-        self.records.push(of_event(&event)?);
+        self.records.push(for_history(&event)?);
         self.changes.new_events.push(event);
         Ok(self.changes.new_events.last())
     }
@@ -155,7 +169,7 @@ impl Update<'_> {
     fn write(&mut self, mut event: CareEvent) -> Result<(), ServiceError> {
         event.version += 1;
         event.updated_at = self.context.now;
-        self.records.push(of_event(&event)?);
+        self.records.push(for_history(&event)?);
         self.changes.changed_events.push(event);
         Ok(())
     }

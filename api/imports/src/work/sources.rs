@@ -4,7 +4,6 @@
 use std::collections::BTreeSet;
 
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::imported::SOURCE_FACTS;
 use permanence_returns::Merging;
 use permanence_service::{Audited as _, ServiceError};
 use permanence_store::StoreError;
@@ -12,7 +11,7 @@ use permanence_store::audit::record::ChangedRecord;
 use permanence_store::ids::AnyId;
 use serde::Serialize;
 
-use super::changes::Update;
+use super::changes::{Update, for_history_as};
 
 impl Update<'_> {
     /// Compares a child's facts from lists with the stored ones, and returns the facts stored afterwards.
@@ -41,7 +40,7 @@ impl Update<'_> {
                 version: before.map_or(0, |before| before.version) + 1,
                 recorded_at: self.context.now,
             };
-            self.records.push(of_list(&list)?);
+            self.records.push(list_for_history(&list)?);
             self.changes.listed.push(list.clone());
             after.push(list);
         }
@@ -50,7 +49,7 @@ impl Update<'_> {
 }
 
 /// The facts of a list on a case, for the history.
-pub(crate) fn of_list(list: &ListedFacts) -> Result<ChangedRecord, ServiceError> {
+pub(crate) fn list_for_history(list: &ListedFacts) -> Result<ChangedRecord, StoreError> {
     /// The audit trail reads the id of a changed record from its content.
     #[derive(Serialize)]
     struct Identified<'a> {
@@ -58,11 +57,5 @@ pub(crate) fn of_list(list: &ListedFacts) -> Result<ChangedRecord, ServiceError>
         #[serde(flatten)]
         list: &'a ListedFacts,
     }
-    let id = list.subject().id;
-    Ok(ChangedRecord {
-        kind: SOURCE_FACTS,
-        id,
-        version: list.version,
-        document: serde_json::to_string(&Identified { id, list }).map_err(StoreError::from)?,
-    })
+    for_history_as(list, &Identified { id: list.subject().id, list })
 }
