@@ -150,13 +150,10 @@ impl Arriving {
         });
         let (hash, piece) = hashed.await.map_err(|_| StoreError::Abandoned)?;
         open.hash = hash;
-        self.services
-            .store
-            .write_once(async move |tx: &mut Tx| {
-                import_chunk_add_in_txn(tx, &council, id, (file, seq), &piece).await
-            })
-            .await?;
-        Ok(())
+        let added = self.services.store.write_once(async move |tx: &mut Tx| {
+            import_chunk_add_in_txn(tx, &council, id, (file, seq), &piece).await
+        });
+        Ok(added.await?)
     }
 
     /// Completes the last file and returns a hash over the names, years and contents, independent of the order of the files.
@@ -178,14 +175,24 @@ impl Arriving {
         if !self.request.mapping.is_empty() {
             whole.update(serde_json::to_vec(&self.request.mapping).map_err(StoreError::from)?);
         }
-        let hash = whole.finalize();
-        Ok(hash.iter().map(|byte| format!("{byte:02x}")).collect())
+        Ok(hex::encode(whole.finalize()))
     }
 
     /// Sets the mapping, before the files are complete.
     pub fn map(&mut self, mapping: &serde_json::Value) -> Result<(), ServiceError> {
         self.request.mapping = mapping::read(mapping).map_err(ServiceError::Invalid)?;
         Ok(())
+    }
+
+    /// Passes on the outcome of an upload, and removes the files if it failed.
+    pub(crate) async fn unless_failed<T, E>(self, upload: Result<T, E>) -> Result<(Self, T), E> {
+        match upload {
+            Ok(value) => Ok((self, value)),
+            Err(cause) => {
+                self.give_up().await;
+                Err(cause)
+            }
+        }
     }
 
     /// Removes the uploaded files, because no import will use them.
@@ -207,13 +214,10 @@ pub(crate) async fn remove(
 ) -> Result<(), StoreError> {
     loop {
         let council = council.clone();
-        let removed = services
-            .store
-            .write(async move |tx: &mut Tx| {
-                import_chunks_remove_in_txn(tx, &council, id, REMOVED_AT_ONCE).await
-            })
-            .await?;
-        if removed == 0 {
+        let removed = services.store.write(async move |tx: &mut Tx| {
+            import_chunks_remove_in_txn(tx, &council, id, REMOVED_AT_ONCE).await
+        });
+        if removed.await? == 0 {
             return Ok(());
         }
         services.imports.note_traces();
@@ -235,15 +239,9 @@ pub(crate) async fn overwrite_removed(services: &Services) -> Result<(), StoreEr
 /// Removes the remains of abandoned uploads and stopped workers from the database and from this disk.
 pub(crate) async fn tidy(services: &Services) -> Result<(), StoreError> {
     let before = permanence_store::clock::Clock::System.now() - GIVEN_UP_AFTER;
-    loop {
-        let left = services
-            .store
-            .list(async move |conn: &mut Conn| import_chunks_left(conn, before).await)
-            .await?;
-        match left {
-            Some((council, id)) => remove(services, &council, id).await?,
-            None => break,
-        }
+    let next = async move |conn: &mut Conn| import_chunks_left(conn, before).await;
+    while let Some((council, id)) = services.store.list(next).await? {
+        remove(services, &council, id).await?;
     }
     let Ok(entries) = std::fs::read_dir(&services.scratch) else {
         return Ok(());
@@ -307,19 +305,14 @@ impl Drop for Folder {
     }
 }
 
-/// A file of an import on the worker's disk.
-#[derive(Debug, Clone)]
-pub(crate) struct Unpacked {
-    pub(crate) name: String,
-    pub(crate) path: PathBuf,
-    /// Collection year, if the request states it.
-    pub(crate) year: Option<CollectionYear>,
-}
-
-impl Unpacked {
-    pub(crate) fn source(&self) -> SourceFile<'_> {
-        SourceFile { name: &self.name, content: self.path.clone().into(), year: self.year }
-    }
+/// The files of an import, after [`unpack`] has written them into this folder.
+pub(crate) fn unpacked<'a>(files: &'a [ImportFile], folder: &Path) -> Vec<SourceFile<'a>> {
+    let sources = files.iter().enumerate().map(|(place, file)| SourceFile {
+        name: &file.name,
+        content: folder.join(place.to_string()).into(),
+        year: file.collection_year.map(CollectionYear::starting),
+    });
+    sources.collect()
 }
 
 /// Writes the files of an import into its folder.
@@ -328,8 +321,7 @@ pub(crate) async fn unpack(
     council: &CouncilCode,
     import: &Import,
     folder: &Folder,
-) -> Result<Vec<Unpacked>, StoreError> {
-    let mut unpacked = Vec::with_capacity(import.files.len());
+) -> Result<(), StoreError> {
     for (place, file) in (0_i64..).zip(&import.files) {
         let path = folder.path().join(place.to_string());
         let mut out = private::create_file(&path)?;
@@ -342,13 +334,8 @@ pub(crate) async fn unpack(
             }
             None => write_pieces(services, council, import.id, (place, file), &mut out).await?,
         }
-        unpacked.push(Unpacked {
-            name: file.name.clone(),
-            path,
-            year: file.collection_year.map(CollectionYear::starting),
-        });
     }
-    Ok(unpacked)
+    Ok(())
 }
 
 async fn write_pieces(
@@ -361,13 +348,9 @@ async fn write_pieces(
     let mut written = 0_u64;
     for seq in 0.. {
         let council = council.clone();
-        let piece = services
-            .store
-            .list(async move |conn: &mut Conn| {
-                import_chunk_get(conn, &council, id, (place, seq)).await
-            })
-            .await?;
-        let Some(piece) = piece else { break };
+        let read =
+            async move |conn: &mut Conn| import_chunk_get(conn, &council, id, (place, seq)).await;
+        let Some(piece) = services.store.list(read).await? else { break };
         out.write_all(&piece)?;
         written += u64::try_from(piece.len()).unwrap_or_default();
     }

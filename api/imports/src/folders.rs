@@ -64,7 +64,7 @@ impl Watcher {
                 let mut folders: Vec<Folder> = folders.into_iter().map(Folder::new).collect();
                 loop {
                     for folder in &mut folders {
-                        folder.look(&services.latest()).await;
+                        folder.scan(&services.latest()).await;
                     }
                     if tokio::time::timeout(every, &mut ended).await.is_ok() {
                         return;
@@ -78,14 +78,14 @@ impl Watcher {
 
 /// A file, with the attributes that show whether it has changed.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-struct Found {
+struct ScannedFile {
     /// Path relative to the folder.
     name: PathBuf,
     bytes: u64,
     changed: Option<SystemTime>,
 }
 
-impl Found {
+impl ScannedFile {
     fn is_confirmation(&self) -> bool {
         is_confirmation(&self.name)
     }
@@ -103,7 +103,7 @@ struct Folder {
     path: PathBuf,
     declared: Declared,
     keep_days: Option<u16>,
-    seen: Vec<Found>,
+    seen: Vec<ScannedFile>,
     /// Imports whose report has not been written yet, with their folder.
     open: HashMap<ImportId, PathBuf>,
 }
@@ -116,12 +116,12 @@ impl Folder {
         Self { council, path, declared, keep_days, seen: Vec::new(), open }
     }
 
-    async fn look(&mut self, services: &Services) {
+    async fn scan(&mut self, services: &Services) {
         let actor = Actor { id: ACTOR.to_owned(), role: None };
         let caller = Caller { actor, operation: "createImport", ..Caller::of_jobs(&self.council) };
         let mut found = Vec::new();
-        let outcome = match gather(&self.path, Path::new(""), &mut found) {
-            Ok(()) if found == self.seen && !found.iter().all(Found::is_confirmation) => {
+        let outcome = match list_files(&self.path, Path::new(""), &mut found) {
+            Ok(()) if found == self.seen && !found.iter().all(ScannedFile::is_confirmation) => {
                 self.import(services, &caller).await
             }
             Ok(()) => {
@@ -154,13 +154,8 @@ impl Folder {
     async fn import(&mut self, services: &Services, caller: &Caller) -> Result<(), ServiceError> {
         let mut arriving = Arriving::begin(services, caller)?;
         arriving.declared = self.declared;
-        let hash = match send(&self.path, &self.seen, &mut arriving).await {
-            Ok(hash) => hash,
-            Err(cause) => {
-                arriving.give_up().await;
-                return Err(cause);
-            }
-        };
+        let sent = send(&self.path, &self.seen, &mut arriving).await;
+        let (arriving, hash) = arriving.unless_failed(sent).await?;
         let made =
             service::create_of(services, caller, arriving, hash, false, Idempotent::unkeyed())
                 .await?;
@@ -181,9 +176,7 @@ impl Folder {
 
     /// Writes the reports of imports that have ended.
     async fn report(&mut self, services: &Services, caller: &Caller) -> Result<(), ServiceError> {
-        let open: Vec<(ImportId, PathBuf)> =
-            self.open.iter().map(|(id, folder)| (*id, folder.clone())).collect();
-        for (id, folder) in open {
+        for (id, folder) in self.open.clone() {
             let import = service::get(services, caller, id).await?.import;
             if !matches!(import.status, ImportStatus::Succeeded | ImportStatus::Failed) {
                 continue;
@@ -237,11 +230,11 @@ fn line(issue: &ImportIssue, cases: &[Case]) -> String {
 
 async fn send(
     base: &Path,
-    files: &[Found],
+    files: &[ScannedFile],
     arriving: &mut Arriving,
 ) -> Result<String, ServiceError> {
     let mut chunk = vec![0; CHUNK];
-    arriving.confirmed = files.iter().any(Found::is_confirmation);
+    arriving.confirmed = files.iter().any(ScannedFile::is_confirmation);
     for file in files.iter().filter(|file| !file.is_confirmation()) {
         let name = file.name.display().to_string();
         arriving.file(name, None).await?;
@@ -258,7 +251,7 @@ async fn send(
 }
 
 /// Lists the files below a folder, without files that are imported, hidden or still being written.
-fn gather(base: &Path, below: &Path, found: &mut Vec<Found>) -> io::Result<()> {
+fn list_files(base: &Path, below: &Path, found: &mut Vec<ScannedFile>) -> io::Result<()> {
     let mut entries: Vec<fs::DirEntry> =
         fs::read_dir(base.join(below))?.collect::<io::Result<_>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
@@ -274,9 +267,9 @@ fn gather(base: &Path, below: &Path, found: &mut Vec<Found>) -> io::Result<()> {
         }
         let facts = entry.metadata()?;
         if facts.is_dir() {
-            gather(base, &name, found)?;
+            list_files(base, &name, found)?;
         } else {
-            found.push(Found { name, bytes: facts.len(), changed: facts.modified().ok() });
+            found.push(ScannedFile { name, bytes: facts.len(), changed: facts.modified().ok() });
         }
     }
     Ok(())

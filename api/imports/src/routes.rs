@@ -19,7 +19,7 @@ use permanence_store::ids::ImportId;
 use uuid::Uuid;
 
 use crate::record::{Import, ImportStatus, IssueFilter};
-use crate::routes_form::{Received, receive};
+use crate::routes_form::receive;
 use crate::service;
 use crate::service::{Arriving, NewFile, NewImport};
 use crate::tables::views::TableMapping;
@@ -185,8 +185,9 @@ async fn create_import(
             service::create_with(who.services(), &caller, new, prepare, once).await?
         }
         JsonOrForm::Form(mut form) => {
-            let Received { mut arriving, hash, dry_run } =
-                receive(who.services(), &caller, &mut form).await?;
+            let mut arriving = Arriving::begin(who.services(), &caller)?;
+            let received = receive(&mut form, &mut arriving).await;
+            let (mut arriving, (dry_run, hash)) = arriving.unless_failed(received).await?;
             arriving.request.sender = sender;
             let once = once(&key, &caller);
             service::create_of(who.services(), &caller, arriving, hash, dry_run, once).await?
@@ -261,14 +262,10 @@ fn once(key: &Idempotency, caller: &Caller) -> Idempotent<Import> {
     };
     let caller = caller.clone();
     Idempotent::keyed_within(claim, caller.scope.clone(), move |import| {
-        let unwritable = |_| {
-            ServiceError::Internal(StoreError::Corrupt("a response cannot be serialised as JSON"))
-        };
-        let view = ImportView::of(import, None).map_err(|_| {
-            ServiceError::Internal(StoreError::Corrupt(
-                "an import cannot be converted to its API view",
-            ))
-        })?;
+        let corrupt = |what| ServiceError::Internal(StoreError::Corrupt(what));
+        let unwritable = |_| corrupt("a response cannot be serialised as JSON");
+        let view = ImportView::of(import, None)
+            .map_err(|_| corrupt("an import cannot be converted to its API view"))?;
         Ok(FirstAnswer {
             status: 202,
             body: serde_json::to_string(&view).map_err(unwritable)?,
@@ -293,25 +290,20 @@ fn new_import(body: ImportCreate) -> Result<NewImport, Problem> {
             Some(ContentEncoding::Base64) => STANDARD.decode(&file.content).ok(),
             Some(ContentEncoding::Utf8) | None => Some(file.content.into_bytes()),
         };
+        let mut fault = |member: &str, code: &'static str, message: &'static str| {
+            faults.push(FieldError::body(format!("/files/{place}/{member}"), code, message));
+        };
         if content.is_none() {
-            let pointer = format!("/files/{place}/content");
-            faults.push(FieldError::body(
-                pointer,
-                "not_base64",
-                "The content must be base64 with padding.",
-            ));
+            fault("content", "not_base64", "The content must be base64 with padding.");
         }
         if !is_usable_name(&file.name) {
-            let pointer = format!("/files/{place}/name");
-            let message = "A file name must not contain control characters.";
-            faults.push(FieldError::body(pointer, "invalid_value", message));
+            fault("name", "invalid_value", "A file name must not contain control characters.");
         }
         let year = file.collection_year.as_deref().map(year_of);
         if year == Some(None) {
-            let pointer = format!("/files/{place}/collectionYear");
             let message =
                 "The collection year must consist of two consecutive years, such as 2024-25.";
-            faults.push(FieldError::body(pointer, "invalid_value", message));
+            fault("collectionYear", "invalid_value", message);
         }
         files.push(NewFile {
             name: file.name,

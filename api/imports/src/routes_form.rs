@@ -1,15 +1,14 @@
 //! Imports uploaded as a form: files are stored while the form is being read.
 
 use permanence_http::problem::{FieldError, Problem};
-use permanence_http::{Form, FormParts, Part};
-use permanence_returns::Declared;
-use permanence_service::{Caller, Fault, Services};
+use permanence_http::{Form, FormParts, Part, Reply};
+use permanence_service::Fault;
 use serde_json::json;
 use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, SchemaType, Type};
 
 use crate::routes::{ImportCreate, MAX_NAME_LENGTH, is_usable_name, year_of};
 use crate::service::Arriving;
-use crate::tables::mapping::{self, Mapping};
+use crate::tables::mapping;
 use crate::views::ImportKind;
 
 /// Number of errors after which the rest of a form is not read.
@@ -78,81 +77,52 @@ impl FormParts for ImportCreate {
     }
 }
 
-/// A form whose files are stored.
-pub(crate) struct Received {
-    /// The stored files.
-    pub(crate) arriving: Arriving,
-    pub(crate) hash: String,
-    pub(crate) dry_run: bool,
-}
-
-/// The members of a form other than its files.
-#[derive(Debug, Default)]
-struct Said {
+/// Reads the parts of a form into a new import.
+struct FormReader<'a> {
+    form: &'a mut Form,
+    arriving: &'a mut Arriving,
     has_kind: bool,
-    kind: Option<ImportKind>,
-    declared: Declared,
     dry_run: bool,
-    confirm: bool,
-    again: bool,
+    /// The collection year of the next file.
     year: Option<i32>,
-    mapping: Mapping,
     faults: Vec<FieldError>,
 }
 
-/// Stores the files of a form. If the form has an error, the files are removed again.
-pub(crate) async fn receive(
-    services: &Services,
-    caller: &Caller,
-    form: &mut Form,
-) -> Result<Received, Problem> {
-    let mut arriving = Arriving::begin(services, caller)?;
-    match read(form, &mut arriving).await {
-        Ok((dry_run, hash)) => {
-            form.is_equal_to(&format!("{dry_run} {hash}"));
-            Ok(Received { arriving, hash, dry_run })
-        }
-        Err(problem) => {
-            arriving.give_up().await;
-            Err(problem)
-        }
-    }
-}
-
 /// Reads a form to its end and reports all errors together. Returns whether this is a dry run, and the hash over all files.
-async fn read(form: &mut Form, arriving: &mut Arriving) -> Result<(bool, String), Problem> {
-    let mut said = Said::default();
-    while let Some(mut part) = form.next().await? {
+pub(crate) async fn receive(form: &mut Form, arriving: &mut Arriving) -> Reply<(bool, String)> {
+    let faults = Vec::new();
+    let mut reader =
+        FormReader { form, arriving, has_kind: false, dry_run: false, year: None, faults };
+    while let Some(mut part) = reader.form.next().await? {
         match part.name().to_owned().as_str() {
-            "files" => said.file(form, &mut part, arriving).await?,
-            "mapping" => said.mapping(form, &mut part).await?,
+            "files" => reader.file(&mut part).await?,
+            "mapping" => reader.mapping(&mut part).await?,
             name => {
-                let text = form.text(&mut part).await?;
-                said.text(name, text.as_deref());
+                let text = reader.form.text(&mut part).await?;
+                reader.text(name, text.as_deref());
             }
         }
-        if said.faults.len() >= MAX_FAULTS {
-            return Err(Problem::invalid(said.faults));
+        if reader.faults.len() >= MAX_FAULTS {
+            return Err(Problem::invalid(reader.faults));
         }
     }
-    if !said.has_kind {
-        said.faults.push(FieldError::body("/kind", "missing_member", "This part is required."));
+    let FormReader { has_kind, dry_run, mut faults, .. } = reader;
+    if !has_kind {
+        faults.push(FieldError::body("/kind", "missing_member", "This part is required."));
     }
-    if arriving.count() == 0 && said.faults.is_empty() {
+    if arriving.count() == 0 && faults.is_empty() {
         let message = format!("An import must have 1 to {MAX_FILES} files.");
-        said.faults.push(FieldError::body("/files", "too_few", message));
+        faults.push(FieldError::body("/files", "too_few", message));
     }
-    if !said.faults.is_empty() {
-        return Err(Problem::invalid(said.faults));
+    if !faults.is_empty() {
+        return Err(Problem::invalid(faults));
     }
-    (arriving.confirmed, arriving.again) = (said.confirm, said.again);
-    arriving.declared = said.declared;
-    arriving.kind = said.kind.map_or(arriving.kind, ImportKind::as_str);
-    arriving.request.mapping = said.mapping;
-    Ok((said.dry_run, arriving.complete().await?))
+    let hash = arriving.complete().await?;
+    form.is_equal_to(&format!("{dry_run} {hash}"));
+    Ok((dry_run, hash))
 }
 
-impl Said {
+impl FormReader<'_> {
     fn text(&mut self, name: &str, text: Option<&str>) {
         let switch = |member: &mut bool| {
             *member = text == Some("true");
@@ -161,39 +131,34 @@ impl Said {
         let is_good = match name {
             "kind" => {
                 self.has_kind = true;
-                self.kind = text.and_then(ImportKind::from_code);
-                self.kind.is_some()
+                let kind = text.and_then(ImportKind::from_code);
+                self.arriving.kind = kind.map_or(self.arriving.kind, ImportKind::as_str);
+                kind.is_some()
             }
             "dryRun" => switch(&mut self.dry_run),
-            "confirm" => switch(&mut self.confirm),
-            "again" => switch(&mut self.again),
-            "complete" => switch(&mut self.declared.complete),
-            "storeNames" => switch(&mut self.declared.store_names),
+            "confirm" => switch(&mut self.arriving.confirmed),
+            "again" => switch(&mut self.arriving.again),
+            "complete" => switch(&mut self.arriving.declared.complete),
+            "storeNames" => switch(&mut self.arriving.declared.store_names),
             "collectionYear" => {
                 self.year = text.and_then(year_of);
                 self.year.is_some()
             }
             _ => {
-                self.faults.push(FieldError::body(
-                    "",
-                    "unknown_member",
-                    "The form has a part with an unknown name.",
-                ));
+                let message = "The form has a part with an unknown name.";
+                self.faults.push(FieldError::body("", "unknown_member", message));
                 true
             }
         };
         if !is_good {
-            self.faults.push(FieldError::body(
-                format!("/{name}"),
-                "invalid_value",
-                "This is not one of the allowed values.",
-            ));
+            let message = "This is not one of the allowed values.";
+            self.faults.push(FieldError::body(format!("/{name}"), "invalid_value", message));
         }
     }
 
-    async fn mapping(&mut self, form: &mut Form, part: &mut Part) -> Result<(), Problem> {
+    async fn mapping(&mut self, part: &mut Part) -> Reply<()> {
         let mut text = Vec::new();
-        while let Some(bytes) = form.bytes(part).await? {
+        while let Some(bytes) = self.form.bytes(part).await? {
             if text.len() <= mapping::MAX_BYTES {
                 text.extend_from_slice(&bytes);
             }
@@ -212,19 +177,14 @@ impl Said {
         };
         let error = |fault: Fault| FieldError::body(fault.pointer, fault.code, fault.message);
         match read {
-            Ok(mapping) => self.mapping.extend(mapping),
+            Ok(mapping) => self.arriving.request.mapping.extend(mapping),
             Err(faults) => self.faults.extend(faults.into_iter().map(error)),
         }
         Ok(())
     }
 
-    async fn file(
-        &mut self,
-        form: &mut Form,
-        part: &mut Part,
-        arriving: &mut Arriving,
-    ) -> Result<(), Problem> {
-        let place = arriving.count();
+    async fn file(&mut self, part: &mut Part) -> Reply<()> {
+        let place = self.arriving.count();
         let name = part.file_name().unwrap_or_default();
         let year = self.year.take();
         if place >= MAX_FILES {
@@ -238,11 +198,11 @@ impl Said {
             let pointer = format!("/files/{place}/name");
             self.faults.push(FieldError::body(pointer, "invalid_value", message));
         }
-        arriving.file(name, year).await?;
-        while let Some(bytes) = form.bytes(part).await? {
+        self.arriving.file(name, year).await?;
+        while let Some(bytes) = self.form.bytes(part).await? {
             // After an error the rest is read only to find further errors.
             if self.faults.is_empty() {
-                arriving.write(&bytes).await?;
+                self.arriving.write(&bytes).await?;
             }
         }
         Ok(())

@@ -125,13 +125,7 @@ pub(super) async fn create_with(
         arriving.complete().await
     };
     let kept = kept.await;
-    let hash = match kept {
-        Ok(hash) => hash,
-        Err(cause) => {
-            arriving.give_up().await;
-            return Err(cause);
-        }
-    };
+    let (arriving, hash) = arriving.unless_failed(kept).await?;
     create_of(services, caller, arriving, hash, dry_run, once).await
 }
 

@@ -15,7 +15,7 @@ use super::facts::{FACT, named};
 use super::mapping::{Entry, advice};
 use super::parts::{claims, layouts, places_of};
 use super::translation;
-use crate::content::{Folder, unpack};
+use crate::content::{Folder, unpack, unpacked};
 use crate::record::Import;
 
 /// Maximum number of rows that are kept as possible headings, and of cells and characters in each.
@@ -38,11 +38,11 @@ pub(crate) async fn check(
     };
     let mut faults: Vec<Fault> = mapping.iter().enumerate().filter_map(unknown).collect();
     let folder = Folder::create(services, import.id).map_err(StoreError::from)?;
-    let files = unpack(services, &caller.council, import, &folder).await?;
+    unpack(services, &caller.council, import, &folder).await?;
+    let files = import.files.clone();
     let reading = tokio::task::spawn_blocking(move || {
-        let files: Vec<SourceFile<'_>> = files.iter().map(|file| file.source()).collect();
         let context = Context { today, earlier: &Coverage::default(), scratch: folder.path() };
-        compare(&mapping, &files, &context)
+        compare(&mapping, &unpacked(&files, folder.path()), &context)
     });
     faults.extend(reading.await.map_err(|_| StoreError::Abandoned)?.map_err(StoreError::from)?);
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }

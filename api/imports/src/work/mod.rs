@@ -33,7 +33,7 @@ use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
 use permanence_returns::report::{Action, Issue, Rule};
-use permanence_returns::{Child, Holds, Reader, SourceFile, is_unusual};
+use permanence_returns::{Child, Holds, Reader, is_unusual};
 use permanence_service::{ServiceError, Services};
 use permanence_store::coverage::import_coverage;
 use permanence_store::{Conn, StoreError};
@@ -44,7 +44,7 @@ use self::ended::Ended;
 use self::matching::Matcher;
 use self::outcome::result_of;
 use self::writer::Writer;
-use crate::content::{Folder, Unpacked, remove, unpack};
+use crate::content::{Folder, remove, unpack, unpacked};
 use crate::progress::Stage;
 use crate::queue::release;
 use crate::record::{Import, ImportStatus};
@@ -128,17 +128,16 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     writer.progress.stage = Stage::Reading;
     writer.touch().await?;
     let folder = Folder::create(writer.services, writer.import.id)?;
-    let files = unpack(writer.services, &writer.council, &writer.import, &folder).await?;
+    unpack(writer.services, &writer.council, &writer.import, &folder).await?;
     writer.import = without_content(writer.import.clone());
     let earlier = earlier_coverage(writer).await?;
     let matcher = Matcher::new(writer.services, writer.council.clone()).await?;
     let (has_cases, confirmed) = (!matcher.known.is_empty(), writer.progress.confirmed);
     let declared = writer.progress.declared;
-    let mut reader =
-        open(writer, &folder, files.clone(), &earlier, &matcher, declared.into()).await?;
+    let mut reader = open(writer, &folder, &earlier, &matcher, declared.into()).await?;
     if has_cases || declared.complete {
         let holds = trial::holds(writer, matcher.clone(), reader, &earlier).await?;
-        reader = open(writer, &folder, files, &earlier, &matcher, holds).await?;
+        reader = open(writer, &folder, &earlier, &matcher, holds).await?;
     }
     let sheets = reader.take_plain();
     writer.progress.stage = Stage::Writing;
@@ -202,16 +201,15 @@ async fn earlier_coverage(writer: &Writer<'_>) -> Result<Coverage, StoreError> {
 async fn open(
     writer: &mut Writer<'_>,
     folder: &Folder,
-    files: Vec<Unpacked>,
     earlier: &Coverage,
     matcher: &Matcher<'_>,
     holds: Holds,
 ) -> Result<Reader, Ended> {
     let (scratch, earlier) = (folder.path().to_owned(), earlier.clone());
     let (today, cases) = (writer.services.today(), Arc::clone(&matcher.known));
-    let mapping = writer.progress.request.mapping.clone();
+    let (mapping, files) = (writer.progress.request.mapping.clone(), writer.import.files.clone());
     let mut reading = tokio::task::spawn_blocking(move || {
-        let files: Vec<SourceFile<'_>> = files.iter().map(Unpacked::source).collect();
+        let files = unpacked(&files, &scratch);
         let context = permanence_returns::Context { today, earlier: &earlier, scratch: &scratch };
         let claim =
             |file: &str, sheet: Option<&str>, row: &[String]| claims(&mapping, file, sheet, row);
