@@ -1,15 +1,11 @@
 //! Progress of an import, for clients and for a worker that resumes it.
 
-use std::collections::HashMap;
-
 use permanence_returns::{Child, Declared};
-use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
-use crate::record::{Import, ImportIssue};
-use crate::report::{Line, Places};
+use crate::record::Import;
 use crate::tables::Request;
 use crate::work::counts::Counts;
 
@@ -65,7 +61,7 @@ pub(crate) struct Checkpoint {
 impl Progress {
     /// The last stored progress of an import.
     pub fn of(import: &Import) -> Self {
-        serde_json::from_value(import.progress.clone()).unwrap_or_default()
+        Self::deserialize(&import.progress).unwrap_or_default()
     }
 
     /// The progress while the import is running. Limited to the counted children, because those who appear only in tables such as
@@ -96,22 +92,6 @@ impl Progress {
 }
 
 impl Checkpoint {
-    /// Numbers issues for the report and counts them.
-    pub(crate) fn put(
-        &mut self,
-        lines: Vec<Line>,
-        places: &mut Places,
-        case_of: &HashMap<String, CaseId>,
-    ) -> Vec<ImportIssue> {
-        lines
-            .into_iter()
-            .map(|line| {
-                let number = self.count(line.severity());
-                places.put(line, number, case_of)
-            })
-            .collect()
-    }
-
     /// Counts an issue, and returns its number.
     pub(crate) fn count(&mut self, severity: &str) -> i64 {
         match severity {
@@ -153,16 +133,12 @@ impl Place {
 
     /// Whether this position is the checkpoint, with the same children before it.
     pub(crate) fn is_at(&self, checkpoint: &Checkpoint) -> bool {
-        self.children == checkpoint.children && self.digest() == checkpoint.digest
+        self.children == checkpoint.children && hex::encode(self.digest) == checkpoint.digest
     }
 
     /// Moves the checkpoint to this position.
     pub(crate) fn mark(&self, checkpoint: &mut Checkpoint) {
         checkpoint.children = self.children;
-        checkpoint.digest = self.digest();
-    }
-
-    fn digest(&self) -> String {
-        self.digest.iter().map(|byte| format!("{byte:02x}")).collect()
+        checkpoint.digest = hex::encode(self.digest);
     }
 }

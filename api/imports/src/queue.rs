@@ -133,22 +133,19 @@ pub(super) async fn release(
     // The worker can write its progress between the two steps.
     for _ in 0..TRIES {
         let own = council.clone();
-        let released = services
-            .store
-            .write(async move |tx: &mut Tx| {
-                let import = import_get(tx, &own, id).await?;
-                let running = import.filter(|import| import.status == ImportStatus::Running);
-                let Some(mut import) = running else {
-                    return Ok::<_, StoreError>(true);
-                };
-                let mut progress = Progress::of(&import);
-                progress.attempts = progress.attempts.saturating_sub(1);
-                import.progress = progress.document();
-                import.updated_at = DateTime::UNIX_EPOCH;
-                Ok(import_update_in_txn(tx, &own, import).await?.is_some())
-            })
-            .await?;
-        if released {
+        let released = services.store.write(async move |tx: &mut Tx| {
+            let import = import_get(tx, &own, id).await?;
+            let running = import.filter(|import| import.status == ImportStatus::Running);
+            let Some(mut import) = running else {
+                return Ok::<_, StoreError>(true);
+            };
+            let mut progress = Progress::of(&import);
+            progress.attempts = progress.attempts.saturating_sub(1);
+            import.progress = progress.document();
+            import.updated_at = DateTime::UNIX_EPOCH;
+            Ok(import_update_in_txn(tx, &own, import).await?.is_some())
+        });
+        if released.await? {
             return Ok(());
         }
     }
@@ -159,35 +156,27 @@ pub(super) async fn release(
 async fn claim(services: &Services) -> Result<Option<(CouncilCode, ImportTask)>, StoreError> {
     // Claims use real time, even if the service's clock is fixed.
     let now = permanence_store::clock::Clock::System.now();
-    let waiting = services
-        .store
-        .list(async move |conn: &mut Conn| import_next(conn, now - LEFT_BEHIND_AFTER).await)
-        .await?;
-    let Some((council, task)) = waiting else {
+    let next = async move |conn: &mut Conn| import_next(conn, now - LEFT_BEHIND_AFTER).await;
+    let Some((council, task)) = services.store.list(next).await? else {
         return Ok(None);
     };
     let own = council.clone();
-    let claimed = services
-        .store
-        .write(async move |tx: &mut Tx| {
-            Ok::<_, StoreError>(match task {
-                ImportTask::Import(mut import) => {
-                    let mut progress = Progress::of(&import);
-                    progress.attempts += 1;
-                    import.progress = progress.document();
-                    import.status = ImportStatus::Running;
-                    import.updated_at = now;
-                    let held = import_update_in_txn(tx, &own, import).await?;
-                    held.map(ImportTask::Import)
-                }
-                ImportTask::Undo(mut undo) => {
-                    undo.status = ImportStatus::Running;
-                    undo.updated_at = now;
-                    let held = import_undo_update_in_txn(tx, &own, undo).await?;
-                    held.map(ImportTask::Undo)
-                }
-            })
+    let claimed = services.store.write(async move |tx: &mut Tx| {
+        Ok::<_, StoreError>(match task {
+            ImportTask::Import(mut import) => {
+                let mut progress = Progress::of(&import);
+                progress.attempts += 1;
+                import.progress = progress.document();
+                import.status = ImportStatus::Running;
+                import.updated_at = now;
+                import_update_in_txn(tx, &own, import).await?.map(ImportTask::Import)
+            }
+            ImportTask::Undo(mut undo) => {
+                undo.status = ImportStatus::Running;
+                undo.updated_at = now;
+                import_undo_update_in_txn(tx, &own, undo).await?.map(ImportTask::Undo)
+            }
         })
-        .await?;
-    Ok(claimed.map(|task| (council, task)))
+    });
+    Ok(claimed.await?.map(|task| (council, task)))
 }

@@ -160,12 +160,8 @@ fn of_events(child: &Child, imported: &Imported) -> Vec<Difference> {
     let mut found = Vec::new();
     for event in child.events.iter().chain(&child.withdrawn) {
         let mut add = |member: String, source: &String, values: [Value; 2]| {
-            found.push(Difference {
-                event: Some(event.id),
-                member,
-                source: source.clone(),
-                values,
-            });
+            let (event, source) = (Some(event.id), source.clone());
+            found.push(Difference { event, member, source, values });
         };
         let mut systems = imported.running_syncs();
         let Some(given) = event.uncorrected() else {
@@ -183,21 +179,15 @@ fn of_events(child: &Child, imported: &Imported) -> Vec<Difference> {
         let both = [event, &given];
         if both.iter().any(|it| it.withdrawn_on.is_some()) {
             let day = |it: &CareEvent| it.started_on.map_or(json!(it.kind), |on| json!(on));
-            add(
-                event.kind.clone(),
-                source,
-                both.map(|it| json!(it.withdrawn_on.is_none().then(|| day(it)))),
-            );
+            let days = both.map(|it| json!(it.withdrawn_on.is_none().then(|| day(it))));
+            add(event.kind.clone(), source, days);
             continue;
         }
         let both = both.map(|it| members(&json!(it)));
         let names: BTreeSet<&String> = both.iter().flat_map(|it| it.keys()).collect();
         for name in names.into_iter().filter(|name| *name != NOTE) {
-            add(
-                format!("{}.{name}", event.kind),
-                source,
-                both.each_ref().map(|it| json!(it.get(name))),
-            );
+            let values = both.each_ref().map(|it| json!(it.get(name)));
+            add(format!("{}.{name}", event.kind), source, values);
         }
     }
     found.retain(|Difference { values: [here, there], .. }| here != there);

@@ -63,13 +63,9 @@ async fn once_for_each_case(
         match write(services, caller, sent, &mut children).await {
             Err(ServiceError::Stale | ServiceError::AlreadyExists(_)) => {}
             written => {
-                return written.map(|()| {
-                    children
-                        .into_iter()
-                        .zip(&sent.children)
-                        .map(|(it, given)| Some(shown(it?, given)))
-                        .collect()
-                });
+                written?;
+                let results = children.into_iter().zip(&sent.children);
+                return Ok(results.map(|(it, given)| Some(shown(it?, given))).collect());
             }
         }
     }

@@ -4,7 +4,6 @@ use chrono::{Months, NaiveDate};
 use permanence_cases::child::children_load;
 use permanence_returns::report::{Action, Severity};
 use permanence_service::ServiceError;
-use permanence_store::Conn;
 
 use super::Plan;
 use super::row::Row;
@@ -23,9 +22,9 @@ impl Plan<'_> {
         column: &str,
     ) -> Result<(), ServiceError> {
         let (context, today) = (&self.run.context, self.run.today);
-        let (council, cases) = (&context.caller.council, vec![self.case.clone()]);
-        let read = async |conn: &mut Conn| children_load(conn, council, cases).await;
-        let Some(child) = context.services.store.read(read).await?.pop() else { return Ok(()) };
+        let cases = vec![self.case.clone()];
+        let loaded = context.read(async |conn, council| children_load(conn, council, cases).await);
+        let Some(child) = loaded.await?.pop() else { return Ok(()) };
         let timeline = child.timeline(context.policy(today)?.dictionary(), today)?;
         if timeline.in_care().is_some_and(|time| !time.may_be_earlier && on < time.started_on) {
             let message = "This day is before the child's present time in care began. It was stored, and may meet or start a deadline. Check the date and the child.";

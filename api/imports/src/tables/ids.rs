@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_panel::follow_ups::own::IMPORTED_ROW;
 use permanence_returns::format::Table;
@@ -30,25 +31,18 @@ impl RowIds {
             add(Table::Decisions, details.get(ROW_ID), Some(case), record);
         }
         for (case, record, Document(details)) in actions {
-            add(
-                Table::Actions,
-                details.get(IMPORTED_ROW).and_then(|it| it.get("id")),
-                case,
-                record,
-            );
+            let id = details.get(IMPORTED_ROW).and_then(|it| it.get("id"));
+            add(Table::Actions, id, case, record);
         }
         Ok(ids)
     }
 
     /// Refuses each row whose id has left another child. Children who all have a row with one id, such as siblings, share it.
     pub(crate) fn refuse_moved(&self, rows: Vec<(CaseId, &mut Row)>) {
-        let mut by_id: HashMap<(Table, String), Vec<(CaseId, &mut Row)>> = HashMap::new();
-        for (case, row) in rows {
-            if let Some(id) = row.id("id", 200) {
-                by_id.entry((row.part.kind.table, id)).or_default().push((case, row));
-            }
-        }
-        for (id, mut rows) in by_id {
+        let with_id = rows.into_iter().filter_map(|(case, row)| {
+            Some(((row.part.kind.table, row.id("id", 200)?), (case, row)))
+        });
+        for (id, mut rows) in with_id.into_group_map() {
             let Some(stored) = self.0.get(&id) else { continue };
             let has_left = |(case, _): &&(CaseId, AnyId)| rows.iter().all(|(it, _)| it != case);
             let Some((_, record)) = stored.iter().find(has_left) else { continue };

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use itertools::Itertools as _;
 use permanence_core::facts::closest_word;
 use permanence_returns::format::{Format, Table};
 use permanence_service::Fault;
@@ -36,7 +37,7 @@ pub(crate) struct Entry {
 
 /// A text in lower case, with single spaces between its words.
 pub(crate) fn folded(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase().nfc().collect()
+    text.split_whitespace().join(" ").to_lowercase().nfc().collect()
 }
 
 /// What all spellings of a heading have in common: `Social worker`, `social_worker` and `socialWorker` are the same.
@@ -86,10 +87,7 @@ pub(crate) fn advice(unknown: &str, known: &[&str]) -> String {
     let short = |name: &&str| name.chars().take(60).collect::<String>();
     match closest_word(unknown, known) {
         Some(closest) => format!("The closest is `{}`.", short(&closest)),
-        None => {
-            let all: Vec<String> = known.iter().take(25).map(short).collect();
-            format!("Choose from: {}.", all.join(", "))
-        }
+        None => format!("Choose from: {}.", known.iter().take(25).map(short).join(", ")),
     }
 }
 

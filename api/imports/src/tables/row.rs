@@ -71,6 +71,15 @@ pub(super) const fn no_day(cause: NoDay) -> &'static str {
     }
 }
 
+/// The text of a cell unless it is empty, or the rule that it breaks with a message.
+fn checked_text(cell: &str, most: usize) -> Result<Option<String>, (&'static str, String)> {
+    let text = plain::text(cell).map_err(|rule| (rule.id(), rule.text().to_owned()))?;
+    if text.chars().count() > most {
+        return Err(("value_too_long", format!("The text is longer than {most} characters.")));
+    }
+    Ok((!text.is_empty()).then(|| text.into_owned()))
+}
+
 impl Row {
     pub(super) fn new(part: Arc<Part>, number: u32, cells: BTreeMap<&'static str, String>) -> Self {
         Self { part, number, cells, lines: Vec::new(), is_refused: false }
@@ -95,27 +104,14 @@ impl Row {
 
     /// The text of a cell that is not empty. Like the other readers, it refuses the row if the cell cannot be used.
     pub(crate) fn text(&mut self, column: &str, most: usize) -> Option<String> {
-        match plain::text(self.cells.get(column)?).map(|text| text.into_owned()) {
-            Err(rule) => self.refuse(column, rule.id(), rule.text()),
-            Ok(text) if text.chars().count() > most => {
-                let message = format!("The text is longer than {most} characters.");
-                self.refuse(column, "value_too_long", &message);
-            }
-            Ok(text) => return Some(text).filter(|text| !text.is_empty()),
-        }
-        None
+        let text = checked_text(self.cells.get(column)?, most);
+        text.map_err(|(rule, message)| self.refuse(column, rule, &message)).ok()?
     }
 
     /// The text of a cell that the row can do without. If it cannot be used, the row gets only a warning.
     pub(super) fn optional_text(&mut self, column: &str) -> Option<String> {
-        match plain::text(self.cells.get(column)?).map(|text| text.into_owned()) {
-            Err(rule) => self.warn(column, rule.id(), rule.text()),
-            Ok(text) if text.chars().count() > 200 => {
-                self.warn(column, "value_too_long", "The text is longer than 200 characters.");
-            }
-            Ok(text) => return Some(text).filter(|text| !text.is_empty()),
-        }
-        None
+        let text = checked_text(self.cells.get(column)?, 200);
+        text.map_err(|(rule, message)| self.warn(column, rule, &message)).ok()?
     }
 
     /// A reference or an id, without the decimals that spreadsheets add to numbers.

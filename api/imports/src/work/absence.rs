@@ -43,11 +43,7 @@ pub(super) async fn accept(
 ) -> Result<bool, StoreError> {
     let accepted_to = coverage.tables.get(IN_CARE).map(|it| it.to);
     let (mut after, mut open, mut lacking, mut recent) = (None, 0, 0, 0);
-    loop {
-        let cases = next_cases(writer.services, &writer.council, &mut after).await?;
-        if cases.is_empty() {
-            break;
-        }
+    while let Some(cases) = next_cases(writer.services, &writer.council, &mut after).await? {
         for case in cases.iter().filter(|it| it.status == CaseStatus::Open && is_imported(it)) {
             open += 1;
             let absence = details_of(case)?.imported.absence;

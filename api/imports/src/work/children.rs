@@ -2,7 +2,7 @@
 //!
 //! This runs while the changes of the previous children are being written.
 
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
 use permanence_cases::record::Case;
@@ -46,7 +46,7 @@ pub(crate) struct Children<'a> {
     reader: Option<Reader>,
     waiting: Vec<Child>,
     /// Issues about the waiting children.
-    lines: HashMap<String, Vec<Line>>,
+    lines: BTreeMap<String, Vec<Line>>,
     loose: Vec<Line>,
     place: Place,
     /// The progress of an earlier worker.
@@ -67,7 +67,7 @@ impl<'a> Children<'a> {
             context: Arc::new(context),
             reader: Some(reader),
             waiting: Vec::new(),
-            lines: HashMap::new(),
+            lines: BTreeMap::new(),
             loose: Vec::new(),
             place: Place::default(),
             done,
@@ -92,13 +92,11 @@ impl<'a> Children<'a> {
                 return Ok(Some(self.loose_lines()));
             }
             if !self.waiting.is_empty() {
-                return self.some(size).await.map(Some);
+                return self.next_children(size).await.map(Some);
             }
             if !self.lines.is_empty() {
                 // Issues about children without any usable data.
-                let mut rest: Vec<(String, Vec<Line>)> = self.lines.drain().collect();
-                rest.sort_by(|(one, _), (other, _)| one.cmp(other));
-                self.loose = rest.into_iter().flat_map(|(_, lines)| lines).collect();
+                self.loose = std::mem::take(&mut self.lines).into_values().flatten().collect();
                 continue;
             }
             let (reader, batch) = next_batch(self.reader.take().ok_or(READING)?).await?;
@@ -127,7 +125,7 @@ impl<'a> Children<'a> {
         if now.is_empty() { Step::Passed } else { Step::Lines(now, self.place.clone()) }
     }
 
-    async fn some(&mut self, size: usize) -> Result<Step, Ended> {
+    async fn next_children(&mut self, size: usize) -> Result<Step, Ended> {
         let before = self.place.before(&self.done);
         let size = if before > 0 { before } else { size };
         let mut now = self.waiting.split_off(self.waiting.len().saturating_sub(size.max(1)));
@@ -139,20 +137,15 @@ impl<'a> Children<'a> {
             let compared = self.compare(now, about).await?;
             return Ok(Step::Children(Box::new(compared)));
         }
-        self.pass(now).await?;
+        // An earlier worker has processed these children.
+        let reader = self.reader.as_mut().ok_or(READING)?;
+        for some in now.chunks(500) {
+            self.matcher.matches(some.to_vec(), reader, &mut Vec::new()).await?;
+        }
         if self.place.before(&self.done) == 0 && !self.place.is_at(&self.done) {
             return Err(Ended::Reordered);
         }
         Ok(Step::Passed)
-    }
-
-    /// Skips children that an earlier worker has processed.
-    async fn pass(&mut self, children: Vec<Child>) -> Result<(), Ended> {
-        let reader = self.reader.as_mut().ok_or(READING)?;
-        for some in children.chunks(500) {
-            self.matcher.matches(some.to_vec(), reader, &mut Vec::new()).await?;
-        }
-        Ok(())
     }
 
     /// Compares children with the stored records; `about` contains their issues.

@@ -7,6 +7,7 @@ use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::imported::details_of;
 use permanence_cases::merged::{duplicates, merged_into};
 use permanence_cases::record::Case;
@@ -37,6 +38,7 @@ pub(super) struct Matcher<'a> {
 }
 
 /// A child whose rows are used, with its case if it has one.
+#[derive(Default)]
 pub(super) struct Matched {
     pub(super) child: Child,
     pub(super) case: Option<Case>,
@@ -44,6 +46,8 @@ pub(super) struct Matched {
     /// Whether the case was found by the child's other id, and no case has the reference of the files.
     pub(super) may_rename: bool,
 }
+
+type Candidates = (Vec<[Found; 2]>, Vec<CaseId>);
 
 /// The cases with a reference.
 pub(super) enum Found {
@@ -59,11 +63,8 @@ impl<'a> Matcher<'a> {
     ) -> Result<Self, StoreError> {
         let (mut renamed, mut known, mut after) = (HashMap::new(), Vec::new(), None);
         let mut other_ids = HashMap::new();
-        loop {
-            for case in next_cases(services, &council, &mut after).await? {
-                if merged_into(&case).is_some() {
-                    continue;
-                }
+        while let Some(cases) = next_cases(services, &council, &mut after).await? {
+            for case in cases.into_iter().filter(|case| merged_into(case).is_none()) {
                 known.push((case.reference.clone(), case.date_of_birth));
                 let imported = details_of(&case)?.imported;
                 if let Some(id) = &imported.other_reference {
@@ -73,17 +74,9 @@ impl<'a> Matcher<'a> {
                     renamed.insert(reference_key(&former), case.reference.clone());
                 }
             }
-            if after.is_none() {
-                return Ok(Self {
-                    services,
-                    council,
-                    renamed,
-                    other_ids,
-                    known: known.into(),
-                    seen: HashSet::new(),
-                });
-            }
         }
+        let (known, seen) = (known.into(), HashSet::new());
+        Ok(Self { services, council, renamed, other_ids, known, seen })
     }
 
     /// Matches children. Those who are refused get issues in `lines`.
@@ -137,12 +130,7 @@ impl<'a> Matcher<'a> {
                 }
             }
             if child.opens_case {
-                matched.push(Matched {
-                    child,
-                    case: None,
-                    stored: Stored::default(),
-                    may_rename: false,
-                });
+                matched.push(Matched { child, ..Matched::default() });
             } else {
                 lines.extend(reader.refuse(&child).into_iter().map(Line::from));
             }
@@ -155,12 +143,8 @@ impl<'a> Matcher<'a> {
         &self,
         references: &[String],
     ) -> Result<Vec<Option<Case>>, StoreError> {
-        let child = |reference: &String| {
-            let mut child = Child::default();
-            child.reference.clone_from(reference);
-            child
-        };
-        let (found, _) = self.load(&references.iter().map(child).collect::<Vec<_>>()).await?;
+        let search = self.search(references.iter().collect());
+        let (found, _) = self.services.store.list(search).await?;
         let case = |found: [Found; 2]| match found {
             [Found::Case(case), _] | [Found::None, Found::Case(case)] => Some(*case),
             _ => None,
@@ -173,43 +157,51 @@ impl<'a> Matcher<'a> {
         &self,
         children: &[Child],
     ) -> Result<(Vec<[Found; 2]>, HashMap<CaseId, Stored>), StoreError> {
+        let search = self.search(children.iter().map(|child| &child.reference).collect());
         let council = self.council.clone();
-        let with_others = |child: &Child| {
-            let key = reference_key(&child.reference);
-            (
-                child.reference.clone(),
-                [&self.renamed, &self.other_ids].map(|it| it.get(&key).cloned()),
-            )
+        let read = async move |conn: &mut Conn| {
+            let (found, ids) = search(conn).await?;
+            Ok((found, stored_of(conn, &council, &ids).await?))
         };
-        let references: Vec<_> = children.iter().map(with_others).collect();
-        let all = references.iter().flat_map(|(own, others)| others.iter().flatten().chain([own]));
-        let mut keys: Vec<String> = all.map(|reference| index_key(reference)).collect();
-        keys.sort_unstable();
-        keys.dedup();
-        self.services
-            .store
-            .list(async move |conn: &mut Conn| {
-                let mut alike: HashMap<String, Vec<Case>> = HashMap::new();
-                let mut ids = Vec::new();
-                for case in case_list_by_index_keys(conn, &council, &keys).await? {
-                    ids.push(case.id);
-                    alike.entry(index_key(&case.reference)).or_default().push(case);
-                }
-                let mut found = Vec::with_capacity(references.len());
-                for (own, [current, other]) in &references {
-                    let by_reference = match (choose(own, &alike), current) {
-                        (Found::None, Some(current)) => choose(current, &alike),
-                        (found, _) => found,
-                    };
-                    found.push([
-                        by_reference,
-                        other.as_ref().map_or(Found::None, |it| choose(it, &alike)),
-                    ]);
-                }
-                Ok((found, stored_of(conn, &council, &ids).await?))
-            })
-            .await
+        self.services.store.list(read).await
     }
+
+    /// A query for the two cases of each reference. It also returns the ids of all cases that it has read.
+    fn search(
+        &self,
+        references: Vec<&String>,
+    ) -> impl AsyncFnOnce(&mut Conn) -> Result<Candidates, StoreError> + Send + use<> {
+        let council = self.council.clone();
+        let with_others = |reference: &String| {
+            let key = reference_key(reference);
+            (reference.clone(), [&self.renamed, &self.other_ids].map(|it| it.get(&key).cloned()))
+        };
+        let references: Vec<_> = references.into_iter().map(with_others).collect();
+        let all = references.iter().flat_map(|(own, others)| others.iter().flatten().chain([own]));
+        let keys: Vec<String> = all.map(|it| index_key(it)).sorted_unstable().dedup().collect();
+        async move |conn: &mut Conn| {
+            let cases = case_list_by_index_keys(conn, &council, &keys).await?;
+            let ids = cases.iter().map(|case| case.id).collect();
+            let alike = cases.into_iter().into_group_map_by(|case| index_key(&case.reference));
+            let mut found = Vec::with_capacity(references.len());
+            for (own, [current, other]) in &references {
+                let by_reference = match (choose(own, &alike), current) {
+                    (Found::None, Some(current)) => choose(current, &alike),
+                    (found, _) => found,
+                };
+                let by_other_id = other.as_ref().map_or(Found::None, |it| choose(it, &alike));
+                found.push([by_reference, by_other_id]);
+            }
+            Ok((found, ids))
+        }
+    }
+}
+
+/// A child of whom only the reference is known.
+pub(super) fn child_with(reference: &str) -> Child {
+    let mut child = Child::default();
+    reference.clone_into(&mut child.reference);
+    child
 }
 
 /// The case with the child's reference, unless only the one with that other id is this child. Also returns whether it is the latter.

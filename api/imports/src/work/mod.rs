@@ -39,9 +39,9 @@ use permanence_store::coverage::import_coverage;
 use permanence_store::{Conn, StoreError};
 
 use self::changes::Context;
-use self::children::{Children, Compared, Step};
+use self::children::{Children, Compared, READING, Step};
 use self::ended::Ended;
-use self::matching::Matcher;
+use self::matching::{Matcher, child_with};
 use self::outcome::result_of;
 use self::writer::Writer;
 use crate::content::{Folder, remove, unpack, unpacked};
@@ -110,7 +110,10 @@ pub async fn work_on(services: &Services, council: CouncilCode, import: Import) 
                     STOPPED
                 }
             };
-            if let Err(cause) = give_up(&writer, problem).await {
+            let mut import = without_content(writer.import.clone());
+            import.status = ImportStatus::Failed;
+            import.problem = Some(problem.to_owned());
+            if let Err(Ended::Failed(cause)) = writer.close(import).await {
                 tracing::error!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "failure of an import not recorded; it stays open");
                 return;
             }
@@ -130,7 +133,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let folder = Folder::create(writer.services, writer.import.id)?;
     unpack(writer.services, &writer.council, &writer.import, &folder).await?;
     writer.import = without_content(writer.import.clone());
-    let earlier = earlier_coverage(writer).await?;
+    let council = writer.council.clone();
+    let coverage = async move |conn: &mut Conn| import_coverage(conn, &council).await;
+    let earlier = writer.services.store.list(coverage).await?;
     let matcher = Matcher::new(writer.services, writer.council.clone()).await?;
     let (has_cases, confirmed) = (!matcher.known.is_empty(), writer.progress.confirmed);
     let declared = writer.progress.declared;
@@ -188,15 +193,6 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     writer.close(import).await
 }
 
-async fn earlier_coverage(writer: &Writer<'_>) -> Result<Coverage, StoreError> {
-    let council = writer.council.clone();
-    writer
-        .services
-        .store
-        .list(async move |conn: &mut Conn| import_coverage(conn, &council).await)
-        .await
-}
-
 /// Reads the files on a separate thread, and updates the import in the meantime to keep it.
 async fn open(
     writer: &mut Writer<'_>,
@@ -217,13 +213,7 @@ async fn open(
     });
     loop {
         match tokio::time::timeout(TOUCH_EVERY, &mut reading).await {
-            Ok(Ok(reader)) => return Ok(reader?),
-            Ok(Err(_)) => {
-                return Err(StoreError::Corrupt(
-                    "reading the files of an import stopped unexpectedly",
-                )
-                .into());
-            }
+            Ok(reader) => return Ok(reader.map_err(|_| READING)??),
             Err(_) => writer.touch().await?,
         }
     }
@@ -253,22 +243,12 @@ async fn compare_the_rest(
     children: &mut Children<'_>,
 ) -> Result<bool, Ended> {
     let (mut after, mut open) = (None, 0);
-    loop {
-        let cases = stored::next_cases(writer.services, &writer.council, &mut after).await?;
-        if cases.is_empty() {
-            break;
-        }
+    while let Some(cases) = stored::next_cases(writer.services, &writer.council, &mut after).await?
+    {
         writer.touch().await?;
         open += cases.iter().filter(|case| case.status == CaseStatus::Open).count();
-        let mut gone: Vec<Child> = cases
-            .into_iter()
-            .filter(|case| !children.has_seen(case))
-            .map(|case| {
-                let mut child = Child::default();
-                child.reference = case.reference;
-                child
-            })
-            .collect();
+        let unseen = cases.iter().filter(|case| !children.has_seen(case));
+        let mut gone: Vec<Child> = unseen.map(|case| child_with(&case.reference)).collect();
         while !gone.is_empty() {
             let rest = gone.split_off(gone.len().min(writer.pace.size()));
             let now = std::mem::replace(&mut gone, rest);
@@ -292,15 +272,5 @@ async fn release_soon(writer: &Writer<'_>) {
         && release(writer.services, &writer.council, writer.import.id).await.is_err()
     {
         tokio::time::sleep(Duration::from_secs(1)).await;
-    }
-}
-
-async fn give_up(writer: &Writer<'_>, problem: &str) -> Result<(), ServiceError> {
-    let mut import = without_content(writer.import.clone());
-    import.status = ImportStatus::Failed;
-    import.problem = Some(problem.to_owned());
-    match writer.close(import).await {
-        Ok(()) | Err(Ended::Lost | Ended::Reordered | Ended::Repeatedly) => Ok(()),
-        Err(Ended::Failed(cause)) => Err(cause),
     }
 }

@@ -11,7 +11,7 @@ use permanence_cases::store_list::case_list_by_ids;
 use permanence_returns::format::Table;
 use permanence_returns::plain::Sheet;
 use permanence_returns::report::{Rule, Section};
-use permanence_returns::{Child, Reader, reference_key};
+use permanence_returns::{Reader, reference_key};
 use permanence_service::access::Limits;
 use permanence_service::rights::{Principal, Right};
 use permanence_service::{Caller, ServiceError};
@@ -22,7 +22,7 @@ use permanence_store::{Conn, StoreError};
 use super::TRIES;
 use super::changes::{Changes, Context, for_history, new_case, sent_under};
 use super::ended::Ended;
-use super::matching::Matcher;
+use super::matching::{Matcher, child_with};
 use super::writer::Writer;
 use crate::tables::history::History;
 use crate::tables::ids::RowIds;
@@ -229,9 +229,7 @@ impl Work<'_, '_> {
                     rows = self.child(case, &History::of(log), rows, &mut changes).await?;
                 }
                 Subject::New(reference) => {
-                    let mut child = Child::default();
-                    child.reference.clone_from(reference);
-                    let case = new_case(self.context, &child);
+                    let case = new_case(self.context, &child_with(reference));
                     rows = self.child(&case, &History::default(), rows, &mut changes).await?;
                 }
                 Subject::Refused(_) => {}

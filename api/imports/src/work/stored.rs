@@ -128,25 +128,23 @@ pub(crate) async fn stored_of(
     Ok(stored)
 }
 
-/// The next cases of the council, in the order of their creation; none after the last one.
+/// The next cases of the council, in the order of their creation; `None` after the last one.
 pub(super) async fn next_cases(
     services: &Services,
     council: &CouncilCode,
     after: &mut Option<CaseCursor>,
-) -> Result<Vec<Case>, StoreError> {
+) -> Result<Option<Vec<Case>>, StoreError> {
     let (council, from) = (council.clone(), after.clone());
-    let cases = services
-        .store
-        .list(async move |conn: &mut Conn| {
-            let page = CasePage {
-                sort: CaseSort::Created,
-                descending: false,
-                after: from.as_ref(),
-                limit: CASES_AT_ONCE,
-            };
-            case_list(conn, &council, &CaseScope::all(), &CaseFilter::default(), page).await
-        })
-        .await?;
+    let read = async move |conn: &mut Conn| {
+        let page = CasePage {
+            sort: CaseSort::Created,
+            descending: false,
+            after: from.as_ref(),
+            limit: CASES_AT_ONCE,
+        };
+        case_list(conn, &council, &CaseScope::all(), &CaseFilter::default(), page).await
+    };
+    let cases = services.store.list(read).await?;
     *after = cases.last().map(|last| CaseCursor::at(last, CaseSort::Created));
-    Ok(cases)
+    Ok(after.is_some().then_some(cases))
 }

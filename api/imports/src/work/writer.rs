@@ -87,30 +87,28 @@ impl<'a> Writer<'a> {
         count: usize,
     ) -> Result<(), Ended> {
         next.counts.add(&changes.counts);
-        let lines =
-            next.put(std::mem::take(&mut changes.lines), &mut self.places, &changes.case_of);
+        let numbered = changes.lines.drain(..).map(|line| (next.count(line.severity()), line));
+        let lines = numbered
+            .map(|(number, line)| self.places.put(line, number, &changes.case_of))
+            .collect();
         let mut import = self.import.clone();
         let mut progress = self.progress.clone();
         progress.checkpoint = next;
         import.progress = progress.document();
         import.updated_at = permanence_store::clock::Clock::System.now();
         let (council, dry_run) = (self.council.clone(), import.dry_run);
-        let outcome = self
-            .services
-            .store
-            .write_once(async move |tx: &mut Tx| {
-                let begun = Instant::now();
-                if !import_touch_in_txn(tx, &council, &mut import).await? {
-                    return Ok::<_, ServiceError>(None);
-                }
-                if !dry_run {
-                    changes.write_in_txn(tx, &council).await?;
-                }
-                import_issues_add_in_txn(tx, &council, import.id, lines).await?;
-                Ok(Some((import, begun)))
-            })
-            .await?;
-        let (import, begun) = outcome.ok_or(Ended::Lost)?;
+        let outcome = self.services.store.write_once(async move |tx: &mut Tx| {
+            let begun = Instant::now();
+            if !import_touch_in_txn(tx, &council, &mut import).await? {
+                return Ok::<_, ServiceError>(None);
+            }
+            if !dry_run {
+                changes.write_in_txn(tx, &council).await?;
+            }
+            import_issues_add_in_txn(tx, &council, import.id, lines).await?;
+            Ok(Some((import, begun)))
+        });
+        let (import, begun) = outcome.await?.ok_or(Ended::Lost)?;
         self.pace.learn(count, begun.elapsed());
         self.import.version = import.version;
         self.progress = progress;
@@ -140,14 +138,10 @@ impl<'a> Writer<'a> {
         self.touch().await?;
         loop {
             let (council, id) = (self.council.clone(), self.import.id);
-            let removed = self
-                .services
-                .store
-                .write(async move |tx: &mut Tx| {
-                    import_issues_remove_in_txn(tx, &council, id, REMOVED_AT_ONCE).await
-                })
-                .await?;
-            if removed == 0 {
+            let removed = self.services.store.write(async move |tx: &mut Tx| {
+                import_issues_remove_in_txn(tx, &council, id, REMOVED_AT_ONCE).await
+            });
+            if removed.await? == 0 {
                 return Ok(());
             }
         }

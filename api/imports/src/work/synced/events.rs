@@ -1,8 +1,9 @@
 //! Updates the care events of a child from a sync. An event is recognised by its kind and the system's id.
 
-use std::collections::BTreeMap;
+use std::collections::HashMap;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 pub(super) use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::history::{EventDraft, REVIEW, history};
 use permanence_cases::care_events::kinds::CareEventKind;
@@ -181,11 +182,7 @@ fn draft(
 }
 
 /// The number of the system's events that count, by kind.
-fn counts(events: &[CareEvent], system: &str) -> BTreeMap<&'static str, usize> {
-    let mut counts = BTreeMap::new();
+fn counts(events: &[CareEvent], system: &str) -> HashMap<&'static str, usize> {
     let own = events.iter().filter(|it| it.withdrawn_on.is_none() && it.id_in(system).is_some());
-    for kind in own.filter_map(|event| CareEventKind::parse(&event.kind)) {
-        *counts.entry(kind.as_str()).or_default() += 1;
-    }
-    counts
+    own.filter_map(|event| CareEventKind::parse(&event.kind)).counts_by(|kind| kind.as_str())
 }

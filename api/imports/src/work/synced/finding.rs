@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use itertools::Itertools as _;
 use permanence_cases::care_events::store::care_event_list_with_withdrawn;
 use permanence_cases::imported::{SYNCED, Synced, details_of};
 use permanence_cases::record::Case;
@@ -23,7 +24,7 @@ use crate::report::several_cases;
 use crate::sync::record::{Sent, SentChild, SyncIssue};
 use crate::sync::store::case_ids_by_external_ids;
 use crate::work::matching::{self, Matched, Matcher};
-use crate::work::stored::{Stored, stored_of};
+use crate::work::stored::stored_of;
 
 /// A child with its case, if it has one.
 pub(super) struct Found {
@@ -110,7 +111,7 @@ fn unmatched(system: &str, given: &SentChild) -> Found {
         child.identity.days.extend(days.map(|day| (Teller::Api, day)));
         child.identity.episode_ids.insert(format!("{system}:{id}"));
     }
-    let matched = Matched { child, case: None, stored: Stored::default(), may_rename: false };
+    let matched = Matched { child, ..Matched::default() };
     let id = |id: &String| ExternalRef { system: system.to_owned(), id: id.clone() };
     let (former, refusals) = (given.former_ids.iter().map(id).collect(), given.refusals.clone());
     let ids = Ids { own: id(&given.id), others: Vec::new(), former, is_first: true };
@@ -284,8 +285,7 @@ fn reference_used(_other: Case) -> SyncIssue {
 fn refuse_repeats(found: &mut [Found], children: &[SentChild]) {
     let keys: Vec<_> =
         children.iter().map(|it| [("id", &it.id), (REFERENCE, &it.reference)]).collect();
-    let mut counts: HashMap<_, usize> = HashMap::new();
-    keys.iter().flatten().for_each(|key| *counts.entry(key).or_default() += 1);
+    let counts = keys.iter().flatten().counts();
     for (found, keys) in found.iter_mut().zip(&keys) {
         if let Some((member, _)) =
             keys.iter().find(|key| !key.1.is_empty() && counts.get(key) > Some(&1))
