@@ -11,6 +11,7 @@ mod folders_expiry;
 pub(crate) mod progress;
 pub(crate) mod queue;
 pub mod record;
+mod released;
 pub(crate) mod report;
 pub mod routes;
 pub(crate) mod routes_form;

@@ -25,6 +25,7 @@ use crate::undo::store::{import_undo_get, import_undo_list};
 pub use crate::content::Arriving;
 pub use crate::progress::{Progress, Stage};
 pub use crate::queue::{Queue, Worker, release_all};
+pub use crate::released::{create, list};
 pub use crate::undo::service::{UndoProgress, UndoResult, undo};
 
 /// The statutory return on looked-after children (SSDA903), as the kind of an import and the source of its records.
@@ -89,20 +90,6 @@ pub struct ImportResult {
     pub sections: Vec<Section>,
     /// Coverage of this and all earlier imports.
     pub coverage: Coverage,
-}
-
-/// Creates an import from files in memory; the [`Worker`] processes it.
-///
-/// # Errors
-///
-/// [`ServiceError::Invalid`] if two files have the same name, [`ServiceError::NotFound`] if the council is not on this server.
-pub async fn create(
-    services: &Services,
-    caller: &Caller,
-    new: NewImport,
-    once: Idempotent<Import>,
-) -> Result<Creation<Import>, ServiceError> {
-    create_with(services, caller, new, |_| {}, once).await
 }
 
 /// As [`create`]; `prepare` sets the options of the import.
@@ -218,18 +205,7 @@ pub(crate) async fn with_undo(
     Ok(Followed { import: without_content(import), undo })
 }
 
-/// Lists imports, latest first. The second value is the position of the next page, if there is one.
-pub async fn list(
-    services: &Services,
-    caller: &Caller,
-    status: Vec<ImportStatus>,
-    before: Option<ImportId>,
-    limit: u16,
-) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
-    list_of(services, caller, None, status, before, limit).await
-}
-
-/// The same for the syncs of a system, or without one for files.
+/// Lists the syncs of a system, or without one the imports of files, latest first. Also returns the position of the next page.
 pub(crate) async fn list_of(
     services: &Services,
     caller: &Caller,
