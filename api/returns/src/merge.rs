@@ -19,8 +19,8 @@ use super::episodes::{drop_corrected, fill};
 use super::format::Table;
 use super::identity::Identity;
 use super::ledger::{Ledger, RowAt};
-use super::parts::{self, Part};
-use super::records::Record;
+use super::parts::{Part, Parts};
+use super::records::{Header, Record};
 use super::report::{Action, Rule};
 use super::told::{self, SourceFacts};
 
@@ -189,72 +189,38 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     // The sort is stable: rows of the same year stay in the order of files. Rows of an unknown year come first, so that
     // a row of any known year wins.
     rows.sort_by_key(|(at, _)| ledger.year(at));
-    let mut child = Child::default();
-    let mut headers = Vec::new();
-    let mut episodes: Vec<(RowAt, Episode)> = Vec::new();
-    let mut reviews = Vec::new();
-    let mut decisions = Vec::new();
-    let mut adoptions = Vec::new();
-    let mut previous = Vec::new();
-    let mut missing = Vec::new();
-    let mut workers = Vec::new();
-    let mut liberty = Vec::new();
-    let mut asylum = Vec::new();
-    let mut no_previous = Vec::new();
-    let mut lists = Vec::new();
-    let mut apart: BTreeMap<Teller, Vec<(RowAt, Part)>> = BTreeMap::new();
-    for (at, record) in rows {
-        match record {
-            Record::Header(header) => headers.push((at, header)),
-            Record::Episode(mut episode) => {
-                let earlier =
-                    episodes.iter().rev().skip_while(|(own, _)| own.section == at.section);
-                if episode.legal_status.is_none()
-                    || episode.placement.is_none()
-                    || episode.start.is_none()
+    let (mut returned, mut lists) = (Parts::default(), Vec::new());
+    let mut others: BTreeMap<Teller, Parts> = BTreeMap::new();
+    for (at, (mut part, facts)) in rows {
+        if !facts.known.is_empty() {
+            lists.push((at.clone(), facts));
+        }
+        match ledger.table(&at).map(Table::source) {
+            Some(Teller::Ssda903) => {
+                if let Part::Episode(new, _) = &mut part
+                    && (new.legal_status.is_none()
+                        || new.placement.is_none()
+                        || new.start.is_none())
                 {
-                    earlier.for_each(|(_, earlier)| fill(&mut episode, earlier));
+                    let before = returned.episodes.iter().rev();
+                    let earlier = before.skip_while(|(own, ..)| own.section == at.section);
+                    earlier.for_each(|(_, earlier, _)| fill(new, earlier));
                 }
-                episodes.push((at, episode));
+                returned.add(at, part);
             }
-            Record::Review(review) => reviews.push((at, review)),
-            Record::AdoptionDecision(decision) => decisions.push((at, decision)),
-            Record::Adoption(adoption) => adoptions.push((at, adoption)),
-            Record::PreviousPermanence(Some(option)) => previous.push((at, option)),
-            Record::PreviousPermanence(None) => no_previous.push((at, ())),
-            Record::Missing(stretch) => missing.push((at, stretch)),
-            Record::SocialWorker(stretch) => workers.push((at, stretch)),
-            Record::LibertyOrder(stretch) => liberty.push((at, stretch)),
-            Record::AsylumEnd(day) => asylum.push((at, day)),
-            Record::Told(facts) => lists.push((at, facts)),
-            Record::Part(part, facts) => {
-                if !facts.known.is_empty() {
-                    lists.push((at.clone(), facts));
-                }
-                if let Some(table) = ledger.table(&at) {
-                    apart.entry(table.source()).or_default().push((at, part));
-                }
-            }
+            // A list has only facts.
+            Some(Teller::AnnexA) | None => {}
+            Some(source) => others.entry(source).or_default().add(at, part),
         }
     }
-    header(headers, &mut child, ledger);
-    repeats(&no_previous, ledger);
-    repeats(&asylum, ledger);
-    let history = &mut child.history;
-    history.asylum_status_ends_on = asylum.last().and_then(|(_, day)| *day);
-    history.episodes = merged(episodes, ledger);
+    let Header { date_of_birth, sex } = merged_header(&returned.headers, ledger);
+    repeats(&returned.no_previous, ledger);
+    repeats(&returned.asylum, ledger);
+    let mut history = CareHistory { date_of_birth, ..returned.history(ledger) };
     drop_corrected(&mut history.episodes);
-    history.reviews = merged(reviews, ledger);
-    history.adoption_decisions = merged(decisions, ledger);
-    history.adoptions = merged(adoptions, ledger);
-    history.previous_permanence = merged(previous, ledger);
-    history.missing = merged(missing, ledger);
-    history.social_workers = merged(workers, ledger);
-    history.liberty_orders = merged(liberty, ledger);
-    child.facts = told::together(lists, ledger);
-    let others = apart.into_iter();
-    child.others = others.map(|(by, parts)| (by, parts::history(parts, ledger))).collect();
-    child
+    let facts = told::together(lists, ledger);
+    let others = others.into_iter().map(|(by, parts)| (by, parts.history(ledger))).collect();
+    Child { sex, history, facts, others, ..Child::default() }
 }
 
 pub(super) fn merged<T: Repeated>(rows: Vec<(RowAt, T)>, ledger: &mut Ledger) -> Vec<T> {
@@ -310,21 +276,21 @@ fn repeats<T>(rows: &[(RowAt, T)], ledger: &mut Ledger) {
     }
 }
 
-fn header(rows: Vec<(RowAt, super::records::Header)>, child: &mut Child, ledger: &mut Ledger) {
-    let mut seen: Vec<(usize, super::records::Header)> = Vec::new();
+fn merged_header(rows: &[(RowAt, Header)], ledger: &mut Ledger) -> Header {
+    let (mut date_of_birth, mut sex) = (None, None);
+    let mut seen: Vec<(usize, &Header)> = Vec::new();
     for (at, header) in rows {
         if let Some((_, first)) = seen.iter().find(|(section, _)| *section == at.section) {
             let rule = if *first == header { Rule::RowRepeated } else { Rule::RowContradicted };
-            ledger.take_back(&at, rule);
+            ledger.take_back(at, rule);
             continue;
         }
-        if changed(&header.date_of_birth, &child.history.date_of_birth)
-            && header.date_of_birth.is_some()
-        {
-            ledger.line(&at, Rule::BirthDiffers, Action::LaterValueKept, Some("DOB"));
+        if changed(&header.date_of_birth, &date_of_birth) && header.date_of_birth.is_some() {
+            ledger.line(at, Rule::BirthDiffers, Action::LaterValueKept, Some("DOB"));
         }
-        child.history.date_of_birth = header.date_of_birth.or(child.history.date_of_birth);
-        child.sex = header.sex.clone().or_else(|| child.sex.take());
+        date_of_birth = header.date_of_birth.or(date_of_birth);
+        sex = header.sex.as_ref().or(sex);
         seen.push((at.section, header));
     }
+    Header { date_of_birth, sex: sex.cloned() }
 }

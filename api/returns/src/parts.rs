@@ -1,4 +1,4 @@
-//! Builds episodes from sources that store in several tables what the return has in one.
+//! Builds the history of one source from its rows. Some sources store in several tables what the return has in one.
 //!
 //! How the sources are interpreted:
 //! - The legal status of an episode is the one in force on its first day. If several are in force, a placement order
@@ -7,27 +7,32 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    AdoptionDecision, CareHistory, Episode, LegalStatus, Placement, PreviousPermanence, Provider,
-    Review, Stretch,
+    Adoption, AdoptionDecision, CareHistory, Episode, LegalStatus, Placement, PreviousPermanence,
+    Provider, Review, Stretch,
 };
 
 use super::ledger::{Ledger, RowAt};
 use super::merge::merged;
+use super::records::Header;
 
-/// The content of one row of such a source.
+/// The content of one row.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Part {
+    Header(Header),
     /// An episode, with the name of its placement. Missing values are taken from the other tables.
     Episode(Episode, Option<String>),
     LegalStatus(Since<LegalStatus>),
     Placement(Option<String>, Since<Home>),
     Review(Review),
     AdoptionDecision(AdoptionDecision),
+    Adoption(Adoption),
     PreviousPermanence(PreviousPermanence),
+    NoPreviousPermanence,
     Missing(Stretch),
     SocialWorker(Stretch),
-    AsylumEnd(NaiveDate),
-    /// The row only identifies the child.
+    LibertyOrder(Stretch),
+    AsylumEnd(Option<NaiveDate>),
+    /// The row only identifies the child, or has only facts.
     Nothing,
 }
 
@@ -54,52 +59,72 @@ impl<T> Since<T> {
     }
 }
 
-pub(super) fn history(parts: Vec<(RowAt, Part)>, ledger: &mut Ledger) -> CareHistory {
-    let mut history = CareHistory::default();
-    let mut episodes = Vec::new();
-    let mut statuses = Vec::new();
-    let mut homes = Vec::new();
-    let mut reviews = Vec::new();
-    let mut decisions = Vec::new();
-    let mut previous = Vec::new();
-    let mut missing = Vec::new();
-    let mut workers = Vec::new();
-    for (at, part) in parts {
+/// The rows of one child in one source, by their content.
+#[derive(Default)]
+pub(super) struct Parts {
+    pub(super) headers: Vec<(RowAt, Header)>,
+    pub(super) episodes: Vec<(RowAt, Episode, Option<String>)>,
+    statuses: Vec<Since<LegalStatus>>,
+    homes: Vec<(Option<String>, Since<Home>)>,
+    reviews: Vec<(RowAt, Review)>,
+    decisions: Vec<(RowAt, AdoptionDecision)>,
+    adoptions: Vec<(RowAt, Adoption)>,
+    previous: Vec<(RowAt, PreviousPermanence)>,
+    pub(super) no_previous: Vec<(RowAt, ())>,
+    missing: Vec<(RowAt, Stretch)>,
+    workers: Vec<(RowAt, Stretch)>,
+    liberty: Vec<(RowAt, Stretch)>,
+    pub(super) asylum: Vec<(RowAt, Option<NaiveDate>)>,
+}
+
+impl Parts {
+    pub(super) fn add(&mut self, at: RowAt, part: Part) {
         match part {
-            Part::Episode(episode, home) => episodes.push((at, episode, home)),
-            Part::LegalStatus(status) => statuses.push(status),
-            Part::Placement(name, home) => homes.push((name, home)),
-            Part::Review(review) => reviews.push((at, review)),
-            Part::AdoptionDecision(decision) => decisions.push((at, decision)),
-            Part::PreviousPermanence(option) => previous.push((at, option)),
-            Part::Missing(stretch) => missing.push((at, stretch)),
-            Part::SocialWorker(stretch) => workers.push((at, stretch)),
-            Part::AsylumEnd(day) => history.asylum_status_ends_on = Some(day),
+            Part::Header(header) => self.headers.push((at, header)),
+            Part::Episode(episode, home) => self.episodes.push((at, episode, home)),
+            Part::LegalStatus(status) => self.statuses.push(status),
+            Part::Placement(name, home) => self.homes.push((name, home)),
+            Part::Review(review) => self.reviews.push((at, review)),
+            Part::AdoptionDecision(decision) => self.decisions.push((at, decision)),
+            Part::Adoption(adoption) => self.adoptions.push((at, adoption)),
+            Part::PreviousPermanence(option) => self.previous.push((at, option)),
+            Part::NoPreviousPermanence => self.no_previous.push((at, ())),
+            Part::Missing(stretch) => self.missing.push((at, stretch)),
+            Part::SocialWorker(stretch) => self.workers.push((at, stretch)),
+            Part::LibertyOrder(stretch) => self.liberty.push((at, stretch)),
+            Part::AsylumEnd(day) => self.asylum.push((at, day)),
             Part::Nothing => {}
         }
     }
-    let whole = episodes.into_iter().map(|(at, mut episode, name)| {
-        episode.legal_status =
-            episode.legal_status.or_else(|| status_on(&statuses, episode.started_on));
-        if let Some(home) = home_of(&homes, name.as_deref(), episode.started_on) {
-            episode.placement = episode.placement.or(home.placement);
-            episode.provider = episode.provider.or(home.provider);
-            episode.provision = episode.provision.or_else(|| home.provision.clone());
-            // The reason for a change of placement is recorded with the placement that ends.
-            let ends = episode.ended_on.is_some();
-            let change = home.change.clone().filter(|_| ends);
-            episode.placement_change = episode.placement_change.or(change);
+
+    pub(super) fn history(self, ledger: &mut Ledger) -> CareHistory {
+        let whole = self.episodes.into_iter().map(|(at, mut episode, name)| {
+            episode.legal_status =
+                episode.legal_status.or_else(|| status_on(&self.statuses, episode.started_on));
+            if let Some(home) = home_of(&self.homes, name.as_deref(), episode.started_on) {
+                episode.placement = episode.placement.or(home.placement);
+                episode.provider = episode.provider.or(home.provider);
+                episode.provision = episode.provision.or_else(|| home.provision.clone());
+                // The reason for a change of placement is recorded with the placement that ends.
+                let ends = episode.ended_on.is_some();
+                let change = home.change.clone().filter(|_| ends);
+                episode.placement_change = episode.placement_change.or(change);
+            }
+            (at, episode)
+        });
+        CareHistory {
+            episodes: merged(whole.collect(), ledger),
+            reviews: merged(self.reviews, ledger),
+            adoption_decisions: merged(self.decisions, ledger),
+            adoptions: merged(self.adoptions, ledger),
+            previous_permanence: merged(self.previous, ledger),
+            missing: merged(self.missing, ledger),
+            social_workers: merged(self.workers, ledger),
+            liberty_orders: merged(self.liberty, ledger),
+            asylum_status_ends_on: self.asylum.last().and_then(|(_, day)| *day),
+            ..CareHistory::default()
         }
-        (at, episode)
-    });
-    let whole = whole.collect();
-    history.episodes = merged(whole, ledger);
-    history.reviews = merged(reviews, ledger);
-    history.adoption_decisions = merged(decisions, ledger);
-    history.previous_permanence = merged(previous, ledger);
-    history.missing = merged(missing, ledger);
-    history.social_workers = merged(workers, ledger);
-    history
+    }
 }
 
 fn status_on(statuses: &[Since<LegalStatus>], day: NaiveDate) -> Option<LegalStatus> {

@@ -2,10 +2,7 @@
 //! used is reported and counts as unknown.
 
 use chrono::NaiveDate;
-use permanence_core::care::{
-    Adoption, AdoptionDecision, CodedValue, CollectionYear, Episode, PartialDate,
-    PreviousPermanence, Review, Source, Stretch, Teller,
-};
+use permanence_core::care::{CodedValue, CollectionYear, PartialDate, Source, Teller};
 
 use super::annex_a;
 use super::cells;
@@ -30,24 +27,8 @@ pub(super) struct Header {
     pub(super) sex: Option<String>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Record {
-    Header(Header),
-    Episode(Episode),
-    Review(Review),
-    AsylumEnd(Option<NaiveDate>),
-    Adoption(Adoption),
-    AdoptionDecision(AdoptionDecision),
-    /// `None`: the child had no earlier permanence.
-    PreviousPermanence(Option<PreviousPermanence>),
-    Missing(Stretch),
-    SocialWorker(Stretch),
-    LibertyOrder(Stretch),
-    /// Facts from a list that describes the situation on one day.
-    Told(Facts),
-    /// Part of the history according to another source, and further facts from the same row.
-    Part(Part, Facts),
-}
+/// What a row adds to the history of its source, and its facts.
+pub(super) type Record = (Part, Facts);
 
 /// One row: its non-empty cells, by column.
 #[derive(Debug, Clone, Default)]
@@ -81,51 +62,49 @@ impl<T> Cell<T> {
 pub(super) fn read(table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger) -> Option<Record> {
     let mut cells = Cells { row, at, ledger, unread: Vec::new() };
     cells.check(table)?;
-    let mut record = match table {
-        Table::Header => Some(Record::Header(cells.header())),
-        Table::Episodes => cells.episode().map(Record::Episode),
-        Table::Reviews => cells.review().map(Record::Review),
-        Table::Uasc => Some(Record::AsylumEnd(cells.day_or_none("DUC", Rule::AsylumEndInvalid))),
-        Table::Ad1 => Some(Record::Adoption(cells.adoption())),
-        Table::PlacedForAdoption => cells.adoption_decision().map(Record::AdoptionDecision),
-        Table::PreviousPermanence => Some(Record::PreviousPermanence(cells.previous_permanence())),
-        Table::Missing => cells.missing().map(Record::Missing),
-        Table::SocialWorkers => cells.social_worker().map(Record::SocialWorker),
-        Table::LibertyOrders => cells.liberty_order().map(Record::LibertyOrder),
-        Table::AnnexAList8 => annex_a::looked_after(&mut cells).map(Record::Told),
-        Table::AnnexAList10 => annex_a::adoption(&mut cells).map(Record::Told),
-        Table::SsdPerson => ssd::person(&mut cells).map(both),
-        Table::SsdClaEpisodes => ssd::episode(&mut cells).map(alone),
-        Table::SsdLegalStatus => ssd::status(&mut cells).map(alone),
-        Table::SsdClaPlacement => ssd::placement(&mut cells).map(alone),
-        Table::SsdClaReviews => ssd::review(&mut cells).map(alone),
-        Table::SsdPermanence => ssd::permanence(&mut cells).map(both),
-        Table::SsdClaCarePlan => ssd::care_plan(&mut cells).map(|it| both((Part::Nothing, it))),
-        Table::SsdClaPreviousPermanence => ssd::previous_permanence(&mut cells).map(alone),
-        Table::SsdMissing => ssd::missing(&mut cells).map(alone),
-        Table::SsdInvolvements => super::allocation::involvement(&mut cells).map(alone),
-        Table::CscChildren => csc::child(&mut cells).map(both),
-        Table::CscPlacements => csc::placement(&mut cells).map(alone),
-        Table::CscAdoptions => csc::adoption(&mut cells).map(both),
-        Table::CscWorkers => csc::worker(&mut cells).map(alone),
+    let (part, mut facts) = match table {
+        Table::AnnexAList8 => (Part::Nothing, annex_a::looked_after(&mut cells)?),
+        Table::AnnexAList10 => (Part::Nothing, annex_a::adoption(&mut cells)?),
+        Table::SsdPerson => ssd::person(&mut cells)?,
+        Table::SsdPermanence => ssd::permanence(&mut cells)?,
+        Table::SsdClaCarePlan => (Part::Nothing, ssd::care_plan(&mut cells)?),
+        Table::CscChildren => csc::child(&mut cells)?,
+        Table::CscAdoptions => csc::adoption(&mut cells)?,
+        _ => (read_part(table, &mut cells)?, Facts::default()),
+    };
+    facts.unread = Unread::of(table, |column| cells.is_unread(table, column));
+    ledger.accept(at);
+    Some((part, facts))
+}
+
+/// Reads a row of a table that gives no facts.
+fn read_part(table: Table, cells: &mut Cells<'_>) -> Option<Part> {
+    match table {
+        Table::Header => Some(Part::Header(cells.header())),
+        Table::Episodes => Some(Part::Episode(cells.episode()?, None)),
+        Table::Reviews => cells.review().map(Part::Review),
+        Table::Uasc => Some(Part::AsylumEnd(cells.day_or_none("DUC", Rule::AsylumEndInvalid))),
+        Table::Ad1 => Some(Part::Adoption(cells.adoption())),
+        Table::PlacedForAdoption => cells.adoption_decision().map(Part::AdoptionDecision),
+        Table::PreviousPermanence => {
+            let previous = cells.previous_permanence();
+            Some(previous.map_or(Part::NoPreviousPermanence, Part::PreviousPermanence))
+        }
+        Table::Missing => cells.missing().map(Part::Missing),
+        Table::SocialWorkers => cells.social_worker().map(Part::SocialWorker),
+        Table::LibertyOrders => cells.liberty_order().map(Part::LibertyOrder),
+        Table::SsdClaEpisodes => ssd::episode(cells),
+        Table::SsdLegalStatus => ssd::status(cells),
+        Table::SsdClaPlacement => ssd::placement(cells),
+        Table::SsdClaReviews => ssd::review(cells),
+        Table::SsdClaPreviousPermanence => ssd::previous_permanence(cells),
+        Table::SsdMissing => ssd::missing(cells),
+        Table::SsdInvolvements => super::allocation::involvement(cells),
+        Table::CscPlacements => csc::placement(cells),
+        Table::CscWorkers => csc::worker(cells),
         // These tables are not stored.
         _ => None,
-    };
-    if let Some(Record::Told(facts) | Record::Part(_, facts)) = &mut record {
-        facts.unread = Unread::of(table, |column| cells.is_unread(table, column));
     }
-    if record.is_some() {
-        ledger.accept(at);
-    }
-    record
-}
-
-fn alone(part: Part) -> Record {
-    Record::Part(part, Facts::default())
-}
-
-fn both((part, facts): (Part, Facts)) -> Record {
-    Record::Part(part, facts)
 }
 
 /// The cells of one row, with the ledger to report problems.

@@ -71,7 +71,7 @@ pub(super) fn child(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     let mut facts = Facts::default();
     born(&mut facts, cells);
     let end = cells.day_or_none("UASC_END_DATE", Rule::AsylumEndInvalid);
-    Some((end.map_or(Part::Nothing, Part::AsylumEnd), facts))
+    Some((end.map_or(Part::Nothing, |day| Part::AsylumEnd(Some(day))), facts))
 }
 
 pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
