@@ -20,10 +20,10 @@ const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
 
 pub(super) fn read(
     name: &str,
-    mut input: &mut dyn Input,
+    input: &mut dyn Input,
+    encoding: &'static Encoding,
     intake: &mut Intake<'_>,
 ) -> io::Result<()> {
-    let encoding = text::encoding(&mut input)?;
     if encoding == WINDOWS_1252 {
         intake.note_file(name, Rule::FileNotUtf8);
     }
@@ -84,12 +84,11 @@ fn separator(
     encoding: &'static Encoding,
     is_claimed: impl Fn(&StringRecord) -> bool,
 ) -> io::Result<u8> {
-    let mut start = String::new();
     let whole = text::Lines::new(text::decoded(&mut input, encoding));
     // A character that is cut off by the limit is ignored: it cannot be part of a heading.
     let mut bytes = Vec::new();
     whole.take(MAX_SAMPLE_BYTES).read_to_end(&mut bytes)?;
-    start.push_str(&String::from_utf8_lossy(&bytes));
+    let start = String::from_utf8_lossy(&bytes);
     input.seek(SeekFrom::Start(0))?;
     let stated = start.lines().next().and_then(stated_separator);
     let columns = |separator: u8| {

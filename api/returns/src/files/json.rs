@@ -15,7 +15,6 @@ use serde_json::{Map, Value};
 
 use super::budget::MAX_TABLES;
 use super::limits::{MAX_ROW_BYTES, MAX_ROWS, Metered, exceeded, shortened};
-use super::{Input, text};
 use crate::cells;
 use crate::csc;
 use crate::format::{Format, Table};
@@ -27,16 +26,10 @@ const MAX_ID_BYTES: usize = 200;
 
 /// Reads the tables of a JSON file. A truncated file is rejected as a whole; otherwise the rows after the break would
 /// be missing without notice.
-pub(super) fn read(
-    name: &str,
-    mut input: &mut dyn Input,
-    intake: &mut Intake<'_>,
-) -> io::Result<()> {
-    let encoding = text::encoding(&mut input)?;
+pub(super) fn read(name: &str, input: impl io::Read, intake: &mut Intake<'_>) -> io::Result<()> {
     let used = &Cell::new(0);
     let (open, unknown) = (BTreeMap::new(), BTreeMap::new());
     let mut tables = Tables { name, intake, open, unknown, elements: 0, used, failed: None };
-    let input = text::decoded(input, encoding);
     let input = Metered { input, used, limit: MAX_ROW_BYTES, rule: Rule::ElementTooLarge };
     let mut json = serde_json::Deserializer::from_reader(BufReader::new(input));
     let read = json.deserialize_any(&mut tables).and_then(|()| json.end());
@@ -123,17 +116,14 @@ impl Tables<'_, '_> {
         let mut cells = Vec::with_capacity(row.len());
         for (name, value) in row {
             let column = format.column(name);
-            let place = columns.iter().position(|known| *known == column);
-            if let Some(place) = place {
-                let text = match value {
-                    Value::Null => continue,
-                    Value::String(text) => text.clone(),
-                    other => other.to_string(),
-                };
-                let text = cells::clean(&text).into_owned();
-                if !text.is_empty() {
-                    cells.push((place, Cow::Owned(text)));
-                }
+            let Some(place) = columns.iter().position(|known| *known == column) else { continue };
+            let text = match value {
+                Value::Null => continue,
+                Value::String(text) => cells::clean(text),
+                other => Cow::Owned(cells::clean(&other.to_string()).into_owned()),
+            };
+            if !text.is_empty() {
+                cells.push((place, text));
             }
         }
         self.intake.record(*section, *count, &cells)
@@ -148,11 +138,8 @@ impl Tables<'_, '_> {
     }
 
     fn finish(self, is_complete: bool) {
-        if self.open.is_empty() && self.unknown.is_empty() || !is_complete && self.open.is_empty() {
-            let rule = match is_complete {
-                true => Rule::FileUnknown,
-                false => Rule::FileUnreadable,
-            };
+        if self.open.is_empty() && (self.unknown.is_empty() || !is_complete) {
+            let rule = if is_complete { Rule::FileUnknown } else { Rule::FileUnreadable };
             self.intake.refuse_file(self.name, rule);
             return;
         }

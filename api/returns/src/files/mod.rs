@@ -94,19 +94,6 @@ impl Input for Cursor<&[u8]> {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kind {
-    Empty,
-    Zip,
-    /// Microsoft's old file format, or the new one with a password.
-    Compound,
-    Xml,
-    Json,
-    Delimited,
-    /// A file that cannot contain a table.
-    Other(Rule),
-}
-
 /// Reads one file. Faults in the file are reported as issues; an error means that the disk of this machine failed.
 pub(super) fn read(file: &SourceFile<'_>, intake: &mut Intake<'_>) -> io::Result<()> {
     if is_of_a_program(file.name) {
@@ -145,49 +132,31 @@ fn read_by_kind(
     intake: &mut Intake<'_>,
     may_be_zip: bool,
 ) -> io::Result<()> {
-    match kind(&mut input)? {
-        Kind::Empty => intake.refuse_file(name, Rule::FileEmpty),
-        Kind::Zip => return zipped::read(name, input, intake, may_be_zip),
-        Kind::Compound => return sheets::read(name, input, intake),
-        Kind::Xml => return xml::read(name, input, intake),
-        Kind::Json => return json::read(name, input, intake),
-        Kind::Delimited => return delimited::read(name, input, intake),
-        Kind::Other(rule) => intake.refuse_file(name, rule),
-    }
-    Ok(())
-}
-
-fn kind(input: &mut (impl Read + Seek)) -> io::Result<Kind> {
-    let encoding = text::encoding(input)?;
+    let encoding = text::encoding(&mut input)?;
     let mut start = Vec::new();
-    input.by_ref().take(1_024).read_to_end(&mut start)?;
-    input.seek(SeekFrom::Start(0))?;
-    let known: [(&[u8], Kind); 7] = [
-        (b"PK\x03\x04", Kind::Zip),
-        (b"PK\x05\x06", Kind::Empty),
-        (b"\xd0\xcf\x11\xe0", Kind::Compound),
-        (b"%PDF", Kind::Other(Rule::FileIsDocument)),
-        (b"{\\rtf", Kind::Other(Rule::FileIsDocument)),
-        (b"7z\xbc\xaf", Kind::Other(Rule::FileCompressed)),
-        (b"Rar!", Kind::Other(Rule::FileCompressed)),
-    ];
-    if let Some((_, kind)) = known.iter().find(|(sign, _)| start.starts_with(sign)) {
-        return Ok(*kind);
-    }
-    if start.starts_with(b"\x1f\x8b") {
-        return Ok(Kind::Other(Rule::FileCompressed));
-    }
+    (&mut *input).take(1_024).read_to_end(&mut start)?;
+    input.rewind()?;
     let (text, ..) = encoding.decode(&start);
     let text = text.trim_start().to_ascii_lowercase();
-    Ok(if text.is_empty() && start.len() < 1_024 {
-        Kind::Empty
-    } else if text.starts_with("<!doctype html") || text.starts_with("<html") {
-        Kind::Other(Rule::FileIsPage)
-    } else if text.starts_with('<') {
-        Kind::Xml
-    } else if text.starts_with(['{', '[']) {
-        Kind::Json
-    } else {
-        Kind::Delimited
-    })
+    let begins = |sign: &[u8]| start.starts_with(sign);
+    let refusal = match () {
+        () if begins(b"PK\x03\x04") => return zipped::read(name, input, intake, may_be_zip),
+        () if begins(b"PK\x05\x06") => Rule::FileEmpty,
+        // Microsoft's old file format, or the new one with a password.
+        () if begins(b"\xd0\xcf\x11\xe0") => return sheets::read(name, input, intake),
+        () if begins(b"%PDF") || begins(b"{\\rtf") => Rule::FileIsDocument,
+        () if begins(b"7z\xbc\xaf") || begins(b"Rar!") => Rule::FileCompressed,
+        () if begins(b"\x1f\x8b") => Rule::FileCompressed,
+        () if text.is_empty() && start.len() < 1_024 => Rule::FileEmpty,
+        () if text.starts_with("<!doctype html") || text.starts_with("<html") => Rule::FileIsPage,
+        () if text.starts_with('<') => {
+            return xml::read(name, text::decoded(input, encoding), intake);
+        }
+        () if text.starts_with(['{', '[']) => {
+            return json::read(name, text::decoded(input, encoding), intake);
+        }
+        () => return delimited::read(name, input, encoding, intake),
+    };
+    intake.refuse_file(name, refusal);
+    Ok(())
 }

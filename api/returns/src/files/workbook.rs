@@ -93,38 +93,40 @@ pub(super) fn convert(input: &mut File, lines: &mut Lines<'_>) -> io::Result<Opt
     }))
 }
 
-/// The name of each sheet, and whether it is hidden.
-fn sheets<R: Read + Seek>(workbook: &impl Reader<R>) -> Vec<(String, bool)> {
-    let all = workbook.sheets_metadata().iter();
-    all.map(|sheet| (sheet.name.clone(), sheet.visible != SheetVisible::Visible)).collect()
+/// Writes each sheet. `rows` writes its rows, and returns whether they are complete.
+fn each_sheet<R: Read + Seek, W: Reader<R>>(
+    workbook: &mut W,
+    lines: &mut Lines<'_>,
+    mut rows: impl FnMut(&mut W, &str, &mut Lines<'_>) -> io::Result<bool>,
+) -> io::Result<()> {
+    for sheet in workbook.sheets_metadata().to_vec() {
+        let is_hidden = sheet.visible != SheetVisible::Visible;
+        lines.write(&Line::Sheet { name: sheet.name.clone(), is_hidden })?;
+        let is_complete = rows(workbook, &sheet.name, lines)?;
+        lines.write(&Line::End { is_complete })?;
+    }
+    Ok(())
 }
 
 /// Reads the sheets of the current format without loading a whole sheet into memory.
 fn cell_by_cell<R: Read + Seek>(workbook: &mut Xlsx<R>, lines: &mut Lines<'_>) -> io::Result<()> {
-    for (sheet, is_hidden) in sheets(workbook) {
-        lines.write(&Line::Sheet { name: sheet.clone(), is_hidden })?;
-        let merged = workbook.merge_cells_by_sheet_name(&sheet);
-        let is_complete = match (workbook.worksheet_cells_reader(&sheet), merged) {
-            (Ok(mut reader), Ok(merged)) => {
-                let cells =
-                    std::iter::from_fn(|| reader.next_cell_with_formula_metadata().transpose());
-                let texts = cells.map(|cell| {
-                    cell.ok().map(|cell| match cell.value {
-                        DataRef::Empty if cell.formula.is_some() => {
-                            (cell.pos, cells::NO_VALUE.to_owned())
-                        }
-                        value => (cell.pos, text(value.into())),
-                    })
-                });
-                gather(texts, merged, lines)?
-            }
+    each_sheet(workbook, lines, |workbook, sheet, lines| {
+        let merged = workbook.merge_cells_by_sheet_name(sheet);
+        let (mut reader, merged) = match (workbook.worksheet_cells_reader(sheet), merged) {
+            (Ok(reader), Ok(merged)) => (reader, merged),
             // Chart sheets have no cells.
-            (Err(XlsxError::NotAWorksheet(_)), _) => true,
-            _ => false,
+            (Err(XlsxError::NotAWorksheet(_)), _) => return Ok(true),
+            _ => return Ok(false),
         };
-        lines.write(&Line::End { is_complete })?;
-    }
-    Ok(())
+        let cells = std::iter::from_fn(|| reader.next_cell_with_formula_metadata().transpose());
+        let texts = cells.map(|cell| {
+            cell.ok().map(|cell| match cell.value {
+                DataRef::Empty if cell.formula.is_some() => (cell.pos, cells::NO_VALUE.to_owned()),
+                value => (cell.pos, text(value.into())),
+            })
+        });
+        gather(texts, merged, lines)
+    })
 }
 
 /// The same for the binary form of the current format.
@@ -132,22 +134,14 @@ fn binary_cell_by_cell<R: Read + Seek>(
     workbook: &mut Xlsb<R>,
     lines: &mut Lines<'_>,
 ) -> io::Result<()> {
-    for (sheet, is_hidden) in sheets(workbook) {
-        lines.write(&Line::Sheet { name: sheet.clone(), is_hidden })?;
-        let merged = workbook.merge_cells_by_sheet_name(&sheet);
-        let is_complete = match (workbook.worksheet_cells_reader(&sheet), merged) {
-            (Ok(mut reader), Ok(merged)) => {
-                let texts = std::iter::from_fn(|| reader.next_cell().transpose()).map(|cell| {
-                    cell.ok()
-                        .map(|cell| (cell.get_position(), text(cell.get_value().clone().into())))
-                });
-                gather(texts, merged, lines)?
-            }
-            _ => false,
-        };
-        lines.write(&Line::End { is_complete })?;
-    }
-    Ok(())
+    each_sheet(workbook, lines, |workbook, sheet, lines| {
+        let Ok(merged) = workbook.merge_cells_by_sheet_name(sheet) else { return Ok(false) };
+        let Ok(mut reader) = workbook.worksheet_cells_reader(sheet) else { return Ok(false) };
+        let texts = std::iter::from_fn(|| reader.next_cell().transpose()).map(|cell| {
+            cell.ok().map(|cell| (cell.get_position(), text(cell.get_value().clone().into())))
+        });
+        gather(texts, merged, lines)
+    })
 }
 
 fn whole<R: Read + Seek, W: Reader<R>>(
@@ -155,28 +149,18 @@ fn whole<R: Read + Seek, W: Reader<R>>(
     lines: &mut Lines<'_>,
     mut layout: impl FnMut(&mut W, &str) -> Option<Layout>,
 ) -> io::Result<()> {
-    for (sheet, is_hidden) in sheets(workbook) {
-        lines.write(&Line::Sheet { name: sheet.clone(), is_hidden })?;
-        let is_complete = match (workbook.worksheet_range(&sheet), layout(workbook, &sheet)) {
-            (Ok(range), Some(layout)) => {
-                let (top, left) = range.start().unwrap_or_default();
-                let cells = range
-                    .rows()
-                    .zip(top..)
-                    .flat_map(|(row, line)| (left..).map(move |column| (line, column)).zip(row));
-                let texts = cells.map(|(at, cell)| match cell {
-                    Data::Empty if layout.without_value.contains(&at) => {
-                        (at, cells::NO_VALUE.to_owned())
-                    }
-                    _ => (at, text(cell.clone())),
-                });
-                gather(texts.map(Some), layout.merged, lines)?
-            }
-            _ => false,
-        };
-        lines.write(&Line::End { is_complete })?;
-    }
-    Ok(())
+    each_sheet(workbook, lines, |workbook, sheet, lines| {
+        let read = (workbook.worksheet_range(sheet), layout(workbook, sheet));
+        let (Ok(range), Some(layout)) = read else { return Ok(false) };
+        let (top, left) = range.start().unwrap_or_default();
+        let rows = range.rows().zip(top..);
+        let cells = rows.flat_map(|(row, line)| (left..).map(move |at| (line, at)).zip(row));
+        let texts = cells.map(|(at, cell)| match cell {
+            Data::Empty if layout.without_value.contains(&at) => (at, cells::NO_VALUE.to_owned()),
+            _ => (at, text(cell.clone())),
+        });
+        gather(texts.map(Some), layout.merged, lines)
+    })
 }
 
 /// Collects cells, each with its row and column, into rows. Returns `false` at a damaged cell, which is `None`.

@@ -13,7 +13,6 @@ use quick_xml::Reader;
 use quick_xml::events::{BytesRef, Event};
 
 use super::limits::{MAX_COLUMNS, MAX_ROW_BYTES, MAX_ROWS, Metered, exceeded, shortened};
-use super::{Input, text};
 use crate::cells;
 use crate::format::{Format, Table};
 use crate::intake::Intake;
@@ -29,17 +28,12 @@ const MAX_DEPTH: usize = 100;
 
 /// Reads the tables of an XML return. A truncated file is rejected as a whole; otherwise the children after the break
 /// would be missing without notice.
-pub(super) fn read(
-    name: &str,
-    mut input: &mut dyn Input,
-    intake: &mut Intake<'_>,
-) -> io::Result<()> {
-    let encoding = text::encoding(&mut input)?;
+pub(super) fn read(name: &str, input: impl io::Read, intake: &mut Intake<'_>) -> io::Result<()> {
     let (used, rule) = (Cell::new(0), Rule::ElementTooLarge);
-    let input = text::decoded(input, encoding);
     let input = Metered { input, used: &used, limit: MAX_ROW_BYTES, rule };
     let mut reader = Reader::from_reader(BufReader::new(input));
-    let mut tables = Tables::new(name, intake);
+    let (open, unknown) = (BTreeMap::new(), BTreeSet::new());
+    let mut tables = Tables { name, intake, open, child: Vec::new(), reference: None, unknown };
     let mut path: Vec<String> = Vec::new();
     let mut groups: Vec<(String, Cells)> = Vec::new();
     let mut value = String::new();
@@ -51,7 +45,7 @@ pub(super) fn read(
         match event {
             Ok(Event::Start(_)) if path.len() >= MAX_DEPTH => return Err(exceeded(rule, None)),
             Ok(Event::Start(element)) => {
-                let name = name_of(element.name().as_ref());
+                let name = element.name().as_ref().trim().to_ascii_uppercase();
                 if is_group(&name) {
                     groups.push((name.clone(), Cells::new()));
                 }
@@ -102,28 +96,24 @@ fn character(reference: &BytesRef<'_>) -> Option<char> {
     }
 }
 
-fn name_of(name: &str) -> String {
-    name.trim().to_ascii_uppercase()
-}
-
 /// Elements that contain a record; all others contain a value.
 fn is_group(name: &str) -> bool {
-    matches!(
-        name,
-        "CHILD"
-            | "HEADER"
-            | "EPISODE"
-            | "AREVIEW"
-            | "AMISSING"
-            | "AD_PLACED"
-            | "PERMANENCE"
-            | "OC2"
-            | "OC3"
-            | "AD1"
-            | "ADOLO"
-            | "SW_EPISODE"
-            | "ASW"
-    )
+    matches!(name, "CHILD" | "HEADER" | "EPISODE" | "ADOLO" | "SW_EPISODE" | "ASW")
+        || table_of(name).is_some()
+}
+
+/// The table of a record whose element identifies it, even if only optional columns are filled in.
+fn table_of(element: &str) -> Option<Table> {
+    match element {
+        "AREVIEW" => Some(Table::Reviews),
+        "AMISSING" => Some(Table::Missing),
+        "AD_PLACED" => Some(Table::PlacedForAdoption),
+        "PERMANENCE" => Some(Table::PreviousPermanence),
+        "OC2" => Some(Table::Oc2),
+        "OC3" => Some(Table::Oc3),
+        "AD1" => Some(Table::Ad1),
+        _ => None,
+    }
 }
 
 struct Tables<'b, 'a> {
@@ -137,18 +127,7 @@ struct Tables<'b, 'a> {
     unknown: BTreeSet<(Table, String)>,
 }
 
-impl<'b, 'a> Tables<'b, 'a> {
-    fn new(name: &'b str, intake: &'b mut Intake<'a>) -> Self {
-        Self {
-            name,
-            intake,
-            open: BTreeMap::new(),
-            child: Vec::new(),
-            reference: None,
-            unknown: BTreeSet::new(),
-        }
-    }
-
+impl Tables<'_, '_> {
     fn add(&mut self, group: &str, mut cells: Cells) -> io::Result<()> {
         if let Some(reference) = cells.get("CHILD") {
             self.reference = Some(reference.clone());
@@ -163,25 +142,11 @@ impl<'b, 'a> Tables<'b, 'a> {
                 self.child.push((Table::Header, cells));
             }
             "EPISODE" => self.child.push((Table::Episodes, cells)),
+            _ if cells.is_empty() => {}
             _ => {
-                let columns: BTreeSet<String> =
-                    cells.keys().cloned().chain(["CHILD".to_owned()]).collect();
-                // If only optional columns of a record are filled in, its element identifies the table.
-                let table = match group {
-                    "AREVIEW" => Some(Table::Reviews),
-                    "AMISSING" => Some(Table::Missing),
-                    "AD_PLACED" => Some(Table::PlacedForAdoption),
-                    "PERMANENCE" => Some(Table::PreviousPermanence),
-                    "OC2" => Some(Table::Oc2),
-                    "OC3" => Some(Table::Oc3),
-                    "AD1" => Some(Table::Ad1),
-                    _ => Format::get().identify(&columns),
-                };
-                if let Some(table) = table
-                    && !cells.is_empty()
-                {
-                    self.child.push((table, cells));
-                }
+                let columns = || cells.keys().cloned().chain(["CHILD".to_owned()]).collect();
+                let table = table_of(group).or_else(|| Format::get().identify(&columns()));
+                self.child.extend(table.map(|table| (table, cells)));
             }
         }
         Ok(())
@@ -193,12 +158,8 @@ impl<'b, 'a> Tables<'b, 'a> {
         let theirs = |column: &str| {
             format.has_column(table, column) && !format.has_column(Table::Header, column)
         };
-        let apart: Cells = cells
-            .iter()
-            .filter(|(name, _)| theirs(name))
-            .map(|(name, text)| (name.clone(), text.clone()))
-            .collect();
-        cells.retain(|name, _| !theirs(name));
+        let apart: Cells;
+        (apart, *cells) = std::mem::take(cells).into_iter().partition(|(name, _)| theirs(name));
         (!apart.is_empty()).then_some((table, apart))
     }
 
