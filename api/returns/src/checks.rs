@@ -1,6 +1,9 @@
 //! Checks of a whole history: gaps, overlaps, and episodes that should be followed by another but are not. The data is
 //! kept unchanged; each issue warns that findings based on it may be unreliable.
 
+use std::cell::LazyCell;
+
+use itertools::Itertools as _;
 use permanence_core::care::{
     CareHistory, EndReason, Episode, EpisodeStart, LegalStatus, PlacementGroup,
 };
@@ -9,7 +12,7 @@ use super::report::{Action, Issue, Rule, Severity};
 
 /// The gaps and overlaps that appear only when the episodes of an import are put together with the stored ones.
 pub(super) fn across(reference: &str, whole: &CareHistory, alone: &CareHistory) -> Vec<Issue> {
-    let known = check(reference, alone);
+    let known = LazyCell::new(|| check(reference, alone));
     let mut issues = check(reference, whole);
     issues.retain(|issue| match issue.rule {
         _ if known.contains(issue) => false,
@@ -28,10 +31,8 @@ pub(super) fn across(reference: &str, whole: &CareHistory, alone: &CareHistory) 
 pub fn check(reference: &str, history: &CareHistory) -> Vec<Issue> {
     let mut lines = Vec::new();
     first_episode(history, &mut lines);
-    for pair in history.episodes.windows(2) {
-        if let [earlier, later] = pair {
-            neighbours(earlier, later, &mut lines);
-        }
+    for (earlier, later) in history.episodes.iter().tuple_windows() {
+        neighbours(earlier, later, &mut lines);
     }
     if let Some(last) = history.episodes.last() {
         if last.end == Some(EndReason::NextEpisode) {

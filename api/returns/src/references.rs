@@ -105,9 +105,10 @@ fn of_child<'a>(rows: Vec<Named<'a>>, reference: String, ledger: &mut Ledger) ->
     };
     let mut extracts: BTreeMap<_, Identity> = BTreeMap::new();
     let mut said: BTreeMap<NaiveDate, usize> = BTreeMap::new();
-    for named in &rows {
+    let births: Vec<Option<NaiveDate>> = rows.iter().map(|named| born(named, ledger)).collect();
+    for (named, born) in rows.iter().zip(&births) {
         let identity = extracts.entry(extract(named, ledger)).or_default();
-        match born(named, ledger) {
+        match *born {
             Some(day) if repeats_birth(named.table) => *said.entry(day).or_default() += 1,
             day => identity.births.extend(day),
         }
@@ -131,10 +132,9 @@ fn of_child<'a>(rows: Vec<Named<'a>>, reference: String, ledger: &mut Ledger) ->
         is_same
     });
     let (mut kept, mut unchecked) = (Vec::with_capacity(rows.len()), Vec::new());
-    for mut named in rows {
+    for (mut named, born) in rows.into_iter().zip(births) {
         named.at.child = Some(reference.clone());
-        let alone = born(&named, ledger)
-            .filter(|day| !identity.births.contains(day) && said.get(day) == Some(&1));
+        let alone = born.filter(|day| !identity.births.contains(day) && said.get(day) == Some(&1));
         let is_mistyped = alone.is_some() && !identity.births.is_empty();
         if is_mistyped || !extracts.contains_key(&extract(&named, ledger)) {
             ledger.refuse(&named.at, Rule::ChildOther, Some("DOB"));

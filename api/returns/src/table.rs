@@ -127,10 +127,10 @@ impl Table {
     /// The source that the table belongs to.
     #[must_use]
     pub fn source(self) -> Teller {
-        match self.name().split_once('_') {
-            Some(("annex", _)) => Teller::AnnexA,
-            Some(("ssd", _)) => Teller::Ssd,
-            Some(("csc", _)) => Teller::CscApi,
+        match self.name() {
+            name if name.starts_with("annex_") => Teller::AnnexA,
+            name if name.starts_with("ssd_") => Teller::Ssd,
+            name if name.starts_with("csc_") => Teller::CscApi,
             _ if Self::PLAIN.contains(&self) => Teller::Api,
             _ => Teller::Ssda903,
         }

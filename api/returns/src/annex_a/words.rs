@@ -2,6 +2,7 @@
 
 use std::sync::OnceLock;
 
+use itertools::Itertools as _;
 use permanence_core::PermanenceOption;
 use permanence_core::care::{
     CodedValue, EndReason, LegalStatus, Placement, PlacementGroup, Provider,
@@ -119,13 +120,7 @@ fn code<T: CodedValue + PartialEq>(text: &str) -> Option<T> {
     if parts.peek().is_some_and(|part| part.len() == 1) {
         parts.next();
     }
-    let first = parts.next()?;
-    if let Some(code) = coded(first) {
-        return Some(code);
-    }
-    let mut others = parts.filter_map(coded::<T>);
-    let only = others.next()?;
-    others.all(|other| other == only).then_some(only)
+    coded(parts.next()?).or_else(|| parts.filter_map(coded).all_equal_value().ok())
 }
 
 /// A code, with or without the suffix for a placement inside or outside the council's area (`U6A`, `A4OUT`).
@@ -138,22 +133,14 @@ fn coded<T: CodedValue>(part: &str) -> Option<T> {
 }
 
 fn entry<'a>(text: &str, entries: &'a [Entry]) -> Option<&'a Entry> {
-    let mut plain = String::with_capacity(text.len() + 2);
-    plain.push(' ');
-    for c in text.chars() {
-        if c.is_ascii_alphanumeric() {
-            plain.push(c.to_ascii_lowercase());
-        } else if !plain.ends_with(' ') {
-            plain.push(' ');
-        }
-    }
-    if !plain.ends_with(' ') {
-        plain.push(' ');
-    }
-    let has = |phrases: &str| {
-        let mut phrases = phrases.split('|').filter(|phrase| !phrase.is_empty());
-        phrases.any(|phrase| plain.contains(&format!(" {phrase} ")))
+    let words = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let plain = format!(" {} ", words.format(" ")).to_ascii_lowercase();
+    // The rest of the text from each word on, because a phrase matches only whole words.
+    let rests = plain.match_indices(' ').filter_map(|(at, _)| plain.get(at + 1..)).collect_vec();
+    let has_phrase = |phrase: &str| {
+        rests.iter().filter_map(|rest| rest.strip_prefix(phrase)).any(|it| it.starts_with(' '))
     };
+    let has = |phrases: &str| phrases.split('|').filter(|it| !it.is_empty()).any(has_phrase);
     entries.iter().find(|entry| entry.has.iter().all(|line| has(line)) && !has(&entry.not))
 }
 
