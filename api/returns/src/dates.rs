@@ -6,7 +6,7 @@
 
 mod zone;
 
-use chrono::{Datelike as _, Days, NaiveDate};
+use chrono::{Datelike as _, Days, Month, NaiveDate};
 use permanence_core::care::PartialDate;
 
 use zone::Time;
@@ -222,27 +222,8 @@ fn is_filler(word: &str) -> bool {
 }
 
 fn month(word: &str) -> Option<u32> {
-    const NAMES: [&str; 12] = [
-        "january",
-        "february",
-        "march",
-        "april",
-        "may",
-        "june",
-        "july",
-        "august",
-        "september",
-        "october",
-        "november",
-        "december",
-    ];
-    let word = word.to_ascii_lowercase();
-    let short = if word == "sept" { "sep" } else { &word };
-    NAMES
-        .iter()
-        .zip(1..)
-        .find(|(name, _)| **name == word || (short.len() == 3 && name.starts_with(short)))
-        .map(|(_, month)| month)
+    let name = if word.eq_ignore_ascii_case("sept") { "sep" } else { word };
+    Some(name.parse::<Month>().ok()?.number_from_month())
 }
 
 fn number(digits: &str) -> Option<u32> {
@@ -278,17 +259,12 @@ fn full_year(digits: &str) -> Option<i32> {
 pub fn partial(text: &str, order: Order) -> Result<Option<PartialDate>, ()> {
     let lower = text.trim().to_ascii_lowercase();
     if !lower.contains('z') {
-        return match written(&lower) {
-            Written::Blank => Ok(None),
-            written => match written.day(order) {
-                Some(day) => Ok(Some(PartialDate {
-                    year: day.year(),
-                    month: Some(day.month()),
-                    day: Some(day.day()),
-                })),
-                None => Err(()),
-            },
+        let day = match written(&lower) {
+            Written::Blank => return Ok(None),
+            written => written.day(order).ok_or(())?,
         };
+        let (year, month, day) = (day.year(), Some(day.month()), Some(day.day()));
+        return Ok(Some(PartialDate { year, month, day }));
     }
     let parts: Vec<&str> = lower.split(['/', '-', '.']).collect();
     let [first, second, year] = parts[..] else {
@@ -298,11 +274,7 @@ pub fn partial(text: &str, order: Order) -> Result<Option<PartialDate>, ()> {
     if unknown(year) {
         return Ok(None);
     }
-    let month = match order {
-        Order::DayFirst => second,
-        Order::MonthFirst => first,
-    };
-    let day = if order == Order::DayFirst { first } else { second };
+    let (day, month) = if order == Order::DayFirst { (first, second) } else { (second, first) };
     let year = full_year(year).ok_or(())?;
     match (unknown(day), unknown(month)) {
         (true, true) => Ok(Some(PartialDate { year, month: None, day: None })),

@@ -3,9 +3,10 @@
 //! The day may be in the name of the file or folder. Otherwise it is the latest past date in the list: the list was
 //! produced on that day or later, so no fact gets a date that is too late.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::care::{CollectionYear, Teller};
 
 use super::dates::Order;
@@ -57,11 +58,8 @@ pub(super) fn days(
         }
     });
     let own: Vec<_> = own.collect();
-    let mut latest = BTreeMap::new();
-    for (draft, day) in drafts.iter().zip(&own) {
-        let known = latest.entry(together(&draft.file)).or_insert(*day);
-        *known = (*day).max(*known);
-    }
+    let extracts = drafts.iter().map(|draft| together(&draft.file));
+    let latest = extracts.zip(own.iter().copied()).into_grouping_map().max();
     let day = |(place, (draft, own)): (usize, (&Draft, &Option<NaiveDate>))| {
         let source = draft.table.map(Table::source).filter(|it| *it != Teller::Ssda903)?;
         // A folder collects the lists of many weeks. A workbook or an extract is produced at once.
@@ -75,13 +73,10 @@ pub(super) fn days(
 /// The lists of which most children are also in a newer one. Any other list may be a part, such as that of one team.
 fn older_copies(drafts: &[Draft], ages: &[Age]) -> BTreeSet<usize> {
     let lists = || drafts.iter().zip(ages).enumerate().filter(|(_, (it, _))| it.refusal.is_none());
-    let mut newest = HashMap::new();
-    for (_, (draft, age)) in lists() {
-        for child in &draft.survey.children {
-            let known = newest.entry((draft.table, child)).or_insert(age);
-            *known = age.max(*known);
-        }
-    }
+    let rows = lists().flat_map(|(_, (draft, age))| {
+        draft.survey.children.iter().map(move |child| ((draft.table, child), age))
+    });
+    let newest = rows.into_grouping_map().max();
     let copies = lists().filter(|(_, (draft, age))| {
         let children = &draft.survey.children;
         let others = || children.iter().filter_map(|it| newest.get(&(draft.table, it)));
@@ -144,9 +139,6 @@ fn named(file: &str) -> Option<NaiveDate> {
 /// Identifies tables that were produced together: the sheets of one workbook, or the files of one folder unless their
 /// names state different days.
 pub(super) fn together(file: &str) -> (&str, Option<NaiveDate>) {
-    let place = match file.rsplit_once(" [") {
-        Some((workbook, _)) => workbook,
-        None => file.rfind(['/', '\\']).and_then(|end| file.get(..end)).unwrap_or_default(),
-    };
-    (place, named(file))
+    let workbook = file.rsplit_once(" [").map(|(workbook, _)| workbook);
+    (workbook.unwrap_or_else(|| super::years::folder(file)), named(file))
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
+use itertools::Itertools as _;
 use permanence_core::care::CollectionYear;
 use serde::Deserialize;
 
@@ -146,9 +147,14 @@ impl Format {
         self.also.get(&self.column(&words.join("_")).replace('_', "")).map(String::as_str)
     }
 
+    /// One of the lists of columns that a table has.
+    fn list(&self, table: Table, list: fn(&Columns) -> &[String]) -> impl Iterator<Item = &str> {
+        self.tables.get(&table).map(list).unwrap_or_default().iter().map(String::as_str)
+    }
+
     /// The columns that identify a table.
     pub fn needs(&self, table: Table) -> impl Iterator<Item = &str> {
-        self.tables.get(&table).into_iter().flat_map(|it| &it.needs).map(String::as_str)
+        self.list(table, |it| &it.needs)
     }
 
     /// The table that has these columns. If several tables match, the one that shares most columns with them.
@@ -162,23 +168,14 @@ impl Format {
 
     /// The table that these columns would match if they had one more column, and the name of that column.
     pub fn nearly(&self, columns: &BTreeSet<String>) -> Option<(Table, &str)> {
-        self.tables
-            .iter()
-            .filter_map(|(name, table)| {
-                let mut missing = table.needs.iter().filter(|need| !columns.contains(*need));
-                let first = missing.next()?;
-                let there = table.count_in(columns);
-                let has_own = table
-                    .all()
-                    .any(|name| columns.contains(name) && !OF_ANY_LIST.contains(&name.as_str()));
-                (missing.next().is_none() && there >= 3 && has_own).then_some((
-                    there,
-                    *name,
-                    first.as_str(),
-                ))
-            })
-            .max_by_key(|(there, ..)| *there)
-            .map(|(_, table, column)| (table, column))
+        let near = self.tables.iter().filter_map(|(name, table)| {
+            let missing = table.needs.iter().filter(|need| !columns.contains(*need));
+            let missing = missing.exactly_one().ok()?.as_str();
+            let there = table.count_in(columns);
+            let is_own = |it: &String| columns.contains(it) && !OF_ANY_LIST.contains(&it.as_str());
+            (there >= 3 && table.all().any(is_own)).then_some((there, *name, missing))
+        });
+        near.max_by_key(|(there, ..)| *there).map(|(_, table, column)| (table, column))
     }
 
     pub fn columns(&self, table: Table) -> impl Iterator<Item = &str> {
@@ -187,8 +184,7 @@ impl Format {
     }
 
     pub fn column_of(&self, table: Table, column: &str) -> Option<&str> {
-        let columns = self.tables.get(&table)?;
-        columns.all().map(String::as_str).find(|name| *name == column)
+        self.columns(table).find(|name| *name == column)
     }
 
     pub fn has_column(&self, table: Table, column: &str) -> bool {
@@ -209,25 +205,19 @@ impl Format {
 
     /// Whether this column of dates has the end of a period, and is empty while the period goes on.
     pub(crate) fn is_end(&self, table: Table, column: &str) -> bool {
-        let must = self.tables.get(&table).map(|columns| columns.must.as_slice());
         column.ends_with("END_DATE")
             || column == "DUC"
-            || must.unwrap_or_default().iter().any(|name| name == column)
+            || self.list(table, |it| &it.must).any(|name| name == column)
     }
 
     /// Whether the values of this column are stored.
     pub fn keeps(&self, table: Table, column: &str) -> bool {
-        let columns = self.tables.get(&table);
-        columns.is_some_and(|columns| columns.keep.iter().any(|name| name == column))
+        self.list(table, |it| &it.keep).any(|name| name == column)
     }
 
     /// Columns that the table has but whose values are not stored.
     pub fn columns_not_kept(&self, table: Table) -> impl Iterator<Item = &str> {
-        self.tables
-            .get(&table)
-            .into_iter()
-            .flat_map(|columns| columns.all().filter(|name| !columns.keep.contains(name)))
-            .map(String::as_str)
+        self.columns(table).filter(move |name| !self.keeps(table, name))
     }
 
     pub fn is_kept(&self, table: Table) -> bool {
@@ -236,16 +226,12 @@ impl Format {
 
     /// The first missing column without which the rows of this table would be misread.
     pub fn column_required(&self, table: Table, columns: &BTreeSet<String>) -> Option<&str> {
-        let known = self.tables.get(&table)?;
-        let mut missing = known.must.iter().filter(|name| !columns.contains(*name));
-        missing.next().map(String::as_str)
+        self.list(table, |it| &it.must).find(|name| !columns.contains(*name))
     }
 
     /// The stored columns of this table that are missing here. Ids are optional.
     pub fn columns_missing(&self, table: Table, columns: &BTreeSet<String>) -> Vec<&str> {
-        let known = self.tables.get(&table).into_iter();
-        known
-            .flat_map(|known| known.keep.iter().map(String::as_str))
+        self.list(table, |it| &it.keep)
             .filter(|name| !columns.contains(*name) && !super::allocation::OPTIONAL.contains(name))
             .filter(|name| {
                 Some(*name) != super::ssd::id_column(table) && *name != "CLAE_REFERRAL_ID"
@@ -261,13 +247,8 @@ impl Format {
         let Some(year) = year.map(CollectionYear::first_year) else {
             return Standing::InUse;
         };
-        if entry.first.is_some_and(|first| year < first)
-            || entry.last.is_some_and(|last| year > last)
-        {
-            Standing::NotThatYear
-        } else {
-            Standing::InUse
-        }
+        let years = entry.first.unwrap_or(i32::MIN)..=entry.last.unwrap_or(i32::MAX);
+        if years.contains(&year) { Standing::InUse } else { Standing::NotThatYear }
     }
 
     pub fn label(&self, column: &str, code: &str) -> Option<&str> {

@@ -13,7 +13,7 @@ use super::dates;
 use super::files::Budget;
 use super::format::{Format, Role, Table};
 use super::linked::Linked;
-use super::plain::{self, Claim, Claimed};
+use super::plain::{self, Claim};
 use super::report::{Action, Issue, Rule};
 use super::spool::{self, Spool};
 use super::survey::Survey;
@@ -102,9 +102,20 @@ impl Column {
     }
 }
 
+/// The first text that a row has in any of these columns; empty if there is none.
+pub(super) fn text_in<'c>(
+    names: &[&str],
+    cells: &'c [(usize, Cow<'_, str>)],
+    column: impl Fn(&usize) -> Option<Column>,
+) -> &'c str {
+    let is_named = |place| column(place).is_some_and(|it| names.contains(&it.name));
+    cells.iter().find(|(place, _)| is_named(place)).map_or("", |(_, text)| text)
+}
+
 pub(super) struct Intake<'a> {
-    scratch: &'a Path,
-    stated: Option<CollectionYear>,
+    pub(super) scratch: &'a Path,
+    /// The year that the sender states for the current file.
+    pub(super) stated: Option<CollectionYear>,
     pub(super) spool: Spool,
     pub(super) drafts: Vec<Draft>,
     pub(super) issues: Vec<Issue>,
@@ -119,7 +130,7 @@ pub(super) struct Intake<'a> {
 }
 
 impl<'a> Intake<'a> {
-    pub(super) fn new(spool: Spool, scratch: &'a Path) -> Self {
+    pub(super) fn new(spool: Spool, scratch: &'a Path, claim: Claim<'a>) -> Self {
         Self {
             scratch,
             stated: None,
@@ -129,18 +140,9 @@ impl<'a> Intake<'a> {
             children: HashSet::new(),
             budget: Budget::default(),
             linked: Some(Linked::default()),
-            claim: &|_, _, _| Claimed::default(),
+            claim,
             plain: Vec::new(),
         }
-    }
-
-    pub(super) fn scratch(&self) -> &Path {
-        self.scratch
-    }
-
-    /// Sets the year that the sender states for the next file.
-    pub(super) fn state(&mut self, year: Option<CollectionYear>) {
-        self.stated = year;
     }
 
     pub(super) fn refuse_file(&mut self, name: &str, rule: Rule) {
@@ -195,19 +197,13 @@ impl<'a> Intake<'a> {
             return Ok(());
         }
         let column = |place: &usize| draft.columns.get(*place).copied().flatten();
-        let reference = cells
-            .iter()
-            .find(|(place, _)| column(place).is_some_and(|column| column.name == "CHILD"))
-            .map_or("", |(_, text)| cells::reference(text));
+        let reference = cells::reference(text_in(&["CHILD"], cells, column));
         if let Some(linked) = &mut self.linked {
             if table.source() == Teller::Ssd {
                 let room = (&mut self.budget, self.scratch);
                 return linked.hold((section, number), table, cells, column, room);
             } else if table.opens_case() {
-                let born = cells
-                    .iter()
-                    .find(|(place, _)| column(place).is_some_and(|it| it.name == "DOB"));
-                linked.ids.add_known(reference, dates::written(born.map_or("", |(_, text)| text)));
+                linked.ids.add_known(reference, dates::written(text_in(&["DOB"], cells, column)));
             }
         }
         let refusal = if reference.is_empty() {

@@ -12,7 +12,7 @@ use super::cells::{self, reference_key};
 use super::dates;
 use super::files::Budget;
 use super::format::Table;
-use super::intake::Column;
+use super::intake::{Column, text_in};
 use super::spool::{Queue, StoredRow};
 use super::ssd::{Id, Ids};
 
@@ -49,12 +49,7 @@ impl Linked {
         column: impl Fn(&usize) -> Option<Column>,
         (budget, scratch): (&mut Budget, &Path),
     ) -> io::Result<()> {
-        let text = |names: &[&str]| {
-            let cell = cells
-                .iter()
-                .find(|(place, _)| column(place).is_some_and(|it| names.contains(&it.name)));
-            cell.map_or("", |(_, text)| cells::reference(text))
-        };
+        let text = |names: &[&str]| cells::reference(text_in(names, cells, &column));
         let (child, period) = (text(&["CHILD"]), text(&PERIODS));
         let period = if cells::is_broken(period) { "" } else { period };
         if table == Table::SsdPerson && cells::is_reference(child) {

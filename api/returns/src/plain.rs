@@ -40,12 +40,9 @@ impl Sheet {
     /// Its name in reports.
     #[must_use]
     pub fn title(&self) -> String {
-        title(&self.file, self.name.as_deref())
+        let Self { file, name, .. } = self;
+        name.as_ref().map_or_else(|| file.clone(), |sheet| format!("{file} [{sheet}]"))
     }
-}
-
-pub(crate) fn title(file: &str, sheet: Option<&str>) -> String {
-    sheet.map_or_else(|| file.to_owned(), |sheet| format!("{file} [{sheet}]"))
 }
 
 /// The cells of a row as they are offered to a [`Claim`].

@@ -100,11 +100,9 @@ pub fn open_claiming(
     for file in files {
         bytes += file.content.len()?;
     }
-    let spool = Spool::new(bytes, context.scratch);
-    let mut intake = Intake::new(spool, context.scratch);
-    intake.claim = claim;
+    let mut intake = Intake::new(Spool::new(bytes, context.scratch), context.scratch, claim);
     for file in files {
-        intake.state(file.year);
+        intake.stated = file.year;
         files::read(file, &mut intake)?;
     }
     intake.join(cases)?;
@@ -139,7 +137,7 @@ pub fn open_claiming(
         plain: intake.plain,
     };
     for (place, verdict) in verdicts.into_iter().enumerate() {
-        reader.settle(place, verdict);
+        reader.add_section(place, verdict);
         reader.drop_empty_columns(place);
     }
     reader.complete(context);
@@ -151,34 +149,28 @@ fn judge(drafts: &[Draft], context: &Context<'_>) -> Vec<Option<Verdict>> {
     let is_judged = |draft: &&Draft| {
         draft.refusal.is_none() && draft.table.is_some_and(|table| Format::get().is_kept(table))
     };
-    let parts: Vec<Part<'_>> = drafts
-        .iter()
-        .filter(is_judged)
-        .filter_map(|draft| {
-            Some(Part {
-                file: &draft.file,
-                cell: draft.year_cell.as_deref(),
-                stated: draft.stated,
-                table: draft.table?,
-                survey: &draft.survey,
-            })
+    let parts = drafts.iter().filter(is_judged).filter_map(|draft| {
+        let Draft { file, year_cell, stated, survey, .. } = draft;
+        Some(Part {
+            file,
+            cell: year_cell.as_deref(),
+            stated: *stated,
+            table: draft.table?,
+            survey,
         })
-        .collect();
+    });
+    let parts: Vec<Part<'_>> = parts.collect();
     let mut verdicts = years::judge(&parts, context.today, context.earlier).into_iter();
-    drafts
-        .iter()
-        .map(|draft| is_judged(&draft).then(|| verdicts.next()).flatten())
-        .zip(drafts)
-        .map(|(verdict, draft)| match draft.table {
-            Some(table) if table.source() != Teller::Ssda903 => verdict.map(Verdict::without_year),
-            _ => verdict,
-        })
-        .collect()
+    let verdict = |draft: &Draft| match draft.table.filter(|_| is_judged(&draft))?.source() {
+        Teller::Ssda903 => verdicts.next(),
+        _ => verdicts.next().map(Verdict::without_year),
+    };
+    drafts.iter().map(verdict).collect()
 }
 
 impl Reader {
     /// Records how a table is read, or why it is rejected.
-    fn settle(&mut self, place: usize, verdict: Option<Verdict>) {
+    fn add_section(&mut self, place: usize, verdict: Option<Verdict>) {
         let Some(draft) = self.drafts.get_mut(place) else {
             return;
         };

@@ -187,6 +187,18 @@ impl Cells<'_> {
         self.day(column).value().or_else(|| self.refuse(rule, column))
     }
 
+    /// The same with one rule for an empty cell and another for an invalid date.
+    pub(super) fn given_day(
+        &mut self,
+        column: &str,
+        blank: Rule,
+        invalid: Rule,
+    ) -> Option<NaiveDate> {
+        let cell = self.day(column);
+        let rule = if cell == Cell::Blank { blank } else { invalid };
+        cell.value().or_else(|| self.refuse(rule, column))
+    }
+
     /// The end of a period, if it has one. Returns `None` if the row was rejected because of it.
     pub(super) fn end_of(
         &mut self,

@@ -7,12 +7,15 @@
 use chrono::NaiveDate;
 use permanence_core::care::CollectionYear;
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use super::format::Table;
 use super::years::YearFrom;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Severity {
     /// For information: the data is not wrong.
     Notice,
@@ -24,6 +27,8 @@ pub enum Severity {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
+#[derive(IntoStaticStr)]
+#[strum(serialize_all = "snake_case", const_into_str)]
 pub enum Action {
     FileNotUsed,
     /// The rows of a table that has nothing to do with permanence were ignored.
@@ -48,31 +53,14 @@ pub enum Action {
 impl Severity {
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Notice => "notice",
-            Self::Warning => "warning",
-            Self::Error => "error",
-        }
+        self.into_str()
     }
 }
 
 impl Action {
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::FileNotUsed => "file_not_used",
-            Self::TableNotKept => "table_not_kept",
-            Self::RowNotUsed => "row_not_used",
-            Self::ColumnNotUsed => "column_not_used",
-            Self::ValueNotUsed => "value_not_used",
-            Self::LaterValueKept => "later_value_kept",
-            Self::KeptAsItStands => "kept_as_it_stands",
-            Self::CaseClosed => "case_closed",
-            Self::CaseReopened => "case_reopened",
-            Self::StoredDataKept => "stored_data_kept",
-            Self::HeldBack => "held_back",
-            Self::RecordsWithdrawn => "records_withdrawn",
-        }
+        self.into_str()
     }
 }
 

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::care::{GROUPS, Teller};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -156,7 +157,7 @@ pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
         };
         let before = lists.iter().filter(|list| list.by == table.source());
         let mut before: Vec<_> = before.map(|list| list.facts.clone()).collect();
-        if !beside(&mut facts.known.clone(), before.iter_mut()) {
+        if !before.is_empty() && !beside(&mut facts.known.clone(), before.iter_mut()) {
             ledger.line(&at, Rule::ListsDiffer, Action::ValueNotUsed, None);
         }
         lists.push(SourceFacts {
@@ -183,10 +184,7 @@ fn beside<'a>(
     for list in lists {
         let has_left = list.iter().any(|fact| fact.name == "looked_after" && fact.value == false);
         facts.retain(|fact| {
-            let Some(place) = list.iter().position(|before| before.name == fact.name) else {
-                return true;
-            };
-            let Some(before) = list.get(place) else {
+            let Some((place, before)) = list.iter().find_position(|it| it.name == fact.name) else {
                 return true;
             };
             let is_open = before.value.is_null() || before.may_be_earlier;

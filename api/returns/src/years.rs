@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::care::{CollectionYear, Coverage};
 use serde::{Deserialize, Serialize};
 
@@ -79,10 +80,7 @@ impl Doubt {
 type Key<'a> = (Option<Hint>, &'a str);
 
 fn keys<'a>(parts: &[Part<'a>]) -> Vec<Key<'a>> {
-    let mut tables: BTreeMap<&str, usize> = BTreeMap::new();
-    for part in parts {
-        *tables.entry(book(part.file)).or_default() += 1;
-    }
+    let tables = parts.iter().counts_by(|part| book(part.file));
     let key = |part: &Part<'a>| {
         let cell = part.cell.and_then(names::hint);
         let hint = cell.or_else(|| names::hint(part.file));
@@ -97,7 +95,7 @@ fn keys<'a>(parts: &[Part<'a>]) -> Vec<Key<'a>> {
 }
 
 /// The folder of a file; empty if it is not in a folder.
-fn folder(file: &str) -> &str {
+pub(super) fn folder(file: &str) -> &str {
     let end = file.rfind(['/', '\\']);
     end.and_then(|end| file.get(..end)).unwrap_or_default()
 }
@@ -117,17 +115,13 @@ pub(super) fn judge(parts: &[Part<'_>], today: NaiveDate, earlier: &Coverage) ->
     }
     let clock = Clock { today, earlier };
     // Groups whose dates show their year are processed first: the years of the others depend on them.
-    let mut found: Vec<(Vec<usize>, Found)> = groups
-        .into_iter()
-        .flat_map(|(key, places)| {
-            let groups = apart(parts, &verdicts, key, places).into_iter();
-            groups.map(move |places| (key.0, places))
-        })
-        .map(|(hint, places)| {
-            let found = clock.year(&together(parts, &verdicts, &places), hint);
-            (places, found)
-        })
-        .collect();
+    let mut found: Vec<(Vec<usize>, Found)> = Vec::new();
+    for (key, places) in groups {
+        for places in apart(parts, &verdicts, key, places) {
+            let year = clock.year(&together(parts, &verdicts, &places), key.0);
+            found.push((places, year));
+        }
+    }
     let folder_of = |places: &[usize]| {
         let part = places.first().and_then(|place| parts.get(*place));
         part.map_or("", |part| folder(book(part.file)))
@@ -165,16 +159,9 @@ pub(super) fn judge(parts: &[Part<'_>], today: NaiveDate, earlier: &Coverage) ->
 fn orders(parts: &[Part<'_>], keys: &[Key<'_>]) -> Vec<Verdict> {
     let shown: Vec<Shown> = parts.iter().map(|part| part.survey.order()).collect();
     let orders_of = |wanted: Option<&Key<'_>>| {
-        let mut orders: Vec<Order> = Vec::new();
-        for (shown, key) in shown.iter().zip(keys) {
-            if let Shown::One(order) = shown
-                && wanted.is_none_or(|wanted| wanted == key)
-                && !orders.contains(order)
-            {
-                orders.push(*order);
-            }
-        }
-        orders
+        let related = shown.iter().zip(keys).filter(|(_, key)| wanted.is_none_or(|it| it == *key));
+        let has = |order: &Order| related.clone().any(|(shown, _)| *shown == Shown::One(*order));
+        [Order::DayFirst, Order::MonthFirst].into_iter().filter(has).collect_vec()
     };
     let everywhere = orders_of(None);
     shown
@@ -317,13 +304,9 @@ impl Clock<'_> {
         certain: &BTreeSet<(&str, CollectionYear)>,
     ) -> Found {
         let later = |year: &CollectionYear| *year >= first;
-        let beside: Vec<CollectionYear> = certain
-            .iter()
-            .filter(|(other, year)| *other == folder && later(year))
-            .map(|(_, year)| *year)
-            .collect();
-        if let [year] = beside[..] {
-            return Found::Year(year, YearFrom::OtherFiles, None);
+        let beside = certain.iter().filter(|(other, year)| *other == folder && later(year));
+        if let Ok((_, year)) = beside.exactly_one() {
+            return Found::Year(*year, YearFrom::OtherFiles, None);
         }
         let mut known = self.earlier.episodes.iter();
         if known.any(later) || certain.iter().any(|(_, year)| later(year)) {
@@ -358,8 +341,7 @@ fn companions(keys: &[Key<'_>], verdicts: &mut [Verdict]) {
             continue;
         }
         let allowed = |year: &&CollectionYear| key.0.is_none_or(|hint| hint.allows(**year));
-        let mut possible = years.iter().filter(allowed);
-        if let (Some(year), None) = (possible.next(), possible.next()) {
+        if let Ok(year) = years.iter().filter(allowed).exactly_one() {
             verdict.year = Some((*year, YearFrom::OtherFiles));
         }
     }

@@ -3,7 +3,7 @@
 use permanence_core::PermanenceOption;
 
 use super::{born, happened, left};
-use crate::records::{Cell, Cells};
+use crate::records::Cells;
 use crate::report::Rule;
 use crate::told::Facts;
 use crate::unread::Dependents;
@@ -25,14 +25,12 @@ pub(crate) const DEPENDENTS: Dependents = &[
 /// The facts of a row. Returns `None` if the row cannot be used; the report then has an issue for it.
 pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
     let decided = cells.required_day(DECIDED, Rule::ListDecisionInvalid)?;
-    let reversed = cells.day(REVERSED);
     // An unreadable reversal date still means that the decision was reversed; otherwise the plan would look current.
-    if reversed == Cell::Unusable || reversed.value().is_some_and(|day| day < decided) {
-        return cells.refuse(Rule::ListReversalInvalid, REVERSED);
-    }
+    let invalid = Rule::ListReversalInvalid;
+    let reversed = cells.end_of(REVERSED, decided, invalid, invalid)?;
     let mut facts = Facts::default();
     born(&mut facts, cells);
-    if let Some(day) = happened(cells, REVERSED, reversed.value()) {
+    if let Some(day) = happened(cells, REVERSED, reversed) {
         facts.since(Some(day), "shobpa_decision", false);
         facts.none(Some(day), &["shobpa_decision_on"]);
         if cells.is_left_empty(MATCHED) {

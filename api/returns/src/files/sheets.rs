@@ -92,8 +92,8 @@ impl Lines<'_> {
 }
 
 pub(super) fn read(name: &str, input: &mut dyn Input, intake: &mut Intake<'_>) -> io::Result<()> {
-    let workbook = input.as_file(intake.scratch())?;
-    let mut rows = tempfile::tempfile_in(intake.scratch())?;
+    let workbook = input.as_file(intake.scratch)?;
+    let mut rows = tempfile::tempfile_in(intake.scratch)?;
     match ISOLATION.get() {
         None => convert_workbook(workbook, rows.try_clone()?)?,
         Some(isolation) => {

@@ -143,7 +143,7 @@ fn read_files(
             continue;
         }
         let path = format!("{name}/{}", shortened(&inside));
-        let mut unpacked = tempfile::tempfile_in(intake.scratch())?;
+        let mut unpacked = tempfile::tempfile_in(intake.scratch)?;
         match io::copy(&mut entry, &mut unpacked) {
             Ok(_) => read_any(&path, &mut unpacked, intake, false)?,
             Err(error) if is_of_the_archive(&error) => {

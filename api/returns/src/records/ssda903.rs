@@ -6,7 +6,7 @@ use permanence_core::care::{
 };
 use sha2::{Digest as _, Sha256};
 
-use super::{Cell, Cells, Header, Row};
+use super::{Cells, Header, Row};
 use crate::report::{Action, Rule};
 use crate::{cells, dates};
 
@@ -100,19 +100,9 @@ impl Cells<'_> {
     }
 
     pub(super) fn adoption_decision(&mut self) -> Option<AdoptionDecision> {
-        let decided_on = match self.day("DATE_PLACED") {
-            Cell::Value(day) => day,
-            Cell::Blank => return self.refuse(Rule::PlacedMissing, "DATE_PLACED"),
-            Cell::Unusable => return self.refuse(Rule::PlacedInvalid, "DATE_PLACED"),
-        };
-        let ceased = self.day("DATE_PLACED_CEASED");
-        if ceased == Cell::Unusable {
-            return self.refuse(Rule::PlacedCeasedInvalid, "DATE_PLACED_CEASED");
-        }
-        let reversed_on = ceased.value();
-        if reversed_on.is_some_and(|ceased| ceased < decided_on) {
-            return self.refuse(Rule::CeasedBeforePlaced, "DATE_PLACED_CEASED");
-        }
+        let decided_on = self.given_day("DATE_PLACED", Rule::PlacedMissing, Rule::PlacedInvalid)?;
+        let (invalid, too_early) = (Rule::PlacedCeasedInvalid, Rule::CeasedBeforePlaced);
+        let reversed_on = self.end_of("DATE_PLACED_CEASED", decided_on, invalid, too_early)?;
         let has_reason = !self.row.text("REASON_PLACED_CEASED").is_empty();
         if has_reason != reversed_on.is_some() {
             self.note(Rule::PlacedCeasedHalf, Action::KeptAsItStands, "REASON_PLACED_CEASED");
@@ -144,11 +134,8 @@ impl Cells<'_> {
     }
 
     pub(super) fn missing(&mut self) -> Option<Stretch> {
-        let started_on = match self.day("MIS_START") {
-            Cell::Value(day) => day,
-            Cell::Blank => return self.refuse(Rule::MissingStartBlank, "MIS_START"),
-            Cell::Unusable => return self.refuse(Rule::MissingStartInvalid, "MIS_START"),
-        };
+        let started_on =
+            self.given_day("MIS_START", Rule::MissingStartBlank, Rule::MissingStartInvalid)?;
         let ended_on =
             self.end_of("MIS_END", started_on, Rule::MissingEndInvalid, Rule::MissingEndFirst)?;
         let kind = self.code("MISSING", Rule::MissingKindInvalid, true);

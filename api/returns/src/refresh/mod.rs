@@ -28,7 +28,7 @@ use crate::format::Table;
 use crate::merge::Child;
 use crate::report::{Action, Issue, Rule};
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct Refresh {
     pub earlier: Coverage,
     pub after: Coverage,
@@ -57,14 +57,7 @@ impl Refresh {
     /// For records that come from no file.
     #[must_use]
     pub fn without_files(confirmed: bool) -> Self {
-        Self {
-            earlier: Coverage::default(),
-            after: Coverage::default(),
-            deliveries: Deliveries::new(),
-            faulty: BTreeSet::new(),
-            confirmed,
-            declared: Declared::default(),
-        }
+        Self { confirmed, ..Self::default() }
     }
 
     /// Starts on a child. For a child who is not in the files, pass one that has only the reference.

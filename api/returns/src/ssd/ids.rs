@@ -6,6 +6,8 @@
 
 use std::collections::HashMap;
 
+use itertools::Itertools as _;
+
 use crate::cells::{is_reference, reference_key};
 use crate::dates::{Order, Written};
 use crate::spool::hash;
@@ -72,7 +74,7 @@ impl Ids {
                 (false, Some(_)) => Some(Id::Legacy),
                 _ => None,
             });
-        shown.next().filter(|first| shown.all(|other| other == *first))
+        shown.all_equal_value().ok()
     }
 
     pub(crate) fn is_person(&self, id: &str) -> bool {

@@ -16,7 +16,7 @@ use crate::annex_a::{born, legal_status};
 use crate::format::Table;
 use crate::ledger::{Ledger, RowAt};
 use crate::parts::{Home, Part, Since};
-use crate::records::{Cell, Cells, Row};
+use crate::records::{Cells, Row};
 use crate::report::{Action, Rule};
 use crate::told::Facts;
 
@@ -134,11 +134,7 @@ pub(super) fn review(cells: &mut Cells<'_>) -> Option<Part> {
     if !is_no(cells.text(cancelled)) {
         cells.note(Rule::CancellationUnknown, Action::ValueNotUsed, cancelled);
     }
-    let held_on = match cells.day(held) {
-        Cell::Value(day) => day,
-        Cell::Blank => return cells.refuse(Rule::ReviewNotHeld, held),
-        Cell::Unusable => return cells.refuse(Rule::ReviewInvalid, held),
-    };
+    let held_on = cells.given_day(held, Rule::ReviewNotHeld, Rule::ReviewInvalid)?;
     if cells.drawn_on().is_some_and(|drawn| held_on > drawn) {
         return cells.refuse(Rule::ReviewNotHeld, held);
     }
