@@ -30,20 +30,6 @@ pub(super) struct Life {
 }
 
 impl Life {
-    /// A child who becomes looked after.
-    pub(super) fn begin(
-        reference: String,
-        born: NaiveDate,
-        day: NaiveDate,
-        status: LegalStatus,
-        placement: Placement,
-        chance: &mut Chance,
-    ) -> Self {
-        let mut life = Self::new(reference, born, chance);
-        life.enters(day, status, placement, chance);
-        life
-    }
-
     pub(super) fn new(reference: String, born: NaiveDate, chance: &mut Chance) -> Self {
         Self {
             reference,
@@ -292,25 +278,13 @@ fn weekday(day: NaiveDate) -> NaiveDate {
 }
 
 fn provider_of(placement: Placement, chance: &mut Chance) -> Option<Provider> {
-    match placement.group() {
-        PlacementGroup::Parents => Some(Provider::Parents),
-        PlacementGroup::ConnectedPerson | PlacementGroup::Adoptive => Some(Provider::Own),
-        PlacementGroup::Foster => Some(chance.pick(
-            &[
-                Provider::Own,
-                Provider::Own,
-                Provider::Own,
-                Provider::Private,
-                Provider::Private,
-                Provider::Voluntary,
-            ],
-            Provider::Own,
-        )),
-        _ => Some(chance.pick(
-            &[Provider::Private, Provider::Private, Provider::Own, Provider::Voluntary],
-            Provider::Private,
-        )),
-    }
+    use Provider::{Own, Parents, Private, Voluntary};
+    Some(match placement.group() {
+        PlacementGroup::Parents => Parents,
+        PlacementGroup::ConnectedPerson | PlacementGroup::Adoptive => Own,
+        PlacementGroup::Foster => chance.pick(&[Own, Own, Own, Private, Private, Voluntary], Own),
+        _ => chance.pick(&[Private, Private, Own, Voluntary], Private),
+    })
 }
 
 fn needs_number(placement: Placement) -> bool {

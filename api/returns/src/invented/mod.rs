@@ -94,20 +94,14 @@ pub fn invent(wanted: &Wanted) -> Invented {
     let mut lives = Vec::new();
     let mut invented = Invented::default();
     for (number, story) in (1..).zip(stories::in_care(wanted.children)) {
-        let mut own = chance.fork();
-        let told = stories::tell(story, reference(wanted.seed, number), wanted, &mut own);
-        invented.planted.push(Planted {
-            child: told.life.reference.clone(),
-            story,
-            began_on: told.began_on,
-            shown_on: told.shown_on,
-        });
-        if !told.facts.is_empty() {
-            invented
-                .facts
-                .push(OtherFacts { child: told.life.reference.clone(), facts: told.facts });
-        }
-        lives.push(told.life);
+        let teller = teller::Teller {
+            reference: reference(wanted.seed, number),
+            as_of: wanted.as_of,
+            covered_from: wanted.covered_from(),
+            chance: &mut chance.fork(),
+            facts: Map::new(),
+        };
+        lives.push(stories::tell(story, teller, &mut invented));
     }
     // About a tenth of a council's children leave each year.
     let left = wanted.children / 10 * wanted.years.saturating_sub(1);

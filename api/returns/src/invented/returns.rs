@@ -98,11 +98,8 @@ impl Year {
                 let temporary = episode
                     .placement
                     .is_some_and(|place| place.group() == PlacementGroup::Temporary);
-                let provider = if temporary && self.year.first_year() >= 2025 {
-                    None
-                } else {
-                    episode.provider
-                };
+                let provider =
+                    episode.provider.filter(|_| !temporary || self.year.first_year() < 2025);
                 line(
                     &mut text,
                     &[
@@ -139,7 +136,7 @@ impl Year {
                             (false, 1) => "PN6",
                             (false, _) => "PN3",
                         };
-                    line(&mut text, &[&life.reference, &day(life.born), &day(*held_on), took_part]);
+                    line_of(&mut text, life, &[&day(*held_on), took_part]);
                 }
             }
         }
@@ -158,16 +155,7 @@ impl Year {
                     let reason =
                         reversed.and(decision.reversal_reason.as_deref()).unwrap_or_default();
                     let reversed = reversed.map(day).unwrap_or_default();
-                    line(
-                        &mut text,
-                        &[
-                            &life.reference,
-                            &day(life.born),
-                            &day(decision.decided_on),
-                            &reversed,
-                            reason,
-                        ],
-                    );
+                    line_of(&mut text, life, &[&day(decision.decided_on), &reversed, reason]);
                 }
             }
         }
@@ -187,19 +175,8 @@ impl Year {
             });
             if let Some((decision, placed_on)) = adopted {
                 let matched = day(life.matched_on.map_or(placed_on, |on| on.min(placed_on)));
-                line(
-                    &mut text,
-                    &[
-                        &life.reference,
-                        &day(life.born),
-                        &day(decision.decided_on),
-                        &matched,
-                        "0",
-                        "2",
-                        "MF",
-                        "L11",
-                    ],
-                );
+                let decided = day(decision.decided_on);
+                line_of(&mut text, life, &[&decided, &matched, "0", "2", "MF", "L11"]);
             }
         }
         text
@@ -208,7 +185,7 @@ impl Year {
     fn previous(&self, lives: &[&Life]) -> String {
         let mut text = "CHILD,DOB,PREV_PERM,LA_PERM,DATE_PERM\r\n".to_owned();
         for life in lives {
-            line(&mut text, &[&life.reference, &day(life.born), "Z1", "", ""]);
+            line_of(&mut text, life, &["Z1", "", ""]);
         }
         text
     }
@@ -217,7 +194,7 @@ impl Year {
 fn care_leavers(lives: &[&Life]) -> String {
     let mut text = "CHILD,DOB,IN_TOUCH,ACTIV,ACCOM\r\n".to_owned();
     for life in lives {
-        line(&mut text, &[&life.reference, &day(life.born), "YES", "F2", "U1"]);
+        line_of(&mut text, life, &["YES", "F2", "U1"]);
     }
     text
 }
@@ -228,6 +205,11 @@ pub(super) fn code<T: CodedValue>(value: Option<T>) -> &'static str {
 
 pub(super) fn day(day: NaiveDate) -> String {
     day.format("%d/%m/%Y").to_string()
+}
+
+/// Adds a row that begins with the child's reference and date of birth.
+fn line_of(text: &mut String, life: &Life, cells: &[&str]) {
+    line(text, &[&[life.reference.as_str(), &day(life.born)], cells].concat());
 }
 
 pub(super) fn line(text: &mut String, cells: &[&str]) {

@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use super::chance::Chance;
 use super::life::Life;
 use super::teller::Teller;
-use super::{Wanted, after, before};
+use super::{Invented, OtherFacts, Planted, Wanted, after, before};
 
 macro_rules! stories {
     ($($(#[$doc:meta])* $name:ident = $code:literal, $share:literal;)+) => {
@@ -102,30 +102,20 @@ pub(super) fn in_care(children: u32) -> Vec<Story> {
     stories
 }
 
-pub(super) struct Told {
-    pub(super) life: Life,
-    pub(super) began_on: NaiveDate,
-    pub(super) shown_on: NaiveDate,
-    pub(super) facts: Map<String, Value>,
-}
-
-pub(super) fn tell(story: Story, reference: String, wanted: &Wanted, chance: &mut Chance) -> Told {
-    let mut teller = Teller {
-        reference,
-        as_of: wanted.as_of,
-        covered_from: wanted.covered_from(),
-        chance,
-        facts: Map::new(),
-    };
+/// Generates a child in care, and adds its story and its facts to `invented`.
+pub(super) fn tell(story: Story, mut teller: Teller<'_>, invented: &mut Invented) -> Life {
     let (mut life, began_on) = teller.live(story);
-    life.review_until(wanted.as_of, teller.chance);
+    life.review_until(teller.as_of, teller.chance);
     let shown_on = if story == Story::SameCarersSinceBeforeReturns {
         first_shown(&life, teller.covered_from)
     } else {
         began_on
     };
     teller.plan(story, &life);
-    Told { life, began_on, shown_on, facts: teller.facts }
+    let Teller { reference: child, facts, .. } = teller;
+    invented.planted.push(Planted { child: child.clone(), story, began_on, shown_on });
+    invented.facts.extend((!facts.is_empty()).then_some(OtherFacts { child, facts }));
+    life
 }
 
 /// The first day of the earliest episode that the returns contain.
@@ -193,20 +183,14 @@ impl Teller<'_> {
         self.fact("permanence_plan_on", json!(planned));
         if story == Story::SettledLongTerm {
             // Every review since then has discussed it.
-            let explored = self.facts.get("special_guardianship_explored_on").cloned();
-            let reviews: Value = life
-                .reviews
-                .iter()
-                .map(|on| {
-                    let heard = explored
-                        .as_ref()
-                        .and_then(Value::as_str)
-                        .is_some_and(|day| *day <= *on.to_string());
-                    let discussed: &[&str] = if heard { &["special_guardianship"] } else { &[] };
-                    json!({ "reviewOn": on, "discussed": discussed })
-                })
-                .collect();
-            self.fact("reviews", reviews);
+            let explored =
+                self.facts.get("special_guardianship_explored_on").and_then(Value::as_str);
+            let review = |on: &NaiveDate| {
+                let heard = explored.is_some_and(|day| *day <= *on.to_string());
+                let discussed: &[&str] = if heard { &["special_guardianship"] } else { &[] };
+                json!({ "reviewOn": on, "discussed": discussed })
+            };
+            self.fact("reviews", life.reviews.iter().map(review).collect());
         }
     }
 }
@@ -218,23 +202,13 @@ pub(super) fn left_care(reference: String, wanted: &Wanted, chance: &mut Chance)
     let left = after(from, chance.between(10, span.max(11)));
     let mut teller =
         Teller { reference, as_of: left, covered_from: from, chance, facts: Map::new() };
-    let mut life = match teller.chance.between(1, 10) {
+    let (mut life, reason) = match teller.chance.between(1, 10) {
         1 | 2 => {
             let placed = teller.weeks_ago(28, 50);
-            let mut life = teller.adoptive(placed);
-            life.leaves(left, EndReason::AdoptedConsentDispensed);
-            life
+            (teller.adoptive(placed), EndReason::AdoptedConsentDispensed)
         }
-        3 | 4 => {
-            let (mut life, _) = teller.connected(7, 20);
-            life.leaves(left, EndReason::GuardianshipFormerCarerRelative);
-            life
-        }
-        5..=8 => {
-            let (mut life, _) = teller.fostered(3, 20, false);
-            life.leaves(left, EndReason::HomePlanned);
-            life
-        }
+        3 | 4 => (teller.connected(7, 20).0, EndReason::GuardianshipFormerCarerRelative),
+        5..=8 => (teller.fostered(3, 20, false).0, EndReason::HomePlanned),
         _ => {
             let (mut life, _) = teller.supported();
             life.born = left.checked_sub_months(Months::new(18 * 12)).unwrap_or(life.born);
@@ -242,10 +216,10 @@ pub(super) fn left_care(reference: String, wanted: &Wanted, chance: &mut Chance)
             if let Some(only) = life.episodes.last_mut() {
                 only.placement = Some(Placement::ChildrensHome);
             }
-            life.leaves(left, EndReason::IndependentSupported);
-            life
+            (life, EndReason::IndependentSupported)
         }
     };
+    life.leaves(left, reason);
     life.review_until(left, teller.chance);
     life
 }

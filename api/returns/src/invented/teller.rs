@@ -45,7 +45,9 @@ impl Teller<'_> {
         law: LegalStatus,
         home: Placement,
     ) -> Life {
-        Life::begin(self.reference.clone(), born, day, law, home, self.chance)
+        let mut life = Life::new(self.reference.clone(), born, self.chance);
+        life.enters(day, law, home, self.chance);
+        life
     }
 
     /// The child comes into care under an interim care order, which is later replaced by a full one.

@@ -92,8 +92,9 @@ impl Path {
     ) -> Life {
         let oldest = MAX_AGE.saturating_sub(days_between(day, self.until)).min(old * 366);
         let born = before(day, self.chance.between((young * 366 + 3).min(oldest), oldest));
-        let reference = self.reference.clone();
-        Life { plan, ..Life::begin(reference, born, day, status, placement, &mut self.chance) }
+        let mut life = Life::new(self.reference.clone(), born, &mut self.chance);
+        life.enters(day, status, placement, &mut self.chance);
+        Life { plan, ..life }
     }
 
     /// Care proceedings that end with a care order within 26 weeks.
