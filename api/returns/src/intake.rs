@@ -13,7 +13,7 @@ use super::dates;
 use super::files::Budget;
 use super::format::{Format, Role, Table};
 use super::linked::Linked;
-use super::plain::{self, Claim};
+use super::plain::{self, HeadingCheck};
 use super::report::{Action, Issue, Rule};
 use super::spool::{self, Spool};
 use super::survey::Survey;
@@ -124,13 +124,13 @@ pub(super) struct Intake<'a> {
     pub(super) budget: Budget,
     /// The rows that are held back; `None` once all files are read.
     linked: Option<Linked>,
-    pub(super) claim: Claim<'a>,
+    pub(super) claim: HeadingCheck<'a>,
     /// The sheets whose heading was claimed.
     pub(super) plain: Vec<plain::Sheet>,
 }
 
 impl<'a> Intake<'a> {
-    pub(super) fn new(spool: Spool, scratch: &'a Path, claim: Claim<'a>) -> Self {
+    pub(super) fn new(spool: Spool, scratch: &'a Path, claim: HeadingCheck<'a>) -> Self {
         Self {
             scratch,
             stated: None,

@@ -42,6 +42,7 @@ mod reader;
 mod records;
 mod references;
 mod refresh;
+mod released;
 pub mod report;
 mod spool;
 mod ssd;
@@ -66,8 +67,9 @@ pub use files::{Content, Conversion, Isolation, SourceFile, convert_workbook, is
 pub use identity::Identity;
 pub use merge::Child;
 pub use onto::{Years, onto};
-pub use reader::{Batch, Context, Reader, open, open_after, open_claiming};
+pub use reader::{Batch, Context, Reader, open, open_after, open_mapped};
 pub use refresh::{Declared, Holds, Merging, Refresh, Trial, is_majority, is_many, is_unusual};
+pub use released::open_claiming;
 pub use told::{SourceFact, SourceFacts, reconcile};
 pub use years::YearFrom;
 

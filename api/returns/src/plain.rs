@@ -8,8 +8,10 @@ use crate::cells;
 use crate::dates::{self, Order, Written};
 use crate::report::Rule;
 
+pub use crate::released::Claim;
+
 /// Says whether the caller knows a row of a file, or of a sheet in it, as a heading.
-pub type Claim<'a> = &'a dyn Fn(&str, Option<&str>, &[String]) -> Claimed;
+pub type HeadingCheck<'a> = &'a dyn Fn(&str, Option<&str>, &[String]) -> Claimed;
 
 /// Turns a row with a council's own headings or words into one of a return or list.
 pub type Translation = Box<dyn Fn(&[&str]) -> Vec<String>>;
@@ -45,7 +47,7 @@ impl Sheet {
     }
 }
 
-/// The cells of a row as they are offered to a [`Claim`].
+/// The cells of a row as they are offered to a [`HeadingCheck`].
 pub fn headings<'c>(cells: impl Iterator<Item = &'c str>) -> Vec<String> {
     cells.map(|cell| if cell == cells::MERGED { "" } else { cell.trim() }.to_owned()).collect()
 }

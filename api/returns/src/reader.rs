@@ -23,7 +23,7 @@ use super::intake::{Column, Draft, Intake, Refusal};
 use super::ledger::{Ledger, RowAt};
 use super::merge::Child;
 use super::onto::Years;
-use super::plain::{self, Claim, Claimed};
+use super::plain::{self, Claimed, HeadingCheck};
 use super::records::Row;
 use super::references::{self, Named};
 use super::refresh::Holds;
@@ -85,16 +85,16 @@ pub fn open_after(
     cases: &[(String, Option<NaiveDate>)],
     holds: Holds,
 ) -> io::Result<Reader> {
-    open_claiming(files, context, cases, holds, &|_, _, _| Claimed::default())
+    open_mapped(files, context, cases, holds, &|_, _, _| Claimed::default())
 }
 
 /// As [`open_after`]; it also keeps the [plain tables](Reader::take_plain) whose headings are claimed.
-pub fn open_claiming(
+pub fn open_mapped(
     files: &[SourceFile<'_>],
     context: &Context<'_>,
     cases: &[(String, Option<NaiveDate>)],
     holds: Holds,
-    claim: Claim<'_>,
+    claim: HeadingCheck<'_>,
 ) -> io::Result<Reader> {
     let mut bytes = 0;
     for file in files {

@@ -7,7 +7,7 @@ use permanence_core::care::Coverage;
 use permanence_core::facts::closest_word;
 use permanence_returns::plain::Sheet;
 use permanence_returns::report::{Action, Issue, Severity};
-use permanence_returns::{Context, Holds, SourceFile, open_claiming};
+use permanence_returns::{Context, Holds, SourceFile, open_mapped};
 use permanence_service::{Caller, Fault, ServiceError, Services};
 use permanence_store::StoreError;
 
@@ -65,7 +65,7 @@ fn compare(
         }
         claims(mapping, file, name, row)
     };
-    let mut reader = open_claiming(files, context, &[], Holds::default(), &claim)?;
+    let mut reader = open_mapped(files, context, &[], Holds::default(), &claim)?;
     let (sheets, offered) = (reader.take_plain(), offered.take());
     let is_found = |entry: &Entry| {
         sheets.iter().any(|sheet| {

@@ -209,7 +209,7 @@ async fn open(
         let context = permanence_returns::Context { today, earlier: &earlier, scratch: &scratch };
         let claim =
             |file: &str, sheet: Option<&str>, row: &[String]| claims(&mapping, file, sheet, row);
-        permanence_returns::open_claiming(&files, &context, &cases, holds, &claim)
+        permanence_returns::open_mapped(&files, &context, &cases, holds, &claim)
     });
     loop {
         match tokio::time::timeout(TOUCH_EVERY, &mut reading).await {
