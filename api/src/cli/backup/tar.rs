@@ -6,11 +6,9 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path};
 
 use permanence_store::private;
+use tar::{EntryType, Header};
 
 const BLOCK: u64 = 512;
-/// Sizes from here on do not fit into eleven octal digits, and are binary numbers as in GNU tar.
-const LARGE: u64 = 1 << 33;
-const USTAR: &[u8] = b"ustar\x0000";
 
 /// Writes the files of a folder and of the folders in it.
 pub(super) fn pack(folder: &Path, out: &mut impl Write) -> io::Result<()> {
@@ -21,16 +19,11 @@ pub(super) fn pack(folder: &Path, out: &mut impl Write) -> io::Result<()> {
 fn add(base: &Path, below: &Path, out: &mut impl Write) -> io::Result<()> {
     for entry in base.join(below).read_dir()? {
         let entry = entry?;
-        let (name, about) = (entry.file_name(), entry.metadata()?);
+        let (path, about) = (below.join(entry.file_name()), entry.metadata()?);
         let size = about.is_file().then_some(about.len());
-        out.write_all(&header(
-            &below.to_string_lossy(),
-            &name.to_string_lossy(),
-            size,
-            about.mtime(),
-        )?)?;
+        out.write_all(header(&path, size, about.mtime())?.as_bytes())?;
         match size {
-            None => add(base, &below.join(name), out)?,
+            None => add(base, &path, out)?,
             Some(size) => {
                 copy(File::open(entry.path())?, size, out)?;
                 copy(io::repeat(0), padding(size), out)?;
@@ -41,39 +34,22 @@ fn add(base: &Path, below: &Path, out: &mut impl Write) -> io::Result<()> {
 }
 
 /// The header of a file, or without a size that of a folder.
-fn header(folder: &str, name: &str, size: Option<u64>, changed: i64) -> io::Result<Vec<u8>> {
-    let (mode, kind) = if size.is_some() { ("0000600", "0") } else { ("0000700", "5") };
-    let size = match size.unwrap_or(0) {
-        size @ ..LARGE => format!("{size:011o}").into_bytes(),
-        size => [[0x80, 0, 0, 0].as_slice(), &size.to_be_bytes()].concat(),
-    };
-    let changed = format!("{:011o}", changed.max(0));
-    let with_sum = |sum: &str| {
-        let fields: [(&[u8], usize); 11] = [
-            (name.as_bytes(), 100),
-            (mode.as_bytes(), 8),
-            (b"0000000", 8),
-            (b"0000000", 8),
-            (&size, 12),
-            (changed.as_bytes(), 12),
-            (sum.as_bytes(), 8),
-            (kind.as_bytes(), 101),
-            (USTAR, 88),
-            (folder.as_bytes(), 155),
-            (b"", 12),
-        ];
-        let mut block = Vec::new();
-        for (value, width) in fields {
-            let rest = width.checked_sub(value.len()).ok_or(ErrorKind::InvalidFilename)?;
-            block.extend(value.iter().copied().chain(std::iter::repeat_n(0, rest)));
-        }
-        io::Result::Ok(block)
-    };
-    let sum: u32 = with_sum("        ")?.into_iter().map(u32::from).sum();
-    with_sum(&format!("{sum:06o}\0 "))
+fn header(path: &Path, size: Option<u64>, changed: i64) -> io::Result<Header> {
+    let mut header = Header::new_ustar();
+    header.set_path(path)?;
+    header.set_entry_type(if size.is_some() { EntryType::Regular } else { EntryType::Directory });
+    header.set_mode(if size.is_some() { 0o600 } else { 0o700 });
+    header.set_uid(0);
+    header.set_gid(0);
+    header.set_size(size.unwrap_or(0));
+    header.set_mtime(changed.try_into().unwrap_or(0));
+    header.set_cksum();
+    Ok(header)
 }
 
 /// Writes the files of an archive into a folder, and reads the input to its end.
+///
+/// `tar::Archive` would accept an archive that is cut short between two files.
 pub(super) fn unpack(input: &mut impl Read, folder: &Path) -> io::Result<()> {
     let unknown = || io::Error::other("it does not contain a tar archive of a backup");
     loop {
@@ -82,15 +58,14 @@ pub(super) fn unpack(input: &mut impl Read, folder: &Path) -> io::Result<()> {
         if block == [0; 512] {
             return io::copy(input, &mut io::sink()).map(drop);
         }
-        let field = |from: usize, width: usize| block.get(from..from + width).unwrap_or_default();
-        let above = if field(257, 8) == USTAR { text(field(345, 155)) } else { Some("") };
-        let name =
-            Path::new(above.ok_or_else(unknown)?).join(text(field(0, 100)).ok_or_else(unknown)?);
-        let size = number(field(124, 12)).ok_or_else(unknown)?;
+        let header = Header::from_byte_slice(&block);
+        let name = header.path().ok().filter(|name| name.to_str().is_some()).ok_or_else(unknown)?;
+        let size = header.entry_size().map_err(|_| unknown())?;
+        let is_tar = header.as_ustar().is_some() || header.as_gnu().is_some();
         let is_inside =
             name.components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir));
-        match field(156, 1) {
-            _ if !is_inside || field(257, 5) != b"ustar" => return Err(unknown()),
+        match &header.as_old().linkflag {
+            _ if !is_inside || !is_tar => return Err(unknown()),
             b"0" => {
                 let path = folder.join(name);
                 private::create_folder(path.parent().unwrap_or(folder))?;
@@ -101,17 +76,6 @@ pub(super) fn unpack(input: &mut impl Read, folder: &Path) -> io::Result<()> {
             _ => return Err(unknown()),
         }
         copy(&mut *input, padding(size), &mut io::sink())?;
-    }
-}
-
-fn text(field: &[u8]) -> Option<&str> {
-    str::from_utf8(field.split(|byte| *byte == 0).next()?).ok()
-}
-
-fn number(field: &[u8]) -> Option<u64> {
-    match field.strip_prefix(&[0x80, 0, 0, 0]) {
-        Some(binary) => Some(u64::from_be_bytes(binary.try_into().ok()?)),
-        None => u64::from_str_radix(text(field)?.trim(), 8).ok(),
     }
 }
 
@@ -129,11 +93,14 @@ mod tests {
     #![allow(clippy::unwrap_used, clippy::indexing_slicing)]
     use super::*;
 
+    /// Sizes from here on do not fit into eleven octal digits, and are binary numbers as in GNU tar.
+    const LARGE: u64 = 1 << 33;
+
     #[test]
     fn a_header_has_room_for_any_size() {
         for size in [0, LARGE - 1, LARGE, 500 << 30] {
-            let block = header("", "permanence.db", Some(size), 0).unwrap();
-            assert_eq!((block.len(), number(&block[124..136])), (512, Some(size)));
+            let header = header(Path::new("permanence.db"), Some(size), 0).unwrap();
+            assert_eq!((header.as_bytes().len(), header.entry_size().unwrap()), (512, size));
         }
     }
 
@@ -142,7 +109,10 @@ mod tests {
         let home = tempfile::tempdir().unwrap();
         let outside = home.path().to_str().unwrap();
         for above in ["..", outside] {
-            let archive = [header(above, "file", Some(0), 0).unwrap(), vec![0; 1024]].concat();
+            let mut header = header(Path::new("file"), Some(0), 0).unwrap();
+            header.as_ustar_mut().unwrap().prefix[..above.len()].copy_from_slice(above.as_bytes());
+            header.set_cksum();
+            let archive = [header.as_bytes().as_slice(), &[0; 1024]].concat();
             assert!(unpack(&mut archive.as_slice(), &home.path().join("inside")).is_err());
             assert!(!home.path().join("file").exists());
         }
