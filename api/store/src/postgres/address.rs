@@ -8,7 +8,8 @@ use tokio_postgres::config::Host;
 use crate::StoreError;
 
 /// How a connection is encrypted, and what is checked; the names and their meaning are those of `libpq`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString)]
+#[strum(serialize_all = "kebab-case")]
 pub(super) enum TlsMode {
     /// Never encrypted.
     Disable,
@@ -110,19 +111,8 @@ impl Address {
 }
 
 fn parse_mode(value: &str) -> Result<TlsMode, StoreError> {
-    Ok(match value {
-        "disable" => TlsMode::Disable,
-        "allow" => TlsMode::Allow,
-        "prefer" => TlsMode::Prefer,
-        "require" => TlsMode::Require,
-        "verify-ca" => TlsMode::VerifyCa,
-        "verify-full" => TlsMode::VerifyFull,
-        _ => {
-            return Err(invalid(
-                "`sslmode` is one of `disable`, `allow`, `prefer`, `require`, `verify-ca` and `verify-full`",
-            ));
-        }
-    })
+    let why = "`sslmode` is one of `disable`, `allow`, `prefer`, `require`, `verify-ca` and `verify-full`";
+    value.parse().map_err(|_| invalid(why))
 }
 
 fn parse_roots(value: &str) -> Roots {

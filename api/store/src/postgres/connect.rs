@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use diesel_async::AsyncPgConnection;
+use itertools::Itertools as _;
 use tokio::task::AbortHandle;
 use tokio_postgres::config::SslMode;
 use tokio_postgres::{Client, Config, Connection, SimpleQueryMessage, Socket};
@@ -179,7 +180,7 @@ where
     S: tokio_postgres::tls::TlsStream + Unpin + Send + 'static,
 {
     let closed = Arc::new(AtomicBool::new(false));
-    let ended = Ended::new(Arc::clone(&closed));
+    let ended = Ended(Arc::clone(&closed));
     let driver = tokio::spawn(async move {
         let _ended = ended;
         if let Err(fault) = driver.await {
@@ -194,29 +195,19 @@ where
 
 /// Settings of the session. Those of the server and of the role must not change how the program works.
 fn settings(purpose: Purpose) -> String {
-    let mut settings = vec![
+    let limit = |timeout: Duration| match purpose {
+        Purpose::Work => timeout.as_millis().to_string(),
+        Purpose::Migration => "0".to_owned(),
+    };
+    let settings = [
         ("default_transaction_isolation", "read committed".to_owned()),
         ("tcp_keepalives_idle", KEEPALIVE_IDLE.as_secs().to_string()),
         ("tcp_keepalives_interval", KEEPALIVE_INTERVAL.as_secs().to_string()),
         ("tcp_keepalives_count", KEEPALIVE_RETRIES.to_string()),
         ("tcp_user_timeout", TCP_USER_TIMEOUT.as_millis().to_string()),
+        ("statement_timeout", limit(STATEMENT_TIMEOUT)),
+        ("lock_timeout", limit(LOCK_TIMEOUT)),
+        ("idle_in_transaction_session_timeout", limit(IDLE_IN_TRANSACTION_TIMEOUT)),
     ];
-    settings.extend(match purpose {
-        Purpose::Work => [
-            ("statement_timeout", STATEMENT_TIMEOUT.as_millis().to_string()),
-            ("lock_timeout", LOCK_TIMEOUT.as_millis().to_string()),
-            (
-                "idle_in_transaction_session_timeout",
-                IDLE_IN_TRANSACTION_TIMEOUT.as_millis().to_string(),
-            ),
-        ],
-        Purpose::Migration => [
-            ("statement_timeout", "0".to_owned()),
-            ("lock_timeout", "0".to_owned()),
-            ("idle_in_transaction_session_timeout", "0".to_owned()),
-        ],
-    });
-    let settings: Vec<String> =
-        settings.into_iter().map(|(name, value)| format!("SET {name} = '{value}';")).collect();
-    settings.join(" ")
+    settings.iter().map(|(name, value)| format!("SET {name} = '{value}';")).join(" ")
 }

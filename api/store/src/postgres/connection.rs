@@ -120,13 +120,7 @@ impl PgConn {
 }
 
 /// Marks the connection as closed when the driver ends for any reason, including a dropped runtime.
-pub(super) struct Ended(Arc<AtomicBool>);
-
-impl Ended {
-    pub(super) fn new(closed: Arc<AtomicBool>) -> Self {
-        Self(closed)
-    }
-}
+pub(super) struct Ended(pub(super) Arc<AtomicBool>);
 
 impl Drop for Ended {
     fn drop(&mut self) {

@@ -53,13 +53,7 @@ pub(super) fn is_about_encryption(fault: &tokio_postgres::Error) -> bool {
 }
 
 fn causes(fault: &tokio_postgres::Error) -> Vec<&(dyn Error + 'static)> {
-    let mut causes = Vec::new();
-    let mut next = fault.source();
-    while let Some(cause) = next {
-        causes.push(cause);
-        next = cause.source();
-    }
-    causes
+    std::iter::successors(fault.source(), |&cause| cause.source()).collect()
 }
 
 /// The driver wraps errors of the handshake in those of the connection.
