@@ -3,6 +3,8 @@
 //! Such a statement has the same text for any number of rows, so each connection parses and plans it once.
 //! SQLite has no network round trips to save and executes one prepared statement for each row.
 
+use itertools::Itertools as _;
+
 /// Declares the columns of a row type for bulk writes: `Columns::of(rows).bound_to(&insertion(table, Columns::NAMES))`.
 #[macro_export]
 macro_rules! columns {
@@ -116,23 +118,14 @@ pub fn insertion(table: &str, names: &[&str]) -> String {
 
 /// Builds the statement that replaces rows with the same council and id and the previous version.
 pub fn replacement(table: &str, names: &[&str]) -> String {
-    let set: Vec<String> = names
-        .iter()
-        .filter(|name| !["council", "id"].contains(name))
-        .map(|name| format!("{name} = changed.{name}"))
-        .collect();
+    let changed = names.iter().filter(|name| !["council", "id"].contains(name));
     format!(
         "UPDATE {table} AS stored SET {} FROM UNNEST({}) AS changed ({}) \
          WHERE stored.council = changed.council AND stored.id = changed.id AND stored.version = changed.version - 1",
-        set.join(", "),
-        places(names),
+        changed.map(|name| format!("{name} = changed.{name}")).join(", "),
+        (1..=names.len()).map(|place| format!("${place}")).join(", "),
         names.join(", ")
     )
-}
-
-fn places(names: &[&str]) -> String {
-    let places: Vec<String> = (1..=names.len()).map(|place| format!("${place}")).collect();
-    places.join(", ")
 }
 
 #[cfg(test)]

@@ -6,13 +6,11 @@ use std::error::Error;
 #[must_use]
 pub fn with_causes(error: &dyn Error) -> String {
     let mut text = error.to_string();
-    let mut source = error.source();
-    while let Some(cause) = source {
+    for cause in std::iter::successors(error.source(), |&cause| cause.source()) {
         let why = cause.to_string();
         if !text.contains(&why) {
             text = format!("{text}: {why}");
         }
-        source = cause.source();
     }
     text
 }

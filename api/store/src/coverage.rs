@@ -53,22 +53,17 @@ pub async fn import_coverage_at(
         .filter(import_undos::council.eq(council.as_str()))
         .filter(import_undos::created_at.lt(Moment::new(at)))
         .select(import_undos::import_id);
-    let result: Option<Document> = on!(
-        conn,
-        get_result(
-            imports::table
-                .filter(imports::council.eq(council.as_str()))
-                .filter(imports::system.is_null())
-                .filter(imports::dry_run.eq(false))
-                .filter(imports::status.eq(SUCCEEDED))
-                .filter(imports::finished_at.lt(Moment::new(at)))
-                .filter(imports::id.ne_all(undone))
-                .order(imports::id.desc())
-                .limit(1)
-                .select(imports::result)
-        )
-    )
-    .optional()?;
+    let last = imports::table
+        .filter(imports::council.eq(council.as_str()))
+        .filter(imports::system.is_null())
+        .filter(imports::dry_run.eq(false))
+        .filter(imports::status.eq(SUCCEEDED))
+        .filter(imports::finished_at.lt(Moment::new(at)))
+        .filter(imports::id.ne_all(undone))
+        .order(imports::id.desc())
+        .limit(1)
+        .select(imports::result);
+    let result: Option<Document> = on!(conn, get_result(last)).optional()?;
     coverage_in(result)
 }
 

@@ -59,28 +59,20 @@ pub async fn idempotency_claim_in_txn(
     now: DateTime<Utc>,
 ) -> Result<Claimed, StoreError> {
     use idempotency_keys::dsl;
-    let council = claim.council.as_str();
     if insert_in_txn(tx, claim, now).await? {
         return Ok(Claimed::New);
     }
-    let expired = dsl::idempotency_keys
-        .find((council, &claim.caller, &claim.operation, &claim.key))
-        .filter(dsl::expires_at.le(Moment::new(now)));
+    let row = dsl::idempotency_keys.find(primary_key(claim));
+    let expired = row.filter(dsl::expires_at.le(Moment::new(now)));
     on!(tx, execute(diesel::delete(expired)))?;
     // Also if nothing was deleted: another transaction may have removed the expired key.
     if insert_in_txn(tx, claim, now).await? {
         return Ok(Claimed::New);
     }
     type First = (Vec<u8>, Option<i32>, Option<String>, Option<String>, Option<String>);
-    let first: First = on!(
-        tx,
-        get_result(
-            dsl::idempotency_keys
-                .find((council, &claim.caller, &claim.operation, &claim.key))
-                .select((dsl::request_hash, dsl::status, dsl::body, dsl::location, dsl::etag))
-        )
-    )?;
-    let (request_hash, status, body, location, etag) = first;
+    let columns = (dsl::request_hash, dsl::status, dsl::body, dsl::location, dsl::etag);
+    let (request_hash, status, body, location, etag): First =
+        on!(tx, get_result(row.select(columns)))?;
     // A claim has the digest of the body as it was sent, and can have another of its content. Either identifies the request.
     let mut digests = request_hash.chunks(32).zip(claim.request_hash.chunks(32));
     if request_hash != claim.request_hash && !digests.any(|(first, now)| first == now) {
@@ -116,12 +108,7 @@ pub async fn idempotency_answer_in_txn(
     answer: &FirstAnswer,
 ) -> Result<(), StoreError> {
     use idempotency_keys::dsl;
-    let row = dsl::idempotency_keys.find((
-        claim.council.as_str(),
-        &claim.caller,
-        &claim.operation,
-        &claim.key,
-    ));
+    let row = dsl::idempotency_keys.find(primary_key(claim));
     let kept = (
         dsl::status.eq(i32::from(answer.status)),
         dsl::body.eq(&answer.body),
@@ -143,4 +130,8 @@ pub async fn idempotency_forget_in_txn(
         .filter(dsl::council.eq(council.as_str()))
         .filter(dsl::expires_at.le(Moment::new(now)));
     Ok(on!(tx, execute(diesel::delete(expired)))?)
+}
+
+fn primary_key(claim: &Claim) -> (&str, &str, &str, &str) {
+    (claim.council.as_str(), &claim.caller, &claim.operation, &claim.key)
 }

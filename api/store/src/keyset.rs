@@ -61,12 +61,8 @@ where
     type IsAggregate = <(A, B, X, Y) as ValidGrouping<GB>>::IsAggregate;
 }
 
-impl<A, B, X, Y, QS, const DOWN: bool> AppearsOnTable<QS> for RowCompare<A, B, X, Y, DOWN>
-where
-    A: AppearsOnTable<QS>,
-    B: AppearsOnTable<QS>,
-    X: AppearsOnTable<QS>,
-    Y: AppearsOnTable<QS>,
+impl<A, B, X, Y, QS, const DOWN: bool> AppearsOnTable<QS> for RowCompare<A, B, X, Y, DOWN> where
+    (A, B, X, Y): AppearsOnTable<QS>
 {
 }
 
@@ -86,10 +82,7 @@ where
     Y: QueryId,
 {
     type QueryId = RowCompare<A::QueryId, B::QueryId, X::QueryId, Y::QueryId, DOWN>;
-    const HAS_STATIC_QUERY_ID: bool = A::HAS_STATIC_QUERY_ID
-        && B::HAS_STATIC_QUERY_ID
-        && X::HAS_STATIC_QUERY_ID
-        && Y::HAS_STATIC_QUERY_ID;
+    const HAS_STATIC_QUERY_ID: bool = <(A, B, X, Y)>::HAS_STATIC_QUERY_ID;
 }
 
 impl<A, B, X, Y, DB, const DOWN: bool> QueryFragment<DB> for RowCompare<A, B, X, Y, DOWN>

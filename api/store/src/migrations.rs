@@ -14,6 +14,7 @@ use diesel::{Connection as _, ExpressionMethods as _, QueryDsl as _, RunQueryDsl
 use diesel_async::AsyncPgConnection;
 use diesel_async::async_connection_wrapper::AsyncConnectionWrapper;
 use diesel_migrations::{EmbeddedMigrations, MigrationHarness, embed_migrations};
+use itertools::Itertools as _;
 
 use super::conn::on;
 use super::postgres::{Connector, Purpose};
@@ -180,21 +181,17 @@ pub(crate) fn check(applied: &[String]) -> Result<(), StoreError> {
             "the database was migrated by a newer version of permanence; start that version instead".to_owned(),
         ));
     }
-    Err(behind(applied))
-}
-
-fn behind(applied: &[String]) -> StoreError {
-    let missing = known().map_or(0, |known| known.len().saturating_sub(applied.len()));
-    StoreError::SchemaBehind(format!(
+    let missing = known.len().saturating_sub(applied.len());
+    Err(StoreError::SchemaBehind(format!(
         "the database has {missing} pending migration(s); run `permanence migrate` and start again"
-    ))
+    )))
 }
 
 /// The migrations of this program, oldest first.
 pub fn known() -> Result<Vec<String>, StoreError> {
     let migrations =
         MigrationSource::<Sqlite>::migrations(&SQLITE).map_err(StoreError::unavailable)?;
-    Ok(sorted(migrations.iter().map(|migration| migration.name().version().to_string()).collect()))
+    Ok(migrations.iter().map(|migration| migration.name().version().to_string()).sorted().collect())
 }
 
 /// The full names of the migrations for SQLite and PostgreSQL, in this order.
@@ -202,14 +199,9 @@ pub fn known_names() -> Result<(Vec<String>, Vec<String>), StoreError> {
     let sqlite = MigrationSource::<Sqlite>::migrations(&SQLITE).map_err(StoreError::unavailable)?;
     let postgres = MigrationSource::<Pg>::migrations(&POSTGRES).map_err(StoreError::unavailable)?;
     Ok((
-        sorted(sqlite.iter().map(|migration| migration.name().to_string()).collect()),
-        sorted(postgres.iter().map(|migration| migration.name().to_string()).collect()),
+        sqlite.iter().map(|migration| migration.name().to_string()).sorted().collect(),
+        postgres.iter().map(|migration| migration.name().to_string()).sorted().collect(),
     ))
-}
-
-fn sorted(mut names: Vec<String>) -> Vec<String> {
-    names.sort();
-    names
 }
 
 /// Waits until no other process migrates a database in this folder.

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use itertools::Itertools as _;
+
 use crate::ids::CaseId;
 
 /// Number of cases in one statement.
@@ -27,11 +29,7 @@ macro_rules! of_cases {
 
 /// Groups records by their case, and keeps their order.
 pub fn by_case<T>(records: impl IntoIterator<Item = (CaseId, T)>) -> HashMap<CaseId, Vec<T>> {
-    let mut grouped: HashMap<CaseId, Vec<T>> = HashMap::new();
-    for (case, record) in records {
-        grouped.entry(case).or_default().push(record);
-    }
-    grouped
+    records.into_iter().into_group_map()
 }
 
 /// Sorted keys for a query, each once.

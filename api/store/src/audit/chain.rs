@@ -129,15 +129,10 @@ pub(super) async fn advance_head(
 ) -> Result<AuditHead, StoreError> {
     let council = council.as_str();
     for _ in 0..2 {
-        let moved: Option<(i64, Vec<u8>)> = on!(
-            tx,
-            get_result(Prepared(
-                diesel::update(audit_heads::table.find(council))
-                    .set(audit_heads::seq.eq(audit_heads::seq + by))
-                    .returning((audit_heads::seq, audit_heads::hash))
-            ))
-        )
-        .optional()?;
+        let advance = diesel::update(audit_heads::table.find(council))
+            .set(audit_heads::seq.eq(audit_heads::seq + by))
+            .returning((audit_heads::seq, audit_heads::hash));
+        let moved: Option<(i64, Vec<u8>)> = on!(tx, get_result(Prepared(advance))).optional()?;
         if let Some((seq, hash)) = moved {
             return Ok(AuditHead { seq, hash });
         }
@@ -146,10 +141,8 @@ pub(super) async fn advance_head(
             audit_heads::seq.eq(0),
             audit_heads::hash.eq(GENESIS.as_slice()),
         );
-        on!(
-            tx,
-            execute(diesel::insert_into(audit_heads::table).values(first).on_conflict_do_nothing())
-        )?;
+        let insert = diesel::insert_into(audit_heads::table).values(first).on_conflict_do_nothing();
+        on!(tx, execute(insert))?;
     }
     Err(StoreError::Corrupt("the head of an audit chain cannot be created"))
 }

@@ -7,10 +7,10 @@ use permanence_core::CouncilCode;
 
 use super::record::CaseEvent;
 use super::rows::AuditRow;
-use crate::conn::on;
 use crate::ids::{CaseId, ImportId};
+use crate::of_cases::distinct;
 use crate::schema::audit_events;
-use crate::{Conn, StoreError};
+use crate::{Conn, StoreError, load};
 
 /// The operation recorded for changes made by imports.
 pub const IMPORTED: &str = "createImport";
@@ -23,24 +23,17 @@ pub async fn audit_cases_corrected(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<CaseId>, StoreError> {
-    let rows: Vec<(Option<CaseId>, String)> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::case_id.eq_any(cases))
-                .filter(audit_events::document.is_not_null())
-                .filter(audit_events::import_id.is_null())
-                .filter(audit_events::operation.ne(IMPORTED))
-                .select((audit_events::case_id, audit_events::subject_kind))
-        )
-    )?;
+    let by_users = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::case_id.eq_any(cases))
+        .filter(audit_events::document.is_not_null())
+        .filter(audit_events::import_id.is_null())
+        .filter(audit_events::operation.ne(IMPORTED))
+        .select((audit_events::case_id, audit_events::subject_kind));
+    let rows: Vec<(Option<CaseId>, String)> = load!(conn, by_users)?;
     // The kind is compared here, so that the query uses the index of cases.
     let rows = rows.into_iter().filter(|(_, kind)| CORRECTED_KINDS.contains(&kind.as_str()));
-    let mut cases: Vec<CaseId> = rows.filter_map(|(case_id, _)| case_id).collect();
-    cases.sort_unstable();
-    cases.dedup();
-    Ok(cases)
+    Ok(distinct(rows.filter_map(|(case_id, _)| case_id)))
 }
 
 /// The cases changed by an import, in order, with their positions in the chain.
@@ -51,19 +44,15 @@ pub async fn audit_cases_of_import(
     after: i64,
     limit: i64,
 ) -> Result<Vec<(i64, CaseId)>, StoreError> {
-    let rows: Vec<(i64, Option<CaseId>)> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::import_id.eq(import_id))
-                .filter(audit_events::operation.eq(IMPORTED))
-                .filter(audit_events::seq.gt(after))
-                .order(audit_events::seq.asc())
-                .limit(limit)
-                .select((audit_events::seq, audit_events::case_id))
-        )
-    )?;
+    let imported = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::import_id.eq(import_id))
+        .filter(audit_events::operation.eq(IMPORTED))
+        .filter(audit_events::seq.gt(after))
+        .order(audit_events::seq.asc())
+        .limit(limit)
+        .select((audit_events::seq, audit_events::case_id));
+    let rows: Vec<(i64, Option<CaseId>)> = load!(conn, imported)?;
     Ok(rows.into_iter().filter_map(|(seq, case_id)| Some((seq, case_id?))).collect())
 }
 
@@ -73,16 +62,11 @@ pub async fn audit_changes_of_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<CaseEvent>, StoreError> {
-    let mut rows: Vec<AuditRow> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::case_id.eq_any(cases))
-                .filter(audit_events::document.is_not_null())
-                .select(AuditRow::as_select())
-        )
-    )?;
+    let changes = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::case_id.eq_any(cases))
+        .filter(audit_events::document.is_not_null());
+    let mut rows: Vec<AuditRow> = load!(conn, changes.select(AuditRow::as_select()))?;
     // Sorted here, so that the query uses the index of cases.
     rows.sort_by_key(|row| row.seq);
     let mut events = Vec::new();
@@ -104,35 +88,25 @@ pub async fn audit_cases_changed_after(
     after: i64,
     limit: i64,
 ) -> Result<(Vec<CaseId>, Option<i64>), StoreError> {
-    let rows: Vec<(i64, Option<CaseId>)> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::seq.gt(after))
-                .filter(audit_events::document.is_not_null())
-                .filter(audit_events::case_id.is_not_null())
-                .filter(audit_events::import_id.is_null().or(audit_events::import_id.ne(import_id)))
-                .order(audit_events::seq.asc())
-                .limit(limit)
-                .select((audit_events::seq, audit_events::case_id))
-        )
-    )?;
+    let by_others = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::seq.gt(after))
+        .filter(audit_events::document.is_not_null())
+        .filter(audit_events::case_id.is_not_null())
+        .filter(audit_events::import_id.is_null().or(audit_events::import_id.ne(import_id)))
+        .order(audit_events::seq.asc())
+        .limit(limit)
+        .select((audit_events::seq, audit_events::case_id));
+    let rows: Vec<(i64, Option<CaseId>)> = load!(conn, by_others)?;
     let next = rows.last().map(|(seq, _)| *seq);
-    let mut changed: Vec<CaseId> = rows.into_iter().filter_map(|(_, case_id)| case_id).collect();
-    changed.sort_unstable();
-    changed.dedup();
-    let of_import: Vec<Option<CaseId>> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::import_id.eq(import_id))
-                .filter(audit_events::case_id.eq_any(&changed))
-                .filter(audit_events::document.is_not_null())
-                .select(audit_events::case_id)
-                .distinct()
-        )
-    )?;
+    let changed: Vec<CaseId> = distinct(rows.into_iter().filter_map(|(_, case_id)| case_id));
+    let imported = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::import_id.eq(import_id))
+        .filter(audit_events::case_id.eq_any(&changed))
+        .filter(audit_events::document.is_not_null())
+        .select(audit_events::case_id)
+        .distinct();
+    let of_import: Vec<Option<CaseId>> = load!(conn, imported)?;
     Ok((of_import.into_iter().flatten().collect(), next))
 }

@@ -120,9 +120,6 @@ pub(super) fn read_lines(file: &File, position: i64) -> Result<(Vec<Line>, i64),
             }
         }
     }
-    Ok((
-        reads,
-        i64::try_from(whole)
-            .map_err(|_| StoreError::Corrupt("the length of a read journal is invalid"))?,
-    ))
+    let too_long = |_| StoreError::Corrupt("the length of a read journal is invalid");
+    Ok((reads, i64::try_from(whole).map_err(too_long)?))
 }

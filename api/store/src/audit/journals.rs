@@ -32,10 +32,8 @@ pub(super) async fn position_move_in_txn(
     use read_journals::dsl;
     let count = if from == 0 {
         let row = (dsl::council.eq(council.as_str()), dsl::journal.eq(id), dsl::position.eq(to));
-        on!(
-            tx,
-            execute(diesel::insert_into(dsl::read_journals).values(row).on_conflict_do_nothing())
-        )?
+        let insert = diesel::insert_into(dsl::read_journals).values(row).on_conflict_do_nothing();
+        on!(tx, execute(insert))?
     } else {
         let row = dsl::read_journals.find((council.as_str(), id)).filter(dsl::position.eq(from));
         on!(tx, execute(Prepared(diesel::update(row).set(dsl::position.eq(to)))))?

@@ -14,7 +14,7 @@ use super::rows::AuditRow;
 use crate::conn::on;
 use crate::ids::{AnyId, CareEventId, CaseId};
 use crate::schema::{audit_events, care_events};
-use crate::{Conn, Moment, StoreError};
+use crate::{Conn, Filters as _, Moment, StoreError, load};
 
 const MICROSECONDS_OF_A_DAY: i64 = 86_400_000_000;
 /// The most positions that one query names; SQLite allows 32,766 values.
@@ -167,68 +167,51 @@ impl Search<'_> {
         positions: Option<&[i64]>,
     ) -> Result<Vec<AuditRow>, StoreError> {
         let (filter, (after, before)) = (self.filter, self.between);
-        Ok(on!(
-            conn,
-            load({
-                let mut query = audit_events::table
-                    .filter(audit_events::council.eq(self.council.as_str()))
-                    .select(AuditRow::as_select())
-                    .limit(self.limit)
-                    .into_boxed::<Db>();
-                if let Some(positions) = positions {
-                    query = query.filter(audit_events::seq.eq_any(positions));
-                } else {
-                    if let Some((kind, id)) = &filter.subject {
-                        let alone = audit_events::subject_kind
-                            .eq(kind)
-                            .and(audit_events::subject_id.eq(id).assume_not_null());
-                        query = match self.case_id {
-                            Some(case_id) => query.filter(
-                                alone.or(audit_events::marks
-                                    .is_not_null()
-                                    .and(audit_events::case_id.eq(case_id).assume_not_null())),
-                            ),
-                            None => query.filter(alone),
-                        };
-                    }
-                    if let Some(case_id) = &filter.case_id {
-                        query = query.filter(audit_events::case_id.eq(case_id));
-                    }
-                    if after > 0 {
-                        query = query.filter(audit_events::seq.gt(after));
-                    }
-                    if before < i64::MAX {
-                        query = query.filter(audit_events::seq.lt(before));
-                    }
+        load!(conn, {
+            let mut query = audit_events::table
+                .filter(audit_events::council.eq(self.council.as_str()))
+                .select(AuditRow::as_select())
+                .limit(self.limit)
+                .into_boxed::<Db>();
+            if let Some(positions) = positions {
+                query = query.filter(audit_events::seq.eq_any(positions));
+            } else {
+                if let Some((kind, id)) = &filter.subject {
+                    let alone = audit_events::subject_kind
+                        .eq(kind)
+                        .and(audit_events::subject_id.eq(id).assume_not_null());
+                    query = match self.case_id {
+                        Some(case_id) => query.filter(
+                            alone.or(audit_events::marks
+                                .is_not_null()
+                                .and(audit_events::case_id.eq(case_id).assume_not_null())),
+                        ),
+                        None => query.filter(alone),
+                    };
                 }
-                if let Some(actor) = &filter.actor {
-                    query = query.filter(audit_events::actor.eq(actor));
-                }
-                match operations {
-                    [] => {}
-                    [only] => query = query.filter(audit_events::operation.eq(only)),
-                    several => query = query.filter(audit_events::operation.eq_any(several)),
-                }
-                if filter.refused_only {
-                    // Not a parameter, so that every plan can use the partial index.
-                    query = query.filter(sql::<Bool>("subject_kind = 'refused_attempt'"));
-                }
-                if filter.changes_only {
-                    query = query.filter(audit_events::document.is_not_null());
-                }
-                if let Some(from) = filter.from {
-                    query = query.filter(audit_events::occurred_at.ge(Moment::new(from)));
-                }
-                if let Some(until) = filter.until {
-                    query = query.filter(audit_events::occurred_at.lt(Moment::new(until)));
-                }
-                if self.newest_first {
-                    query.order(audit_events::seq.desc())
-                } else {
-                    query.order(audit_events::seq.asc())
-                }
-            })
-        )?)
+                query = query
+                    .filter_some(filter.case_id, |id| audit_events::case_id.eq(id))
+                    .filter_if(after > 0, audit_events::seq.gt(after))
+                    .filter_if(before < i64::MAX, audit_events::seq.lt(before));
+            }
+            query = query.filter_some(filter.actor.as_ref(), |actor| audit_events::actor.eq(actor));
+            match operations {
+                [] => {}
+                [only] => query = query.filter(audit_events::operation.eq(only)),
+                several => query = query.filter(audit_events::operation.eq_any(several)),
+            }
+            query = query
+                // Not a parameter, so that every plan can use the partial index.
+                .filter_if(filter.refused_only, sql::<Bool>("subject_kind = 'refused_attempt'"))
+                .filter_if(filter.changes_only, audit_events::document.is_not_null())
+                .filter_some(filter.from, |at| audit_events::occurred_at.ge(Moment::new(at)))
+                .filter_some(filter.until, |at| audit_events::occurred_at.lt(Moment::new(at)));
+            if self.newest_first {
+                query.order(audit_events::seq.desc())
+            } else {
+                query.order(audit_events::seq.asc())
+            }
+        })
     }
 }
 
@@ -267,32 +250,23 @@ async fn positions_of_days(
     );
     let [first, last] = [(filter.from, i64::MIN), (filter.until, i64::MAX)]
         .map(|(at, open)| at.map_or(open, |at| at.timestamp_micros()) / MICROSECONDS_OF_A_DAY);
-    let span: Span = on!(
-        conn,
-        get_result(
-            diesel::sql_query(text)
-                .bind::<Text, _>(council.as_str())
-                .bind::<BigInt, _>(first)
-                .bind::<BigInt, _>(last)
-        )
-    )?;
+    let of_days = diesel::sql_query(text)
+        .bind::<Text, _>(council.as_str())
+        .bind::<BigInt, _>(first)
+        .bind::<BigInt, _>(last);
+    let span: Span = on!(conn, get_result(of_days))?;
     Ok(span.low.zip(span.high).map_or((0, 0), |(low, high)| (low - 1, high + 1)))
 }
 
 /// Position of the row that contains the event at this position.
 async fn row_of(conn: &mut Conn, council: &CouncilCode, seq: i64) -> Result<i64, StoreError> {
-    let row: Option<i64> = on!(
-        conn,
-        get_result(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::seq.ge(seq))
-                .order(audit_events::seq.asc())
-                .limit(1)
-                .select(audit_events::seq)
-        )
-    )
-    .optional()?;
+    let next = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::seq.ge(seq))
+        .order(audit_events::seq.asc())
+        .limit(1)
+        .select(audit_events::seq);
+    let row: Option<i64> = on!(conn, get_result(next)).optional()?;
     Ok(row.unwrap_or(seq))
 }
 
@@ -307,13 +281,9 @@ async fn case_of(
         "case" => Ok(Some(CaseId::from(*id.as_uuid()))),
         "care_event" => {
             let id = CareEventId::from(*id.as_uuid());
-            Ok(on!(
-                conn,
-                get_result(
-                    care_events::table.find((council.as_str(), id)).select(care_events::case_id)
-                )
-            )
-            .optional()?)
+            let case_id =
+                care_events::table.find((council.as_str(), id)).select(care_events::case_id);
+            Ok(on!(conn, get_result(case_id)).optional()?)
         }
         _ => Ok(None),
     }

@@ -16,20 +16,16 @@ use super::rows::AuditRow;
 use crate::conn::on;
 use crate::ids::AnyId;
 use crate::schema::{audit_events, audit_heads};
-use crate::{Conn, Moment, StoreError};
+use crate::{Conn, Moment, StoreError, load};
 
 /// The head of a council's chain; `None` before its first event.
 pub async fn audit_head(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Option<AuditHead>, StoreError> {
-    let head: Option<(i64, Vec<u8>)> = on!(
-        conn,
-        get_result(
-            audit_heads::table.find(council.as_str()).select((audit_heads::seq, audit_heads::hash))
-        )
-    )
-    .optional()?;
+    let row =
+        audit_heads::table.find(council.as_str()).select((audit_heads::seq, audit_heads::hash));
+    let head: Option<(i64, Vec<u8>)> = on!(conn, get_result(row)).optional()?;
     Ok(head.map(|(seq, hash)| AuditHead { seq, hash }))
 }
 
@@ -94,13 +90,11 @@ pub async fn audit_check(
     let (mut skipped, mut redacted) = (0, 0);
     let mut listed = Listed::default();
     loop {
-        let rows = chain_after(conn, council, good.seq, until, limit).await?;
+        let mut rows = chain_after(conn, council, good.seq, until, limit).await?;
         // No row ends within this section: the next row, if there is one, extends beyond it.
-        let rows = if rows.is_empty() && good.seq < until {
-            chain_after(conn, council, good.seq, i64::MAX, 1).await?
-        } else {
-            rows
-        };
+        if rows.is_empty() && good.seq < until {
+            rows = chain_after(conn, council, good.seq, i64::MAX, 1).await?;
+        }
         let reached_end = rows.is_empty() && good.seq < until;
         if rows.is_empty() {
             let (good_until, broken_at) = (good, None);
@@ -145,16 +139,11 @@ async fn chain_after(
     until: i64,
     limit: i64,
 ) -> Result<Vec<AuditRow>, StoreError> {
-    Ok(on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::seq.gt(after))
-                .filter(audit_events::seq.le(until))
-                .order(audit_events::seq.asc())
-                .limit(limit)
-                .select(AuditRow::as_select())
-        )
-    )?)
+    let section = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::seq.gt(after))
+        .filter(audit_events::seq.le(until))
+        .order(audit_events::seq.asc())
+        .limit(limit);
+    load!(conn, section.select(AuditRow::as_select()))
 }

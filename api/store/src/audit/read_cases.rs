@@ -12,13 +12,12 @@ use uuid::Uuid;
 
 use super::rows::AuditRow;
 use super::shared_reads::packed;
-use crate::conn::on;
 use crate::ids::CaseId;
 use crate::postgres::PgConn;
 use crate::prepared::Prepared;
 use crate::sqlite::SqliteConn;
 use crate::types::Uid;
-use crate::{Conn, StoreError};
+use crate::{Conn, StoreError, load};
 
 /// The position of a row, and its cases.
 pub(super) type ReadCases = (i64, Vec<CaseId>);
@@ -122,17 +121,13 @@ pub(super) async fn rows_with_case(
     let order = if newest_first { "DESC" } else { "ASC" };
     let sql =
         format!("SELECT seq FROM {rows} AND seq > $3 AND seq < $4 ORDER BY seq {order} LIMIT $5");
-    let found: Vec<Position> = on!(
-        conn,
-        load(
-            diesel::sql_query(sql)
-                .bind::<Uid, _>(case_id)
-                .bind::<Text, _>(council.as_str())
-                .bind::<BigInt, _>(after)
-                .bind::<BigInt, _>(before)
-                .bind::<BigInt, _>(limit)
-        )
-    )?;
+    let search = diesel::sql_query(sql)
+        .bind::<Uid, _>(case_id)
+        .bind::<Text, _>(council.as_str())
+        .bind::<BigInt, _>(after)
+        .bind::<BigInt, _>(before)
+        .bind::<BigInt, _>(limit);
+    let found: Vec<Position> = load!(conn, search)?;
     Ok(found.into_iter().map(|row| row.seq).collect())
 }
 

@@ -20,7 +20,7 @@ use super::rows::AuditRow;
 use crate::conn::on;
 use crate::ids::{AnyId, CaseId};
 use crate::schema::audit_events;
-use crate::{Conn, StoreError, Tx};
+use crate::{Conn, StoreError, Tx, load};
 
 /// The type of record of a redaction. These events are never redacted, so they contain no text.
 pub const REDACTION: &str = "redaction";
@@ -48,8 +48,7 @@ struct Entry {
 
 impl From<&Digested> for Entry {
     fn from(event: &Digested) -> Self {
-        let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect();
-        Self { seq: event.seq, hash: hex(&event.hash), digest: hex(&event.digest) }
+        Self { seq: event.seq, hash: hex::encode(&event.hash), digest: hex::encode(&event.digest) }
     }
 }
 
@@ -125,28 +124,18 @@ pub async fn audit_changes_to_redact(
     cases: &[CaseId],
     records: &[(&str, AnyId)],
 ) -> Result<Vec<Changes>, StoreError> {
-    let mut rows: Vec<AuditRow> = on!(
-        conn,
-        load(
-            audit_events::table
-                .filter(audit_events::council.eq(council.as_str()))
-                .filter(audit_events::case_id.eq_any(cases))
-                .filter(audit_events::document.is_not_null())
-                .select(AuditRow::as_select())
-        )
-    )?;
+    let of_cases = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::case_id.eq_any(cases))
+        .filter(audit_events::document.is_not_null());
+    let mut rows: Vec<AuditRow> = load!(conn, of_cases.select(AuditRow::as_select()))?;
     for (kind, id) in records {
-        let of_record: Vec<AuditRow> = on!(
-            conn,
-            load(
-                audit_events::table
-                    .filter(audit_events::council.eq(council.as_str()))
-                    .filter(audit_events::subject_kind.eq(kind))
-                    .filter(audit_events::subject_id.eq(id))
-                    .filter(audit_events::document.is_not_null())
-                    .select(AuditRow::as_select())
-            )
-        )?;
+        let changes = audit_events::table
+            .filter(audit_events::council.eq(council.as_str()))
+            .filter(audit_events::subject_kind.eq(kind))
+            .filter(audit_events::subject_id.eq(id))
+            .filter(audit_events::document.is_not_null());
+        let of_record: Vec<AuditRow> = load!(conn, changes.select(AuditRow::as_select()))?;
         rows.extend(of_record);
     }
     let rows = rows.into_iter().filter(|row| row.subject_kind != REDACTION);

@@ -49,7 +49,7 @@ pub(crate) struct AuditRow {
 }
 
 /// The fields that differ between events of a shared row.
-struct Own<'a> {
+struct EventFields<'a> {
     seq: i64,
     id: Uuid,
     kind: &'a str,
@@ -60,7 +60,7 @@ struct Own<'a> {
 
 /// The members of a record that are also fields of its event.
 #[derive(Deserialize)]
-struct Named {
+struct RecordKey {
     id: AnyId,
     version: i64,
 }
@@ -125,7 +125,7 @@ impl AuditRow {
         let mut hash = row.prev_hash.clone();
         for record in &records {
             debug_assert!(
-                serde_json::from_str(&record.document).is_ok_and(|named: Named| {
+                serde_json::from_str(&record.document).is_ok_and(|named: RecordKey| {
                     named.id == record.id && named.version == record.version
                 }),
                 "a changed {} does not contain its id and version, so its event could not be read",
@@ -133,7 +133,7 @@ impl AuditRow {
             );
             row.seq += 1;
             row.id = AuditEventId::generate();
-            let own = Own {
+            let own = EventFields {
                 seq: row.seq,
                 id: *row.id.as_uuid(),
                 kind: record.kind,
@@ -161,7 +161,7 @@ impl AuditRow {
 
     /// The digest of the row as a single event.
     pub(super) fn own_digest(&self) -> [u8; 32] {
-        let own = Own {
+        let own = EventFields {
             seq: self.seq,
             id: *self.id.as_uuid(),
             kind: &self.subject_kind,
@@ -174,7 +174,7 @@ impl AuditRow {
 
     /// Hash over the previous hash and every column. Each value is preceded by its length, so that bytes cannot move between
     /// columns.
-    fn digest(&self, before: &[u8], own: &Own<'_>) -> [u8; 32] {
+    fn digest(&self, before: &[u8], own: &EventFields<'_>) -> [u8; 32] {
         let mut hash = Sha256::new();
         let mut part = |bytes: Option<&[u8]>| match bytes {
             Some(bytes) => {
@@ -209,8 +209,8 @@ impl AuditRow {
             return Ok(vec![Digested { seq: self.seq, hash: self.hash.clone(), digest }]);
         };
         let mut before = self.prev_hash.clone();
-        let digested = self.apart(marks)?.into_iter().map(|event| {
-            let own = Own {
+        let digested = self.shared_events(marks)?.into_iter().map(|event| {
+            let own = EventFields {
                 seq: event.seq,
                 id: *event.id.as_uuid(),
                 kind: &event.subject_kind,
@@ -247,12 +247,12 @@ impl AuditRow {
     /// The events of the row, in order.
     pub(crate) fn into_events(self) -> Result<Vec<AuditEvent>, StoreError> {
         match &self.marks {
-            Some(marks) => self.apart(marks),
+            Some(marks) => self.shared_events(marks),
             None => Ok(vec![self.into_event()]),
         }
     }
 
-    fn apart(&self, marks: &[u8]) -> Result<Vec<AuditEvent>, StoreError> {
+    fn shared_events(&self, marks: &[u8]) -> Result<Vec<AuditEvent>, StoreError> {
         let records: Vec<(String, &RawValue)> =
             serde_json::from_str(self.document.as_deref().unwrap_or_default())?;
         let (marks, rest) = marks.as_chunks::<MARK>();
@@ -262,7 +262,7 @@ impl AuditRow {
         let count = i64::try_from(records.len()).unwrap_or(i64::MAX);
         let mut events = Vec::with_capacity(records.len());
         for ((seq, (kind, record)), mark) in (self.seq - count + 1..).zip(records).zip(marks) {
-            let named: Named = serde_json::from_str(record.get())?;
+            let named: RecordKey = serde_json::from_str(record.get())?;
             let (id, hash) = mark.split_at(16);
             let id = Uuid::from_slice(id)
                 .map_err(|_| StoreError::Corrupt("an audit event has an invalid id"))?;

@@ -124,10 +124,7 @@ impl SqlitePool {
 
     fn reader(&self) -> Result<SqliteConn, StoreError> {
         let idle = self.readers.lock().unwrap_or_else(PoisonError::into_inner).pop();
-        match idle {
-            Some(conn) => Ok(conn),
-            None => self.connect(),
-        }
+        idle.map_or_else(|| self.connect(), Ok)
     }
 
     fn connect(&self) -> Result<SqliteConn, StoreError> {
