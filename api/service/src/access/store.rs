@@ -8,10 +8,13 @@ use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_core::panel::{BookingStatus, SittingStatus};
 use permanence_store::ids::{AnyId, BookingId, CaseId};
+use permanence_store::of_cases::distinct;
 use permanence_store::schema::{
     attendance, bookings, case_access, cases, external_refs, panel_members, people, sittings,
 };
-use permanence_store::{CaseScope, Conn, Document, Row as _, StoreError, on, row, within_scope};
+use permanence_store::{
+    CaseScope, Conn, Document, Row as _, StoreError, load, on, row, within_scope,
+};
 
 use super::record::CaseAccess;
 use crate::case_people;
@@ -68,15 +71,11 @@ pub(super) async fn remaining_cases(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<HashMap<CaseId, CaseId>, StoreError> {
-    let rows: Vec<(String, CaseId)> = on!(
-        conn,
-        load(
-            external_refs::table
-                .filter(external_refs::council.eq(council.as_str()))
-                .filter(external_refs::kind.eq(MERGED_CASE))
-                .select((external_refs::external_id, external_refs::record_id))
-        )
-    )?;
+    let merges = external_refs::table
+        .filter(external_refs::council.eq(council.as_str()))
+        .filter(external_refs::kind.eq(MERGED_CASE))
+        .select((external_refs::external_id, external_refs::record_id));
+    let rows: Vec<(String, CaseId)> = load!(conn, merges)?;
     let links = rows.into_iter().filter_map(|(id, into)| Some((id.parse().ok()?, into)));
     let links: HashMap<CaseId, CaseId> = links.collect();
     let with_last = |id: &CaseId| {
@@ -116,30 +115,19 @@ pub(crate) async fn attendance_cases_heard(
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<CaseId>, StoreError> {
+    let of_sitting = bookings::council
+        .eq(attendance::council)
+        .and(bookings::sitting_id.eq(attendance::sitting_id));
+    let of_booking = cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
+    let attended = attendance::table
+        .inner_join(bookings::table.on(of_sitting))
+        .inner_join(cases::table.on(of_booking))
+        .filter(attendance::council.eq(council.as_str()))
+        .filter(attendance::person_ref.eq(person))
+        .filter(cases::status.ne(CaseStatus::Closed.as_str()));
+    let (id, item_id, case_id) = (bookings::id, bookings::item_id, bookings::case_id);
     let rows: Vec<(AttendanceRow, BookingId, Option<AnyId>, CaseId)> =
-        on!(
-            conn,
-            load(
-                attendance::table
-                    .inner_join(
-                        bookings::table.on(bookings::council
-                            .eq(attendance::council)
-                            .and(bookings::sitting_id.eq(attendance::sitting_id)))
-                    )
-                    .inner_join(cases::table.on(
-                        cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id))
-                    ))
-                    .filter(attendance::council.eq(council.as_str()))
-                    .filter(attendance::person_ref.eq(person))
-                    .filter(cases::status.ne(CaseStatus::Closed.as_str()))
-                    .select((
-                        AttendanceRow::as_select(),
-                        bookings::id,
-                        bookings::item_id,
-                        bookings::case_id
-                    ))
-            )
-        )?;
+        load!(conn, attended.select((AttendanceRow::as_select(), id, item_id, case_id)))?;
     let mut heard = Vec::new();
     let items: Vec<(BookingId, Option<AnyId>)> = rows.iter().map(|row| (row.1, row.2)).collect();
     for (row, booking, item_id, case) in rows {
@@ -147,9 +135,7 @@ pub(crate) async fn attendance_cases_heard(
         let item: Vec<BookingId> = together.map(|(id, _)| *id).chain([booking]).collect();
         heard.extend(Attendance::of_item(&[row.record()], &item).first().map(|_| case));
     }
-    heard.sort_unstable();
-    heard.dedup();
-    Ok(heard)
+    Ok(distinct(heard))
 }
 
 /// The cases on the sittings in a person's current terms of office; with `only_open`, not the closed ones. An attendance list
@@ -162,44 +148,33 @@ pub(crate) async fn cases_of_appointments(
     only_open: bool,
 ) -> Result<Vec<CaseId>, StoreError> {
     let (scheduled, held) = (SittingStatus::Scheduled.as_str(), SittingStatus::Held.as_str());
-    let rows: Vec<(CaseId, String)> = on!(
-        conn,
-        load({
-            let on_list = attendance::table
-                .filter(attendance::council.eq(council.as_str()))
-                .filter(attendance::sitting_id.eq(sittings::id))
-                .filter(attendance::person_ref.eq(person).or(sittings::status.eq(held)));
-            let of_panel = sittings::council
-                .eq(panel_members::council)
-                .and(sittings::panel.eq(panel_members::panel));
-            let of_sitting =
-                bookings::council.eq(sittings::council).and(bookings::sitting_id.eq(sittings::id));
-            let of_booking =
-                cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
-            let reaches_sitting = panel_members::to_on
-                .ge(today)
-                .and(panel_members::to_on.ge(sittings::held_on.nullable()));
-            panel_members::table
-                .inner_join(sittings::table.on(of_panel))
-                .inner_join(bookings::table.on(of_sitting))
-                .inner_join(cases::table.on(of_booking))
-                .filter(panel_members::council.eq(council.as_str()))
-                .filter(panel_members::person_ref.eq(person))
-                .filter(panel_members::from_on.le(today))
-                .filter(panel_members::to_on.is_null().or(reaches_sitting))
-                .filter(sittings::held_on.ge(panel_members::from_on))
-                .filter(sittings::status.eq(scheduled).or(sittings::status.eq(held)))
-                .filter(bookings::status.ne(BookingStatus::Withdrawn.as_str()))
-                .filter(diesel::dsl::not(diesel::dsl::exists(on_list)))
-                .select((cases::id, cases::status))
-        })
-    )?;
+    let on_list = attendance::table
+        .filter(attendance::council.eq(council.as_str()))
+        .filter(attendance::sitting_id.eq(sittings::id))
+        .filter(attendance::person_ref.eq(person).or(sittings::status.eq(held)));
+    let of_panel =
+        sittings::council.eq(panel_members::council).and(sittings::panel.eq(panel_members::panel));
+    let of_sitting =
+        bookings::council.eq(sittings::council).and(bookings::sitting_id.eq(sittings::id));
+    let of_booking = cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id));
+    let reaches_sitting =
+        panel_members::to_on.ge(today).and(panel_members::to_on.ge(sittings::held_on.nullable()));
+    let booked = panel_members::table
+        .inner_join(sittings::table.on(of_panel))
+        .inner_join(bookings::table.on(of_sitting))
+        .inner_join(cases::table.on(of_booking))
+        .filter(panel_members::council.eq(council.as_str()))
+        .filter(panel_members::person_ref.eq(person))
+        .filter(panel_members::from_on.le(today))
+        .filter(panel_members::to_on.is_null().or(reaches_sitting))
+        .filter(sittings::held_on.ge(panel_members::from_on))
+        .filter(sittings::status.eq(scheduled).or(sittings::status.eq(held)))
+        .filter(bookings::status.ne(BookingStatus::Withdrawn.as_str()))
+        .filter(diesel::dsl::not(diesel::dsl::exists(on_list)))
+        .select((cases::id, cases::status));
+    let rows: Vec<(CaseId, String)> = load!(conn, booked)?;
     let counts = |status: &str| !only_open || status != CaseStatus::Closed.as_str();
-    let mut ids: Vec<CaseId> =
-        rows.into_iter().filter(|(_, status)| counts(status)).map(|(id, _)| id).collect();
-    ids.sort_unstable();
-    ids.dedup();
-    Ok(ids)
+    Ok(distinct(rows.into_iter().filter(|(_, status)| counts(status)).map(|(id, _)| id)))
 }
 
 /// Those of the cases that are within a scope.
@@ -209,18 +184,15 @@ pub async fn case_ids_within(
     scope: &CaseScope,
     ids: &[CaseId],
 ) -> Result<Vec<CaseId>, StoreError> {
-    Ok(on!(
-        conn,
-        load({
-            let mut query = cases::table
-                .filter(cases::council.eq(council.as_str()))
-                .filter(cases::id.eq_any(ids))
-                .select(cases::id)
-                .into_boxed::<Db>();
-            within_scope!(query, council, scope);
-            query
-        })
-    )?)
+    load!(conn, {
+        let mut query = cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(cases::id.eq_any(ids))
+            .select(cases::id)
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope);
+        query
+    })
 }
 
 pub(crate) async fn case_id_of_reference(

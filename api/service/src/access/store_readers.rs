@@ -11,7 +11,7 @@ use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::{AnyId, CaseAccessId, CaseId};
 use permanence_store::of_cases::{CASES, by_case, distinct};
 use permanence_store::schema::{case_access, cases, minutes, people};
-use permanence_store::{Conn, Document, StoreError, among, of_cases, on, row};
+use permanence_store::{Conn, Document, StoreError, among, load, of_cases, on, row};
 
 use super::readers::{Access, Guard, Guards};
 use super::record::CaseAccess;
@@ -42,21 +42,17 @@ pub(super) async fn guarded_case_ids(
     person: &str,
 ) -> Result<(BTreeSet<CaseId>, Vec<CaseId>), StoreError> {
     let key = format!("%{}%", case_people::key_of(person));
-    let rows: Vec<(CaseId, Option<bool>)> = on!(
-        conn,
-        load({
-            let names = cases::social_worker.eq(person).or(cases::people_key.like(&key));
-            let granted = case_access::table
-                .filter(case_access::council.eq(council.as_str()))
-                .filter(case_access::person.eq(person))
-                .select((case_access::case_id, true.into_sql::<Bool>().nullable()));
-            cases::table
-                .filter(cases::council.eq(council.as_str()))
-                .filter(cases::restricted)
-                .select((cases::id, names))
-                .union_all(granted)
-        })
-    )?;
+    let names = cases::social_worker.eq(person).or(cases::people_key.like(&key));
+    let granted = case_access::table
+        .filter(case_access::council.eq(council.as_str()))
+        .filter(case_access::person.eq(person))
+        .select((case_access::case_id, true.into_sql::<Bool>().nullable()));
+    let guarded = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(cases::restricted)
+        .select((cases::id, names))
+        .union_all(granted);
+    let rows: Vec<(CaseId, Option<bool>)> = load!(conn, guarded)?;
     let naming = distinct(rows.iter().filter(|(_, names)| *names == Some(true)).map(|(id, _)| *id));
     Ok((rows.into_iter().map(|(id, _)| id).collect(), naming))
 }
