@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{Months, NaiveDate};
+use itertools::Itertools as _;
 use permanence_core::calendar::{Pattern, Period};
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
@@ -72,15 +73,11 @@ fn facts_of(panel: &Panel, days: &[&PlannedDay], from: NaiveDate, as_of: NaiveDa
     } else if panel.sits != Pattern::AsCalled {
         return Facts::default();
     }
-    dates.sort_unstable();
-    dates.dedup();
+    let dates = dates.into_iter().sorted().dedup().map(FactValue::Date).collect();
     let began_on = days.iter().map(|it| it.entered_on.min(it.planned_on)).min();
     let mut sheet = FactSheet::default();
     sheet
-        .set(
-            fact::PANEL_DATES,
-            Some(FactValue::List(dates.into_iter().map(FactValue::Date).collect())),
-        )
+        .set(fact::PANEL_DATES, Some(FactValue::List(dates)))
         .day(Context::SITTINGS_KNOWN_FROM, began_on.map(|day| day.max(from)));
     sheet.into_facts()
 }

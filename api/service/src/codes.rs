@@ -67,16 +67,12 @@ pub fn known_code(
     pointer: &str,
     code: &Code,
 ) -> Result<(), ServiceError> {
-    let known =
-        Code::new(list).ok().and_then(|list| policy.dictionary().vocabulary().list(&list).cloned());
-    match known {
-        Some(list) if !list.open && !list.codes.contains_key(code) => Err(ServiceError::invalid(
-            pointer,
-            "unknown_code",
-            "The council's code list does not contain this code.",
-        )),
-        _ => Ok(()),
+    let list = Code::new(list).ok().and_then(|list| policy.dictionary().vocabulary().list(&list));
+    if list.is_none_or(|list| list.open || list.codes.contains_key(code)) {
+        return Ok(());
     }
+    let message = "The council's code list does not contain this code.";
+    Err(ServiceError::invalid(pointer, "unknown_code", message))
 }
 
 /// The edition with this id, or the edition in force on a day.

@@ -2,7 +2,6 @@
 //!
 //! An encrypted secret is the text `sealed:` and hexadecimal digits. It can be decrypted only for the record that it belongs to.
 
-use std::fmt::Write as _;
 use std::path::Path;
 
 use permanence_store::StoreError;
@@ -49,7 +48,7 @@ impl SecretKeys {
             if line.is_empty() || line.starts_with('#') {
                 continue;
             }
-            keys.push(from_hex(line).and_then(|key| CursorKey::new(&key).ok()).ok_or_else(|| {
+            keys.push(hex::decode(line).ok().and_then(|key| CursorKey::new(&key).ok()).ok_or_else(|| {
                 bad(format!(
                     "has no key on line {number}; a key is 64 hexadecimal digits, as `openssl rand -hex 32` prints them"
                 ))
@@ -68,11 +67,7 @@ impl SecretKeys {
         let Some(key) = self.0.first() else { return Ok(secret.to_owned()) };
         let sealed = key.seal(record, secret.as_bytes().to_vec());
         let sealed = sealed.ok_or(StoreError::Corrupt("a secret cannot be encrypted"))?;
-        Ok(sealed.iter().fold(SEALED.to_owned(), |mut text, byte| {
-            // Writing to a string cannot fail.
-            let _ = write!(text, "{byte:02x}");
-            text
-        }))
+        Ok(format!("{SEALED}{}", hex::encode(sealed)))
     }
 
     /// The secret that is stored in this form.
@@ -103,12 +98,6 @@ pub(crate) fn convert_response(
 }
 
 fn open_with(keys: &[CursorKey], record: &str, stored: &str) -> Option<String> {
-    let sealed = from_hex(stored.strip_prefix(SEALED)?)?;
+    let sealed = hex::decode(stored.strip_prefix(SEALED)?).ok()?;
     String::from_utf8(keys.iter().find_map(|key| key.open(record, &sealed))?).ok()
-}
-
-fn from_hex(text: &str) -> Option<Vec<u8>> {
-    let digit = |byte: &u8| char::from(*byte).to_digit(16);
-    let byte = |pair: &[u8]| u8::try_from(digit(pair.first()?)? * 16 + digit(pair.get(1)?)?).ok();
-    text.as_bytes().chunks(2).map(byte).collect()
 }

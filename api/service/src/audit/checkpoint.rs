@@ -1,9 +1,7 @@
 //! Checkpoints: the position and hash of an event, kept outside the database. They show a chain that was cut or written again.
 
 use std::fmt;
-use std::fs::{DirBuilder, File};
 use std::io::Write as _;
-use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::Path;
 use std::str::FromStr;
 
@@ -11,7 +9,7 @@ use chrono::{DateTime, SecondsFormat, Utc};
 use permanence_core::CouncilCode;
 use permanence_store::audit::record::{AuditEvent, AuditHead};
 use permanence_store::audit::{AuditFilter, audit_head, audit_list};
-use permanence_store::{Conn, Store, StoreError};
+use permanence_store::{Conn, Store, StoreError, private};
 
 use crate::{ServiceError, Services};
 
@@ -98,7 +96,7 @@ impl Checkpoint {
 
     /// Adds it as a line to a file, which is created if it is missing.
     pub fn append_to(&self, file: &Path) -> std::io::Result<()> {
-        let mut file = File::options().append(true).create(true).mode(0o600).open(file)?;
+        let mut file = private::file().append(true).create(true).open(file)?;
         // One call, so that the lines of several servers do not mix.
         file.write_all(format!("{self}\n").as_bytes())?;
         file.sync_all()
@@ -151,7 +149,7 @@ pub async fn write_checkpoint(
     let checkpoint = Checkpoint::of(council, &head, services.now());
     tracing::info!(target: LOG_TARGET, "{checkpoint}");
     let Some(folder) = &services.checkpoints else { return Ok(()) };
-    let made = DirBuilder::new().recursive(true).mode(0o700).create(folder);
+    let made = private::create_folder(folder);
     let file = folder.join(format!("{council}.checkpoints"));
     Ok(made
         .and_then(|()| checkpoint.append_to(&file))
@@ -161,5 +159,5 @@ pub async fn write_checkpoint(
 /// Bytes in hexadecimal.
 #[must_use]
 pub fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(bytes)
 }

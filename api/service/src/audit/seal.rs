@@ -7,8 +7,6 @@ use aws_lc_rs::rand;
 use permanence_store::StoreError;
 use serde_json::Value;
 
-use super::checkpoint::hex;
-
 /// The member of an event's document with the salt and the digest.
 pub const SEAL: &str = "privilegedDigest";
 
@@ -34,7 +32,7 @@ pub(crate) fn seal(kind: &str, record: &mut Value) -> Result<(), StoreError> {
     {
         let mut salt = [0; 16];
         rand::fill(&mut salt).map_err(|_| StoreError::Corrupt("no random numbers for a salt"))?;
-        members.insert(SEAL.to_owned(), salted(&hex(&salt), &text).into());
+        members.insert(SEAL.to_owned(), salted(&hex::encode(salt), &text).into());
     }
     Ok(())
 }
@@ -46,5 +44,5 @@ pub fn is_seal_of(seal: &str, text: &Value) -> bool {
 }
 
 fn salted(salt: &str, text: &Value) -> String {
-    format!("{salt}:{}", hex(digest(&SHA256, format!("{salt}{text}").as_bytes()).as_ref()))
+    format!("{salt}:{}", hex::encode(digest(&SHA256, format!("{salt}{text}").as_bytes())))
 }

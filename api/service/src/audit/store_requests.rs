@@ -7,6 +7,7 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_store::audit::redaction::REDACTION;
 use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::of_cases::distinct;
 use permanence_store::schema::audit_events;
 use permanence_store::{Conn, Moment, StoreError, among, on};
 
@@ -51,6 +52,5 @@ pub(super) async fn cases_of_records(
         .filter(audit_events::document.is_not_null())
         .select(audit_events::case_id);
     let found: Vec<Option<CaseId>> = on!(conn, load(events))?;
-    let cases: BTreeSet<CaseId> = found.into_iter().flatten().collect();
-    Ok(cases.into_iter().collect())
+    Ok(distinct(found.into_iter().flatten()))
 }

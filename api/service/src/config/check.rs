@@ -28,12 +28,8 @@ impl Config {
         let seconds = self.imports.look_every_seconds;
         require(seconds > 0, "imports.look_every_seconds", "must be at least 1")?;
         self.webhooks.check()?;
-        if !is_published_path(self.server.published_path()) {
-            return Err(bad(
-                "server.path_prefix",
-                "must be a path such as `/permanence`: a slash and then letters, digits, `-`, `_`, `.` or `~`, without a host or a query",
-            ));
-        }
+        let cause = "must be a path such as `/permanence`: a slash and then letters, digits, `-`, `_`, `.` or `~`, without a host or a query";
+        require(is_published_path(self.server.published_path()), "server.path_prefix", cause)?;
         for origin in &self.cors.origins {
             web_origin(origin).map_err(|cause| bad("cors.origins", cause))?;
         }

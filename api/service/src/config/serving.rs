@@ -1,6 +1,6 @@
 //! What a production server needs beyond a valid configuration.
 
-use super::{Config, ConfigError, bad};
+use super::{Config, ConfigError, require};
 
 impl Config {
     /// Checks the settings for mail, and that a production server has councils, and an identity provider for its callers.
@@ -13,18 +13,10 @@ impl Config {
         if self.is_development() {
             return Ok(());
         }
-        if self.plugins.libraries.is_empty() && self.plugins.list.as_os_str().is_empty() {
-            return Err(bad(
-                "plugins.libraries",
-                "no council's plugin is configured, so there is nothing to serve; see docs/deployment.md",
-            ));
-        }
-        if self.auth.issuers.is_empty() {
-            return Err(bad(
-                "auth.issuers",
-                "no identity provider is configured, so no caller could be authenticated; see docs/identity-providers.md",
-            ));
-        }
-        Ok(())
+        let has_list = !self.plugins.list.as_os_str().is_empty();
+        let cause = "no council's plugin is configured, so there is nothing to serve; see docs/deployment.md";
+        require(has_list || !self.plugins.libraries.is_empty(), "plugins.libraries", cause)?;
+        let cause = "no identity provider is configured, so no caller could be authenticated; see docs/identity-providers.md";
+        require(!self.auth.issuers.is_empty(), "auth.issuers", cause)
     }
 }

@@ -57,10 +57,8 @@ pub(super) async fn rulebook_activate_in_txn(
             rulebooks::document.eq(council.document()),
             activation,
         );
-        on!(
-            tx,
-            execute(diesel::insert_into(rulebooks::table).values(row).on_conflict_do_nothing())
-        )?
+        let insert = diesel::insert_into(rulebooks::table).values(row).on_conflict_do_nothing();
+        on!(tx, execute(insert))?
     };
     Ok((count == 1).then_some((id, before + 1)))
 }
