@@ -1,5 +1,6 @@
 //! Validates values against a JSON Schema and reports all violations.
 
+use itertools::Itertools as _;
 use jsonschema::error::{TypeKind, ValidationErrorKind as Kind};
 use jsonschema::{JsonType, PatternOptions, ValidationError, Validator};
 use serde_json::Value;
@@ -155,10 +156,7 @@ fn formatted(format: &str) -> String {
 fn types(kind: &TypeKind) -> String {
     match kind {
         TypeKind::Single(kind) => named(*kind).to_owned(),
-        TypeKind::Multiple(kinds) => {
-            let names: Vec<&str> = kinds.iter().map(named).collect();
-            names.join(" or ")
-        }
+        TypeKind::Multiple(kinds) => kinds.iter().map(named).join(" or "),
     }
 }
 

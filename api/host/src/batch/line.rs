@@ -61,7 +61,9 @@ pub struct Checkpoints<'a> {
 type Line = Result<(Child, Asked), Problem>;
 
 /// Reason why a line has no result. It never contains submitted values.
+#[derive(Serialize)]
 struct Problem {
+    #[serde(skip)]
     id: Option<String>,
     code: &'static str,
     detail: String,
@@ -76,8 +78,7 @@ impl Problem {
 
 /// Evaluates a batch, grouped by council.
 pub(super) fn judge(councils: &Councils, settings: &Settings, batch: Batch, text: Vec<u8>) -> Done {
-    let read: Vec<Line> =
-        batch.lines.iter().map(|(_, line)| read(councils, settings, line)).collect();
+    let read: Vec<Line> = batch.iter().map(|(_, line)| read(councils, settings, line)).collect();
     let mut answers: Vec<Option<Result<[Answer; 2], EvaluateError>>> =
         read.iter().map(|_| None).collect();
     for council in councils.iter() {
@@ -94,8 +95,7 @@ pub(super) fn judge(councils: &Councils, settings: &Settings, batch: Batch, text
         }
     }
     let mut done = Done { text, totals: Totals::default() };
-    for ((number, _), (line, answer)) in batch.lines.into_iter().zip(read.into_iter().zip(answers))
-    {
+    for ((number, _), (line, answer)) in batch.into_iter().zip(read.into_iter().zip(answers)) {
         match (line, answer) {
             (Ok((child, _)), Some(Ok([exceptions, checkpoints]))) => {
                 done.answer(settings, &child, &exceptions, &checkpoints);
@@ -219,15 +219,7 @@ impl Done {
 
     fn refuse(&mut self, line: u64, problem: Problem) {
         self.totals.refused += 1;
-        self.line(&json!({
-            "id": problem.id,
-            "line": line,
-            "problem": {
-                "code": problem.code,
-                "detail": problem.detail,
-                "errors": problem.errors,
-            },
-        }));
+        self.line(&json!({ "id": problem.id, "line": line, "problem": problem }));
     }
 
     fn line(&mut self, line: &impl Serialize) {

@@ -41,9 +41,7 @@ pub struct Totals {
 }
 
 /// Lines read from the input, each with its number.
-struct Batch {
-    lines: Vec<(u64, String)>,
-}
+type Batch = Vec<(u64, String)>;
 
 struct Done {
     text: Vec<u8>,
@@ -107,21 +105,21 @@ pub fn judge(
 
 fn send_all(input: &mut impl BufRead, inputs: &[SyncSender<Batch>]) -> std::io::Result<()> {
     let mut number = 0;
-    for worker in (0..inputs.len()).cycle() {
-        let mut batch = Batch { lines: Vec::with_capacity(MAX_BATCH_LINES) };
-        while batch.lines.len() < MAX_BATCH_LINES {
+    for worker in inputs.iter().cycle() {
+        let mut batch = Batch::with_capacity(MAX_BATCH_LINES);
+        while batch.len() < MAX_BATCH_LINES {
             let Some(line) = next_line(input)? else {
                 break;
             };
             number += 1;
             if !line.trim_start_matches('\u{feff}').trim().is_empty() {
-                batch.lines.push((number, line));
+                batch.push((number, line));
             }
         }
-        let last = batch.lines.len() < MAX_BATCH_LINES;
-        let sent = inputs.get(worker).map(|sender| sender.send(batch));
+        let last = batch.len() < MAX_BATCH_LINES;
+        let sent = worker.send(batch);
         // The channel is closed if the writer has failed; the writer returns the error.
-        if last || !matches!(sent, Some(Ok(()))) {
+        if last || sent.is_err() {
             break;
         }
     }

@@ -7,6 +7,7 @@ use std::os::fd::OwnedFd;
 use std::time::{Duration, Instant};
 
 use chrono::{Days, NaiveDate};
+use itertools::Itertools as _;
 use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply};
 use permanence_core::rulebook::{CouncilPolicy, Mistake, Policy, Rule, mistakes};
 use permanence_core::{Capability, ClauseId, Code};
@@ -25,7 +26,8 @@ const MAX_BATCH_DURATION: Duration = Duration::from_secs(2);
 const MAX_WARNINGS: usize = 200;
 
 /// A requirement of the plugin interface that a child process can verify.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum, strum::IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 #[value(rename_all = "snake_case")]
 pub enum Check {
     /// It loads, starts and provides a consistent rulebook.
@@ -83,21 +85,7 @@ impl Check {
 
     /// Its stable name in reports and on the command line of the child process.
     pub fn name(self) -> &'static str {
-        match self {
-            Self::Loads => "loads",
-            Self::SameRulebook => "same_rulebook",
-            Self::UnknownOperation => "unknown_operation",
-            Self::BrokenQuestion => "broken_question",
-            Self::FullSink => "full_sink",
-            Self::CodedRules => "coded_rules",
-            Self::UnknownMember => "unknown_member",
-            Self::ManyThreads => "many_threads",
-            Self::BatchAsSingles => "batch_as_singles",
-            Self::FullBatch => "full_batch",
-            Self::Elsewhere => "elsewhere",
-            Self::Rulebook => "rulebook",
-            Self::Warnings => "warnings",
-        }
+        self.into()
     }
 
     /// The requirement that the check verifies.
@@ -367,8 +355,7 @@ fn expect_status(instance: &Instance, operation: u32, request: &[u8], allowed: &
     match instance.call_into(operation, request, permanence_plugin_abi::BODY_LIMIT) {
         (given, _) if allowed.contains(&given) => Ok(None),
         (given, _) => {
-            let allowed: Vec<String> = allowed.iter().map(i32::to_string).collect();
-            let allowed = allowed.join(" or ");
+            let allowed = allowed.iter().join(" or ");
             Err(misbehaves(format!("it returned status {given} instead of {allowed}")))
         }
     }

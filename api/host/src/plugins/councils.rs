@@ -1,7 +1,6 @@
 //! The councils on this server.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::sync::Arc;
 
 use permanence_core::CouncilCode;
@@ -69,22 +68,11 @@ impl Councils {
         );
         for council in self.iter() {
             let (code, health) = (council.code(), council.health());
-            // Writing to a string cannot fail.
-            let _ = writeln!(
-                serving,
-                "permanence_plugin_serving{{council=\"{code}\"}} {}",
-                u8::from(health.serving)
-            );
-            let _ = writeln!(
-                lost,
-                "permanence_plugin_lost_threads{{council=\"{code}\"}} {}",
-                health.lost_threads
-            );
-            let digest = council.plugin().digest;
-            let _ = writeln!(
-                rules,
-                "permanence_rulebook_info{{council=\"{code}\",sha256=\"{digest}\"}} 1"
-            );
+            let (label, digest) = (format!("council=\"{code}\""), council.plugin().digest);
+            serving +=
+                &format!("permanence_plugin_serving{{{label}}} {}\n", u8::from(health.serving));
+            lost += &format!("permanence_plugin_lost_threads{{{label}}} {}\n", health.lost_threads);
+            rules += &format!("permanence_rulebook_info{{{label},sha256=\"{digest}\"}} 1\n");
         }
         serving + &lost + &rules
     }

@@ -87,6 +87,6 @@ impl From<PoolError> for CallFault {
 }
 
 #[derive(serde::Deserialize)]
-struct ErrorBody {
-    message: String,
+pub(super) struct ErrorBody {
+    pub message: String,
 }

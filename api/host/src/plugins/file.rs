@@ -201,7 +201,7 @@ fn cannot_open(what: &str, errno: rustix::io::Errno) -> LoadProblem {
     }
 }
 
-fn refused(message: impl Into<String>) -> LoadProblem {
+pub(super) fn refused(message: impl Into<String>) -> LoadProblem {
     LoadProblem::new(LoadCode::FileRefused, message)
 }
 

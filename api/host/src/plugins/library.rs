@@ -18,6 +18,8 @@ use permanence_plugin_abi::{
     FLAG_SERIAL, HostV1, MAGIC_V1, PluginV1, status,
 };
 
+use super::failure::ErrorBody;
+use super::file::refused;
 use super::host::{ReplyBuffer, ReplyFault, describe};
 use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
@@ -69,8 +71,7 @@ impl Library {
         name: &str,
     ) -> Result<&'static Self, LoadProblem> {
         let loadable = platform.loadable(descriptor).map_err(|error| {
-            let message = format!("it cannot be copied to a temporary folder: {error}");
-            LoadProblem::new(LoadCode::FileRefused, message)
+            refused(format!("it cannot be copied to a temporary folder: {error}"))
         })?;
         let flags = RTLD_NOW | RTLD_LOCAL | loadable.flags;
         // SAFETY: this runs the constructors of the library. They are trusted as far as any native library can be:
@@ -116,7 +117,7 @@ impl Library {
             return Ok(Instance { library: self, handle: Handle(handle) });
         }
         let reason = reason.into_bytes().unwrap_or_default();
-        let said = serde_json::from_slice::<CreateReason>(&reason).map(|reason| reason.message);
+        let said = serde_json::from_slice::<ErrorBody>(&reason).map(|reason| reason.message);
         let panicked =
             if status == status::PANIC { "panicked while starting" } else { "refused to start" };
         Err(LoadProblem::new(
@@ -215,11 +216,6 @@ impl Drop for Instance {
         // SAFETY: the handle was created by the same library, is destroyed only here and is not used anywhere else.
         unsafe { (self.library.destroy)(self.handle.0) }
     }
-}
-
-#[derive(serde::Deserialize)]
-struct CreateReason {
-    message: String,
 }
 
 fn bad_descriptor(message: impl Into<String>) -> LoadProblem {

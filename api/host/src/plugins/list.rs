@@ -8,6 +8,7 @@ use std::fs::File;
 use std::io::{Read as _, Seek as _};
 use std::path::{Path, PathBuf};
 
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use serde::Deserialize;
 
@@ -54,11 +55,10 @@ pub(super) fn read(
     })?;
     let known: BTreeSet<&CouncilCode> = listed.iter().map(|library| &library.council).collect();
     if let Some(unknown) = wanted.iter().find(|code| !known.contains(code)) {
-        let known: Vec<&str> = known.iter().map(|code| code.as_str()).collect();
         return Err(PluginsConfigError::NotListed {
             council: unknown.clone(),
             list: list.to_owned(),
-            known: known.join(", "),
+            known: known.iter().join(", "),
         });
     }
     let folder = list.parent().unwrap_or(Path::new(""));

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::rulebook::CouncilPolicy;
 use permanence_plugin_abi::operation;
@@ -22,7 +23,7 @@ use super::platform::Platform;
 use super::pool::PoolLimits;
 use super::probe::Probe;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
-use super::rulebook::{self, Compile, FileKind};
+use super::rulebook::{self, Compile, FileKind, bad};
 use super::source::{Candidate, Source, name_of};
 
 const LOG_TARGET: &str = "permanence_api::plugins::load";
@@ -131,8 +132,8 @@ fn load_beside(
         councils.insert(code, (file, Arc::new(council)));
     }
     for library in &refused {
-        let problems: Vec<String> = library.problems.iter().map(ToString::to_string).collect();
-        tracing::error!(target: LOG_TARGET, file = library.file, problems = problems.join("; "), "plugin rejected");
+        let problems = library.problems.iter().join("; ");
+        tracing::error!(target: LOG_TARGET, file = library.file, problems, "plugin rejected");
     }
     if matches!(settings.source, Source::Pinned(_)) && !refused.is_empty() {
         return Err(LoadError { refused });
@@ -252,8 +253,7 @@ pub(super) fn inspect(library: &'static Library) -> Result<Inspected, Vec<LoadPr
     Ok(Inspected { library, instance, manifest, policy, document })
 }
 
-fn read_rulebook(instance: &Instance) -> Result<String, Vec<LoadProblem>> {
-    let bad = |message: String| vec![LoadProblem::new(LoadCode::BadRulebook, message)];
+fn read_rulebook(instance: &Instance) -> Result<String, LoadProblem> {
     let bytes = instance.call(operation::RULEBOOK, &[]).map_err(|failure| {
         bad(match failure {
             CallFailure::Status(permanence_plugin_abi::status::PANIC, _) => {

@@ -5,12 +5,13 @@ use std::io::{Read as _, Seek as _};
 use std::os::fd::OwnedFd;
 use std::path::Path;
 
+use itertools::Itertools as _;
 use permanence_core::rulebook::{CouncilPolicy, Policy, PolicyDocument};
 use permanence_plugin_abi::BODY_LIMIT;
 
 use super::council::{Council, PluginIdentity};
 use super::digest::Digest;
-use super::file::{self, CheckedFile, Trust};
+use super::file::{self, CheckedFile, Trust, refused};
 use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 use super::schemas;
@@ -108,10 +109,8 @@ pub(super) fn policy_without_code(json: &str) -> Result<CouncilPolicy, Vec<LoadP
     }
     let policy = policy_of(json)?;
     let rules = policy.editions().iter().flat_map(|edition| &edition.rulebook.rules);
-    let mut coded: Vec<&str> =
-        rules.filter_map(|rule| rule.rule.coded()).map(|coded| coded.name.as_str()).collect();
-    coded.sort_unstable();
-    coded.dedup();
+    let names = rules.filter_map(|rule| rule.rule.coded()).map(|coded| coded.name.as_str());
+    let coded: Vec<&str> = names.sorted().dedup().collect();
     if coded.is_empty() {
         return Ok(policy);
     }
@@ -209,12 +208,8 @@ fn contradictions(found: impl Iterator<Item = impl std::fmt::Display>) -> Vec<Lo
     texts.map(|text| LoadProblem::new(LoadCode::RulebookContradiction, text)).collect()
 }
 
-fn bad(message: impl Into<String>) -> LoadProblem {
+pub(super) fn bad(message: impl Into<String>) -> LoadProblem {
     LoadProblem::new(LoadCode::BadRulebook, message)
-}
-
-fn refused(message: impl Into<String>) -> LoadProblem {
-    LoadProblem::new(LoadCode::FileRefused, message)
 }
 
 #[cfg(test)]
