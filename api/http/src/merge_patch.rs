@@ -1,7 +1,5 @@
 //! Merge patches (RFC 7396): an absent member keeps its value, and null clears it. The response names each null that does not.
 
-use std::ops::Deref;
-
 use actix_web::dev::Payload;
 use actix_web::http::header::{HeaderName, HeaderValue, USER_AGENT};
 use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
@@ -21,38 +19,6 @@ use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
 
 pub const MERGE_PATCH_JSON: &str = "application/merge-patch+json";
-
-/// A merge patch that is read as it is. A record whose members can be cleared needs [`Changes`].
-#[derive(Debug, Clone)]
-pub struct MergePatch<T>(pub T);
-
-impl<T> Deref for MergePatch<T> {
-    type Target = T;
-
-    fn deref(&self) -> &T {
-        &self.0
-    }
-}
-
-impl<T: DeserializeOwned + Validate + ToSchema> FromRequest for MergePatch<T> {
-    type Error = Problem;
-    type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
-
-    fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
-        let (request, payload) = (request.clone(), payload.take());
-        Box::pin(async move {
-            let body = bytes(&request, payload, &[JSON, MERGE_PATCH_JSON]).await?;
-            parse(&BodySchema::of(&request), &body).map(Self)
-        })
-    }
-}
-
-impl<T: ToSchema> Takes for MergePatch<T> {
-    fn describe(sketch: &mut Sketch) {
-        // `application/json` is accepted too, but not described: some generators fail if a body has two types.
-        sketch.body::<T>(MERGE_PATCH_JSON);
-    }
-}
 
 /// The body of a merge patch, with a member `clear`.
 pub trait Clearable: DeserializeOwned + Validate + ToSchema {
@@ -139,6 +105,7 @@ impl<T: Clearable> FromRequest for Changes<T> {
 
 impl<T: ToSchema> Takes for Changes<T> {
     fn describe(sketch: &mut Sketch) {
-        MergePatch::<T>::describe(sketch);
+        // `application/json` is accepted too, but not described: some generators fail if a body has two types.
+        sketch.body::<T>(MERGE_PATCH_JSON);
     }
 }
