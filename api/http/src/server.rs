@@ -4,14 +4,13 @@ use std::net::TcpListener;
 use std::time::Duration;
 
 use actix_cors::Cors;
-use actix_web::body::BoxBody;
-use actix_web::dev::{Server, ServiceFactory, ServiceRequest, ServiceResponse};
+use actix_web::dev::Server;
 use actix_web::middleware::{Condition, from_fn};
 use actix_web::web::Data;
 use actix_web::{App, HttpResponse, HttpServer, web};
 use permanence_service::Services;
 
-use crate::app::{AppState, LatestState, State};
+use crate::app::{AppState, LatestState};
 use crate::description::Description;
 use crate::metrics::Metrics;
 use crate::router::{Router, dispatch};
@@ -19,83 +18,47 @@ use crate::{
     BodyLimit, Configure, FormLimit, RequestId, Routes, UploadLimit, UploadRoom, docs, middleware,
 };
 
-/// Data shared by all server threads.
-#[derive(Clone)]
-struct Shared {
-    state: State,
-    latest: Data<LatestState>,
-    metrics: Data<Metrics>,
-    router: Data<Router>,
-    description: Data<Description>,
-    uploads: UploadRoom,
-}
-
 /// Builds a server with these routes, ready to be awaited. It stops on SIGTERM and lets open requests finish.
 pub fn build_server_with(
     state: AppState,
     listener: TcpListener,
     routes: Configure,
 ) -> std::io::Result<Server> {
-    let shared = Shared::new(state, routes)?;
-    let settings = shared.state.config.server.clone();
+    let router = Data::new(Router::new(Routes::of(routes)).map_err(std::io::Error::other)?);
+    let state = Data::new(state);
+    let settings = state.config.server.clone();
+    let description =
+        Data::new(Description::new(routes, settings.published_path(), state.examples.clone()));
+    let uploads = UploadRoom::of(UploadLimit(settings.upload_limit));
+    let latest = Data::new(LatestState::new(state.clone()));
+    let metrics = Data::new(Metrics::default());
     if settings.metrics_port != 0 {
-        serve_metrics(
-            shared.metrics.clone(),
-            shared.state.services.clone(),
-            (settings.host, settings.metrics_port),
-        )?;
+        let address = (settings.host, settings.metrics_port);
+        serve_metrics(metrics.clone(), state.services.clone(), address)?;
     }
-    let server = HttpServer::new(move || shared.application())
+    // Each server thread builds its own application from these shared data.
+    let application = move || {
+        let config = &state.config;
+        let origins = config.cors.allowed_origins();
+        App::new()
+            .app_data(latest.clone())
+            .app_data(metrics.clone())
+            .app_data(router.clone())
+            .app_data(description.clone())
+            .app_data(BodyLimit(config.server.body_limit))
+            .app_data(UploadLimit(config.server.upload_limit))
+            .app_data(uploads.clone())
+            .app_data(FormLimit(config.server.form_limit))
+            .configure(|services| docs::configure(services, config.server.published_path()))
+            .default_service(web::to(dispatch))
+            .wrap(Condition::new(!origins.is_empty(), cors(&origins)))
+            .wrap(from_fn(middleware::edge))
+    };
+    let server = HttpServer::new(application)
         .workers(settings.workers)
         .keep_alive(Duration::from_secs(settings.keep_alive_seconds))
         .shutdown_timeout(settings.shutdown_seconds);
     Ok(server.listen(listener)?.run())
-}
-
-impl Shared {
-    fn new(state: AppState, routes: Configure) -> std::io::Result<Self> {
-        let router = Router::new(Routes::of(routes)).map_err(std::io::Error::other)?;
-        let server = &state.config.server;
-        let description = Description::new(routes, server.published_path(), state.examples.clone());
-        let uploads = UploadRoom::of(UploadLimit(server.upload_limit));
-        let state = Data::new(state);
-        Ok(Self {
-            uploads,
-            latest: Data::new(LatestState::new(state.clone())),
-            state,
-            metrics: Data::new(Metrics::default()),
-            router: Data::new(router),
-            description: Data::new(description),
-        })
-    }
-
-    fn application(
-        &self,
-    ) -> App<
-        impl ServiceFactory<
-            ServiceRequest,
-            Config = (),
-            Response = ServiceResponse<BoxBody>,
-            Error = actix_web::Error,
-            InitError = (),
-        > + use<>,
-    > {
-        let config = &self.state.config;
-        let app = App::new()
-            .app_data(self.latest.clone())
-            .app_data(self.metrics.clone())
-            .app_data(self.router.clone())
-            .app_data(self.description.clone())
-            .app_data(BodyLimit(config.server.body_limit))
-            .app_data(UploadLimit(config.server.upload_limit))
-            .app_data(self.uploads.clone())
-            .app_data(FormLimit(config.server.form_limit));
-        let origins = config.cors.allowed_origins();
-        app.configure(|services| docs::configure(services, config.server.published_path()))
-            .default_service(web::to(dispatch))
-            .wrap(Condition::new(!origins.is_empty(), cors(&origins)))
-            .wrap(from_fn(middleware::edge))
-    }
 }
 
 fn cors(origins: &[String]) -> Cors {
