@@ -6,6 +6,7 @@ use std::sync::Arc;
 use actix_web::web::Bytes;
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use futures_util::future::LocalBoxFuture;
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_service::Caller;
 use permanence_service::audit::access::{Named, record_disclosure, record_refusal};
@@ -34,8 +35,7 @@ pub(super) struct SentBody(pub(super) Bytes);
 impl SentBody {
     /// Only the ids in a body that is too large to keep.
     pub(super) fn ids_of(body: &[u8]) -> Self {
-        let ids = ids_in(std::str::from_utf8(body).unwrap_or_default()).take(MAX_IDS);
-        let ids: Vec<String> = ids.map(|id| id.as_uuid().to_string()).collect();
+        let mut ids = ids_in(std::str::from_utf8(body).unwrap_or_default()).take(MAX_IDS);
         Self(Bytes::from(ids.join(" ")))
     }
 }

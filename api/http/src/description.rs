@@ -64,8 +64,7 @@ impl Description {
 
     /// The groups and guides of the page `/docs/`.
     pub(super) fn reference(&self) -> Value {
-        let mut routes = Routes::default();
-        routes.configure(self.routes);
+        let routes = Routes::configured(self.routes);
         routes.reference.json(&routes.endpoints)
     }
 

@@ -47,7 +47,7 @@ where
 /// A list of operations, in the order of the API description.
 #[derive(Debug, Default)]
 pub struct Routes {
-    additions: Vec<fn(&mut Value)>,
+    pub(crate) additions: Vec<fn(&mut Value)>,
     pub(crate) endpoints: Vec<Endpoint>,
     pub(crate) reference: Reference,
 }
@@ -56,17 +56,13 @@ pub type Configure = fn(&mut Routes);
 
 impl Routes {
     pub fn of(configure: Configure) -> Vec<Endpoint> {
-        let mut routes = Self::default();
-        configure(&mut routes);
-        routes.endpoints
+        Self::configured(configure).endpoints
     }
 
-    /// Applies what these routes add with [`Self::describe`].
-    pub(crate) fn complete(configure: Configure, mut document: Value) -> Value {
+    pub(crate) fn configured(configure: Configure) -> Self {
         let mut routes = Self::default();
         configure(&mut routes);
-        routes.additions.iter().for_each(|add| add(&mut document));
-        document
+        routes
     }
 
     /// Adds to the finished API description what no operation declares.

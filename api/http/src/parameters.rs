@@ -104,7 +104,8 @@ impl<T: IntoParams + ToSchema> Takes for Path<T> {
 }
 
 /// Reason why a parameter is invalid. It never contains the parameter's value.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
+#[error("{message}")]
 struct Fault {
     name: Option<String>,
     code: &'static str,
@@ -121,14 +122,6 @@ impl Fault {
         vec![FieldError::at(place, pointer, self.code, self.message)]
     }
 }
-
-impl fmt::Display for Fault {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.message)
-    }
-}
-
-impl std::error::Error for Fault {}
 
 impl de::Error for Fault {
     fn custom<M: fmt::Display>(_: M) -> Self {
@@ -252,10 +245,8 @@ impl Values {
     fn number<N: std::str::FromStr>(self) -> Result<N, Fault> {
         let text = self.one()?;
         // Accept only plain digits: whether "+5" and " 5" are numbers differs between parsers.
-        if text.starts_with('+') {
-            return Err(Fault::new("wrong_type", "Expected a number."));
-        }
-        text.parse().map_err(|_| Fault::new("wrong_type", "Expected a number."))
+        let number = text.parse().ok().filter(|_| !text.starts_with('+'));
+        number.ok_or_else(|| Fault::new("wrong_type", "Expected a number."))
     }
 }
 

@@ -159,7 +159,8 @@ impl FieldError {
 }
 
 /// A problem to return. Middleware adds the request id.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, thiserror::Error)]
+#[error("{}: {detail}", .code.as_str())]
 pub struct Problem {
     pub code: ProblemCode,
     pub detail: String,
@@ -320,14 +321,6 @@ impl Problem {
         response.body(serde_json::to_vec(&self.body(request_id)).unwrap_or_default())
     }
 }
-
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.code.as_str(), self.detail)
-    }
-}
-
-impl std::error::Error for Problem {}
 
 impl ResponseError for Problem {
     fn status_code(&self) -> StatusCode {

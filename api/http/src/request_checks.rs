@@ -46,7 +46,7 @@ pub fn preferred<'a>(request: &HttpRequest, media_types: &[&'a str]) -> Option<&
 /// The weight that the `Accept` header gives a media type, and how exactly it names it.
 fn weight(request: &HttpRequest, media_type: &str) -> (f32, u8) {
     let (kind, _) = media_type.split_once('/').unwrap_or((media_type, ""));
-    let mut best: Option<(u8, f32)> = None;
+    let mut best: (f32, u8) = (0.0, 0);
     let mut asked = false;
     let headers = request.headers().get_all(ACCEPT).filter_map(|value| value.to_str().ok());
     for range in headers.flat_map(|text| text.split(',')) {
@@ -70,15 +70,11 @@ fn weight(request: &HttpRequest, media_type: &str) -> (f32, u8) {
             .filter_map(|part| part.strip_prefix("q="))
             .find_map(|weight| weight.parse::<f32>().ok())
             .unwrap_or(1.0);
-        if best.is_none_or(|(known, _)| exactness > known) {
-            best = Some((exactness, weight));
+        if exactness > best.1 {
+            best = (weight, exactness);
         }
     }
-    match best {
-        _ if !asked => (1.0, 0),
-        Some((exactness, weight)) => (weight, exactness),
-        None => (0.0, 0),
-    }
+    if asked { best } else { (1.0, 0) }
 }
 
 #[cfg(test)]

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use actix_web::web::{Data, Payload};
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
+use itertools::Itertools as _;
 use matchit::InsertError;
 use permanence_service::audit::changed::noting_changes;
 
@@ -84,13 +85,9 @@ impl Router {
 
 impl Resource {
     fn methods(&self) -> Vec<String> {
-        let mut methods: Vec<_> =
-            self.endpoints.iter().map(|(it, _)| it.method.to_string()).collect();
-        if methods.iter().any(|method| method == "GET") {
-            methods.push("HEAD".to_owned());
-        }
-        methods.sort();
-        methods
+        let own = self.endpoints.iter().map(|(it, _)| it.method.as_str());
+        let head = own.clone().any(|method| method == "GET").then_some("HEAD");
+        own.chain(head).map(str::to_owned).sorted().collect()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use permanence_pages::{Cell, csv};
 use serde_json::{Map, Value, json};
 use utoipa::ToSchema;
@@ -57,9 +58,7 @@ impl Columns {
 
     /// Their names, in order.
     pub(super) fn names(&self) -> Vec<&str> {
-        let mut seen = BTreeSet::new();
-        let all = self.names.iter().chain(&self.absent).map(String::as_str);
-        all.filter(|name| seen.insert(*name)).collect()
+        self.names.iter().chain(&self.absent).map(String::as_str).unique().collect()
     }
 
     /// The names of those that hold an open object.
@@ -114,7 +113,7 @@ fn parts<'a>(schema: &'a Value, schemas: &'a Map<String, Value>) -> Vec<&'a Valu
     inner.flat_map(|inner| parts(inner, schemas)).chain([schema]).collect()
 }
 
-fn has_type(schema: &Value, name: &str) -> bool {
+pub(crate) fn has_type(schema: &Value, name: &str) -> bool {
     match schema.get("type") {
         Some(Value::Array(names)) => names.iter().any(|known| known == name),
         known => known.is_some_and(|known| known == name),
@@ -128,8 +127,7 @@ fn cell(value: &Value) -> Cell {
         Value::Bool(_) | Value::Number(_) => Cell::Value(value.to_string()),
         Value::Array(values) if values.is_empty() => Cell::Empty,
         Value::Array(values) if values.iter().all(Value::is_string) => {
-            let texts: Vec<&str> = values.iter().filter_map(Value::as_str).collect();
-            Cell::Text(texts.join("; "))
+            Cell::Text(values.iter().filter_map(Value::as_str).join("; "))
         }
         Value::Object(members) if members.is_empty() => Cell::Empty,
         Value::Array(_) | Value::Object(_) => Cell::Text(value.to_string()),

@@ -8,9 +8,7 @@ use crate::problem::{FieldError, Problem};
 use crate::{Patch, Reply};
 
 pub fn code(pointer: &str, text: &str) -> Reply<Code> {
-    Code::new(text).map_err(|fault| {
-        Problem::invalid(vec![FieldError::body(pointer, "invalid_value", fault.expected)])
-    })
+    Code::new(text).map_err(|fault| invalid(pointer, "invalid_value", fault.expected))
 }
 
 pub fn optional_code(pointer: &str, text: Option<&String>) -> Reply<Option<Code>> {
@@ -30,7 +28,7 @@ pub fn time(pointer: &str, text: Option<&String>) -> Reply<Option<NaiveTime>> {
     let read = |text: &String| {
         NaiveTime::parse_from_str(text, "%H:%M").map_err(|_| {
             let message = "The value must be a time of day in the format HH:MM, for example 13:30.";
-            Problem::invalid(vec![FieldError::body(pointer, "invalid_value", message)])
+            invalid(pointer, "invalid_value", message)
         })
     };
     text.map(read).transpose()
@@ -57,12 +55,7 @@ pub fn kept<T>(pointer: &str, patch: Patch<T>) -> Reply<Option<T>> {
         Patch::Absent => Ok(None),
         Patch::Value(value) => Ok(Some(value)),
         Patch::Null => {
-            let fault = FieldError::body(
-                pointer,
-                "required",
-                "This member is required and cannot be set to null.",
-            );
-            Err(Problem::invalid(vec![fault]))
+            Err(invalid(pointer, "required", "This member is required and cannot be set to null."))
         }
     }
 }
@@ -75,4 +68,8 @@ pub struct Reason {
     #[rule(len(1, 2000))]
     #[schema(example = "The carers asked for more time.")]
     pub reason: String,
+}
+
+fn invalid(pointer: &str, code: &str, message: &str) -> Problem {
+    Problem::invalid(vec![FieldError::body(pointer, code, message)])
 }

@@ -19,7 +19,7 @@ use super::Role;
 /// An Ed25519 key that exists only on this machine.
 pub struct DevelopmentKey {
     signing: EncodingKey,
-    verifying: DecodingKey,
+    pub(super) verifying: DecodingKey,
 }
 
 /// Content of a token.
@@ -84,10 +84,6 @@ impl DevelopmentKey {
         });
         jsonwebtoken::encode(&Header::new(Algorithm::EdDSA), &claims, &self.signing)
             .map_err(|cause| cause.to_string())
-    }
-
-    pub(super) fn verifying(&self) -> DecodingKey {
-        self.verifying.clone()
     }
 }
 

@@ -11,10 +11,9 @@ use actix_web::http::header::AUTHORIZATION;
 use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
-use serde_json::Value;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{ParameterBuilder, ParameterIn};
-use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
+use utoipa::openapi::schema::Schema;
 
 use permanence_host::plugins::Councils;
 use permanence_service::access::Limits;
@@ -25,7 +24,7 @@ use permanence_store::audit::record::Actor;
 
 use super::{Principal, Reach, Right, Rights, Role};
 use crate::app::State;
-use crate::openapi::{Sketch, Takes};
+use crate::openapi::{Sketch, Takes, text_schema};
 use crate::problem::{Problem, ProblemCode};
 use crate::{Matched, RequestId};
 
@@ -296,12 +295,7 @@ fn bearer(value: &str) -> Option<&str> {
 impl<S: Scope> Takes for Authz<S> {
     fn describe(sketch: &mut Sketch) {
         sketch.permission(S::RIGHT.as_str(), S::RIGHT.about());
-        let schema = ObjectBuilder::new()
-            .schema_type(SchemaType::Type(Type::String))
-            .min_length(Some(1))
-            .max_length(Some(80))
-            .examples([Value::from("anytown")])
-            .build();
+        let schema = text_schema(80, "anytown").min_length(Some(1)).build();
         let parameter = ParameterBuilder::new()
             .name("council")
             .parameter_in(ParameterIn::Path)

@@ -6,14 +6,12 @@ use std::time::Duration;
 use jsonwebtoken::{Algorithm, DecodingKey};
 use permanence_service::config;
 use permanence_service::config::{DEVELOPMENT_ISSUER, SigningAlgorithm};
-use serde_json::Value;
 
+use super::DevelopmentKey;
 use super::claims::Claims;
 use super::jwks::Jwks;
 use super::key_source::KeySource;
-use super::refusal::Refusal;
 use super::token_cache::TokenCache;
-use super::{DevelopmentKey, Principal};
 use crate::problem::Problem;
 
 pub(super) struct Issuer {
@@ -21,7 +19,7 @@ pub(super) struct Issuer {
     pub(super) audience: String,
     pub(super) algorithms: Vec<Algorithm>,
     keys: Keys,
-    claims: Claims,
+    pub(super) claims: Claims,
 }
 
 enum Keys {
@@ -35,7 +33,7 @@ impl Issuer {
             name: DEVELOPMENT_ISSUER.to_owned(),
             audience: audience.to_owned(),
             algorithms: vec![Algorithm::EdDSA],
-            keys: Keys::Own(key.verifying()),
+            keys: Keys::Own(key.verifying.clone()),
             claims: Claims::development(),
         }
     }
@@ -67,11 +65,6 @@ impl Issuer {
             Keys::Own(key) => Ok(Some(key.clone())),
             Keys::Fetched(keys) => keys.find(id, algorithm).await,
         }
-    }
-
-    /// Converts verified claims to a caller.
-    pub(super) fn principal(&self, claims: &Value) -> Result<Principal, Refusal> {
-        self.claims.principal(&self.name, claims)
     }
 }
 

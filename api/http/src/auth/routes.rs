@@ -35,7 +35,7 @@ pub struct HeldPermission {
 }
 
 /// The caller.
-#[dto]
+#[dto(from(who: &Principal))]
 #[schema(as = CallerProfile)]
 pub struct Me {
     /// Id of the caller at the identity provider; records name the caller by it.
@@ -49,6 +49,7 @@ pub struct Me {
     /// Roles.
     #[rule(items(1, 50))]
     #[schema(example = json!(["social_worker"]))]
+    #[value(who.roles.iter().map(|role| role.as_str().to_owned()).collect())]
     pub roles: Vec<String>,
     /// Teams, by the council's own names.
     #[rule(items(0, 500))]
@@ -56,6 +57,7 @@ pub struct Me {
     pub teams: Vec<String>,
     /// Permissions that follow from the roles.
     #[rule(items(1, 100))]
+    #[value(Right::ALL.iter().filter_map(|right| held(who, *right)).collect())]
     pub permissions: Vec<HeldPermission>,
 }
 
@@ -68,21 +70,9 @@ async fn get_me(who: Permitted<scope::PolicyRead>) -> Reply<Json<Me>> {
     Ok(Json(Me::from(&*who)))
 }
 
-impl From<&Principal> for Me {
-    fn from(who: &Principal) -> Self {
-        let held = |right: &Right| {
-            let cases = covered(who.reach(*right));
-            (!cases.is_empty())
-                .then(|| HeldPermission { permission: right.as_str().to_owned(), cases })
-        };
-        Self {
-            subject: who.subject.clone(),
-            councils: who.councils.iter().map(ToString::to_string).collect(),
-            roles: who.roles.iter().map(|role| role.as_str().to_owned()).collect(),
-            teams: who.teams.iter().cloned().collect(),
-            permissions: Right::ALL.iter().filter_map(held).collect(),
-        }
-    }
+fn held(who: &Principal, right: Right) -> Option<HeldPermission> {
+    let cases = covered(who.reach(right));
+    (!cases.is_empty()).then(|| HeldPermission { permission: right.as_str().to_owned(), cases })
 }
 
 fn covered(reach: Reach) -> Vec<Covered> {

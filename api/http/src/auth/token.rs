@@ -94,7 +94,7 @@ impl Authenticator {
         let key = key.ok_or_else(|| refused(Check::Key.into()))?;
         let claims = verified(token, &key, &presented, issuer).map_err(refused)?;
         let expires = claims.get("exp").and_then(Value::as_f64).unwrap_or_default();
-        let principal = issuer.principal(&claims).map_err(refused)?;
+        let principal = issuer.claims.principal(&issuer.name, &claims).map_err(refused)?;
         Ok((principal, whole_seconds(expires)))
     }
 }

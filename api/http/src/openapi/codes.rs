@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
-use super::{operations_mut, set};
+use super::{list, operations, operations_mut, set};
 
 const SCHEMAS: &str = "#/components/schemas/";
 
@@ -13,7 +13,8 @@ const SCHEMAS: &str = "#/components/schemas/";
 pub(super) fn open(document: &mut Value) {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
     let mut answered = BTreeSet::new();
-    for response in responses(document) {
+    let own = operations(document).filter_map(|operation| operation.get("responses"));
+    for response in own.chain(document.pointer("/components/responses")) {
         gather(response, &schemas, &mut answered);
     }
     for responses in operations_mut(document).filter_map(|it| it.get_mut("responses")) {
@@ -30,16 +31,6 @@ pub(super) fn open(document: &mut Value) {
         }
     }
     remove_unused(document);
-}
-
-fn operations(document: &Value) -> impl Iterator<Item = &Value> {
-    let paths = document.get("paths").and_then(Value::as_object);
-    paths.into_iter().flat_map(Map::values).filter_map(Value::as_object).flat_map(Map::values)
-}
-
-fn responses(document: &Value) -> Vec<&Value> {
-    let common = document.pointer("/components/responses");
-    operations(document).filter_map(|operation| operation.get("responses")).chain(common).collect()
 }
 
 /// The name of the schema that a reference leads to.
@@ -94,16 +85,9 @@ fn open_within(value: &mut Value, schemas: &Value) {
 
 /// Like [`open_within`] for a code that can be null.
 fn open_nullable(value: &mut Value, schemas: &Value) -> bool {
-    let is_code = |one: &Value| {
-        referred(one)
-            .and_then(|name| schemas.get(name))
-            .is_some_and(|one| one.get("enum").is_some())
-    };
-    let choices = value.get("oneOf").and_then(Value::as_array);
-    let Some(mut code) = choices.and_then(|all| all.iter().find(|one| is_code(one))).cloned()
-    else {
-        return false;
-    };
+    let is_code =
+        |one: &&Value| referred(one).and_then(|name| schemas.get(name)?.get("enum")).is_some();
+    let Some(mut code) = list(value.get("oneOf")).find(is_code).cloned() else { return false };
     if let Some(own) = value.get("description") {
         set(&mut code, "description", own.clone());
     }

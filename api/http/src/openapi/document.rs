@@ -58,13 +58,16 @@ const TAGS: &[(&str, &str)] = &[
 /// Builds the API description of these routes; needs no server, database or plugin.
 pub fn document(routes: Configure) -> Value {
     let mut document = frame();
-    for endpoint in Routes::of(routes) {
+    let Routes { endpoints, additions, .. } = Routes::configured(routes);
+    for endpoint in endpoints {
         let mut sketch = (endpoint.sketch)();
         let components = document.components.get_or_insert_with(Components::new);
         components.schemas.extend(std::mem::take(&mut sketch.schemas));
         document.paths.merge(sketch.into_paths(&endpoint));
     }
-    Routes::complete(routes, finish(document))
+    let mut document = finish(document);
+    additions.iter().for_each(|add| add(&mut document));
+    document
 }
 
 fn frame() -> OpenApi {
@@ -155,21 +158,18 @@ fn problem_response(status: u16) -> utoipa::openapi::Response {
     let meanings: Vec<String> =
         codes.iter().map(|code| format!("`{}`: {}.", code.as_str(), code.title())).collect();
     let schema = RefOr::Ref(Ref::from_schema_name(ProblemBody::name()));
-    let mut response = ResponseBuilder::new()
+    let response = ResponseBuilder::new()
         .description(meanings.join(" "))
         .header("X-Request-ID", header("X-Request-ID"))
         .content(PROBLEM_JSON, content(schema, example(codes.first().copied())));
-    if status == 401 {
-        response = response.header("WWW-Authenticate", header("WWW-Authenticate"));
-    }
-    // If a resource with the same reference already exists, this is its location.
-    if status == 409 {
-        response = response.header("Location", header("Location"));
-    }
-    if matches!(status, 429 | 503) {
-        response = response.header("Retry-After", header("Retry-After"));
-    }
-    response.build()
+    let name = match status {
+        401 => "WWW-Authenticate",
+        // If a resource with the same reference already exists, this is its location.
+        409 => "Location",
+        429 | 503 => "Retry-After",
+        _ => return response.build(),
+    };
+    response.header(name, header(name)).build()
 }
 
 fn example(code: Option<ProblemCode>) -> Value {

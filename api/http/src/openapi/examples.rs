@@ -4,14 +4,13 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{members_mut, operations_mut, set};
+use super::{list, list_mut, members, members_mut, operations_mut, set};
 
 /// Adds an example to every JSON request and response.
 pub(crate) fn complete(mut document: Value) -> Value {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
     for operation in operations_mut(&mut document) {
-        let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
-        for parameter in parameters.into_iter().flatten() {
+        for parameter in list_mut(operation.get_mut("parameters")) {
             of_parameter(parameter, &schemas);
         }
         if let Some(body) = operation.get_mut("requestBody") {
@@ -29,10 +28,7 @@ pub(crate) fn complete(mut document: Value) -> Value {
 
 /// Moves the description of a nullable member from its reference to the member, where readers expect it.
 fn describe_union(property: &mut Value) {
-    let choices = property.get_mut("oneOf").and_then(Value::as_array_mut);
-    let said = choices
-        .into_iter()
-        .flatten()
+    let said = list_mut(property.get_mut("oneOf"))
         .filter_map(Value::as_object_mut)
         .find_map(|choice| choice.remove("description"));
     if let (Some(said), Some(property)) = (said, property.as_object_mut()) {
@@ -91,16 +87,14 @@ fn example(schema: &Value, schemas: &Value, depth: usize) -> Option<Value> {
         }
     }
     let mut whole = Map::new();
-    for part in schema.get("allOf").and_then(Value::as_array).into_iter().flatten() {
+    for part in list(schema.get("allOf")) {
         if let Some(Value::Object(members)) = example(part, schemas, depth + 1) {
             whole.extend(members);
         }
     }
     match kind(schema) {
         Some("object") => {
-            for (name, member) in
-                schema.get("properties").and_then(Value::as_object).into_iter().flatten()
-            {
+            for (name, member) in members(schema.get("properties")) {
                 if let Some(value) = example(member, schemas, depth + 1) {
                     whole.insert(name.clone(), value);
                 }

@@ -5,6 +5,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use serde_json::{Map, Value, json};
 
+use super::{list, list_mut, text};
+
 /// Examples that replace those in the API description, so that readers can send them as they are.
 #[derive(Debug, Clone, Default)]
 pub struct LiveExamples(Arc<Mutex<Vec<CouncilExamples>>>);
@@ -37,8 +39,7 @@ impl LiveExamples {
     pub fn apply(&self, document: &mut Value) {
         let councils = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         for operation in super::operations_mut(document) {
-            let id = operation.get("operationId").and_then(Value::as_str).unwrap_or_default();
-            let id = id.to_owned();
+            let id = text(operation, "operationId").unwrap_or_default().to_owned();
             let has_body = councils.iter().any(|council| council.bodies.contains_key(&id));
             let is_complete = |council: &&CouncilExamples| {
                 (!has_body || council.bodies.contains_key(&id)) && council.has_path(&id, operation)
@@ -83,17 +84,14 @@ impl CouncilExamples {
 
     /// Whether each parameter in the path of an operation has a value.
     fn has_path(&self, id: &str, operation: &Value) -> bool {
-        let parameters = operation.get("parameters").and_then(Value::as_array);
-        parameters.into_iter().flatten().all(|parameter| {
-            let name = parameter.get("name").and_then(Value::as_str).unwrap_or_default();
-            parameter.get("in").and_then(Value::as_str) != Some("path")
-                || self.get(id, name).is_some()
-        })
+        list(operation.get("parameters"))
+            .filter(|parameter| text(parameter, "in") == Some("path"))
+            .all(|parameter| self.get(id, text(parameter, "name").unwrap_or_default()).is_some())
     }
 
     fn complete_operation(&self, id: &str, operation: &mut Value) {
-        let parameters = operation.get_mut("parameters").and_then(Value::as_array_mut);
-        for parameter in parameters.into_iter().flatten().filter_map(Value::as_object_mut) {
+        for parameter in list_mut(operation.get_mut("parameters")).filter_map(Value::as_object_mut)
+        {
             self.complete_parameter(id, parameter);
         }
         let contents = operation.pointer_mut("/requestBody/content").and_then(Value::as_object_mut);

@@ -21,6 +21,7 @@ pub use document::document;
 pub use live::{CouncilExamples, LiveExamples};
 pub use sketch::Sketch;
 pub use sketch::content;
+pub(crate) use sketch::text_schema;
 
 // Released name.
 #[doc(hidden)]
@@ -51,6 +52,31 @@ pub fn set(object: &mut Value, name: &str, value: Value) {
     if let Value::Object(members) = object {
         members.insert(name.to_owned(), value);
     }
+}
+
+/// The members of an object; none of anything else.
+pub fn members(value: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
+    value.and_then(Value::as_object).into_iter().flatten()
+}
+
+/// The entries of a list; none of anything else.
+pub fn list(value: Option<&Value>) -> impl Iterator<Item = &Value> {
+    value.and_then(Value::as_array).into_iter().flatten()
+}
+
+/// A member that is a text.
+pub fn text<'a>(value: &'a Value, member: &str) -> Option<&'a str> {
+    value.get(member)?.as_str()
+}
+
+fn list_mut(value: Option<&mut Value>) -> impl Iterator<Item = &mut Value> {
+    value.and_then(Value::as_array_mut).into_iter().flatten()
+}
+
+/// The operations of an API description.
+pub fn operations(document: &Value) -> impl Iterator<Item = &Value> {
+    let methods = members(document.get("paths")).flat_map(|(_, item)| members(Some(item)));
+    methods.map(|(_, operation)| operation)
 }
 
 fn members_mut(object: Option<&mut Value>) -> impl Iterator<Item = &mut Value> {

@@ -3,18 +3,16 @@
 
 use serde_json::Value;
 
+use crate::table::has_type;
+
 /// Members of a schema that contain values and no schemas.
 const VALUES: [&str; 5] = ["const", "default", "enum", "example", "examples"];
 
 /// Marks each object schema without members as open.
 pub(super) fn mark(value: &mut Value) {
+    let is_object = has_type(value, "object");
     match value {
         Value::Object(members) => {
-            let is_object = match members.get("type") {
-                Some(Value::String(name)) => name == "object",
-                Some(Value::Array(names)) => names.iter().any(|name| name == "object"),
-                _ => false,
-            };
             let is_known = |name: &str| members.contains_key(name);
             if is_object && !is_known("properties") && !is_known("additionalProperties") {
                 members.insert("additionalProperties".to_owned(), Value::Bool(true));

@@ -2,24 +2,21 @@
 
 use serde_json::{Map, Value, json};
 
-use super::set;
+use super::{list, members, set};
 
 const FORMAT: &str = "https://schema.getpostman.com/json/collection/v2.1.0/collection.json";
 
 /// Converts a description. The collection has the variables `baseUrl`, `token` and `council`.
 #[must_use]
 pub fn collection(document: &Value) -> Value {
-    let paths = document.get("paths").and_then(Value::as_object);
     let mut folders: Map<String, Value> = Map::new();
-    for (path, item) in paths.into_iter().flatten() {
+    for (path, item) in members(document.get("paths")) {
         for (method, operation) in item.as_object().into_iter().flatten() {
             let tag = operation.pointer("/tags/0").and_then(Value::as_str).unwrap_or("Other");
-            let folder = folders
-                .entry(tag)
-                .or_insert_with(|| json!({ "name": tag, "item": [] }))
-                .get_mut("item")
-                .and_then(Value::as_array_mut);
-            folder.into_iter().for_each(|items| items.push(request(path, method, operation)));
+            let folder = folders.entry(tag).or_insert_with(|| json!({ "name": tag, "item": [] }));
+            if let Some(Value::Array(items)) = folder.get_mut("item") {
+                items.push(request(path, method, operation));
+            }
         }
     }
     json!({
@@ -39,11 +36,10 @@ pub fn collection(document: &Value) -> Value {
 }
 
 fn request(path: &str, method: &str, operation: &Value) -> Value {
-    let parameters = operation.get("parameters").and_then(Value::as_array);
     let mut query = Vec::new();
     let mut variables = Vec::new();
     let mut headers = Vec::new();
-    for parameter in parameters.into_iter().flatten() {
+    for parameter in list(operation.get("parameters")) {
         let name = text(parameter, "name");
         let is_required = parameter.get("required") == Some(&Value::Bool(true));
         let entry = json!({
@@ -107,16 +103,12 @@ fn text<'a>(value: &'a Value, name: &str) -> &'a str {
 }
 
 fn example(parameter: &Value) -> String {
-    let given = parameter
-        .get("example")
-        .or_else(|| parameter.pointer("/schema/example"))
-        .or_else(|| parameter.pointer("/schema/examples/0"));
-    match given {
+    let places = ["/example", "/schema/example", "/schema/examples/0"];
+    match places.into_iter().find_map(|place| parameter.pointer(place)) {
         Some(Value::String(text)) => text.clone(),
-        Some(Value::Array(values)) => values
-            .first()
-            .map(|value| value.as_str().unwrap_or_default().to_owned())
-            .unwrap_or_default(),
+        Some(Value::Array(values)) => {
+            values.first().and_then(Value::as_str).unwrap_or_default().to_owned()
+        }
         Some(value) => value.to_string(),
         None => String::new(),
     }

@@ -105,12 +105,7 @@ impl Sketch {
         longest: usize,
         example: &str,
     ) {
-        let schema = ObjectBuilder::new()
-            .schema_type(SchemaType::Type(Type::String))
-            .min_length(Some(shortest))
-            .max_length(Some(longest))
-            .examples([Value::from(example)])
-            .build();
+        let schema = text_schema(longest, example).min_length(Some(shortest)).build();
         self.parameters.push(
             ParameterBuilder::new()
                 .name(name)
@@ -171,13 +166,11 @@ impl Sketch {
 
     fn page_of(&mut self, item_name: &str, item: RefOr<Schema>, columns: &Columns) {
         let name = format!("{item_name}Page");
-        let cursor = ObjectBuilder::new()
+        let cursor = text_schema(1024, "eyJ2IjoxfQ")
             .schema_type(SchemaType::from_iter([Type::String, Type::Null]))
             .description(Some(
                 "Cursor of the next page, to be sent as `cursor`; null on the last page.",
             ))
-            .max_length(Some(1024))
-            .examples([Value::from("eyJ2IjoxfQ")])
             .build();
         let complete = ObjectBuilder::new()
             .schema_type(Type::Boolean)
@@ -352,14 +345,14 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
         "WWW-Authenticate" => ("Authentication scheme (RFC 6750).", "Bearer"),
         _ => ("Id of the request.", "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"),
     };
-    let schema = ObjectBuilder::new()
-        .schema_type(SchemaType::Type(Type::String))
-        .max_length(Some(2000))
-        .examples([Value::from(example)])
-        .build();
+    let schema = text_schema(2000, example).build();
     HeaderBuilder::new().schema(Some(Schema::Object(schema))).description(Some(description)).build()
 }
 
 pub fn content(schema: RefOr<Schema>, example: Value) -> Content {
     ContentBuilder::new().schema(Some(schema)).example(Some(example)).build()
+}
+
+pub(crate) fn text_schema(longest: usize, example: &str) -> ObjectBuilder {
+    ObjectBuilder::new().schema_type(Type::String).max_length(Some(longest)).examples([example])
 }

@@ -6,7 +6,7 @@ use permanence_service::config::Auth;
 use serde_json::{Map, Value, json};
 
 use super::downgrade::v3_0;
-use super::set;
+use super::{list_mut, members, set};
 
 /// Members of a schema that 2.0 has too.
 const IN_2_0: [&str; 18] = [
@@ -48,12 +48,9 @@ const OAUTH: &str = "oauth2";
 #[must_use]
 pub fn v2_0(document: &Value) -> Value {
     let source = &v3_0(document);
-    let schemas = source.pointer("/components/schemas").and_then(Value::as_object);
-    let definitions: Map<String, Value> = schemas
-        .into_iter()
-        .flatten()
-        .map(|(name, schema)| (name.clone(), schema_2_0(schema)))
-        .collect();
+    let schemas = members(source.pointer("/components/schemas"));
+    let definitions: Map<String, Value> =
+        schemas.map(|(name, schema)| (name.clone(), schema_2_0(schema))).collect();
     let mut paths = Map::new();
     for (path, item) in source["paths"].as_object().into_iter().flatten() {
         let operations = METHODS.iter().filter_map(|method| Some((*method, item.get(*method)?)));
@@ -129,8 +126,7 @@ fn trigger(item: &mut Value, definitions: &Map<String, Value>) {
             set(member, "x-ms-visibility", json!("internal"));
         }
     }
-    let mut parameters =
-        post.get_mut("parameters").and_then(Value::as_array_mut).into_iter().flatten();
+    let mut parameters = list_mut(post.get_mut("parameters"));
     if let Some(parameter) = parameters.find(|one| one.get("schema").is_some()) {
         set(parameter, "schema", body);
     }
