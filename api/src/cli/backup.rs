@@ -20,7 +20,7 @@ use permanence_store::clock::Clock;
 use permanence_store::{Location, Store, Tx, copies, private};
 
 use self::encrypted::PlainCopy;
-use super::{Failure, verify};
+use super::{Failure, runtime, verify};
 
 pub(super) use self::encrypted::encryption;
 pub use super::verify::verify;
@@ -185,8 +185,7 @@ pub fn restore(
 
 /// Lets every council's audit trail continue at positions that were never used.
 fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let recorded = runtime.block_on(async {
+    let recorded = runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.write(async |tx: &mut Tx| recovery_record_in_txn(tx).await).await
     });

@@ -14,7 +14,7 @@ use permanence_store::Store;
 use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
 
-use super::{Failure, backup, redactions, rulebooks, secrets};
+use super::{Failure, backup, redactions, rulebooks, runtime, secrets};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -74,8 +74,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
 }
 
 fn providers(config: &Config) -> Result<String, Failure> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let failed = runtime.block_on(auth::unreachable(&config.auth.issuers));
+    let failed = runtime()?.block_on(auth::unreachable(&config.auth.issuers));
     match failed.is_empty() {
         true => Ok(format!("{} configured", config.auth.issuers.len())),
         false => Err(failed.join("; ").into()),
@@ -84,8 +83,7 @@ fn providers(config: &Config) -> Result<String, Failure> {
 
 fn mail(config: &Config) -> Result<String, Failure> {
     config.mail.check(config.is_development())?;
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(Mailer::new(&config.mail)?.check())?;
+    runtime()?.block_on(Mailer::new(&config.mail)?.check())?;
     Ok(format!("{} accepts the sender", config.mail.url))
 }
 
@@ -107,8 +105,7 @@ fn database(
     warnings: &mut Vec<String>,
 ) -> Result<String, Failure> {
     crate::jobs::background::rebuild_hour()?;
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(async {
+    runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.check().await?;
         if let Err(cause) = store.check_room() {

@@ -10,7 +10,7 @@ use clap::{ArgGroup, Args};
 use permanence_core::coverage::{Met, coverage};
 use permanence_core::story::Standing;
 use permanence_core::{ClauseId, CouncilCode};
-use permanence_http::openapi::document;
+use permanence_http::openapi::{document, set};
 use permanence_service::config::Config;
 use serde_json::{Value, json};
 
@@ -127,24 +127,14 @@ impl Covered {
     fn to_json(&self) -> Value {
         let mut council =
             json!({ "council": self.council, "edition": self.edition, "clauses": self.clauses });
-        if let (Some(report), Value::Object(members)) = (&self.report, &mut council) {
+        if let Some(report) = &self.report {
             let [enforced, only_answers, not_proved] = figures(&[self]);
-            let stories: Vec<Value> = report
-                .outcomes
-                .iter()
-                .map(
-                    |it| json!({ "story": it.story, "failure": it.failure, "warning": it.warning }),
-                )
-                .collect();
-            for (name, value) in [
-                ("enforced", json!(enforced)),
-                ("onlyAnswers", json!(only_answers)),
-                ("notProved", json!(not_proved)),
-                ("proofs", json!(report.standings)),
-                ("stories", json!(stories)),
-            ] {
-                members.insert(name.to_owned(), value);
-            }
+            let story = |it: &Outcome| json!({ "story": it.story, "failure": it.failure, "warning": it.warning });
+            set(&mut council, "enforced", json!(enforced));
+            set(&mut council, "onlyAnswers", json!(only_answers));
+            set(&mut council, "notProved", json!(not_proved));
+            set(&mut council, "proofs", json!(report.standings));
+            set(&mut council, "stories", report.outcomes.iter().map(story).collect());
         }
         council
     }

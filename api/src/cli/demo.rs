@@ -15,7 +15,7 @@ use permanence_host::plugins::export::NO_COUNCILS;
 use permanence_http::app::{AppState, StartError};
 use permanence_http::auth::{DevelopmentKey, Minted};
 use permanence_returns::invented::Wanted;
-use permanence_service::config::Config;
+use permanence_service::config::{Auth, Config};
 use permanence_service::rights::Role;
 use permanence_store::clock::Clock;
 use permanence_store::{StoreError, migrations};
@@ -85,8 +85,6 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
                 )
             })?;
         let address = format!("http://{}", listener.local_addr()?);
-        let key_file = config.auth.development_key.clone();
-        let audience = config.auth.audience.clone();
         let mut state = AppState::open_with(config, Some(compile)).await?;
         // Mail completes notices, so the demo starts it only when its records are there.
         let mail_url = std::mem::take(&mut state.config.mail.url);
@@ -98,7 +96,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
             let why = if refused.is_empty() { NO_COUNCILS.to_owned() } else { refused.join("\n") };
             return Err(why.into());
         }
-        let token = token(&key_file, &audience, &councils)?;
+        let token = token(&state.config.auth, &councils)?;
         let as_of = state.clock.today();
         let examples = state.examples.clone();
         let server = build_server(state, listener).map_err(StartError::Io)?;
@@ -198,7 +196,7 @@ fn councils(state: &AppState, options: &Options) -> Vec<Council> {
         .collect()
 }
 
-fn token(key_file: &Path, audience: &str, councils: &[Council]) -> Result<String, Failure> {
+fn token(auth: &Auth, councils: &[Council]) -> Result<String, Failure> {
     let codes: Vec<String> = councils.iter().map(|council| council.code.clone()).collect();
     let now = Clock::System.now().timestamp();
     let roles = [
@@ -213,11 +211,11 @@ fn token(key_file: &Path, audience: &str, councils: &[Council]) -> Result<String
         councils: &codes,
         roles: &roles,
         teams: &[],
-        audience,
+        audience: &auth.audience,
         from: now,
         until: now + TOKEN_LIFETIME_SECONDS,
     };
-    Ok(DevelopmentKey::open(key_file)?.mint(&minted)?)
+    Ok(DevelopmentKey::open(&auth.development_key)?.mint(&minted)?)
 }
 
 fn what_to_try(

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use indicatif::ProgressBar;
+use itertools::Itertools as _;
 use permanence_core::care::{CollectionYear, NoCollectionYear};
 use permanence_imports::summary::{Summary, counted, place};
 use permanence_returns::report::Rule;
@@ -213,7 +214,7 @@ pub(super) fn files(paths: &[PathBuf]) -> Result<Vec<FileToSend>, Failure> {
         let folder = std::path::absolute(Path::new(".").join(base(path)))?;
         let path = std::path::absolute(path)?;
         common = Some(match common {
-            Some(common) => shared(&common, &folder),
+            Some(common) => common_folder(&common, &folder),
             None => folder,
         });
         gather(&path, &mut found)?;
@@ -221,8 +222,7 @@ pub(super) fn files(paths: &[PathBuf]) -> Result<Vec<FileToSend>, Failure> {
     let common = common.unwrap_or_default();
     let name = |path: &Path| {
         let below = path.strip_prefix(&common).unwrap_or(path);
-        let parts: Vec<_> = below.iter().map(|part| part.to_string_lossy()).collect();
-        parts.join("/")
+        below.iter().map(|part| part.to_string_lossy()).join("/")
     };
     Ok(found
         .into_iter()
@@ -240,7 +240,7 @@ fn base(path: &Path) -> &Path {
     }
 }
 
-fn shared(one: &Path, other: &Path) -> PathBuf {
+fn common_folder(one: &Path, other: &Path) -> PathBuf {
     one.components()
         .zip(other.components())
         .take_while(|(one, other)| one == other)
@@ -250,9 +250,8 @@ fn shared(one: &Path, other: &Path) -> PathBuf {
 
 fn gather(path: &Path, files: &mut Vec<PathBuf>) -> Result<(), Failure> {
     if path.is_dir() {
-        let mut entries: Vec<PathBuf> = std::fs::read_dir(path)?
-            .map(|entry| Ok(entry?.path()))
-            .collect::<Result<_, std::io::Error>>()?;
+        let mut entries: Vec<PathBuf> =
+            std::fs::read_dir(path)?.map_ok(|entry| entry.path()).try_collect()?;
         entries.sort();
         for entry in entries.iter().filter(|entry| entry.is_dir() || is_return(entry)) {
             gather(entry, files)?;

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use chrono::NaiveDate;
 use clap::Args;
 use permanence_core::care;
+use permanence_core::code::camel;
 use permanence_host::batch::Child;
 use permanence_host::plugins::Council;
 use permanence_returns::SourceFile;
@@ -136,12 +137,7 @@ fn facts(wanted: &Wanted) -> std::io::Result<Vec<(String, Map<String, Value>)>> 
         if let Some((_, facts)) =
             children.iter_mut().find(|(reference, _)| *reference == other.child)
         {
-            facts.extend(
-                other
-                    .facts
-                    .into_iter()
-                    .map(|(name, value)| (permanence_core::code::camel(&name), value)),
-            );
+            facts.extend(other.facts.into_iter().map(|(name, value)| (camel(&name), value)));
         }
     }
     Ok(children)

@@ -7,6 +7,8 @@ use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
 use permanence_store::{Moment, Store, StoreError, migrations};
 
+use super::runtime;
+
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     let applied = migrations::run(database)?;
@@ -39,8 +41,7 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
 
 /// Adds to the audit trail what migrations have changed in records.
 fn record_changes(database: &str) -> Result<usize, StoreError> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(async {
+    runtime()?.block_on(async {
         let store = match Store::connect(database).await {
             // A newer version has migrated the database, and has done this too.
             Err(StoreError::SchemaBehind(_)) => return Ok(0),

@@ -112,6 +112,11 @@ pub(crate) fn configured(
 
 pub(crate) type Failure = Box<dyn std::error::Error>;
 
+/// A runtime on this thread, for a command that serves no requests.
+fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
+    tokio::runtime::Builder::new_current_thread().enable_all().build()
+}
+
 pub fn main() -> ExitCode {
     let cli = Cli::parse();
     permanence_returns::isolate_workbooks(isolated::convert_in_child);

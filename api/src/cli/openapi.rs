@@ -71,5 +71,5 @@ fn converted(convert: fn(&Value) -> Value) -> Result<String, serde_json::Error> 
 
 /// The API description in the format of the committed file.
 pub fn text() -> Result<String, serde_json::Error> {
-    Ok(serde_json::to_string_pretty(&document(crate::routes::configure))? + "\n")
+    converted(Value::clone)
 }

@@ -6,6 +6,7 @@ use std::os::fd::AsFd;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_host::plugins::check::Check;
 use permanence_host::plugins::{FileKind, examine_with, export, probe, template};
@@ -80,12 +81,11 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         }
         Command::Export { folder } => {
             let councils = export::write(folder)?;
-            let codes: Vec<&str> = councils.iter().map(|code| code.as_str()).collect();
             let list = folder.canonicalize()?.join(export::LIST);
             writeln!(
                 out,
                 "Wrote the libraries of {} to {}.\nTo load them, add this to the configuration:\n\n[plugins]\nlist = {list:?}",
-                codes.join(", "),
+                councils.iter().join(", "),
                 folder.display(),
             )?;
             Ok(())

@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use permanence_http::openapi::{list, text};
 use reqwest::header::IF_MATCH;
 use reqwest::multipart::{Form, Part};
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
@@ -104,8 +105,8 @@ impl Remote {
         mut progress: impl FnMut(u64, u64),
     ) -> Result<Value, Failure> {
         let mut form = Form::new().text("kind", "ssda903");
-        for (name, text) in members {
-            form = form.text(*name, text.clone());
+        for (name, value) in members {
+            form = form.text(*name, value.clone());
         }
         for file in files {
             if let Some(year) = &file.year {
@@ -122,24 +123,16 @@ impl Remote {
         let path = format!("/v1/councils/{council}/imports");
         let request = self.request(Method::POST, &path).multipart(form);
         let mut import = answer(request.timeout(UPLOAD_TIMEOUT).send().await?).await?;
-        let id = import
-            .get("id")
-            .and_then(Value::as_str)
-            .ok_or("the response contains no import id")?
-            .to_owned();
+        let id = text(&import, "id").ok_or("the response contains no import id")?.to_owned();
         loop {
             let count = |name: &str| {
                 import.pointer(&format!("/progress/{name}")).and_then(Value::as_u64).unwrap_or(0)
             };
             progress(count("childrenDone"), count("children"));
-            match import.get("status").and_then(Value::as_str) {
+            match text(&import, "status") {
                 Some("succeeded") => return Ok(import),
                 Some("failed") => {
-                    let why = import
-                        .get("problem")
-                        .and_then(Value::as_str)
-                        .unwrap_or("The import failed.");
-                    return Err(why.into());
+                    return Err(text(&import, "problem").unwrap_or("The import failed.").into());
                 }
                 _ => tokio::time::sleep(POLL_INTERVAL).await,
             }
@@ -167,7 +160,7 @@ impl Remote {
             if let Some(Value::Array(items)) = page.get_mut("items").map(Value::take) {
                 items.into_iter().for_each(&mut item);
             }
-            match page.get("nextCursor").and_then(Value::as_str) {
+            match text(&page, "nextCursor") {
                 Some(cursor) => next = format!("{path}?{query}&cursor={cursor}"),
                 None => return Ok(()),
             }
@@ -182,16 +175,15 @@ async fn answer(response: Response) -> Result<Value, Failure> {
     if status.is_success() {
         return Ok(body);
     }
-    let detail = body.get("detail").and_then(Value::as_str).unwrap_or("no reason given");
-    let mut text = format!("the service returned status {}: {detail}", status.as_u16());
-    for error in body.get("errors").and_then(Value::as_array).into_iter().flatten() {
-        let [pointer, message] = ["pointer", "message"]
-            .map(|name| error.get(name).and_then(Value::as_str).unwrap_or(""));
+    let detail = text(&body, "detail").unwrap_or("no reason given");
+    let mut report = format!("the service returned status {}: {detail}", status.as_u16());
+    for error in list(body.get("errors")) {
+        let [pointer, message] = ["pointer", "message"].map(|name| text(error, name).unwrap_or(""));
         match message == detail {
             true if pointer.is_empty() => {}
-            true => text.push_str(&format!(" (at {pointer})")),
-            false => text.push_str(&format!("\n  {pointer}: {message}")),
+            true => report.push_str(&format!(" (at {pointer})")),
+            false => report.push_str(&format!("\n  {pointer}: {message}")),
         }
     }
-    Err(text.into())
+    Err(report.into())
 }

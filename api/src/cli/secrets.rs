@@ -12,8 +12,8 @@ use permanence_service::config::Config;
 use permanence_service::secrets::SecretKeys;
 use permanence_store::{Location, Moment, Store, copies};
 
-use super::Failure;
 use super::backup::explain;
+use super::{Failure, runtime};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -117,8 +117,7 @@ fn with_store<T>(
     config: &Config,
     work: impl AsyncFnOnce(&Store) -> Result<T, Failure>,
 ) -> Result<T, Failure> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(async {
+    runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await;
         work(&store.map_err(|cause| explain("database", &cause))?).await
     })

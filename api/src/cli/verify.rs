@@ -16,7 +16,7 @@ use permanence_store::clock::Clock;
 use permanence_store::{Conn, Location, Store, StoreError, contents};
 
 use super::backup::explain;
-use super::{Failure, redactions};
+use super::{Failure, redactions, runtime};
 
 /// The file in a backup with the checkpoints of that moment.
 const CHECKPOINTS: &str = "checkpoints.txt";
@@ -257,8 +257,7 @@ fn with_store<T>(
     {
         return Err(format!("there is no database at {}", file.display()).into());
     }
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    runtime.block_on(async {
+    runtime()?.block_on(async {
         match Store::connect(&config.database.url).await {
             Err(StoreError::SchemaBehind(why)) => Err(Failure::from(OtherVersion(why))),
             other => work(&other.map_err(|cause| explain("database", &cause))?).await,

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use permanence_http::openapi::{list, members, text};
 use serde_json::{Map, Value};
-
-use super::operations::{list, members, text};
 
 /// What a response cites.
 #[derive(Default)]

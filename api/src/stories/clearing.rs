@@ -1,9 +1,10 @@
 //! Decides whether a finding has ended. That it is absent proves this only in a response that would have shown it.
 
+use permanence_http::openapi::{members, text};
+
 use super::cited::{Cited, Sort, own};
 use super::compare::short;
 use super::expect::{Exchange, Request};
-use super::operations::{members, text};
 use super::records::Records;
 
 /// A finding or a refusal that a step expected, and where it was.

@@ -8,7 +8,6 @@ use permanence_core::scope::{Scope, Scoped};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::{ClauseId, FactName};
 use reqwest::Method;
-use reqwest::header::CONTENT_TYPE;
 use serde_json::{Map, Value, json};
 
 use super::stage::{Response, Stage};
@@ -61,17 +60,13 @@ pub(super) async fn add(
         let is_date = dictionary.get(name.as_str()).is_some_and(|it| it.kind == FactType::Date);
         if is_date && dictionary.vocabulary().supplier(name.as_str()) != Some(Supplier::CareHistory)
         {
-            requests.push((
-                Method::PUT,
-                format!("{CASE}/facts/{}", name.camel()),
-                json!({ "value": from }),
-            ));
+            let path = format!("{CASE}/facts/{}", name.camel());
+            requests.push((Method::PUT, path, json!({ "value": from })));
         }
     }
     for (method, path, body) in requests {
         let request = stage.request(person, method, stage.url(&path, sent))?;
-        let request = request.header(CONTENT_TYPE, "application/json").body(body.to_string());
-        let response = Response::to(request).await?;
+        let response = Response::to(request.json(&body)).await?;
         // The story may have set the fact already.
         if !response.is_success() && response.status != 428 {
             return Err(format!("the earlier time in care was refused: {}", response.text));

@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use itertools::Itertools as _;
 use permanence_core::ClauseId;
 use permanence_core::story::Claims;
+use permanence_http::openapi::{list, members, text};
 use serde_json::{Value, json};
 
 use super::cited::{Citations, Cited, Sort, own};
 use super::clearing::{self, Sighting};
 use super::compare::{counterpart, has, plain, says_something, short};
-use super::operations::{Operation, list, members, text};
+use super::operations::Operation;
 use super::records::Records;
 use super::stage::Response;
 use super::step::{Call, Claim, Person};
@@ -81,12 +83,11 @@ impl Exchange {
         let there: Vec<String> = citing().map(described).collect();
         let others: BTreeSet<&str> =
             self.citations.all.iter().map(|cited| cited.clause.as_str()).collect();
-        let others: Vec<&str> = others.into_iter().collect();
         let instead = match (there.is_empty(), self.response.is_success()) {
             (false, _) => format!("for this clause the response has{}", lines(&there)),
             (true, false) => format!("the response is {}", problem(&self.response)),
             (true, true) if others.is_empty() => "the response cites no clause".to_owned(),
-            (true, true) => format!("the response cites only {}", others.join(", ")),
+            (true, true) => format!("the response cites only {}", others.iter().join(", ")),
         };
         Err(format!("{key} {clause} {wanted}, but {instead}"))
     }
@@ -228,7 +229,7 @@ fn without_markup(html: &str) -> String {
 }
 
 fn spaced(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
+    text.split_whitespace().join(" ")
 }
 
 /// The status of a response, with the reasons if it is a problem.
@@ -259,5 +260,5 @@ fn described(cited: &Cited) -> String {
 }
 
 fn lines(all: &[String]) -> String {
-    all.iter().take(MAX_LISTED).map(|line| format!("\n    {line}")).collect::<Vec<_>>().concat()
+    all.iter().take(MAX_LISTED).map(|line| format!("\n    {line}")).collect()
 }

@@ -4,11 +4,12 @@ use permanence_core::code::camel;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::source::{is_of_case, records_giving};
 use permanence_core::rulebook::Policy;
+use permanence_http::openapi::members;
 use reqwest::Method;
 use serde_json::{Map, Value};
 
 use super::compare::plain;
-use super::operations::{Operation, members};
+use super::operations::Operation;
 
 /// Where a story states a fact by its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

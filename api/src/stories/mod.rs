@@ -149,7 +149,7 @@ fn run_all(
             if stopped.load(Ordering::Relaxed) {
                 break;
             }
-            let outcome = tell_all(book, story, database, now, verbose, varies);
+            let outcome = run_with_variants(book, story, database, now, verbose, varies);
             done.push((*index, outcome.inspect_err(|_| stopped.store(true, Ordering::Relaxed))?));
         }
         Ok(done)
@@ -173,7 +173,7 @@ fn run_all(
 
 /// Runs a story, again with an earlier time in care if its clauses are about a plan or a placement, and again with a moved
 /// sitting and a sibling if it has a booking.
-fn tell_all(
+fn run_with_variants(
     book: &Book,
     story: &Story,
     database: &NewDatabase<'_>,
@@ -181,17 +181,17 @@ fn tell_all(
     verbose: bool,
     varies: bool,
 ) -> Result<Outcome, String> {
-    let mut outcome = tell(book, story, database, now, verbose, Run::Plain)?;
+    let mut outcome = run_story(book, story, database, now, verbose, Run::Plain)?;
     let clauses: Vec<ClauseId> =
         outcome.claims.finds.union(&outcome.claims.gives).cloned().collect();
     let policy = book.council.policy().editions().last().filter(|_| outcome.failure.is_none());
     if policy.is_some_and(|policy| clauses.iter().any(|id| earlier::can_matter(policy, id))) {
-        let failure = tell(book, story, database, now, false, Run::Earlier(&clauses))?.failure;
+        let failure = run_story(book, story, database, now, false, Run::Earlier(&clauses))?.failure;
         outcome.warning = failure.map(|it| format!("after an earlier time in care, {it}"));
     }
     if varies && outcome.failure.is_none() && story.steps.as_deref().is_ok_and(varied::has_booking)
     {
-        let run = tell(book, story, database, now, verbose, Run::Varied)?;
+        let run = run_story(book, story, database, now, verbose, Run::Varied)?;
         if let Some(failure) = run.failure {
             let warning = format!("with a moved sitting and a sibling, {failure}");
             let all: Vec<String> = outcome.warning.into_iter().chain([warning]).collect();
@@ -204,7 +204,7 @@ fn tell_all(
 }
 
 /// Runs one story on a server of its own.
-fn tell(
+fn run_story(
     book: &Book,
     story: &Story,
     database: &NewDatabase<'_>,
@@ -219,7 +219,7 @@ fn tell(
     };
     let (url, _database) = database()?;
     let folder = temporary_folder()?;
-    let told: Result<(), String> = actix_web::rt::System::new().block_on(async {
+    let played: Result<(), String> = actix_web::rt::System::new().block_on(async {
         // The server takes over these signals, so without this they would end one story and not the command.
         let mut interrupt = signal(SignalKind::interrupt()).map_err(|cause| cause.to_string())?;
         let mut terminate = signal(SignalKind::terminate()).map_err(|cause| cause.to_string())?;
@@ -234,7 +234,7 @@ fn tell(
         stage.close().await;
         if ended { Ok(()) } else { Err("interrupted".to_owned()) }
     });
-    told.map(|()| outcome)
+    played.map(|()| outcome)
 }
 
 fn report(book: &Book, outcomes: Vec<Outcome>) -> Report {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use permanence_http::auth::Right;
-use permanence_http::openapi::document;
+use permanence_http::openapi::{document, list, members, text};
 use reqwest::Method;
 use serde_json::Value;
 
@@ -129,19 +129,4 @@ impl Operation {
     pub fn members(&self) -> impl Iterator<Item = &str> {
         self.in_path.iter().chain(&self.in_query).chain(&self.in_body).map(String::as_str)
     }
-}
-
-/// The members of an object; none of anything else.
-pub(super) fn members(value: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
-    value.and_then(Value::as_object).into_iter().flatten()
-}
-
-/// The entries of a list; none of anything else.
-pub(super) fn list(value: Option<&Value>) -> impl Iterator<Item = &Value> {
-    value.and_then(Value::as_array).into_iter().flatten()
-}
-
-/// A member that is a text.
-pub(super) fn text<'a>(value: &'a Value, member: &str) -> Option<&'a str> {
-    value.get(member)?.as_str()
 }

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use itertools::Itertools as _;
+use permanence_http::openapi::{list, members, text};
 use serde_json::{Map, Value};
 
 use super::compare::unknown;
-use super::operations::{API, Operation, list, members, text};
+use super::operations::{API, Operation};
 use super::stage::Response;
 
 /// The schema of actions, letters, records, distributions and notices.
@@ -125,11 +127,8 @@ impl Records {
                 Some(record) => (Some(record), &record.value),
                 None => {
                     let codes = self.follow_ups().filter_map(|it| text(&it.value, "code"));
-                    let mut known: Vec<&str> =
-                        self.names.keys().map(String::as_str).chain(codes).collect();
-                    known.sort_unstable();
-                    known.dedup();
-                    return Err(unknown("name or follow-up", name, known.into_iter()));
+                    let known = self.names.keys().map(String::as_str).chain(codes);
+                    return Err(unknown("name or follow-up", name, known.sorted().dedup()));
                 }
             },
         };

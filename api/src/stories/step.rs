@@ -4,11 +4,12 @@ use chrono::NaiveDate;
 use permanence_core::rulebook::Policy;
 use permanence_core::{ClauseId, statute};
 use permanence_http::auth::Role;
+use permanence_http::openapi::members;
 use serde_json::{Map, Value, json};
 
 use super::compare::{plain, says_something, unknown};
 use super::fair;
-use super::operations::{API, Operation, members};
+use super::operations::{API, Operation};
 
 /// The team of every person and every child, unless a story names another.
 pub(super) const TEAM: &str = "team";

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::{Days, NaiveDate};
 use permanence_core::contract::record::day;
 use permanence_http::auth::Role;
+use permanence_http::openapi::{list, text};
 use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, IF_MATCH};
 use serde_json::{Map, Value, json};
 
-use super::operations::{API, list, text};
+use super::operations::API;
 use super::play::widen;
 use super::records::FOLLOW_UP;
 use super::script::{Act, Step};

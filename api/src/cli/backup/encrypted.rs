@@ -154,7 +154,7 @@ impl PlainCopy {
 
 /// From now on, a signal that would end the process removes the folder first.
 fn remove_at_signal(folder: PathBuf) -> io::Result<()> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let runtime = crate::cli::runtime()?;
     let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
     let mut interrupt = listen(SignalKind::interrupt())?;
     let mut terminate = listen(SignalKind::terminate())?;

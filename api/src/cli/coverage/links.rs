@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use permanence_core::coverage::{By, Link};
+use permanence_http::openapi::{members, operations, text};
 use serde_json::Value;
 
 use super::Covered;
 
 /// Clauses without an implementation, or with a link to an operation that does not exist.
 pub(super) fn unmet(covered: &[Covered], described: &Value) -> BTreeMap<String, String> {
-    let operations = operations(described);
+    let requests = request_schemas(described);
     let mut unmet = BTreeMap::new();
     for met in covered.iter().flat_map(|it| &it.clauses) {
         if met.by.is_empty() {
@@ -17,7 +18,7 @@ pub(super) fn unmet(covered: &[Covered], described: &Value) -> BTreeMap<String, 
         }
         for link in &met.by {
             for operation in &link.operations {
-                match operations.get(operation.as_str()) {
+                match requests.get(operation.as_str()) {
                     None => {
                         let why = format!("the API has no operation {operation}");
                         unmet.insert(met.clause.to_string(), why);
@@ -37,24 +38,13 @@ pub(super) fn unmet(covered: &[Covered], described: &Value) -> BTreeMap<String, 
 }
 
 /// The operations of the API description with their request schemas.
-fn operations(described: &Value) -> BTreeMap<&str, &Value> {
-    let paths = described.get("paths").and_then(Value::as_object);
-    paths
-        .into_iter()
-        .flat_map(|paths| paths.values())
-        .filter_map(Value::as_object)
-        .flat_map(|methods| methods.values())
-        .filter_map(|operation| {
-            let id = operation.get("operationId")?.as_str()?;
-            let request = operation
-                .pointer("/requestBody/content")
-                .and_then(Value::as_object)
-                .and_then(|forms| forms.values().next())
-                .and_then(|form| form.get("schema"))
-                .unwrap_or(&Value::Null);
-            Some((id, request))
-        })
-        .collect()
+fn request_schemas(described: &Value) -> BTreeMap<&str, &Value> {
+    let schemas = operations(described).filter_map(|operation| {
+        let body = members(operation.pointer("/requestBody/content")).next();
+        let schema = body.and_then(|(_, form)| form.get("schema")).unwrap_or(&Value::Null);
+        Some((text(operation, "operationId")?, schema))
+    });
+    schemas.collect()
 }
 
 /// Whether a request has the member at the link's pointer; `*` stands for any list item.

@@ -15,7 +15,7 @@ use std::cell::RefCell;
 use std::collections::HashMap;
 
 use chrono::{NaiveDate, TimeDelta};
-use permanence_http::openapi::CouncilExamples;
+use permanence_http::openapi::{CouncilExamples, list};
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -100,8 +100,7 @@ fn user() -> Value {
 
 /// Whether a record offers an operation.
 fn offers(record: &Value, operation: &str) -> bool {
-    let offered = record.get("operations").and_then(Value::as_array);
-    offered.into_iter().flatten().any(|one| one == operation)
+    list(record.get("operations")).any(|one| one == operation)
 }
 
 impl<'a> Panel<'a> {

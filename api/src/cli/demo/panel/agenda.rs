@@ -1,5 +1,6 @@
 //! Sittings, bookings with their papers, and minutes.
 
+use permanence_http::openapi::set;
 use permanence_pages::{Document, pdf};
 use permanence_service::codes::words;
 use reqwest::Method;
@@ -176,9 +177,7 @@ impl Panel<'_> {
         let path = format!("{path}/legal-advice");
         self.first("recordLegalAdvice", Method::POST, &path, advice).await?;
         if let Some(mut paper) = self.body_of("submitPaperwork") {
-            if let Value::Object(members) = &mut paper {
-                members.insert("bookingId".to_owned(), at(&made, "/booking/id").clone());
-            }
+            set(&mut paper, "bookingId", at(&made, "/booking/id").clone());
             self.body("putExternalPaper", paper.clone());
             self.body("submitPapers", json!({ "papers": [paper] }));
         }
