@@ -42,7 +42,7 @@ pub struct ListAuditEvents {
 }
 
 /// A change or a read.
-#[dto]
+#[dto(from(event: &AuditEvent))]
 pub struct AuditEventView {
     /// Id.
     pub id: Uuid,
@@ -54,10 +54,12 @@ pub struct AuditEventView {
     /// The caller, by the `sub` claim of their token; for jobs it starts with `job:`.
     #[rule(len(1, 255))]
     #[schema(example = "sw-104")]
+    #[value(event.actor.id.clone())]
     pub actor: String,
     /// The role that permitted it.
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
+    #[value(event.actor.role.clone())]
     pub actor_role: Option<String>,
     /// Operation id of this API.
     #[rule(len(1, 80))]
@@ -81,26 +83,8 @@ pub struct AuditEventView {
     /// Hash over the event and the previous hash, in hexadecimal.
     #[rule(len(64, 64))]
     #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
+    #[value(hex(&event.hash))]
     pub hash: String,
-}
-
-impl From<AuditEvent> for AuditEventView {
-    fn from(event: AuditEvent) -> Self {
-        Self {
-            id: event.id.into(),
-            seq: event.seq,
-            occurred_at: event.occurred_at,
-            actor: event.actor.id,
-            actor_role: event.actor.role,
-            operation: event.operation,
-            subject_kind: event.subject_kind,
-            subject_id: event.subject_id.map(Into::into),
-            subject_version: event.subject_version,
-            case_id: event.case_id.map(Into::into),
-            request_id: event.request_id,
-            hash: hex(&event.hash),
-        }
-    }
 }
 
 /// List audit events
@@ -127,5 +111,5 @@ async fn list_audit_events(
     let (events, next) =
         service::list(who.services(), &who.caller(), filter, after, newest_first, query.limit)
             .await?;
-    listing.page(events.into_iter().map(AuditEventView::from), next).map(About::no_case)
+    listing.page(events.iter().map(AuditEventView::from), next).map(About::no_case)
 }

@@ -142,7 +142,7 @@ impl<'a> Page<'a> {
             Some(to) => format!("from {} to {}", date_text(from), date_text(to)),
             None => format!("from {}", date_text(from)),
         };
-        let (view, mut details) = (TimeInCareView::of(time), Vec::new());
+        let (view, mut details) = (TimeInCareView::from(time), Vec::new());
         for (what, spans) in [
             ("placement", view.placements),
             ("legal status", view.legal_statuses),

@@ -112,7 +112,7 @@ pub struct ExportedRecordView {
 }
 
 /// People and systems of one role that read the records of a child.
-#[dto]
+#[dto(from(readers: &Readers))]
 pub struct ReadersView {
     /// Role; null for callers without one.
     #[rule(len(1, 80))]
@@ -120,9 +120,11 @@ pub struct ReadersView {
     pub role: Option<String>,
     /// Number of people and systems.
     #[schema(minimum = 1, example = 3)]
+    #[value(number(readers.people))]
     pub people: u32,
     /// Number of reads.
     #[schema(minimum = 1, example = 41)]
+    #[value(number(readers.reads))]
     pub reads: u32,
     /// Time of the last one.
     pub last_at: DateTime<Utc>,
@@ -142,17 +144,6 @@ impl From<ExportedRecord> for ExportedRecordView {
     }
 }
 
-impl From<Readers> for ReadersView {
-    fn from(one: Readers) -> Self {
-        Self {
-            role: one.role,
-            people: number(one.people),
-            reads: number(one.reads),
-            last_at: one.last_at,
-        }
-    }
-}
-
 impl CaseExportView {
     fn of(export: CaseExport, left_out: Option<&LeftOut>) -> Self {
         let views =
@@ -163,17 +154,11 @@ impl CaseExportView {
         Self {
             exported_at: export.at,
             records: views(export.records),
-            readers: export.readers.into_iter().map(ReadersView::from).collect(),
+            readers: export.readers.iter().map(ReadersView::from).collect(),
             letters: views(export.letters),
             changes: views(export.changes),
             left_out: left_out.into_iter().flatten().filter_map(counted).collect(),
         }
-    }
-}
-
-impl From<CaseExport> for CaseExportView {
-    fn from(export: CaseExport) -> Self {
-        Self::of(export, None)
     }
 }
 

@@ -61,11 +61,12 @@ pub struct CaseFactPut {
 }
 
 /// A fact of a case.
-#[dto]
+#[dto(from(fact: &KnownFact))]
 pub struct CaseFactView {
     /// Name of the fact, as in policy questions.
     #[rule(len(1, 80))]
     #[schema(example = "finalCourtDate")]
+    #[value(fact.name.camel())]
     pub name: String,
     /// Value.
     #[schema(value_type = Value, example = "2026-03-02")]
@@ -90,14 +91,16 @@ pub struct CaseFactView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["putCaseFact"]))]
+    #[value(operations(fact))]
     pub operations: Operations,
     /// Whether the rules read this value. It is false only in the answer to `putCaseFact`, if the value was stored but belongs
     /// to a time in care, a plan or a placement that has ended, or a later record replaces it.
+    #[value(true)]
     pub applies: bool,
 }
 
 /// A value of the fact in another source; it does not apply.
-#[dto]
+#[dto(from(other: &OtherValue))]
 pub struct OtherValueView {
     /// Source: `api` for care events recorded through this API, `form`, `panel`, or the kind of import.
     #[rule(len(1, 50))]
@@ -110,34 +113,11 @@ pub struct OtherValueView {
     pub known_on: NaiveDate,
 }
 
-impl From<&KnownFact> for CaseFactView {
-    fn from(fact: &KnownFact) -> Self {
-        Self {
-            name: fact.name.camel(),
-            value: fact.value.clone(),
-            dated_on: fact.dated_on,
-            source: fact.source.clone(),
-            note: fact.note.clone(),
-            recorded_at: fact.recorded_at,
-            known_on: fact.known_on,
-            applies: true,
-            others: fact.others.iter().map(OtherValueView::from).collect(),
-            operations: Operations::of([
-                ("putCaseFact", Right::CasesWrite, true),
-                ("withdrawCaseFact", Right::CasesWrite, fact.known_on.is_none()),
-            ]),
-        }
-    }
-}
-
-impl From<&OtherValue> for OtherValueView {
-    fn from(other: &OtherValue) -> Self {
-        Self {
-            source: other.source.to_owned(),
-            value: other.value.clone(),
-            known_on: other.known_on,
-        }
-    }
+fn operations(fact: &KnownFact) -> Operations {
+    Operations::of([
+        ("putCaseFact", Right::CasesWrite, true),
+        ("withdrawCaseFact", Right::CasesWrite, fact.known_on.is_none()),
+    ])
 }
 
 /// List a case's facts
@@ -187,12 +167,8 @@ async fn put_case_fact(
 ) -> Reply<Tagged<CaseFactView>> {
     let caller = who.caller();
     let (name, dictionary) = named(who.services(), &caller, &path.fact)?;
-    let new = NewFact {
-        value: body.value.clone(),
-        dated_on: body.dated_on,
-        source: body.source.clone(),
-        note: body.note.clone(),
-    };
+    let CaseFactPut { value, dated_on, source, note } = body.0;
+    let new = NewFact { value, dated_on, source, note };
     let admits = version.0.map(admits);
     let case_id = path.case_id.into();
     let fact =

@@ -7,13 +7,14 @@ use permanence_cases::routes::CasePath;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{Json, Listing, Page, Path, Query, Reply, Routes};
+use permanence_store::audit::record::AuditEvent;
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::readable::Readable;
 use super::record::{TimelineEntry, TimelineKind};
 use super::service;
-use super::service::{CaseChange, StandingRecord};
+use super::service::{Difference, StandingRecord};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_case_history).add(get_case_as_of).add(get_case_timeline);
@@ -54,7 +55,7 @@ pub enum TimelineEntryKind {
 }
 
 /// A change to a case or to one of its records.
-#[dto]
+#[dto(from(event: &AuditEvent, differences: Vec<Difference>))]
 pub struct CaseChangeView {
     /// Sequence number in the council's audit log.
     #[schema(minimum = 1, example = 4711)]
@@ -64,10 +65,12 @@ pub struct CaseChangeView {
     /// User who made the change, by the `sub` claim of their token; for a job the value starts with `job:`.
     #[rule(len(1, 255))]
     #[schema(example = "sw-104")]
+    #[value(event.actor.id.clone())]
     pub actor: String,
     /// Role that permitted the change.
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
+    #[value(event.actor.role.clone())]
     pub actor_role: Option<String>,
     /// Operation that made the change.
     #[rule(len(1, 80))]
@@ -92,6 +95,7 @@ pub struct CaseChangeView {
     pub request_id: Option<String>,
     /// Members that changed. Empty if the caller lacks the permission for this kind of record.
     #[rule(items(0, 10000))]
+    #[value(differences.into_iter().map(DifferenceView::from).collect())]
     pub differences: Vec<DifferenceView>,
 }
 
@@ -140,10 +144,11 @@ pub struct StandingRecordView {
 }
 
 /// A past or future event on a case's timeline.
-#[dto]
+#[dto(from(entry: &TimelineEntry))]
 pub struct TimelineEntryView {
     /// Date.
     #[schema(example = "2026-03-02")]
+    #[value(entry.on)]
     pub day_on: NaiveDate,
     /// Kind of entry.
     pub kind: TimelineEntryKind,
@@ -154,6 +159,7 @@ pub struct TimelineEntryView {
     #[schema(example = "review")]
     pub code: String,
     /// Last day, or due date.
+    #[value(entry.until)]
     pub until_on: Option<NaiveDate>,
     /// Status. For a decision its type, or `history` if it was imported as history.
     #[rule(len(1, 80))]
@@ -161,60 +167,26 @@ pub struct TimelineEntryView {
     pub status: Option<String>,
 }
 
-impl From<CaseChange> for CaseChangeView {
-    fn from(change: CaseChange) -> Self {
-        let event = change.event;
-        Self {
-            seq: event.seq,
-            occurred_at: event.occurred_at,
-            actor: event.actor.id,
-            actor_role: event.actor.role,
-            operation: event.operation,
-            subject_kind: event.subject_kind,
-            subject_id: event.subject_id.map(Into::into),
-            subject_version: event.subject_version,
-            why: event.why,
-            request_id: event.request_id,
-            differences: change
-                .differences
-                .into_iter()
-                .map(|one| DifferenceView {
-                    pointer: one.pointer,
-                    before: one.before.unwrap_or_default(),
-                    after: one.after.unwrap_or_default(),
-                })
-                .collect(),
-        }
+impl From<Difference> for DifferenceView {
+    fn from(Difference { pointer, before, after }: Difference) -> Self {
+        Self { pointer, before: before.unwrap_or_default(), after: after.unwrap_or_default() }
     }
 }
 
 impl From<StandingRecord> for StandingRecordView {
-    fn from(record: StandingRecord) -> Self {
-        Self {
-            kind: record.kind,
-            id: record.id.into(),
-            version: record.version,
-            since_at: record.since,
-            document: record.document,
-        }
+    fn from(StandingRecord { kind, id, version, since, document }: StandingRecord) -> Self {
+        Self { kind, id: id.into(), version, since_at: since, document }
     }
 }
 
-impl From<TimelineEntry> for TimelineEntryView {
-    fn from(entry: TimelineEntry) -> Self {
-        Self {
-            day_on: entry.on,
-            kind: match entry.kind {
-                TimelineKind::CareEvent => TimelineEntryKind::CareEvent,
-                TimelineKind::Booking => TimelineEntryKind::Booking,
-                TimelineKind::Decision => TimelineEntryKind::Decision,
-                TimelineKind::FollowUp => TimelineEntryKind::FollowUp,
-                TimelineKind::Import => TimelineEntryKind::Import,
-            },
-            subject_id: entry.subject_id.into(),
-            code: entry.code,
-            until_on: entry.until,
-            status: entry.status,
+impl From<TimelineKind> for TimelineEntryKind {
+    fn from(kind: TimelineKind) -> Self {
+        match kind {
+            TimelineKind::CareEvent => Self::CareEvent,
+            TimelineKind::Booking => Self::Booking,
+            TimelineKind::Decision => Self::Decision,
+            TimelineKind::FollowUp => Self::FollowUp,
+            TimelineKind::Import => Self::Import,
         }
     }
 }
@@ -246,7 +218,7 @@ async fn get_case_history(
     let (caller, readable) = (who.caller(), readable(&who, path.case_id).await?);
     let (changes, next) =
         service::readable_changes(who.services(), &caller, readable, before, query.limit).await?;
-    listing.page(changes.into_iter().map(CaseChangeView::from), next)
+    listing.page(changes.into_iter().map(|it| CaseChangeView::new(&it.event, it.differences)), next)
 }
 
 /// Get a case as of a given time
@@ -282,7 +254,7 @@ async fn get_case_timeline(
     let (caller, case_id) = (who.caller(), path.case_id.into());
     let (entries, next) =
         service::timeline(who.services(), &caller, case_id, kinds, after, query.limit).await?;
-    listing.page(entries.into_iter().map(TimelineEntryView::from), next)
+    listing.page(entries.iter().map(TimelineEntryView::from), next)
 }
 
 /// What the caller's permissions cover of a case.

@@ -39,7 +39,7 @@ async fn list_sitting_changes(
     if SittingTexts::of(&context).await?.hides(sitting.id) {
         changes.iter_mut().for_each(remove_texts);
     }
-    listing.page(changes.into_iter().map(CaseChangeView::from), next)
+    listing.page(changes.into_iter().map(|it| CaseChangeView::new(&it.event, it.differences)), next)
 }
 
 /// Removes the reason for a change, and those of the sitting and its apologies.

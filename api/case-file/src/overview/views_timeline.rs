@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::facts::complete::Completeness;
-use permanence_core::care::{CodedValue, Episode, Plan, TimeInCare, Timeline};
+use permanence_core::care::{CodedValue as _, Episode, Home, Plan, TimeInCare, Timeline};
 
 /// A child's times in care from all sources. Rules see only the records of the spans that have not ended.
 #[dto]
@@ -27,7 +27,7 @@ pub struct CareTimeline {
 }
 
 /// An unbroken time in care. Each list is in order of date.
-#[dto]
+#[dto(from(time: &TimeInCare))]
 pub struct TimeInCareView {
     /// First day on record.
     pub started_on: NaiveDate,
@@ -40,12 +40,15 @@ pub struct TimeInCareView {
     pub episodes: Vec<CareEpisodeView>,
     /// One for each carer, with the type of placement.
     #[rule(items(0, 1000))]
+    #[value(time.placements.iter().map(placement).collect())]
     pub placements: Vec<CareSpan>,
     /// Its legal statuses.
     #[rule(items(0, 1000))]
+    #[value(legal_statuses(time))]
     pub legal_statuses: Vec<CareSpan>,
     /// Its plans, with the permanence option.
     #[rule(items(0, 1000))]
+    #[value(plans(&time.plans, time.ended_on))]
     pub plans: Vec<CareSpan>,
     /// The days of its statutory reviews, each once.
     #[rule(items(0, 1000))]
@@ -66,7 +69,7 @@ pub struct CareSpan {
 }
 
 /// An episode, with the codes of the statutory return.
-#[dto]
+#[dto(from(episode: &Episode))]
 pub struct CareEpisodeView {
     /// First day.
     pub started_on: NaiveDate,
@@ -75,21 +78,24 @@ pub struct CareEpisodeView {
     /// Legal status.
     #[rule(len(1, 10))]
     #[schema(example = "C2")]
+    #[value(episode.legal_status.map(|it| it.code().to_owned()))]
     pub legal_status: Option<String>,
     /// Placement.
     #[rule(len(1, 10))]
     #[schema(example = "U6")]
+    #[value(episode.placement.map(|it| it.code().to_owned()))]
     pub placement: Option<String>,
     /// Why it ended.
     #[rule(len(1, 10))]
     #[schema(example = "X1")]
+    #[value(episode.end.map(|it| it.code().to_owned()))]
     pub end: Option<String>,
 }
 
 impl CareTimeline {
     pub(super) fn of(timeline: &Timeline, complete: Completeness) -> Self {
         Self {
-            times_in_care: timeline.times_in_care().iter().map(TimeInCareView::of).collect(),
+            times_in_care: timeline.times_in_care().iter().map(TimeInCareView::from).collect(),
             plans_outside_care: plans(timeline.plans_outside_care(), None),
             kept_here: complete.is_kept_here,
             episodes_complete_to: complete.episodes,
@@ -100,30 +106,13 @@ impl CareTimeline {
     }
 }
 
-impl TimeInCareView {
-    pub(crate) fn of(time: &TimeInCare) -> Self {
-        let episode = |it: &Episode| CareEpisodeView {
-            started_on: it.started_on,
-            ended_on: it.ended_on,
-            legal_status: it.legal_status.map(|it| it.code().to_owned()),
-            placement: it.placement.map(|it| it.code().to_owned()),
-            end: it.end.map(|it| it.code().to_owned()),
-        };
-        let (homes, statuses) = (time.placements.iter(), time.legal_statuses.iter());
-        let homes =
-            homes.map(|it| span(it.started_on, it.ended_on, it.group.and_then(|it| it.fact())));
-        let statuses = statuses.map(|it| span(it.started_on, it.ended_on, Some(it.status.fact())));
-        Self {
-            started_on: time.started_on,
-            may_be_earlier: time.may_be_earlier,
-            ended_on: time.ended_on,
-            episodes: time.episodes.iter().map(episode).collect(),
-            placements: homes.collect(),
-            legal_statuses: statuses.collect(),
-            plans: plans(&time.plans, time.ended_on),
-            reviews: time.reviews.clone(),
-        }
-    }
+fn placement(home: &Home) -> CareSpan {
+    span(home.started_on, home.ended_on, home.group.and_then(|group| group.fact()))
+}
+
+fn legal_statuses(time: &TimeInCare) -> Vec<CareSpan> {
+    let statuses = time.legal_statuses.iter();
+    statuses.map(|it| span(it.started_on, it.ended_on, Some(it.status.fact()))).collect()
 }
 
 fn plans(plans: &[Plan], left_on: Option<NaiveDate>) -> Vec<CareSpan> {

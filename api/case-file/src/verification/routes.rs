@@ -8,7 +8,7 @@ use permanence_service::ServiceError;
 use permanence_service::audit::checkpoint::{Checkpoint, Found, hex};
 use uuid::Uuid;
 
-use super::record::RowFault;
+use super::record::{Difference, RowFault};
 use super::service::{self, Wanted};
 
 /// Number of differences in a response.
@@ -52,7 +52,7 @@ pub enum CheckpointStatus {
 }
 
 /// A row that differs from the audit log.
-#[dto]
+#[dto(from(difference: &Difference))]
 pub struct RowDifference {
     /// Table of the database.
     #[rule(len(1, 80))]
@@ -168,8 +168,6 @@ async fn verify_audit_chain(
         checkpoint_status: sent.map(|_| status),
         compared_count: verified.records.as_ref().map(|records| records.count),
         without_digest_count: verified.records.as_ref().map(|records| records.without_digest),
-        differences: differences
-            .map(|it| RowDifference { table: it.table.into(), id: it.id.into(), fault: it.fault })
-            .collect(),
+        differences: differences.map(RowDifference::from).collect(),
     }))
 }

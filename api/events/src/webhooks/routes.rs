@@ -99,7 +99,7 @@ impl Clearable for WebhookUpdate {
 }
 
 /// A webhook.
-#[dto]
+#[dto(from(webhook: &Webhook))]
 pub struct WebhookView {
     /// Unique id.
     pub id: Uuid,
@@ -118,6 +118,7 @@ pub struct WebhookView {
     /// One for each entry of `recordKinds` that no event has.
     #[rule(items(0, 50))]
     #[schema(example = json!([]))]
+    #[value(warnings(&webhook.record_kinds))]
     pub warnings: Vec<WebhookWarning>,
     /// Status of the webhook.
     pub status: WebhookStatus,
@@ -128,6 +129,7 @@ pub struct WebhookView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateWebhook"]))]
+    #[value(operations())]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
@@ -179,26 +181,12 @@ pub struct WebhookSecretView {
     pub signing_key: String,
 }
 
-impl From<&Webhook> for WebhookView {
-    fn from(webhook: &Webhook) -> Self {
-        let manage = Right::WebhooksManage;
-        Self {
-            id: webhook.id.into(),
-            url: webhook.url.clone(),
-            description: webhook.description.clone(),
-            record_kinds: webhook.record_kinds.clone(),
-            warnings: warnings(&webhook.record_kinds),
-            status: webhook.status,
-            status_reason: webhook.status_reason.clone(),
-            operations: Operations::of([
-                ("updateWebhook", manage, true),
-                ("rotateWebhookSecret", manage, true),
-                ("removeWebhook", manage, true),
-            ]),
-            created_at: webhook.created_at,
-            updated_at: webhook.updated_at,
-        }
-    }
+fn operations() -> Operations {
+    Operations::of([
+        ("updateWebhook", Right::WebhooksManage, true),
+        ("rotateWebhookSecret", Right::WebhooksManage, true),
+        ("removeWebhook", Right::WebhooksManage, true),
+    ])
 }
 
 impl From<&Webhook> for WebhookSecretView {

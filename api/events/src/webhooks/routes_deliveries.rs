@@ -30,7 +30,7 @@ pub struct ListWebhookDeliveries {
 }
 
 /// The delivery of an event to a webhook, or of an e-mail.
-#[dto]
+#[dto(from(delivery: &Delivery))]
 pub struct WebhookDeliveryView {
     /// Unique id.
     pub id: Uuid,
@@ -47,6 +47,7 @@ pub struct WebhookDeliveryView {
     /// Position of the event in the feed; 0 for an e-mail.
     #[rule(len(1, 20))]
     #[schema(example = "4711")]
+    #[value(delivery.event_seq.to_string())]
     pub sequence: String,
     /// Status of the delivery.
     pub status: DeliveryStatus,
@@ -60,11 +61,13 @@ pub struct WebhookDeliveryView {
     /// `withheld` because its case is now hidden from the webhook.
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
+    #[value(problem_codes(delivery).next())]
     pub problem: Option<String>,
     /// Why the receiver was `not_reached`: `dns`, `connection`, `certificate`, `tls`, `proxy` or `no_response`; for an e-mail also
     /// `sign_in` or `sender`.
     #[rule(len(1, 80))]
     #[schema(example = json!(null))]
+    #[value(problem_codes(delivery).nth(1))]
     pub cause: Option<String>,
     /// Time of the next attempt.
     pub next_at: Option<DateTime<Utc>>,
@@ -75,34 +78,17 @@ pub struct WebhookDeliveryView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["redeliverWebhook"]))]
+    #[value(operations(delivery))]
     pub operations: Operations,
 }
 
-impl From<&Delivery> for WebhookDeliveryView {
-    fn from(delivery: &Delivery) -> Self {
-        let mut codes = delivery.problem.iter().flat_map(|problem| problem.split(':'));
-        Self {
-            id: delivery.id.into(),
-            webhook_id: delivery.webhook_id.into(),
-            event_id: delivery.event_id.into(),
-            event_type: delivery.event_type.clone(),
-            person_id: delivery.person_id.map(Uuid::from),
-            sequence: delivery.event_seq.to_string(),
-            status: delivery.status,
-            attempts: delivery.attempts,
-            response_status: delivery.response_status,
-            problem: codes.next().map(str::to_owned),
-            cause: codes.next().map(str::to_owned),
-            next_at: delivery.next_at,
-            created_at: delivery.created_at,
-            updated_at: delivery.updated_at,
-            operations: Operations::of([(
-                "redeliverWebhook",
-                Right::WebhooksManage,
-                delivery.can_be_repeated(),
-            )]),
-        }
-    }
+/// The code of the last problem, and then that of its cause.
+fn problem_codes(delivery: &Delivery) -> impl Iterator<Item = String> {
+    delivery.problem.iter().flat_map(|problem| problem.split(':')).map(str::to_owned)
+}
+
+fn operations(delivery: &Delivery) -> Operations {
+    Operations::of([("redeliverWebhook", Right::WebhooksManage, delivery.can_be_repeated())])
 }
 
 /// List the deliveries of a webhook

@@ -70,7 +70,7 @@ pub enum ClauseKind {
 }
 
 /// A clause of a policy.
-#[dto]
+#[dto(from(clause: &Clause))]
 pub struct ClauseView {
     /// Id, which never changes.
     #[rule(len(1, 80))]
@@ -95,9 +95,11 @@ pub struct ClauseView {
     #[schema(example = "Months are calendar months.")]
     pub reading: Option<String>,
     /// The capability that evaluates it.
+    #[value(clause.capability())]
     pub capability: Option<Capability>,
     /// Numbers, names and codes of the clause, with member names in camel case.
     #[schema(value_type = Object)]
+    #[value(values_of(clause))]
     pub values: Map<String, Value>,
 }
 
@@ -127,7 +129,7 @@ pub struct ClauseDetail {
 }
 
 /// A request for `evaluateClause`.
-#[dto]
+#[dto(from(request: &Request))]
 pub struct ClauseExample {
     /// The day as of which the clause is evaluated.
     #[schema(example = "2026-03-02")]
@@ -138,7 +140,7 @@ pub struct ClauseExample {
 }
 
 /// An implementation of a clause.
-#[dto]
+#[dto(from(link: &Link))]
 #[schema(as = ClauseImplementation)]
 pub struct MetBy {
     /// Kind of implementation.
@@ -219,21 +221,6 @@ impl From<rulebook::ClauseKind> for ClauseKind {
     }
 }
 
-impl From<&Clause> for ClauseView {
-    fn from(clause: &Clause) -> Self {
-        Self {
-            id: clause.id.to_string(),
-            at: clause.at.clone(),
-            topic: clause.topic.to_string(),
-            kind: clause.kind.into(),
-            says: clause.says.clone(),
-            reading: clause.reading.clone(),
-            capability: clause.capability(),
-            values: values_of(clause),
-        }
-    }
-}
-
 impl ClauseDetail {
     fn of(policy: &Policy, clause: &Clause) -> Self {
         Self {
@@ -243,24 +230,7 @@ impl ClauseDetail {
             facts: policy.dictionary().schema(&policy.facts_of(&clause.id)),
             example: policy.rulebook.examples.get(&clause.id).map(ClauseExample::from),
             returns: policy.returns_of(&clause.id).iter().map(|name| name.camel()).collect(),
-            met_by: coverage::of(policy, clause).by.into_iter().map(MetBy::from).collect(),
-        }
-    }
-}
-
-impl From<&Request> for ClauseExample {
-    fn from(request: &Request) -> Self {
-        Self { as_of: request.as_of, facts: request.facts.clone() }
-    }
-}
-
-impl From<Link> for MetBy {
-    fn from(link: Link) -> Self {
-        Self {
-            by: link.by,
-            target: link.target,
-            entries: link.entries,
-            operations: link.operations,
+            met_by: coverage::of(policy, clause).by.iter().map(MetBy::from).collect(),
         }
     }
 }

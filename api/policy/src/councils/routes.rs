@@ -4,13 +4,12 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_core::rulebook;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Code, rulebook};
-use permanence_host::plugins::Council;
+use permanence_host::plugins::{Council, PluginIdentity};
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, Permitted, scope};
 use permanence_http::problem::Problem;
-use permanence_http::values::texts;
 use permanence_http::{ETag, Listing, Query, Reply, Routes, Tagged};
 use permanence_service::rules;
 use serde_json::Value;
@@ -37,7 +36,7 @@ pub struct GetCouncil {
 }
 
 /// Summary of a council.
-#[dto]
+#[dto(from(council: &rulebook::Council, current: Option<&Policy>))]
 pub struct CouncilSummary {
     /// Council code, as used in paths.
     #[rule(len(1, 80))]
@@ -54,6 +53,7 @@ pub struct CouncilSummary {
     /// The edition of the council's policy in force today.
     #[rule(len(1, 80))]
     #[schema(example = "1")]
+    #[value(current.map(|policy| policy.rulebook.edition.id.clone()).unwrap_or_default())]
     pub current_edition: String,
 }
 
@@ -95,7 +95,7 @@ pub struct CouncilView {
 }
 
 /// An edition of a policy.
-#[dto]
+#[dto(from(edition: &rulebook::Edition))]
 pub struct EditionView {
     /// Id.
     #[rule(len(1, 80))]
@@ -106,8 +106,10 @@ pub struct EditionView {
     #[schema(example = "Permanence policy")]
     pub title: String,
     /// First day in force; null if the edition also covers all earlier dates.
+    #[value(edition.effective_from)]
     pub effective_from_on: Option<NaiveDate>,
     /// Last day in force; null if it has no end date.
+    #[value(edition.effective_to)]
     pub effective_to_on: Option<NaiveDate>,
     /// Date of publication, as precisely as it is known.
     #[rule(len(1, 80))]
@@ -116,7 +118,7 @@ pub struct EditionView {
 }
 
 /// A panel.
-#[dto]
+#[dto(from(panel: &rulebook::Panel, policy: &Policy))]
 pub struct PanelView {
     /// Code.
     #[rule(len(1, 80))]
@@ -125,6 +127,7 @@ pub struct PanelView {
     /// Display name.
     #[rule(len(1, 200))]
     #[schema(example = "Permanence panel")]
+    #[value(policy.dictionary().vocabulary().label(&panel.code))]
     pub label: String,
     /// Types of request that the panel considers.
     #[rule(items(0, 100))]
@@ -133,6 +136,7 @@ pub struct PanelView {
     /// Roles that have a post on the panel, codes of the list `roles`; empty if the policy names none.
     #[rule(items(0, 100))]
     #[schema(example = json!(["head_of_service", "iro_manager"]))]
+    #[value(panel.members.iter().map(|post| post.role.to_string()).collect())]
     pub posts: Vec<String>,
     /// Roles that can chair, in order of preference, unless a session names its own; empty if the policy names none.
     #[rule(items(0, 20))]
@@ -148,7 +152,7 @@ pub struct PanelView {
 }
 
 /// A session of a sitting.
-#[dto]
+#[dto(from(session: &rulebook::Session))]
 pub struct PanelSessionView {
     /// Code.
     #[rule(len(1, 80))]
@@ -167,11 +171,12 @@ pub struct PanelSessionView {
 }
 
 /// The plugin that provides a policy. It is stored with every decision that the policy assesses.
-#[dto]
+#[dto(from(plugin: &PluginIdentity))]
 pub struct PluginView {
     /// Name of the plugin; for a rulebook file, the code of the council and `.rulebook`.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
+    #[value(plugin.id.clone())]
     pub name: String,
     /// Version of the plugin; for a rulebook file, the id of its last edition.
     #[rule(len(1, 80))]
@@ -180,6 +185,7 @@ pub struct PluginView {
     /// SHA-256 of the library or the rulebook file.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
+    #[value(plugin.digest.to_string())]
     pub sha256: String,
 }
 
@@ -199,7 +205,8 @@ async fn list_councils(
     let mine = state.councils.iter().filter(|council| who.councils.contains(council.code()));
     let rest =
         mine.filter(|council| after.as_deref().is_none_or(|after| council.code().as_str() > after));
-    let views = rest.map(|council| CouncilSummary::of(council, today));
+    let policies = rest.map(|council| council.policy());
+    let views = policies.map(|policy| CouncilSummary::new(&policy.council, policy.on(today)));
     let page = listing.keyed(views, query.limit, |view| view.code.clone())?;
     let missing = state.councils.not_loaded().filter(|code| who.councils.contains(*code));
     Ok(CouncilPage::new(page, missing.map(ToString::to_string).collect()))
@@ -238,78 +245,20 @@ pub(crate) async fn council_at(
     found.ok_or_else(|| Problem::bad_query("/sha256", "unknown_digest", message))
 }
 
-impl CouncilSummary {
-    fn of(council: &Council, today: NaiveDate) -> Self {
-        let policy = council.policy();
-        Self {
-            code: policy.council.code.to_string(),
-            name: policy.council.name.clone(),
-            gss: policy.council.gss.clone(),
-            current_edition: policy
-                .on(today)
-                .map(|policy| policy.rulebook.edition.id.clone())
-                .unwrap_or_default(),
-        }
-    }
-}
-
 impl CouncilView {
     fn of(council: &Council, policy: &Policy) -> Self {
-        let plugin = council.plugin();
         let editions = council.policy().editions().iter();
         let panels = policy.rulebook.panels.iter();
-        let label = |code: &Code| policy.dictionary().vocabulary().label(code);
         Self {
             code: policy.council.code.to_string(),
             name: policy.council.name.clone(),
             gss: policy.council.gss.clone(),
             current_edition: policy.rulebook.edition.id.clone(),
             editions: editions.map(|policy| EditionView::from(&policy.rulebook.edition)).collect(),
-            panels: panels.map(|panel| PanelView::of(panel, label(&panel.code))).collect(),
+            panels: panels.map(|panel| PanelView::new(panel, policy)).collect(),
             silent: policy.rulebook.silent.iter().map(|silence| silence.topic.clone()).collect(),
-            plugin: PluginView {
-                name: plugin.id.clone(),
-                version: plugin.version.clone(),
-                sha256: plugin.digest.to_string(),
-            },
+            plugin: council.plugin().into(),
             rulebook: None,
-        }
-    }
-}
-
-impl From<&rulebook::Edition> for EditionView {
-    fn from(edition: &rulebook::Edition) -> Self {
-        Self {
-            id: edition.id.clone(),
-            title: edition.title.clone(),
-            effective_from_on: edition.effective_from,
-            effective_to_on: edition.effective_to,
-            published: edition.published.clone(),
-        }
-    }
-}
-
-impl PanelView {
-    fn of(panel: &rulebook::Panel, label: String) -> Self {
-        Self {
-            code: panel.code.to_string(),
-            label,
-            request_types: texts(&panel.request_types),
-            posts: panel.members.iter().map(|post| post.role.to_string()).collect(),
-            chair: texts(&panel.chair),
-            sessions: panel.sessions.iter().map(PanelSessionView::from).collect(),
-            clauses: texts(&panel.clauses),
-        }
-    }
-}
-
-impl From<&rulebook::Session> for PanelSessionView {
-    fn from(session: &rulebook::Session) -> Self {
-        Self {
-            code: session.code.to_string(),
-            request_types: texts(&session.request_types),
-            chair: texts(&session.chair),
-            slot_minutes: session.slot_minutes.map(i32::from),
         }
     }
 }

@@ -52,17 +52,19 @@ pub enum GuidanceShape {
 }
 
 /// A piece of guidance.
-#[dto]
+#[dto(from(clause: &Clause))]
 pub struct GuidanceView {
     /// Id of the clause.
     #[rule(len(1, 80))]
     #[schema(example = "ANY-GUIDANCE-01")]
+    #[value(clause.id.to_string())]
     pub clause: String,
     /// Topic.
     #[rule(len(1, 80))]
     #[schema(example = "guidance")]
     pub topic: String,
     /// Shape, for the layout.
+    #[value(service::shape(clause).into())]
     pub shape: GuidanceShape,
     /// Location in the policy document.
     #[rule(len(0, 500))]
@@ -79,6 +81,7 @@ pub struct GuidanceView {
     /// Structured content: the two sides of an option, the rows and columns of a table, or terms with their meanings. Member
     /// names are in camel case.
     #[schema(value_type = Object, example = json!({"option": "adoption", "advantages": ["a family for life"], "disadvantages": []}))]
+    #[value(values_of(clause))]
     pub values: Map<String, Value>,
 }
 
@@ -117,20 +120,6 @@ impl From<Shape> for GuidanceShape {
             Shape::Comparison => Self::Comparison,
             Shape::Scenario => Self::Scenario,
             Shape::Glossary => Self::Glossary,
-        }
-    }
-}
-
-impl From<&Clause> for GuidanceView {
-    fn from(clause: &Clause) -> Self {
-        Self {
-            clause: clause.id.to_string(),
-            topic: clause.topic.to_string(),
-            shape: service::shape(clause).into(),
-            at: clause.at.clone(),
-            says: clause.says.clone(),
-            reading: clause.reading.clone(),
-            values: values_of(clause),
         }
     }
 }

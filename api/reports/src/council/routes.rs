@@ -3,7 +3,6 @@
 use permanence_api_macros::{dto, op};
 use permanence_core::rulebook::{Clause, Policy, Report};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::values::texts;
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use permanence_policy::clauses::routes::{ClauseKind, policy_of, values_of};
 use serde_json::{Map, Value};
@@ -26,7 +25,8 @@ pub struct ListReports {
 }
 
 /// A report that a policy requires.
-#[dto]
+#[dto(from(report: &Report, policy: &Policy))]
+#[derive(Default)]
 pub struct ReportDefinition {
     /// Code of the report; the clause id in lower case if the policy does not name the report.
     #[rule(len(1, 80))]
@@ -42,6 +42,7 @@ pub struct ReportDefinition {
     pub every: Option<String>,
     /// What the report counts.
     #[rule(items(0, 100))]
+    #[value(report.indicators.iter().map(indicator).collect())]
     pub indicators: Vec<IndicatorView>,
     /// Roles that write the report.
     #[rule(items(0, 20))]
@@ -53,6 +54,7 @@ pub struct ReportDefinition {
     pub recipients: Vec<String>,
     /// Clauses that require it; none for the national measures.
     #[rule(items(0, 50))]
+    #[value(report.clauses.iter().filter_map(|id| policy.clause(id)).map(Into::into).collect())]
     pub clauses: Vec<ReportClause>,
 }
 
@@ -72,7 +74,7 @@ pub struct IndicatorView {
 }
 
 /// A clause that requires a report.
-#[dto]
+#[dto(from(clause: &Clause))]
 pub struct ReportClause {
     /// Clause id. See `getClause` for details, and `evaluateClause` for clauses of the kind `rule`.
     #[rule(len(1, 80))]
@@ -86,6 +88,7 @@ pub struct ReportClause {
     pub says: String,
     /// Numbers, names and codes of the clause, with member names in camel case.
     #[schema(value_type = Object, example = json!({"frequency": "annual"}))]
+    #[value(values_of(clause))]
     pub values: Map<String, Value>,
 }
 
@@ -115,57 +118,26 @@ async fn list_reports(
 impl ReportDefinition {
     fn of(policy: &Policy, defined: Defined<'_>) -> Self {
         match &defined {
-            Defined::Report(report) => Self::named(policy, report),
+            Defined::Report(report) => Self::new(report, policy),
             Defined::Clause(clause) => Self {
                 code: code_of(&defined),
                 title: clause.says.clone(),
-                every: None,
-                indicators: Vec::new(),
-                written_by: Vec::new(),
-                recipients: Vec::new(),
                 clauses: vec![(*clause).into()],
+                ..Self::default()
             },
         }
     }
 
     fn national() -> Self {
-        let indicator =
-            |(code, means): (&str, &str)| IndicatorView { code: code.into(), means: means.into() };
         Self {
             code: measures::MEASURES.to_owned(),
             title: measures::TITLE.to_owned(),
-            every: None,
             indicators: measures::INDICATORS.map(indicator).into(),
-            written_by: Vec::new(),
-            recipients: Vec::new(),
-            clauses: Vec::new(),
-        }
-    }
-
-    fn named(policy: &Policy, report: &Report) -> Self {
-        let indicators = report.indicators.iter();
-        let clauses = report.clauses.iter();
-        Self {
-            code: report.code.to_string(),
-            title: report.title.clone(),
-            every: report.every.map(|every| every.to_string()),
-            indicators: indicators
-                .map(|(code, means)| IndicatorView { code: code.to_string(), means: means.clone() })
-                .collect(),
-            written_by: texts(&report.written_by),
-            recipients: texts(&report.recipients),
-            clauses: clauses.filter_map(|id| policy.clause(id)).map(ReportClause::from).collect(),
+            ..Self::default()
         }
     }
 }
 
-impl From<&Clause> for ReportClause {
-    fn from(clause: &Clause) -> Self {
-        Self {
-            id: clause.id.to_string(),
-            kind: clause.kind.into(),
-            says: clause.says.clone(),
-            values: values_of(clause),
-        }
-    }
+fn indicator((code, means): (impl ToString, impl ToString)) -> IndicatorView {
+    IndicatorView { code: code.to_string(), means: means.to_string() }
 }

@@ -54,7 +54,7 @@ pub struct ReportFigures {
 }
 
 /// A text that a user wrote for a report.
-#[dto]
+#[dto(from(note: &Note, report: &Calculated, reader: &Reader))]
 pub struct ReportNote {
     /// What it is about: a section of a tracker, or an indicator.
     #[rule(len(1, 8000))]
@@ -70,6 +70,7 @@ pub struct ReportNote {
     /// Id of the case; null if the text is about the council.
     pub case_id: Option<Uuid>,
     /// The child.
+    #[value(note.case_id.and_then(|id| reader.cases.get(&id)).map(ChildName::from))]
     pub child: Option<ChildName>,
     /// The text.
     #[rule(len(0, 30000))]
@@ -78,6 +79,7 @@ pub struct ReportNote {
     /// Clauses that ask for it.
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
+    #[value(texts(&report.clauses))]
     pub clauses: Vec<String>,
 }
 
@@ -94,7 +96,7 @@ pub struct FigureGroup {
 }
 
 /// A figure of a report.
-#[dto]
+#[dto(from(figure: &Figure, group: &Group, count: Option<u64>, children: Option<Vec<CountedChild>>))]
 pub struct FigureView {
     /// Code.
     #[rule(len(1, 500))]
@@ -107,10 +109,12 @@ pub struct FigureView {
     /// Number. Null if it is small and the caller may not see the children behind it, or if a small number could be derived
     /// from it.
     #[schema(example = 12)]
+    #[value(count)]
     pub count: Option<u64>,
     /// Clauses that give the figure.
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-REPORT-01"]))]
+    #[value(texts(&group.clauses))]
     pub clauses: Vec<String>,
     /// What was counted, if it has names of its own, such as months.
     #[rule(items(0, 10000))]
@@ -118,6 +122,7 @@ pub struct FigureView {
     pub entries: Vec<String>,
     /// The children behind it, as far as the caller may see them; null unless `children=true` is sent.
     #[rule(items(0, 100000))]
+    #[value(children)]
     pub children: Option<Vec<CountedChild>>,
 }
 
@@ -178,24 +183,13 @@ impl Reader {
 impl ReportFigures {
     pub(crate) fn new(report: &Calculated, reader: &Reader) -> Self {
         let group = |group: &Group| {
-            let counts = reader.counts(group);
-            let figures = group.figures.iter().zip(counts);
-            FigureGroup {
-                title: group.title.clone(),
-                figures: figures
-                    .map(|(figure, count)| view(report, group, figure, count, reader))
-                    .collect(),
-            }
+            let counted = group.figures.iter().zip(reader.counts(group));
+            let figures = counted.map(|(figure, count)| {
+                FigureView::new(figure, group, count, children(report, figure, reader))
+            });
+            FigureGroup { title: group.title.clone(), figures: figures.collect() }
         };
-        let note = |note: &Note| ReportNote {
-            subject: note.subject.clone(),
-            written_on: note.written_on,
-            written_by: note.written_by.clone(),
-            case_id: note.case_id.map(Uuid::from),
-            child: note.case_id.and_then(|id| reader.cases.get(&id)).map(ChildName::from),
-            text: note.text.clone(),
-            clauses: texts(&report.clauses),
-        };
+        let note = |note: &Note| ReportNote::new(note, report, reader);
         Self {
             report: report.code.clone(),
             title: report.title.clone(),
@@ -211,26 +205,14 @@ impl ReportFigures {
     }
 }
 
-fn view(
-    report: &Calculated,
-    group: &Group,
-    figure: &Figure,
-    count: Option<u64>,
-    reader: &Reader,
-) -> FigureView {
+/// The children behind a figure whom the reader may see, if they are to be listed.
+fn children(report: &Calculated, figure: &Figure, reader: &Reader) -> Option<Vec<CountedChild>> {
     let child = |id: &CaseId| {
         let case = reader.cases.get(id)?;
         let reasons = report.reasons.as_ref().filter(|_| reader.texts.contains(id));
         let reason = reasons.and_then(|reasons| reasons.get(id)).cloned();
         Some(CountedChild { case_id: case.id.into(), child: ChildName::from(case), reason })
     };
-    let children = figure.children.as_ref().filter(|_| reader.listed);
-    FigureView {
-        code: figure.code.clone(),
-        label: figure.label.clone(),
-        count,
-        clauses: texts(&group.clauses),
-        entries: figure.entries.clone(),
-        children: children.map(|children| children.iter().filter_map(child).collect()),
-    }
+    let children = figure.children.as_ref().filter(|_| reader.listed)?;
+    Some(children.iter().filter_map(child).collect())
 }
