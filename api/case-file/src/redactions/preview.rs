@@ -3,16 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_store::ids::CaseId;
+use uuid::Uuid;
 
 use super::gather::Gathered;
 use super::piece::{About, Piece, Place, State};
 use super::plan::Texts;
-use super::record::{Affected, RedactionEffect, Remaining};
+use super::record::{RedactedRecord, RedactionEffect, RemainingText};
 use super::text::has;
 
 impl Gathered {
     /// The records that the plan changes.
-    pub(super) fn affected(&self) -> Vec<Affected> {
+    pub(super) fn affected(&self) -> Vec<RedactedRecord> {
         let mut effects = BTreeMap::new();
         for piece in self.pieces.iter().filter(|it| it.state != State::Kept) {
             let effect = match (piece.place, piece.state) {
@@ -22,16 +23,19 @@ impl Gathered {
                 _ if is_of_other_child(piece) => continue,
                 _ => RedactionEffect::HistoryEdited,
             };
-            let known = effects.entry((piece.kind.clone(), piece.id)).or_insert(effect);
+            let known = effects.entry((piece.kind.clone(), Uuid::from(piece.id))).or_insert(effect);
             if piece.is_record() {
                 *known = effect;
             }
         }
-        effects.into_iter().map(|((kind, id), effect)| Affected { kind, id, effect }).collect()
+        effects
+            .into_iter()
+            .map(|((kind, id), effect)| RedactedRecord { kind, id, effect })
+            .collect()
     }
 
     /// The members that still have one of the texts, in any case of letters. Those of hidden cases are left out.
-    pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<Remaining> {
+    pub(super) fn remaining(&mut self, texts: &Texts, hidden: &[CaseId]) -> Vec<RemainingText> {
         let texts: Vec<String> = texts.iter().map(|text| text.to_lowercase()).collect();
         let mut found = BTreeSet::new();
         let is_left = |it: &&mut Piece| {
@@ -39,18 +43,18 @@ impl Gathered {
             is_listed && it.state != State::Removed && !matches!(it.place, Place::Response(_))
         };
         for piece in self.pieces.iter_mut().filter(is_left) {
-            let (kind, id) = (piece.kind.clone(), piece.id);
+            let (kind, id) = (piece.kind.clone(), Uuid::from(piece.id));
             piece.visit(&self.own, |leaf| {
                 let case_id = match leaf.about {
                     About::Other(Some(case)) if hidden.contains(&case) => return false,
                     About::Other(None) if !hidden.is_empty() => return false,
-                    About::Other(case) => case,
+                    About::Other(case) => case.map(Uuid::from),
                     About::Child | About::Sitting => None,
                 };
                 let lower = leaf.text.to_lowercase();
                 if texts.iter().any(|text| has(&lower, text)) {
                     let (kind, member) = (kind.clone(), leaf.path.join("."));
-                    found.insert(Remaining { kind, id, case_id, member });
+                    found.insert(RemainingText { kind, id, case_id, member });
                 }
                 false
             });

@@ -6,6 +6,7 @@ use permanence_service::audit::kinds::REDACTION;
 use permanence_service::{Audited, Subject};
 use permanence_store::ids::{AnyId, CaseId, RedactionId};
 use serde::{Deserialize, Serialize};
+use uuid::Uuid;
 
 /// What a redaction removes.
 #[dto(code)]
@@ -157,13 +158,26 @@ pub struct RedactionFilter {
 }
 
 /// What a pending redaction would do.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Preview {
+#[dto]
+pub struct RedactionPreview {
+    /// The council's reference for the case, or the name of the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "CH-1042")]
     pub reference: String,
-    /// `None` if the case is kept without end.
+    /// The last day on which the law or the council requires the case; null if it is kept without end, and for a person.
+    #[schema(example = "2092-05-04")]
     pub retain_until: Option<NaiveDate>,
-    pub records: Vec<Affected>,
-    pub remaining: Vec<Remaining>,
+    /// The text to remove.
+    #[rule(len(3, 20000))]
+    #[schema(example = "Her aunt spoke of the move.")]
+    pub text: Option<String>,
+    /// The records that would change.
+    #[rule(items(0, 100000))]
+    pub records: Vec<RedactedRecord>,
+    /// Where a removed text, or the name of a disposed child, would stay: in another spelling, in another record that has it
+    /// too, or with another child. Each needs a redaction of its own.
+    #[rule(items(0, 100000))]
+    pub remaining: Vec<RemainingText>,
 }
 
 /// What happens to a record.
@@ -177,19 +191,34 @@ pub enum RedactionEffect {
     HistoryEdited,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Affected {
+/// A record that a redaction changes.
+#[dto]
+pub struct RedactedRecord {
+    /// Kind of record, as in the history.
+    #[rule(len(1, 80))]
+    #[schema(example = "care_event")]
     pub kind: String,
-    pub id: AnyId,
+    /// Id of the record.
+    pub id: Uuid,
+    /// What happens to it.
     pub effect: RedactionEffect,
 }
 
-/// A member that still has a removed text, or the child's name or reference.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Remaining {
+/// A member of a record, or of its history, that a redaction leaves.
+#[dto]
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub struct RemainingText {
+    /// Kind of record, as in the history.
+    #[rule(len(1, 80))]
+    #[schema(example = "decision")]
     pub kind: String,
-    pub id: AnyId,
-    pub case_id: Option<CaseId>,
+    /// Id of the record.
+    pub id: Uuid,
+    /// The case, if it is another one.
+    pub case_id: Option<Uuid>,
+    /// The member, with dots between the names.
+    #[rule(len(0, 2000))]
+    #[schema(example = "rationale")]
     pub member: String,
 }
 

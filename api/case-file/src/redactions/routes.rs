@@ -64,7 +64,7 @@ async fn create_redaction(
     let council = caller.council.clone();
     let answer = move |(redaction, preview): &Previewed| {
         let location = format!("/v1/councils/{council}/redactions/{}", redaction.id);
-        let view = RedactionView::new(redaction.clone(), preview.clone());
+        let view = RedactionView::new(redaction, preview.clone());
         Ok(Created::new(view, location, redaction.version))
     };
     let once = once(&key, &caller, answer.clone());
@@ -141,7 +141,7 @@ async fn list_redactions(
     let cases: Vec<_> = found.iter().map(|redaction| redaction.case_id).collect();
     let page = listing
         .complete(who.sees_all())
-        .page(found.into_iter().map(|one| RedactionView::new(one, None)), next)?;
+        .page(found.iter().map(|one| RedactionView::new(one, None)), next)?;
     Ok(About::cases(cases, page))
 }
 
@@ -156,8 +156,7 @@ async fn get_redaction(
     let who = who.without_sealed_cases();
     let (redaction, preview) =
         service::get(who.services(), &who.caller(), path.redaction_id.into()).await?;
-    let version = redaction.version;
-    Ok(Tagged::computed(RedactionView::new(redaction, preview), version))
+    Ok(Tagged::computed(RedactionView::new(&redaction, preview), redaction.version))
 }
 
 /// Approve or reject a redaction
@@ -180,5 +179,5 @@ async fn decide_redaction(
     let who = who.without_sealed_cases();
     let (id, approve) = (path.redaction_id.into(), body.0.status == RedactionVerdict::Approved);
     let redaction = service::decide(who.services(), &who.caller(), id, approve).await?;
-    Ok(Json(RedactionView::new(redaction, None)))
+    Ok(Json(RedactionView::new(&redaction, None)))
 }

@@ -21,7 +21,7 @@ use super::gather::{Gathered, gather};
 use super::person::gather_person;
 use super::piece::{About, Place};
 use super::record::{
-    Preview, Redaction, RedactionFilter, RedactionReason, RedactionStatus, Removed, Target,
+    Redaction, RedactionFilter, RedactionPreview, RedactionReason, RedactionStatus, Removed, Target,
 };
 use super::store::{import_is_running, redaction_get, redaction_list};
 use super::text::fingerprint;
@@ -46,7 +46,7 @@ pub enum Named {
 }
 
 /// A redaction, with its preview while it is pending and can be done.
-pub type Previewed = (Redaction, Option<Preview>);
+pub type Previewed = (Redaction, Option<RedactionPreview>);
 
 pub async fn create(
     services: &Services,
@@ -272,7 +272,7 @@ async fn preview(
     case: Option<&Case>,
     redaction: &Redaction,
     mut all: Gathered,
-) -> Result<Preview, ServiceError> {
+) -> Result<RedactionPreview, ServiceError> {
     let texts = all.plan(redaction.target, redaction.text.as_deref().unwrap_or_default())?;
     all.refuse_plan(conn, services, caller, redaction.target).await?;
     let (reference, retain_until) = match case {
@@ -281,9 +281,10 @@ async fn preview(
         }
         None => (all.of_person("name").take(1).collect(), None),
     };
-    Ok(Preview {
+    Ok(RedactionPreview {
         reference,
         retain_until,
+        text: redaction.text.clone(),
         records: all.affected(),
         remaining: all.remaining(&texts, &caller.scope.hidden),
     })
