@@ -16,7 +16,7 @@ use serde_json::Value;
 
 use super::readable::{Readable, own_document};
 use super::record::{TimelineEntry, TimelineKind};
-use super::store::{case_timeline, for_each_event, imported};
+use super::store::{case_timeline, for_each_event, import_entries};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseChange {
@@ -195,7 +195,7 @@ pub async fn timeline(
             let case = case.ok_or(ServiceError::NotFound)?;
             let mut entries = case_timeline(conn, &caller.council, case_id).await?;
             for duplicate in duplicates(&case) {
-                entries.extend(imported(conn, &caller.council, duplicate.id).await?);
+                entries.extend(import_entries(conn, &caller.council, duplicate.id).await?);
             }
             Ok::<_, ServiceError>(entries)
         })

@@ -4,6 +4,7 @@
 
 use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
 use permanence_core::contract::record::HISTORY;
@@ -13,7 +14,7 @@ use permanence_store::ids::{AnyId, BookingId, CareEventId, CaseId, DecisionId, F
 use permanence_store::schema::{
     audit_events, bookings, care_events, decisions, follow_ups, sittings,
 };
-use permanence_store::{Conn, Document, Moment, StoreError, on};
+use permanence_store::{Conn, Document, Moment, StoreError, load};
 
 use super::record::{TimelineEntry, TimelineKind};
 
@@ -42,31 +43,29 @@ pub async fn case_timeline(
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
-    let mut entries = care(conn, council, case_id).await?;
-    entries.extend(booked(conn, council, case_id).await?);
-    entries.extend(decided(conn, council, case_id).await?);
-    entries.extend(following(conn, council, case_id).await?);
-    entries.extend(imported(conn, council, case_id).await?);
+    let mut entries = care_entries(conn, council, case_id).await?;
+    entries.extend(booking_entries(conn, council, case_id).await?);
+    entries.extend(decision_entries(conn, council, case_id).await?);
+    entries.extend(follow_up_entries(conn, council, case_id).await?);
+    entries.extend(import_entries(conn, council, case_id).await?);
     entries.sort_by_key(|entry| (entry.on, entry.kind, entry.subject_id));
     Ok(entries)
 }
 
-async fn care(
+async fn care_entries(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
     use care_events::dsl;
     type Row = (CareEventId, Option<NaiveDate>, Option<NaiveDate>, String);
-    let rows: Vec<Row> = on!(
+    let rows: Vec<Row> = load!(
         conn,
-        load(
-            dsl::care_events
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::case_id.eq(case_id))
-                .filter(dsl::withdrawn_on.is_null())
-                .select((dsl::id, dsl::started_on, dsl::ended_on, dsl::kind))
-        )
+        dsl::care_events
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::case_id.eq(case_id))
+            .filter(dsl::withdrawn_on.is_null())
+            .select((dsl::id, dsl::started_on, dsl::ended_on, dsl::kind))
     )?;
     let entry = |(id, started_on, ended_on, kind): Row| {
         Some(TimelineEntry {
@@ -81,29 +80,20 @@ async fn care(
     Ok(rows.into_iter().filter_map(entry).collect())
 }
 
-async fn booked(
+async fn booking_entries(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
-    let rows: Vec<(BookingId, NaiveDate, String, String)> = on!(
+    let of_booking =
+        sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
+    let rows: Vec<(BookingId, NaiveDate, String, String)> = load!(
         conn,
-        load(
-            bookings::table
-                .inner_join(
-                    sittings::table.on(sittings::council
-                        .eq(bookings::council)
-                        .and(sittings::id.eq(bookings::sitting_id)))
-                )
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(bookings::case_id.eq(case_id))
-                .select((
-                    bookings::id,
-                    sittings::held_on,
-                    bookings::request_type,
-                    bookings::status
-                ))
-        )
+        bookings::table
+            .inner_join(sittings::table.on(of_booking))
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(bookings::case_id.eq(case_id))
+            .select((bookings::id, sittings::held_on, bookings::request_type, bookings::status))
     )?;
     let entry = |(id, on, code, status): (BookingId, NaiveDate, String, String)| TimelineEntry {
         on,
@@ -116,22 +106,20 @@ async fn booked(
     Ok(rows.into_iter().map(entry).collect())
 }
 
-async fn decided(
+async fn decision_entries(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
     use decisions::dsl;
     type Row = (DecisionId, NaiveDate, String, String, Document);
-    let rows: Vec<Row> = on!(
+    let rows: Vec<Row> = load!(
         conn,
-        load(
-            dsl::decisions
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::case_id.eq(case_id))
-                .filter(dsl::withdrawn_on.is_null())
-                .select((dsl::id, dsl::decided_on, dsl::outcome, dsl::kind, dsl::details))
-        )
+        dsl::decisions
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::case_id.eq(case_id))
+            .filter(dsl::withdrawn_on.is_null())
+            .select((dsl::id, dsl::decided_on, dsl::outcome, dsl::kind, dsl::details))
     )?;
     let entry = |(id, on, code, kind, details): Row| TimelineEntry {
         on,
@@ -144,21 +132,19 @@ async fn decided(
     Ok(rows.into_iter().map(entry).collect())
 }
 
-async fn following(
+async fn follow_up_entries(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
     use follow_ups::dsl;
     type Row = (FollowUpId, Option<NaiveDate>, Option<NaiveDate>, String, String);
-    let rows: Vec<Row> = on!(
+    let rows: Vec<Row> = load!(
         conn,
-        load(
-            dsl::follow_ups
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::case_id.eq(case_id))
-                .select((dsl::id, dsl::completed_on, dsl::due_on, dsl::code, dsl::status))
-        )
+        dsl::follow_ups
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::case_id.eq(case_id))
+            .select((dsl::id, dsl::completed_on, dsl::due_on, dsl::code, dsl::status))
     )?;
     let entry = |(id, completed_on, due_on, code, status): Row| {
         Some(TimelineEntry {
@@ -174,41 +160,31 @@ async fn following(
 }
 
 /// One entry per request that imported data for the case.
-pub(super) async fn imported(
+pub(super) async fn import_entries(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
     use audit_events::dsl;
-    type Row = (Option<AnyId>, Moment, Option<String>, String);
-    let rows: Vec<Row> = on!(
+    type Row = ((Moment, Option<String>), Option<AnyId>, String);
+    let rows: Vec<Row> = load!(
         conn,
-        load(
-            dsl::audit_events
-                .filter(dsl::council.eq(council.as_str()))
-                .filter(dsl::case_id.eq(case_id))
-                .filter(dsl::operation.eq("createImport"))
-                .filter(dsl::document.is_not_null())
-                .order(dsl::seq.asc())
-                .select((dsl::subject_id, dsl::occurred_at, dsl::request_id, dsl::operation))
-        )
+        dsl::audit_events
+            .filter(dsl::council.eq(council.as_str()))
+            .filter(dsl::case_id.eq(case_id))
+            .filter(dsl::operation.eq("createImport"))
+            .filter(dsl::document.is_not_null())
+            .order(dsl::seq.asc())
+            .select(((dsl::occurred_at, dsl::request_id), dsl::subject_id, dsl::operation))
     )?;
-    let mut entries: Vec<TimelineEntry> = Vec::new();
-    let mut last: Option<(Moment, Option<String>)> = None;
-    for (subject_id, at, request_id, operation) in rows {
-        let one = Some((at, request_id));
-        if one == last {
-            continue;
-        }
-        last = one;
-        entries.push(TimelineEntry {
-            on: london::local(at.utc()).date(),
-            kind: TimelineKind::Import,
-            subject_id: subject_id.unwrap_or_else(|| case_id.untyped()),
-            code: operation,
-            until: None,
-            status: None,
-        });
-    }
-    Ok(entries)
+    let requests = rows.into_iter().dedup_by(|(request, ..), (next, ..)| request == next);
+    let entry = |((at, _), subject_id, operation): Row| TimelineEntry {
+        on: london::local(at.utc()).date(),
+        kind: TimelineKind::Import,
+        subject_id: subject_id.unwrap_or_else(|| case_id.untyped()),
+        code: operation,
+        until: None,
+        status: None,
+    };
+    Ok(requests.map(entry).collect())
 }

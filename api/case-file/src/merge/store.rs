@@ -7,7 +7,7 @@ use permanence_panel::minutes::record::Minutes;
 use permanence_service::access::store::MERGED_CASE;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{external_refs, minutes};
-use permanence_store::{Conn, Prepared, StoreError, Tx, on};
+use permanence_store::{Conn, Prepared, StoreError, Tx, load, on};
 
 /// The minutes with an item on this case. They are searched, because a booking forgets the sittings before its last move.
 pub(super) async fn minutes_of_case(
@@ -19,7 +19,7 @@ pub(super) async fn minutes_of_case(
     let found = minutes::table
         .filter(minutes::council.eq(council.as_str()))
         .filter(has_case.bind::<Text, _>(format!("%{case_id}%")));
-    Ok(on!(conn, load(found.select(Minutes::as_select())))?)
+    load!(conn, found.select(Minutes::as_select()))
 }
 
 /// Makes the access to a duplicate follow that to another case; with `None`, ends this.

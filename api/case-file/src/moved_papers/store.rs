@@ -5,7 +5,7 @@ use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::PAPERWORK;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::audit_events::dsl;
-use permanence_store::{Conn, Moment, StoreError, on};
+use permanence_store::{Conn, Moment, StoreError, load};
 
 use super::PaperMove;
 
@@ -23,7 +23,7 @@ pub(crate) async fn paper_moves(
     let request = (dsl::occurred_at, dsl::request_id);
     let paper = (dsl::subject_id.assume_not_null(), dsl::case_id.assume_not_null());
     let columns = (request, paper, dsl::subject_version.assume_not_null());
-    let rows: Vec<Row> = on!(conn, load(events.select(columns)))?;
+    let rows: Vec<Row> = load!(conn, events.select(columns))?;
     let mut moves = Vec::new();
     for request in rows.chunk_by(|one, next| one.0 == next.0) {
         if let Some((&(_, right, 1), emptied)) = request.split_last() {

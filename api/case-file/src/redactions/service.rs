@@ -7,7 +7,6 @@ use permanence_cases::retention::{hold_in_force, kept_until};
 use permanence_cases::service::case_of;
 use permanence_core::FactName;
 use permanence_core::case::CaseStatus;
-use permanence_service::pages::{one_more, page};
 use permanence_service::records::Case;
 use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, Unit};
 use permanence_store::Conn;
@@ -124,10 +123,11 @@ pub async fn list(
     limit: u16,
 ) -> Result<(Vec<Redaction>, Option<RedactionId>), ServiceError> {
     let filter = RedactionFilter { hidden: caller.scope.hidden.clone(), ..filter };
-    let found = services.work(caller).list(async move |conn, caller| {
-        redaction_list(conn, &caller.council, &filter, after, one_more(limit)).await
+    let key = |redaction: &Redaction| redaction.id;
+    let page = services.work(caller).page(limit, key, async move |conn, caller, rows| {
+        redaction_list(conn, &caller.council, &filter, after, rows).await
     });
-    Ok(page(found.await?, limit, |redaction| redaction.id))
+    page.await
 }
 
 /// Approves a redaction and carries it out, or rejects it. Repeating a decision changes nothing.

@@ -7,7 +7,9 @@ use permanence_store::ids::{AnyId, CaseId, RedactionId, SittingId};
 use permanence_store::schema::{
     audit_events, external_refs, idempotency_keys, import_chunks, import_issues, redactions,
 };
-use permanence_store::{Conn, Moment, StoreError, Tx, code_fields, on, page_by_id, row};
+use permanence_store::{
+    Conn, Filters as _, Moment, StoreError, Tx, code_fields, load, on, page_by_id, row,
+};
 
 use super::piece::{Ids, id_at};
 use super::record::{Redaction, RedactionFilter, RedactionReason, RedactionStatus};
@@ -35,22 +37,13 @@ pub(super) async fn redaction_list(
     after: Option<RedactionId>,
     limit: i64,
 ) -> Result<Vec<Redaction>, StoreError> {
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = page_by_id!(redactions, Redaction, council, after, limit);
-            if let Some(status) = filter.status {
-                query = query.filter(redactions::status.eq(status.as_str()));
-            }
-            if !filter.cases.is_empty() {
-                query = query.filter(redactions::case_id.eq_any(&filter.cases));
-            }
-            if !filter.hidden.is_empty() {
-                query = query.filter(redactions::case_id.ne_all(&filter.hidden));
-            }
-            query
-        })
-    )?)
+        page_by_id!(redactions, Redaction, council, after, limit)
+            .filter_some(filter.status, |status| redactions::status.eq(status.as_str()))
+            .filter_if(!filter.cases.is_empty(), redactions::case_id.eq_any(&filter.cases))
+            .filter_if(!filter.hidden.is_empty(), redactions::case_id.ne_all(&filter.hidden))
+    )
 }
 
 /// The approved redactions whose traces may still be in the files of the database.
@@ -62,7 +55,7 @@ pub(super) async fn redaction_list_not_overwritten(
         .filter(redactions::council.eq(council.as_str()))
         .filter(redactions::status.eq(RedactionStatus::Approved.as_str()))
         .filter(redactions::overwritten_at.is_null());
-    Ok(on!(conn, load(waiting.select(redactions::id)))?)
+    load!(conn, waiting.select(redactions::id))
 }
 
 pub(super) async fn redaction_note_overwritten_in_txn(
@@ -89,8 +82,7 @@ pub(super) async fn attendance_subjects(
         .filter(audit_events::subject_kind.eq("attendance"))
         .filter(audit_events::document.is_not_null())
         .filter(audit_events::document.like(format!("%{sitting}%")));
-    let ids: Vec<Option<AnyId>> =
-        on!(conn, load(events.select(audit_events::subject_id).distinct()))?;
+    let ids: Vec<Option<AnyId>> = load!(conn, events.select(audit_events::subject_id).distinct())?;
     Ok(ids.into_iter().flatten().collect())
 }
 
@@ -110,7 +102,7 @@ pub(super) async fn sittings_naming(
             .filter(audit_events::document.is_not_null())
             .filter(audit_events::document.like(&part).or(audit_events::why.like(&part)))
             .select(audit_events::document.assume_not_null());
-        let documents: Vec<String> = on!(conn, load(events))?;
+        let documents: Vec<String> = load!(conn, events)?;
         for document in documents {
             let document = serde_json::from_str(&document)?;
             sittings.extend(id_at(&document, "/sittingId").or_else(|| id_at(&document, "/id")));
@@ -136,18 +128,15 @@ pub(super) async fn response_list_naming(
     ids: &Ids,
 ) -> Result<Vec<StoredResponse>, StoreError> {
     use idempotency_keys::dsl;
-    Ok(on!(
-        conn,
-        load({
-            let columns =
-                (dsl::caller, dsl::operation, dsl::key, dsl::location, dsl::body.assume_not_null());
-            let mut query = dsl::idempotency_keys.select(columns).into_boxed::<Db>();
-            for part in ids.iter().map(|id| format!("%{id}%")) {
-                query = query.or_filter(dsl::body.like(part.clone()).or(dsl::location.like(part)));
-            }
-            query.filter(dsl::council.eq(council.as_str())).filter(dsl::body.is_not_null())
-        })
-    )?)
+    load!(conn, {
+        let columns =
+            (dsl::caller, dsl::operation, dsl::key, dsl::location, dsl::body.assume_not_null());
+        let mut query = dsl::idempotency_keys.select(columns).into_boxed::<Db>();
+        for part in ids.iter().map(|id| format!("%{id}%")) {
+            query = query.or_filter(dsl::body.like(part.clone()).or(dsl::location.like(part)));
+        }
+        query.filter(dsl::council.eq(council.as_str())).filter(dsl::body.is_not_null())
+    })
 }
 
 pub(super) async fn response_delete_in_txn(
@@ -192,6 +181,6 @@ pub(super) async fn import_is_running(
     council: &CouncilCode,
 ) -> Result<bool, StoreError> {
     let chunks = import_chunks::table.filter(import_chunks::council.eq(council.as_str()));
-    let found: Vec<i64> = on!(conn, load(chunks.select(import_chunks::seq).limit(1)))?;
+    let found: Vec<i64> = load!(conn, chunks.select(import_chunks::seq).limit(1))?;
     Ok(!found.is_empty())
 }

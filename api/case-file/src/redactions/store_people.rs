@@ -6,7 +6,7 @@ use permanence_panel::calendars::record::CalendarFeed;
 use permanence_panel::people::store::person_get;
 use permanence_store::ids::AnyId;
 use permanence_store::schema::{audit_events, calendar_feeds};
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::{Conn, StoreError, load};
 
 use super::piece::{About, Piece};
 use super::store_records::piece;
@@ -36,7 +36,7 @@ pub(super) async fn pieces_of_person(
     let feeds = calendar_feeds::table
         .filter(calendar_feeds::council.eq(council.as_str()))
         .filter(calendar_feeds::person_id.eq(id));
-    let feeds: Vec<CalendarFeed> = on!(conn, load(feeds.select(CalendarFeed::as_select())))?;
+    let feeds: Vec<CalendarFeed> = load!(conn, feeds.select(CalendarFeed::as_select()))?;
     let feeds = feeds.iter().map(|it| (Table::CalendarFeeds, stored(it)));
     let all = person.iter().map(|it| (Table::People, stored(it))).chain(feeds);
     all.map(|(table, record)| Ok(piece(table, About::Child, record?))).collect()
@@ -50,18 +50,15 @@ pub(super) async fn mentions(
     after: i64,
 ) -> Result<Vec<Mention>, StoreError> {
     use audit_events::dsl;
-    Ok(on!(
-        conn,
-        load({
-            let columns = (dsl::seq, dsl::subject_kind, dsl::subject_id, dsl::document, dsl::why);
-            let mut query = dsl::audit_events.select(columns).into_boxed::<Db>();
-            // Only one of the databases reads a backslash as an escape.
-            for part in texts.iter().map(|text| format!("%{}%", text.replace('\\', "_"))) {
-                query = query.or_filter(dsl::document.like(part.clone()).or(dsl::why.like(part)));
-            }
-            let changes =
-                query.filter(dsl::council.eq(council.as_str())).filter(dsl::document.is_not_null());
-            changes.filter(dsl::seq.gt(after)).order(dsl::seq).limit(PAGE)
-        })
-    )?)
+    load!(conn, {
+        let columns = (dsl::seq, dsl::subject_kind, dsl::subject_id, dsl::document, dsl::why);
+        let mut query = dsl::audit_events.select(columns).into_boxed::<Db>();
+        // Only one of the databases reads a backslash as an escape.
+        for part in texts.iter().map(|text| format!("%{}%", text.replace('\\', "_"))) {
+            query = query.or_filter(dsl::document.like(part.clone()).or(dsl::why.like(part)));
+        }
+        let changes =
+            query.filter(dsl::council.eq(council.as_str())).filter(dsl::document.is_not_null());
+        changes.filter(dsl::seq.gt(after)).order(dsl::seq).limit(PAGE)
+    })
 }

@@ -15,7 +15,7 @@ use permanence_panel::minutes::store::minutes_list_of_sitting;
 use permanence_panel::sittings::store::sitting_get;
 use permanence_store::ids::{AnyId, CaseId, FollowUpId, SittingId};
 use permanence_store::schema::{follow_ups, issued_letters};
-use permanence_store::{CaseScope, Conn, Row as _, StoreError, on};
+use permanence_store::{CaseScope, Conn, Row as _, StoreError, load};
 use serde_json::{Value, json};
 
 use super::piece::{About, Piece, Place, State};
@@ -55,7 +55,7 @@ pub(super) async fn pieces_of_case(
     let issued = issued_letters::table
         .filter(issued_letters::council.eq(council.as_str()))
         .filter(issued_letters::follow_up_id.eq_any(&follow_ups));
-    let letters: Vec<IssuedLetter> = on!(conn, load(issued.select(IssuedLetter::as_select())))?;
+    let letters: Vec<IssuedLetter> = load!(conn, issued.select(IssuedLetter::as_select()))?;
     for letter in letters {
         let (id, follow_up) = (letter.id.untyped(), letter.follow_up_id);
         let document = json!({ "followUpId": follow_up, "sha256": letter.digest()?, "content": letter.content });
@@ -82,7 +82,7 @@ pub(super) async fn pieces_of_sitting(
         .filter(follow_ups::council.eq(council.as_str()))
         .filter(follow_ups::sitting_id.eq(id))
         .filter(follow_ups::case_id.is_null());
-    let duties: Vec<FollowUpRow> = on!(conn, load(duties.select(FollowUpRow::as_select())))?;
+    let duties: Vec<FollowUpRow> = load!(conn, duties.select(FollowUpRow::as_select()))?;
     for duty in FollowUpRow::records(duties) {
         pieces.push(shared(Table::FollowUps, stored(&duty)?));
     }

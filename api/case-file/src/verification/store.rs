@@ -6,7 +6,7 @@ use permanence_store::ids::AnyId;
 use permanence_store::schema::{
     attendance, external_refs, file_chunks, import_undos, issued_letters,
 };
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::{Conn, StoreError, load, on};
 
 /// The sittings that have an attendance list.
 pub(super) async fn attendance_sittings(
@@ -14,7 +14,7 @@ pub(super) async fn attendance_sittings(
     council: &CouncilCode,
 ) -> Result<Vec<AnyId>, StoreError> {
     let all = attendance::table.filter(attendance::council.eq(council.as_str()));
-    Ok(on!(conn, load(all.select(attendance::sitting_id).distinct()))?)
+    load!(conn, all.select(attendance::sitting_id).distinct())
 }
 
 /// The record to which an id leads, the kind of that record, the other system and the id.
@@ -26,7 +26,7 @@ pub(super) async fn external_rows(
 ) -> Result<Vec<ExternalRow>, StoreError> {
     use external_refs::{external_id, kind, record_id, system};
     let all = external_refs::table.filter(external_refs::council.eq(council.as_str()));
-    Ok(on!(conn, load(all.select((record_id, kind, system, external_id))))?)
+    load!(conn, all.select((record_id, kind, system, external_id)))
 }
 
 /// The imports with a request to undo them.
@@ -35,7 +35,7 @@ pub(super) async fn undone_imports(
     council: &CouncilCode,
 ) -> Result<Vec<AnyId>, StoreError> {
     let all = import_undos::table.filter(import_undos::council.eq(council.as_str()));
-    Ok(on!(conn, load(all.select(import_undos::import_id)))?)
+    load!(conn, all.select(import_undos::import_id))
 }
 
 /// The follow-ups that have an issued letter.
@@ -44,7 +44,7 @@ pub(super) async fn issued_follow_ups(
     council: &CouncilCode,
 ) -> Result<Vec<AnyId>, StoreError> {
     let all = issued_letters::table.filter(issued_letters::council.eq(council.as_str()));
-    Ok(on!(conn, load(all.select(issued_letters::follow_up_id)))?)
+    load!(conn, all.select(issued_letters::follow_up_id))
 }
 
 /// The stored text of a letter as it was last issued.

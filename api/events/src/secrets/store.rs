@@ -4,7 +4,7 @@ use diesel::prelude::*;
 use permanence_service::secrets::{SEALED, response_record};
 use permanence_store::ids::WebhookId;
 use permanence_store::schema::{idempotency_keys, webhooks};
-use permanence_store::{Conn, StoreError, Tx, on};
+use permanence_store::{Conn, StoreError, Tx, load, on};
 
 use super::webhook_record;
 use crate::webhooks::record::mail_webhook;
@@ -41,31 +41,18 @@ impl Held {
 pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<Held>, StoreError> {
     use idempotency_keys::dsl;
     type Response = (String, String, String, String, Option<String>, Option<String>);
-    let hooks: Vec<(String, WebhookId, String, Option<String>)> = on!(
+    let registered = webhooks::table.filter(webhooks::id.ne(mail_webhook()));
+    let columns = (webhooks::council, webhooks::id, webhooks::secret, webhooks::former_secret);
+    let hooks: Vec<(String, WebhookId, String, Option<String>)> =
+        load!(conn, registered.select(columns))?;
+    let columns = (dsl::council, dsl::caller, dsl::operation, dsl::key, dsl::body, dsl::location);
+    let responses: Vec<Response> = load!(
         conn,
-        load(webhooks::table.filter(webhooks::id.ne(mail_webhook())).select((
-            webhooks::council,
-            webhooks::id,
-            webhooks::secret,
-            webhooks::former_secret
-        )))
-    )?;
-    let responses: Vec<Response> = on!(
-        conn,
-        load(
-            dsl::idempotency_keys
-                .filter(dsl::operation.like("POST %/webhooks"))
-                .or_filter(dsl::operation.like("POST %/calendar-feeds"))
-                .or_filter(dsl::location.like(format!("{SEALED}%")))
-                .select((
-                    dsl::council,
-                    dsl::caller,
-                    dsl::operation,
-                    dsl::key,
-                    dsl::body,
-                    dsl::location
-                ))
-        )
+        dsl::idempotency_keys
+            .filter(dsl::operation.like("POST %/webhooks"))
+            .or_filter(dsl::operation.like("POST %/calendar-feeds"))
+            .or_filter(dsl::location.like(format!("{SEALED}%")))
+            .select(columns)
     )?;
     let hooks = hooks.into_iter().map(|(council, id, first, second)| Held {
         council,

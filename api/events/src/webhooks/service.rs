@@ -97,10 +97,11 @@ pub async fn list(
     after: Option<WebhookId>,
     limit: u16,
 ) -> Result<(Vec<Webhook>, Option<WebhookId>), ServiceError> {
-    let found = services.work(caller).list(async move |conn, caller| {
-        webhook_list(conn, &caller.council, after, one_more(limit)).await
+    let key = |webhook: &Webhook| webhook.id;
+    let found = services.work(caller).page(limit, key, async move |conn, caller, rows| {
+        webhook_list(conn, &caller.council, after, rows).await
     });
-    Ok(page(found.await?, limit, |webhook| webhook.id))
+    found.await
 }
 
 /// Changes a webhook.

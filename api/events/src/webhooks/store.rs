@@ -6,7 +6,7 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::{ServerId, WebhookId};
 use permanence_store::schema::{audit_heads, webhook_deliveries, webhook_states, webhooks};
 use permanence_store::{
-    Conn, Moment, Prepared, Row as _, StoreError, Tx, code_fields, on, page_by_id, row,
+    Conn, Moment, Prepared, Row as _, StoreError, Tx, code_fields, load, on, page_by_id, row,
 };
 
 use super::record::{Secret, Webhook, WebhookState, WebhookStatus, mail_webhook};
@@ -118,26 +118,24 @@ pub async fn webhook_list(
     limit: i64,
 ) -> Result<Vec<Webhook>, StoreError> {
     let after = after.max(Some(mail_webhook()));
-    Ok(on!(conn, load(page_by_id!(webhooks, Webhook, council, after, limit)))?)
+    load!(conn, page_by_id!(webhooks, Webhook, council, after, limit))
 }
 
 pub async fn webhook_list_active(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Vec<(Webhook, WebhookState)>, StoreError> {
-    let rows: Vec<(Webhook, StateRow)> = on!(
+    let rows: Vec<(Webhook, StateRow)> = load!(
         conn,
-        load(
-            webhooks::table
-                .inner_join(
-                    webhook_states::table.on(webhook_states::council
-                        .eq(webhooks::council)
-                        .and(webhook_states::webhook_id.eq(webhooks::id)))
-                )
-                .filter(webhooks::council.eq(council.as_str()))
-                .filter(webhooks::status.eq(WebhookStatus::Active.as_str()))
-                .select((Webhook::as_select(), StateRow::as_select()))
-        )
+        webhooks::table
+            .inner_join(
+                webhook_states::table.on(webhook_states::council
+                    .eq(webhooks::council)
+                    .and(webhook_states::webhook_id.eq(webhooks::id)))
+            )
+            .filter(webhooks::council.eq(council.as_str()))
+            .filter(webhooks::status.eq(WebhookStatus::Active.as_str()))
+            .select((Webhook::as_select(), StateRow::as_select()))
     )?;
     Ok(rows.into_iter().map(|(webhook, state)| (webhook, state.into())).collect())
 }
@@ -177,7 +175,7 @@ pub(super) async fn webhook_progress(
             audit_heads::seq,
             diesel::dsl::exists(due),
         ));
-    Ok(on!(conn, load(active))?)
+    load!(conn, active)
 }
 
 /// The state of a webhook, if this server has claimed it.
@@ -187,16 +185,11 @@ pub async fn webhook_state_in_txn(
     id: WebhookId,
     server: ServerId,
 ) -> Result<Option<WebhookState>, StoreError> {
-    let row: Option<StateRow> = on!(
-        tx,
-        get_result(
-            webhook_states::table
-                .find((council.as_str(), id))
-                .filter(webhook_states::claimed_by.eq(server))
-                .select(StateRow::as_select())
-        )
-    )
-    .optional()?;
+    let claimed = webhook_states::table
+        .find((council.as_str(), id))
+        .filter(webhook_states::claimed_by.eq(server));
+    let row: Option<StateRow> =
+        on!(tx, get_result(claimed.select(StateRow::as_select()))).optional()?;
     Ok(row.map(WebhookState::from))
 }
 
@@ -213,18 +206,12 @@ pub async fn webhook_claim_in_txn(
         .is_null()
         .or(webhook_states::claimed_until.le(Moment::new(now)))
         .or(webhook_states::claimed_by.eq(server));
-    let claimed = on!(
-        tx,
-        execute(
-            diesel::update(webhook_states::table.find((council.as_str(), id)).filter(is_free)).set(
-                (
-                    webhook_states::claimed_by.eq(server),
-                    webhook_states::claimed_until.eq(Moment::new(until)),
-                )
-            )
-        )
-    )?;
-    Ok(claimed == 1)
+    let free = webhook_states::table.find((council.as_str(), id)).filter(is_free);
+    let claim = (
+        webhook_states::claimed_by.eq(server),
+        webhook_states::claimed_until.eq(Moment::new(until)),
+    );
+    Ok(on!(tx, execute(diesel::update(free).set(claim)))? == 1)
 }
 
 pub async fn webhook_state_update_in_txn(

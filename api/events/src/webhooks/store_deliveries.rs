@@ -7,7 +7,9 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{AuditEventId, WebhookDeliveryId, WebhookId};
 use permanence_store::schema::webhook_deliveries;
-use permanence_store::{Conn, Moment, Prepared, Row as _, StoreError, Tx, code_fields, on, row};
+use permanence_store::{
+    Conn, Filters as _, Moment, Prepared, Row as _, StoreError, Tx, code_fields, load, on, row,
+};
 
 use super::record::{Delivery, DeliveryStatus, mail_webhook};
 
@@ -46,19 +48,13 @@ pub async fn delivery_next_due(
     webhook_id: WebhookId,
     now: DateTime<Utc>,
 ) -> Result<Option<Delivery>, StoreError> {
-    Ok(on!(
-        conn,
-        get_result(
-            webhook_deliveries::table
-                .filter(webhook_deliveries::council.eq(council.as_str()))
-                .filter(webhook_deliveries::webhook_id.eq(webhook_id))
-                .filter(webhook_deliveries::next_at.le(Moment::new(now)))
-                .order(webhook_deliveries::next_at.asc())
-                .limit(1)
-                .select(Delivery::as_select())
-        )
-    )
-    .optional()?)
+    let first = webhook_deliveries::table
+        .filter(webhook_deliveries::council.eq(council.as_str()))
+        .filter(webhook_deliveries::webhook_id.eq(webhook_id))
+        .filter(webhook_deliveries::next_at.le(Moment::new(now)))
+        .order(webhook_deliveries::next_at.asc())
+        .limit(1);
+    Ok(on!(conn, get_result(first.select(Delivery::as_select()))).optional()?)
 }
 
 /// Lists the deliveries of a webhook, latest first.
@@ -71,25 +67,18 @@ pub async fn delivery_list(
     limit: i64,
 ) -> Result<Vec<Delivery>, StoreError> {
     let status: Vec<&str> = status.iter().map(|status| status.as_str()).collect();
-    Ok(on!(
+    load!(
         conn,
-        load({
-            let mut query = webhook_deliveries::table
-                .filter(webhook_deliveries::council.eq(council.as_str()))
-                .filter(webhook_deliveries::webhook_id.eq(webhook_id))
-                .order(webhook_deliveries::id.desc())
-                .limit(limit)
-                .select(Delivery::as_select())
-                .into_boxed::<Db>();
-            if !status.is_empty() {
-                query = query.filter(webhook_deliveries::status.eq_any(&status));
-            }
-            if let Some(before) = before {
-                query = query.filter(webhook_deliveries::id.lt(before));
-            }
-            query
-        })
-    )?)
+        webhook_deliveries::table
+            .filter(webhook_deliveries::council.eq(council.as_str()))
+            .filter(webhook_deliveries::webhook_id.eq(webhook_id))
+            .order(webhook_deliveries::id.desc())
+            .limit(limit)
+            .select(Delivery::as_select())
+            .into_boxed::<Db>()
+            .filter_if(!status.is_empty(), webhook_deliveries::status.eq_any(&status))
+            .filter_some(before, |id| webhook_deliveries::id.lt(id))
+    )
 }
 
 /// The deliveries of mail that wait, and those of these messages. One can be among both.
@@ -105,11 +94,11 @@ pub(crate) async fn delivery_list_of_mail(
     };
     let waiting = webhook_deliveries::next_at.is_not_null();
     let mut found: Vec<Delivery> =
-        on!(conn, load(of_mail().filter(waiting).select(Delivery::as_select())))?;
+        load!(conn, of_mail().filter(waiting).select(Delivery::as_select()))?;
     for ids in messages.chunks(1000) {
         let named = webhook_deliveries::event_id.eq_any(ids);
         let more: Vec<Delivery> =
-            on!(conn, load(of_mail().filter(named).select(Delivery::as_select())))?;
+            load!(conn, of_mail().filter(named).select(Delivery::as_select()))?;
         found.extend(more);
     }
     Ok(found)
@@ -121,14 +110,10 @@ pub async fn delivery_forget_in_txn(
     council: &CouncilCode,
     before: DateTime<Utc>,
 ) -> Result<(), StoreError> {
-    on!(
-        tx,
-        execute(diesel::delete(
-            webhook_deliveries::table
-                .filter(webhook_deliveries::council.eq(council.as_str()))
-                .filter(webhook_deliveries::next_at.is_null())
-                .filter(webhook_deliveries::updated_at.lt(Moment::new(before)))
-        ))
-    )?;
+    let ended = webhook_deliveries::table
+        .filter(webhook_deliveries::council.eq(council.as_str()))
+        .filter(webhook_deliveries::next_at.is_null())
+        .filter(webhook_deliveries::updated_at.lt(Moment::new(before)));
+    on!(tx, execute(diesel::delete(ended)))?;
     Ok(())
 }

@@ -7,7 +7,7 @@ use permanence_core::contract::code::task::{CHASING, GIVE_ACCESS};
 use permanence_panel::bookings::record::BookingStatus;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{bookings, follow_ups, sittings};
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::{Conn, StoreError, load};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BookedCase {
@@ -28,21 +28,17 @@ pub async fn report_booking_list(
     council: &CouncilCode,
     period: Period,
 ) -> Result<Vec<BookedCase>, StoreError> {
-    let rows: Vec<(CaseId, String)> = on!(
+    let of_booking =
+        sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
+    let rows: Vec<(CaseId, String)> = load!(
         conn,
-        load(
-            bookings::table
-                .inner_join(
-                    sittings::table.on(sittings::council
-                        .eq(bookings::council)
-                        .and(sittings::id.eq(bookings::sitting_id)))
-                )
-                .filter(bookings::council.eq(council.as_str()))
-                .filter(sittings::held_on.ge(period.from))
-                .filter(sittings::held_on.le(period.to))
-                .order(bookings::id.asc())
-                .select((bookings::case_id, bookings::status))
-        )
+        bookings::table
+            .inner_join(sittings::table.on(of_booking))
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(sittings::held_on.ge(period.from))
+            .filter(sittings::held_on.le(period.to))
+            .order(bookings::id.asc())
+            .select((bookings::case_id, bookings::status))
     )?;
     let read = |(case_id, status): (CaseId, String)| {
         let status = BookingStatus::from_code(&status);
@@ -61,23 +57,21 @@ pub async fn report_action_list(
     period: Period,
 ) -> Result<Vec<DueAction>, StoreError> {
     type Row = (Option<CaseId>, chrono::NaiveDate, Option<chrono::NaiveDate>);
-    let rows: Vec<Row> = on!(
+    let rows: Vec<Row> = load!(
         conn,
-        load(
-            follow_ups::table
-                .filter(follow_ups::council.eq(council.as_str()))
-                .filter(follow_ups::kind.eq("action"))
-                .filter(follow_ups::status.ne("cancelled"))
-                .filter(follow_ups::code.ne_all(CHASING))
-                .filter(follow_ups::code.ne(GIVE_ACCESS))
-                .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))
-                .filter(follow_ups::code.ne(permanence_panel::mail::CASE_HIDDEN))
-                .filter(follow_ups::code.ne(permanence_panel::mail::outage::RESTORE_MAIL))
-                .filter(follow_ups::due_key.ge(period.from))
-                .filter(follow_ups::due_key.le(period.to))
-                .order(follow_ups::id.asc())
-                .select((follow_ups::case_id, follow_ups::due_key, follow_ups::completed_on))
-        )
+        follow_ups::table
+            .filter(follow_ups::council.eq(council.as_str()))
+            .filter(follow_ups::kind.eq("action"))
+            .filter(follow_ups::status.ne("cancelled"))
+            .filter(follow_ups::code.ne_all(CHASING))
+            .filter(follow_ups::code.ne(GIVE_ACCESS))
+            .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))
+            .filter(follow_ups::code.ne(permanence_panel::mail::CASE_HIDDEN))
+            .filter(follow_ups::code.ne(permanence_panel::mail::outage::RESTORE_MAIL))
+            .filter(follow_ups::due_key.ge(period.from))
+            .filter(follow_ups::due_key.le(period.to))
+            .order(follow_ups::id.asc())
+            .select((follow_ups::case_id, follow_ups::due_key, follow_ups::completed_on))
     )?;
     let read = |(case_id, due, done): Row| {
         let done = done.filter(|done| *done <= period.to);
