@@ -11,5 +11,6 @@ mod moved_papers;
 pub mod overview;
 pub mod pack;
 pub mod redactions;
+mod released;
 mod tables;
 pub mod verification;

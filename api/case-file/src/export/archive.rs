@@ -5,7 +5,7 @@ use std::io::{self, Write as _};
 
 use permanence_panel::papers::content::copy;
 use permanence_panel::papers::record::Paper;
-use permanence_service::{Caller, ServiceError, Services};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use serde::Deserialize as _;
 use serde_json::Value;
@@ -28,11 +28,11 @@ pub(super) fn papers(export: &CaseExport, privileged: bool) -> Result<Vec<Paper>
 
 /// Writes named texts and the files of papers to a temporary file without a name.
 pub(super) async fn archive(
-    services: &Services,
-    caller: &Caller,
+    context: &CouncilContext,
     texts: [(&str, Vec<u8>); 2],
     papers: &[Paper],
 ) -> Result<File, ServiceError> {
+    let CouncilContext { services, caller, .. } = context;
     let mut zip = ZipWriter::new(tempfile::tempfile_in(&services.scratch).map_err(on_disk)?);
     // Most files are compressed already.
     let stored = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);

@@ -168,7 +168,7 @@ async fn exported(
     readable: &Readable,
     query: &ExportCase,
 ) -> Reply<(CaseExport, Option<LeftOut>)> {
-    let mut export = service::readable_export(who.services(), &who.caller(), readable).await?;
+    let mut export = service::readable_export(&who.context()?, readable).await?;
     let ExportCase { leave_out, omit, keep } = query;
     if leave_out.is_none() && omit.is_empty() && keep.is_empty() {
         return Ok((export, None));
@@ -210,7 +210,7 @@ async fn export_case(
     let records =
         serde_json::to_vec(&CaseExportView::of(export, left_out)).map_err(Problem::internal)?;
     let texts = [("records.json", records), ("records.html", page.into_bytes())];
-    let file = archive(who.services(), &who.caller(), texts, &papers).await?;
+    let file = archive(&who.context()?, texts, &papers).await?;
     let file = Download::of_file("records-of-one-child.zip", ZIP, file).map_err(on_disk)?;
     Ok(About::cases([readable.case_id], Exported::Archive(file)))
 }

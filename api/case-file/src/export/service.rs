@@ -14,7 +14,7 @@ use permanence_panel::minutes::record::Minutes;
 use permanence_panel::minutes::store::minutes_list_of_sitting;
 use permanence_panel::sittings::store::sitting_get;
 use permanence_service::rights::Right;
-use permanence_service::{Caller, ServiceError, Services};
+use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::audit::AuditFilter;
 use permanence_store::audit::read_journal::ReadKind;
 use permanence_store::audit::record::AuditEvent;
@@ -30,6 +30,8 @@ use super::withdrawn::mark_withdrawn;
 use crate::history::readable::{Readable, own_document};
 use crate::history::service::{StandingRecord, readable_as_of};
 use crate::history::store::for_each_event;
+
+pub use crate::released::export;
 
 const MINUTES_ITEM: &str = "minutes_item";
 const ISSUED_LETTER: &str = "issued_letter";
@@ -74,33 +76,22 @@ pub struct CaseExport {
 /// The versions of each record by its kind and id, oldest first.
 type Logs = BTreeMap<(String, AnyId), Vec<Version>>;
 
-/// Exports the records of a child. Without the permission for privileged text it is left out.
-pub async fn export(
-    services: &Services,
-    caller: &Caller,
-    case_id: CaseId,
-    privileged: bool,
-) -> Result<CaseExport, ServiceError> {
-    let readable = Readable::whole(services, caller, case_id, privileged).await?;
-    readable_export(services, caller, &readable).await
-}
-
-/// The same with only the records that the caller's permissions cover.
+/// Exports the records of a child that the caller's permissions cover.
 pub(crate) async fn readable_export(
-    services: &Services,
-    caller: &Caller,
+    context: &CouncilContext,
     readable: &Readable,
 ) -> Result<CaseExport, ServiceError> {
+    let services = &context.services;
     services.reads.drain(&services.store).await?;
     let at = services.now();
-    let mut records = readable_as_of(services, caller, readable, at).await?;
+    let mut records = readable_as_of(context, readable, at).await?;
     let own = readable.clone();
     let read = async move |conn: &mut Conn, caller: &Caller| {
         let logs = logs_of(conn, &caller.council, &own).await?;
         let beside = beside(conn, &caller.council, &own, &logs).await?;
         Ok::<_, StoreError>((logs, beside, readers_of(conn, &caller.council, &own.cases).await?))
     };
-    let (logs, mut beside, readers) = services.work(caller).list(read).await?;
+    let (logs, mut beside, readers) = context.work().list(read).await?;
     records.retain(|record| {
         let last = logs.get(&(record.kind.clone(), record.id)).and_then(|log| log.last());
         last.is_some_and(|last| !is_left_by_merge(last))
@@ -127,7 +118,6 @@ pub(crate) async fn readable_export(
     earlier.extend(logs.iter().flat_map(|((kind, _), versions)| changes(kind, versions)));
     earlier.sort_by_key(|change| change.since);
 
-    let context = services.context(caller.clone())?;
     let mut marker =
         Marker { policy: context.policy(services.today())?, withheld: Withheld::default() };
     beside.privileged.iter().for_each(|text| marker.withheld.add(text));

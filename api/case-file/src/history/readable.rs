@@ -66,20 +66,6 @@ impl Readable {
         services.store.read(read).await
     }
 
-    /// A case of which the caller may read every kind of record, and privileged text only if `privileged`.
-    pub(crate) async fn whole(
-        services: &Services,
-        caller: &Caller,
-        case_id: CaseId,
-        privileged: bool,
-    ) -> Result<Self, ServiceError> {
-        let scope_of = |right: Right| match privileged || right != Right::PrivilegedRead {
-            true => caller.scope.clone(),
-            false => CaseScope::default(),
-        };
-        Self::of(services, caller, case_id, scope_of).await
-    }
-
     /// Whether the caller has a permission to read for this case.
     #[must_use]
     pub fn has(&self, right: Right) -> bool {

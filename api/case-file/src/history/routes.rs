@@ -215,9 +215,9 @@ async fn get_case_history(
     listing: Listing,
 ) -> Reply<Page<CaseChangeView>> {
     let before = listing.after(&query.0)?;
-    let (caller, readable) = (who.caller(), readable(&who, path.case_id).await?);
+    let readable = readable(&who, path.case_id).await?;
     let (changes, next) =
-        service::readable_changes(who.services(), &caller, readable, before, query.limit).await?;
+        service::readable_changes(&who.context()?, readable, before, query.limit).await?;
     listing.page(changes.into_iter().map(|it| CaseChangeView::new(&it.event, it.differences)), next)
 }
 
@@ -231,8 +231,8 @@ async fn get_case_as_of(
     path: Path<CasePath>,
     query: Query<GetCaseAsOf>,
 ) -> Reply<Json<CaseAsOfView>> {
-    let (caller, readable) = (who.caller(), readable(&who, path.case_id).await?);
-    let records = service::readable_as_of(who.services(), &caller, &readable, query.at).await?;
+    let readable = readable(&who, path.case_id).await?;
+    let records = service::readable_as_of(&who.context()?, &readable, query.at).await?;
     Ok(Json(CaseAsOfView {
         at: query.at,
         records: records.into_iter().map(StandingRecordView::from).collect(),

@@ -7,7 +7,7 @@ use permanence_cases::merged::{duplicates, has_left};
 use permanence_cases::store::case_get;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::pages::{one_more, page};
-use permanence_service::{Caller, ServiceError, Services, Work};
+use permanence_service::{Caller, CouncilContext, ServiceError, Services, Work};
 use permanence_store::Conn;
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_list, audit_state_before};
@@ -17,6 +17,8 @@ use serde_json::Value;
 use super::readable::{Readable, own_document};
 use super::record::{TimelineEntry, TimelineKind};
 use super::store::{case_timeline, for_each_event, import_entries};
+
+pub use crate::released::{as_of, changes};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct CaseChange {
@@ -45,31 +47,18 @@ pub struct StandingRecord {
     pub document: Value,
 }
 
-/// Lists the changes of a case, newest first. Also returns the cursor of the next page, if there is one.
-pub async fn changes(
-    services: &Services,
-    caller: &Caller,
-    case_id: CaseId,
-    privileged: bool,
-    before: Option<i64>,
-    limit: u16,
-) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
-    let readable = Readable::whole(services, caller, case_id, privileged).await?;
-    readable_changes(services, caller, readable, before, limit).await
-}
-
-/// The same with only the content that the caller's permissions cover.
+/// Lists the changes of a case, newest first, with only the content that the caller's permissions cover. Also returns the cursor
+/// of the next page, if there is one.
 pub(crate) async fn readable_changes(
-    services: &Services,
-    caller: &Caller,
+    context: &CouncilContext,
     readable: Readable,
     before: Option<i64>,
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
     let case_id = readable.case_id;
-    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::All).await?;
+    catch_up(context, About::Case(case_id), Extent::All).await?;
     let filters = readable.cases.iter().copied().map(changes_of).collect();
-    page_of_changes(services.work(caller), filters, before, limit, Some(readable)).await
+    page_of_changes(context.work(), filters, before, limit, Some(readable)).await
 }
 
 fn changes_of(case_id: CaseId) -> AuditFilter {
@@ -117,54 +106,39 @@ async fn page_of_changes(
 }
 
 /// Returns a case and its records in their state at a given time: the case first, then the others, grouped by kind.
+/// It has only the records that the caller's permissions cover.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if the case does not exist, did not exist at that time, or is outside the caller's scope.
-pub async fn as_of(
-    services: &Services,
-    caller: &Caller,
-    case_id: CaseId,
-    at: DateTime<Utc>,
-    privileged: bool,
-) -> Result<Vec<StandingRecord>, ServiceError> {
-    let readable = Readable::whole(services, caller, case_id, privileged).await?;
-    readable_as_of(services, caller, &readable, at).await
-}
-
-/// The same with only the records that the caller's permissions cover.
 pub(crate) async fn readable_as_of(
-    services: &Services,
-    caller: &Caller,
+    context: &CouncilContext,
     readable: &Readable,
     at: DateTime<Utc>,
 ) -> Result<Vec<StandingRecord>, ServiceError> {
     let case_id = readable.case_id;
-    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::All).await?;
+    catch_up(context, About::Case(case_id), Extent::All).await?;
     let (own, until) = (readable.clone(), Some(at + chrono::TimeDelta::microseconds(1)));
-    let work = services.work(caller);
-    let standing = work
-        .list(async move |conn, caller| {
-            let mut standing: HashMap<(String, AnyId), AuditEvent> = HashMap::new();
-            let mut keep = |event: AuditEvent| {
-                let Some(id) = event.subject_id.filter(|_| own.is_own(&event)) else { return };
-                let key = (event.subject_kind.clone(), id);
-                if standing.get(&key).is_none_or(|known| known.seq < event.seq) {
-                    standing.insert(key, event);
-                }
-            };
-            for case_id in own.cases.iter().copied() {
-                let filter = AuditFilter { until, ..changes_of(case_id) };
-                for_each_event(conn, &caller.council, &filter, &mut keep).await?;
+    let standing = context.work().list(async move |conn, caller| {
+        let mut standing: HashMap<(String, AnyId), AuditEvent> = HashMap::new();
+        let mut keep = |event: AuditEvent| {
+            let Some(id) = event.subject_id.filter(|_| own.is_own(&event)) else { return };
+            let key = (event.subject_kind.clone(), id);
+            if standing.get(&key).is_none_or(|known| known.seq < event.seq) {
+                standing.insert(key, event);
             }
-            // The attendance for a booking has the booking's id, and leaves with it.
-            let gone = standing.values().filter(|event| has_left(event));
-            let gone: Vec<AnyId> = gone.filter_map(|event| event.subject_id).collect();
-            standing.retain(|(_, id), _| !gone.contains(id));
-            Ok::<_, ServiceError>(standing)
-        })
-        .await?;
+        };
+        for case_id in own.cases.iter().copied() {
+            let filter = AuditFilter { until, ..changes_of(case_id) };
+            for_each_event(conn, &caller.council, &filter, &mut keep).await?;
+        }
+        // The attendance for a booking has the booking's id, and leaves with it.
+        let gone = standing.values().filter(|event| has_left(event));
+        let gone: Vec<AnyId> = gone.filter_map(|event| event.subject_id).collect();
+        standing.retain(|(_, id), _| !gone.contains(id));
+        Ok::<_, ServiceError>(standing)
+    });
     let mut records = Vec::new();
-    for ((kind, id), event) in standing {
+    for ((kind, id), event) in standing.await? {
         let event = readable.shown(event);
         let Some(document) = own_document(&event)? else { continue };
         let (version, since) = (event.subject_version.unwrap_or_default(), event.occurred_at);

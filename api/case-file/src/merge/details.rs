@@ -1,7 +1,7 @@
 //! What a merge and its undo change in the two cases themselves.
 
 use chrono::NaiveDate;
-use permanence_cases::imported::{CLOSED_ON, Imported, STATUS, SYNCED, Synced, details_of};
+use permanence_cases::imported::{Imported, SYNCED, Synced, details_of};
 use permanence_cases::merged::{Duplicate, MERGED_FROM, MERGED_INTO, duplicates};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_service::case_people;
@@ -11,6 +11,7 @@ use serde::Deserialize as _;
 use serde_json::{Map, Value, json};
 
 use super::record::{Before, Merge};
+use crate::released::unsync;
 
 /// The member of a duplicate's details that has the [`Merge`].
 const MERGE: &str = "merge";
@@ -37,13 +38,13 @@ impl Before {
         }
     }
 
-    fn restore_status(&self, case: &mut Case) {
+    pub(crate) fn restore_status(&self, case: &mut Case) {
         case.status = if self.is_open { CaseStatus::Open } else { CaseStatus::Closed };
         (case.closed_on, case.closed_reason) = (self.closed_on, self.closed_reason.clone());
     }
 }
 
-fn members_of(case: &Case) -> Map<String, Value> {
+pub(crate) fn members_of(case: &Case) -> Map<String, Value> {
     json!(case).as_object().cloned().unwrap_or_default()
 }
 
@@ -59,31 +60,6 @@ pub(super) fn note_merged_id(
         ids.retain(|id| id != kept);
         ids.push(gone.clone());
     }
-    details.write(&mut case.details);
-    Ok(())
-}
-
-/// Takes back what systems have changed in the case under ids that it has lost.
-fn unsync(case: &mut Case, before: &Before) -> Result<(), StoreError> {
-    let (mut details, own) = (details_of(case)?, case.external_refs());
-    let is_lost = |system: &String, _: &mut Synced| own.iter().all(|id| id.system != *system);
-    let lost: Vec<_> = details.imported.synced.extract_if(.., is_lost).collect();
-    for (_, Synced { members: sent, .. }) in lost {
-        let mut members = members_of(case);
-        for (name, value) in &before.members {
-            if sent.get(name).is_some_and(|sent| members.get(name).is_some_and(|it| it == sent)) {
-                members.insert(name.clone(), value.clone());
-            }
-        }
-        *case = Case::deserialize(members)?;
-        if sent.contains_key(STATUS)
-            && sent.get(CLOSED_ON) == case.closed_on.map(|it| it.to_string()).as_ref()
-        {
-            before.restore_status(case);
-        }
-    }
-    let merged = duplicates(case);
-    details.imported.merged_ids.retain(|id| own.contains(id) && !merged.is_empty());
     details.write(&mut case.details);
     Ok(())
 }

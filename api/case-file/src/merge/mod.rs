@@ -1,7 +1,7 @@
 //! Merging two cases of one child, and undoing it.
 
 mod choice;
-mod details;
+pub(crate) mod details;
 mod moves;
 mod parting;
 mod protection;
