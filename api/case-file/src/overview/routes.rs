@@ -1,22 +1,59 @@
 //! Everything about one child in one response. Permission: `cases.read`, within the caller's scope; each list also requires its
 //! own permission.
 
+use chrono::NaiveDate;
 use permanence_api_macros::op;
+use permanence_cases::assessment::Assessment;
+use permanence_cases::care_events::service::list_events;
+use permanence_cases::care_events::views::CareEventView;
+use permanence_cases::child::child_of;
+use permanence_cases::record::Case;
+use permanence_cases::retention;
 use permanence_cases::routes::CasePath;
+use permanence_cases::service as cases;
+use permanence_cases::views::CaseView;
+use permanence_core::Capability;
+use permanence_drift::exception_reports::record::ReportFilter;
+use permanence_drift::exception_reports::service as exception_reports;
+use permanence_drift::exception_reports::views::ExceptionReportView;
+use permanence_drift::exceptions::listing::exception_page;
+use permanence_drift::exceptions::routes::view as exception_view;
+use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use permanence_drift::trackers::lists as trackers;
+use permanence_drift::trackers::record::EntryFilter;
+use permanence_drift::trackers::views::TrackerEntryView;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Path, Reply, Routes};
+use permanence_panel::bookings::lists as bookings;
+use permanence_panel::bookings::record::BookingFilter;
+use permanence_panel::bookings::views::BookingSummary;
+use permanence_panel::decisions::record::DecisionFilter;
+use permanence_panel::decisions::service as decisions;
+use permanence_panel::decisions::views::DecisionSummary;
+use permanence_panel::follow_ups::record::{FollowUp, FollowUpFilter};
+use permanence_panel::follow_ups::views::FollowUpView;
+use permanence_panel::forms::record::FormFilter;
+use permanence_panel::forms::service as forms;
+use permanence_panel::forms::views::FormSubmissionView;
 use permanence_panel::people::names::Names;
-use permanence_service::CouncilContext;
+use permanence_panel::tasks::service as tasks;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
 
-use super::service::{Readers, overview};
 use super::views::CaseOverview;
+use super::views_timeline::CareTimeline;
+use crate::facts::known::list_facts;
+use crate::facts::routes::CaseFactView;
+
+/// Maximum number of entries in each list.
+const MAX_ENTRIES: u16 = 200;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_case_overview);
 }
 
 /// The context for another permission of the caller; `None` without it.
-async fn also<T: Scope>(who: &Authz<scope::CasesRead>) -> Reply<Option<CouncilContext>> {
+pub(crate) async fn also<T: Scope>(who: &Authz<impl Scope>) -> Reply<Option<CouncilContext>> {
     who.if_permitted::<T>().await?.map(|who| who.context()).transpose()
 }
 
@@ -30,17 +67,111 @@ async fn get_case_overview(
     who: Authz<scope::CasesRead>,
     path: Path<CasePath>,
 ) -> Reply<Json<CaseOverview>> {
-    let readers = Readers {
-        panel: also::<scope::PanelRead>(&who).await?,
-        drift: also::<scope::ExceptionsRead>(&who).await?,
-        forms: also::<scope::FormsRead>(&who).await?,
-    };
-    let found = overview(who.services(), &who.caller(), readers, path.case_id.into()).await?;
-    let mut view = CaseOverview::of(found)?;
+    let panel_reader = also::<scope::PanelRead>(&who).await?;
+    let drift_reader = also::<scope::ExceptionsRead>(&who).await?;
+    let form_reader = also::<scope::FormsRead>(&who).await?;
+    let (context, today) = (who.context()?, who.services().today());
+    let case = cases::get(&context.services, &context.caller, path.case_id.into()).await?;
+    let mut view = care_records(&context, &case, today).await?;
+    if let Some(reader) = &panel_reader {
+        add_panel_records(&mut view, reader, &case, today).await?;
+    }
+    if let Some(reader) = &drift_reader {
+        add_drift_records(&mut view, reader, case.id, today).await?;
+    }
+    if let Some(reader) = &form_reader {
+        let filter = FormFilter::default();
+        let (forms, _) = forms::list(reader, Some(case.id), filter, None, MAX_ENTRIES).await?;
+        view.form_submissions = Some(forms.iter().map(FormSubmissionView::from).collect());
+    }
     let references = view.case.people.iter().filter_map(|one| one.person.clone());
-    let names = Names::load(&who.context()?, [], [], references).await?;
+    let names = Names::load(&context, [], [], references).await?;
     for one in view.case.people.iter_mut().filter(|one| one.name.is_none()) {
         one.name = one.person.as_ref().and_then(|it| names.by_reference(it)).map(str::to_owned);
     }
     Ok(Json(view))
+}
+
+/// The overview with the parts that need no further permission.
+async fn care_records(
+    context: &CouncilContext,
+    case: &Case,
+    today: NaiveDate,
+) -> Reply<CaseOverview> {
+    let CouncilContext { services, caller, .. } = context;
+    let retention = retention::service::get(services, caller, case).await?;
+    let (facts, _) = list_facts(services, caller, case.id, None, MAX_ENTRIES).await?;
+    let (events, _) = list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES).await?;
+    let child = child_of(context, case.id).await?;
+    let sheet = child.sheet(context.policy(today)?.dictionary(), today)?;
+    Ok(CaseOverview {
+        case: CaseView::new(case, &retention),
+        facts: facts.iter().map(CaseFactView::from).collect(),
+        care_events: CareEventView::list(&events, &child.counting_events())?,
+        timeline: CareTimeline::of(&sheet.timeline, sheet.complete),
+        bookings: None,
+        decisions: None,
+        tasks: None,
+        exceptions: None,
+        route: None,
+        plan: None,
+        tracking: None,
+        exception_reports: None,
+        tracker_entries: None,
+        form_submissions: None,
+    })
+}
+
+async fn add_panel_records(
+    view: &mut CaseOverview,
+    context: &CouncilContext,
+    case: &Case,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    let filter = BookingFilter { case_id: Some(case.id), ..BookingFilter::default() };
+    let (bookings, _) = bookings::list_dated(context, filter, None, MAX_ENTRIES).await?;
+    let filter = DecisionFilter { case_id: Some(case.id), ..DecisionFilter::default() };
+    let (decisions, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
+    let filter = FollowUpFilter { case_id: Some(case.id), today, ..FollowUpFilter::default() };
+    let (tasks, _) = tasks::list(context, filter, None, MAX_ENTRIES).await?;
+    let tasks: Vec<FollowUp> = tasks.into_iter().map(|task| task.follow_up).collect();
+    let cases = tasks.iter().filter_map(|task| task.case_id);
+    let people = tasks.iter().filter_map(|task| task.assignee_id);
+    let names = Names::load(context, cases, people, []).await?;
+
+    view.bookings =
+        Some(bookings.iter().map(|one| BookingSummary::new(one, Some(case), today)).collect());
+    view.decisions =
+        Some(decisions.iter().map(|one| DecisionSummary::new(one, Some(case))).collect());
+    view.tasks =
+        Some(tasks.iter().map(|one| FollowUpView::new(one, today).naming(one, &names)).collect());
+    Ok(())
+}
+
+async fn add_drift_records(
+    view: &mut CaseOverview,
+    context: &CouncilContext,
+    id: CaseId,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    let CouncilContext { services, caller, council } = context;
+    let filter = ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() };
+    let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
+    let (exceptions, _) = exception_page(services, council, caller, question).await?;
+    let filter = ReportFilter { case_id: Some(id), ..ReportFilter::default() };
+    let (reports, _) = exception_reports::list(context, filter, None, MAX_ENTRIES).await?;
+    let names = Names::load(context, [id], [], []).await?;
+    let filter = EntryFilter { case_id: Some(id), left: true, ..EntryFilter::default() };
+    let (entries, _) = trackers::list(context, filter, None, MAX_ENTRIES).await?;
+    let facts = child_of(context, id).await?.facts(context.policy(today)?.dictionary(), today)?;
+    let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
+    let answers = context.ask_several(capabilities, today, facts).await?;
+
+    [view.route, view.plan, view.tracking] = answers.map(|answer| Some(Assessment::of(&[&answer])));
+    view.exceptions = Some(exceptions.into_iter().map(|one| exception_view(one, today)).collect());
+    view.exception_reports =
+        Some(reports.iter().map(|one| ExceptionReportView::new(one, &names)).collect());
+    view.tracker_entries =
+        Some(entries.iter().map(|one| TrackerEntryView::new(one, &names)).collect());
+    Ok(())
 }

@@ -5,15 +5,13 @@ use permanence_cases::assessment::Assessment;
 use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::views::CaseView;
 use permanence_drift::exception_reports::views::ExceptionReportView;
-use permanence_drift::exceptions::routes::{ExceptionView, view as exception_view};
+use permanence_drift::exceptions::routes::ExceptionView;
 use permanence_drift::trackers::views::TrackerEntryView;
-use permanence_http::Reply;
 use permanence_panel::bookings::views::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
 
-use super::service::{DriftRecords, Overview, PanelRecords};
 use super::views_timeline::CareTimeline;
 use crate::facts::routes::CaseFactView;
 
@@ -57,56 +55,4 @@ pub struct CaseOverview {
     pub form_submissions: Option<Vec<FormSubmissionView>>,
     /// The times in care, each with its episodes, placements, legal statuses, plans and reviews.
     pub timeline: CareTimeline,
-}
-
-impl CaseOverview {
-    pub(super) fn of(found: Overview) -> Reply<Self> {
-        let Overview {
-            today,
-            case,
-            retention,
-            timeline: (timeline, complete),
-            facts,
-            events,
-            counting,
-            panel,
-            drift,
-            forms,
-        } = found;
-        let mut view = Self {
-            case: CaseView::new(&case, &retention),
-            facts: facts.iter().map(CaseFactView::from).collect(),
-            care_events: CareEventView::list(&events, &counting)?,
-            timeline: CareTimeline::of(&timeline, complete),
-            bookings: None,
-            decisions: None,
-            tasks: None,
-            exceptions: None,
-            route: None,
-            plan: None,
-            tracking: None,
-            exception_reports: None,
-            tracker_entries: None,
-            form_submissions: forms.map(|all| all.iter().map(FormSubmissionView::from).collect()),
-        };
-        if let Some(PanelRecords { bookings, decisions, tasks, names }) = panel {
-            let bookings = bookings.iter().map(|one| BookingSummary::new(one, Some(&case), today));
-            let decisions = decisions.iter().map(|one| DecisionSummary::new(one, Some(&case)));
-            let tasks = tasks.iter().map(|one| FollowUpView::new(one, today).naming(one, &names));
-            view.bookings = Some(bookings.collect());
-            view.decisions = Some(decisions.collect());
-            view.tasks = Some(tasks.collect());
-        }
-        if let Some(DriftRecords { exceptions, reports, entries, answers, names }) = drift {
-            [view.route, view.plan, view.tracking] =
-                answers.map(|answer| Some(Assessment::of(&[&answer])));
-            let exceptions = exceptions.into_iter().map(|one| exception_view(one, today));
-            let reports = reports.iter().map(|one| ExceptionReportView::new(one, &names));
-            let entries = entries.iter().map(|one| TrackerEntryView::new(one, &names));
-            view.exceptions = Some(exceptions.collect());
-            view.exception_reports = Some(reports.collect());
-            view.tracker_entries = Some(entries.collect());
-        }
-        Ok(view)
-    }
 }

@@ -3,16 +3,16 @@
 use actix_web::body::BoxBody;
 use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_api_macros::op;
-use permanence_http::auth::{Authz, Scope, scope};
+use permanence_http::auth::{Authz, scope};
 use permanence_http::openapi::{Answers, Sketch};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{About, Download, Path, Reply, Restrict, Routes, preferred};
 use permanence_panel::posts::views::privilege;
 use permanence_panel::sittings::routes::SittingPath;
-use permanence_service::CouncilContext;
 
 use super::binding::{as_pdf, as_zip, not_written, turn};
 use super::service::{Reader, contents};
+use crate::overview::routes::also;
 
 const PDF: &str = "application/pdf";
 const ZIP: &str = "application/zip";
@@ -49,11 +49,6 @@ impl Answers for PackFile {
             );
         }
     }
-}
-
-/// The context for another permission of the caller; `None` without it.
-async fn also<T: Scope>(who: &Authz<scope::PanelRead>) -> Reply<Option<CouncilContext>> {
-    who.if_permitted::<T>().await?.map(|who| who.context()).transpose()
 }
 
 /// Get a sitting's pack
