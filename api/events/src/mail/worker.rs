@@ -12,7 +12,7 @@ use permanence_core::CouncilCode;
 use permanence_panel::mail::{self, Message};
 use permanence_service::{Caller, CouncilContext, LastSuccess, ServiceError, Services};
 use permanence_store::clock::Clock;
-use permanence_store::ids::{AuditEventId, ServerId, WebhookDeliveryId};
+use permanence_store::ids::{AuditEventId, ServerId};
 use permanence_store::{StoreError, Tx};
 
 use super::Mailer;
@@ -177,20 +177,11 @@ impl Round {
     /// Gives each message its delivery, and ends the waiting deliveries whose message is no longer due.
     async fn queue(&self, due: &[Message]) -> Result<Vec<Delivery>, ServiceError> {
         let now = Clock::System.now();
-        let fresh = |message: &Message| Delivery {
-            id: WebhookDeliveryId::generate(),
-            webhook_id: mail_webhook(),
-            event_seq: 0,
-            event_id: id_of(&self.context.caller.council, message),
-            event_type: format!("permanence.mail.{}", message.code),
-            person_id: Some(message.person_id),
-            status: DeliveryStatus::Retrying,
-            attempts: 0,
-            response_status: None,
-            problem: None,
-            next_at: Some(now),
-            created_at: now,
-            updated_at: now,
+        let fresh = |message: &Message| {
+            let id = id_of(&self.context.caller.council, message);
+            let new =
+                Delivery::new(mail_webhook(), id, format!("permanence.mail.{}", message.code), now);
+            Delivery { person_id: Some(message.person_id), next_at: Some(now), ..new }
         };
         let wanted: Vec<Delivery> = due.iter().map(fresh).collect();
         let queued = self.context.work().write(async move |unit| {
@@ -210,8 +201,7 @@ impl Round {
                 }
             }
             for old in known.into_values() {
-                let (status, problem) = (DeliveryStatus::Failed, Some("withheld".to_owned()));
-                let ended = Delivery { status, problem, next_at: None, updated_at: now, ..old };
+                let ended = Delivery { updated_at: now, ..old.withheld() };
                 delivery_put_in_txn(unit.tx, unit.council, &ended).await?;
             }
             Ok(queued)

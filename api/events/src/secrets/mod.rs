@@ -13,7 +13,7 @@ use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::ids::WebhookId;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
-use self::store::{Held, Place, response_remove_in_txn, secret_list, secret_replace_in_txn};
+use self::store::{Place, SecretRow, response_remove_in_txn, secret_list, secret_replace_in_txn};
 use crate::webhooks::record::{Secret, Webhook, WebhookStatus};
 use crate::webhooks::store::webhook_get;
 
@@ -67,7 +67,7 @@ impl Webhook {
     }
 }
 
-impl Held {
+impl SecretRow {
     fn is_lost(&self, keys: &SecretKeys) -> bool {
         self.secrets().any(|stored| keys.open(&self.record(), stored).is_err())
     }

@@ -10,7 +10,7 @@ use super::webhook_record;
 use crate::webhooks::record::mail_webhook;
 
 /// A row with secrets: the key of a webhook and its former key, or the body of a response and its address.
-pub(super) struct Held {
+pub(super) struct SecretRow {
     pub(super) council: String,
     pub(super) place: Place,
     pub(super) first: String,
@@ -22,7 +22,7 @@ pub(super) enum Place {
     Response { caller: String, operation: String, key: String },
 }
 
-impl Held {
+impl SecretRow {
     /// The name to which its secrets are bound.
     pub(super) fn record(&self) -> String {
         match &self.place {
@@ -38,7 +38,7 @@ impl Held {
     }
 }
 
-pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<Held>, StoreError> {
+pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<SecretRow>, StoreError> {
     use idempotency_keys::dsl;
     type Response = (String, String, String, String, Option<String>, Option<String>);
     let registered = webhooks::table.filter(webhooks::id.ne(mail_webhook()));
@@ -54,7 +54,7 @@ pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<Held>, StoreError
             .or_filter(dsl::location.like(format!("{SEALED}%")))
             .select(columns)
     )?;
-    let hooks = hooks.into_iter().map(|(council, id, first, second)| Held {
+    let hooks = hooks.into_iter().map(|(council, id, first, second)| SecretRow {
         council,
         place: Place::Webhook(id),
         first,
@@ -63,7 +63,7 @@ pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<Held>, StoreError
     let responses = responses.into_iter().filter_map(|row| {
         let (council, caller, operation, key, body, second) = row;
         let place = Place::Response { caller, operation, key };
-        Some(Held { council, place, first: body?, second })
+        Some(SecretRow { council, place, first: body?, second })
     });
     Ok(hooks.chain(responses).collect())
 }
@@ -71,7 +71,7 @@ pub(super) async fn secret_list(conn: &mut Conn) -> Result<Vec<Held>, StoreError
 /// Stores the secrets in another form, unless another server has changed them. The record keeps its version.
 pub(super) async fn secret_replace_in_txn(
     tx: &mut Tx,
-    held: &Held,
+    held: &SecretRow,
     first: &str,
     second: Option<&str>,
 ) -> Result<(), StoreError> {

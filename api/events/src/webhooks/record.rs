@@ -111,6 +111,36 @@ pub struct Delivery {
 }
 
 impl Delivery {
+    /// A delivery before its first attempt.
+    pub(crate) fn new(
+        webhook_id: WebhookId,
+        event_id: AuditEventId,
+        event_type: String,
+        now: DateTime<Utc>,
+    ) -> Self {
+        Self {
+            id: WebhookDeliveryId::generate(),
+            webhook_id,
+            event_seq: 0,
+            event_id,
+            event_type,
+            person_id: None,
+            status: DeliveryStatus::Retrying,
+            attempts: 0,
+            response_status: None,
+            problem: None,
+            next_at: None,
+            created_at: now,
+            updated_at: now,
+        }
+    }
+
+    /// The delivery, ended without a further attempt.
+    pub(crate) fn withheld(self) -> Self {
+        let problem = Some("withheld".to_owned());
+        Self { status: DeliveryStatus::Failed, problem, next_at: None, ..self }
+    }
+
     /// The text of an e-mail is not stored, so it can be repeated only while it waits.
     pub(super) fn can_be_repeated(&self) -> bool {
         self.webhook_id != mail_webhook() || self.status == DeliveryStatus::Retrying

@@ -5,10 +5,10 @@ use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Admits, Caller, Creation, Idempotent, ServiceError, Services, audited, current,
 };
+use permanence_store::Conn;
 use permanence_store::audit::audit_head;
 use permanence_store::clock::Clock;
 use permanence_store::ids::{WebhookDeliveryId, WebhookId};
-use permanence_store::{Conn, Tx};
 
 use super::addresses::check;
 use super::record::{Delivery, DeliveryStatus, Secret, Webhook, WebhookStatus, mail_webhook};
@@ -232,23 +232,6 @@ pub async fn redeliver(
         Ok(delivery)
     });
     again.await
-}
-
-/// Ends a delivery whose case has become hidden from the owner of its webhook.
-pub(super) async fn withhold(
-    services: &Services,
-    council: &permanence_core::CouncilCode,
-    delivery: Delivery,
-) -> Result<(), ServiceError> {
-    let ended = Delivery {
-        status: DeliveryStatus::Failed,
-        problem: Some("withheld".to_owned()),
-        next_at: None,
-        ..delivery
-    };
-    let council = council.clone();
-    let work = async move |tx: &mut Tx| delivery_put_in_txn(tx, &council, &ended).await;
-    Ok(services.store.write(work).await?)
 }
 
 audited!(Webhook as WEBHOOK);

@@ -18,13 +18,12 @@ use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_head, audit_list};
 use permanence_store::clock::Clock;
-use permanence_store::ids::{ServerId, WebhookDeliveryId, WebhookId};
+use permanence_store::ids::{ServerId, WebhookId};
 use permanence_store::{Conn, StoreError, Tx};
 
 use super::queue::{attempted, claim, pause};
-use super::record::{Delivery, DeliveryStatus, Webhook, WebhookState, WebhookStatus};
+use super::record::{Delivery, Webhook, WebhookState, WebhookStatus};
 use super::sender::{Outcome, Sender};
-use super::service::withhold;
 use super::store::{
     webhook_get, webhook_list_active, webhook_progress, webhook_state_in_txn,
     webhook_state_update_in_txn, webhook_update_in_txn,
@@ -153,25 +152,12 @@ impl Worker {
             }
             let now = Clock::System.now();
             let id = next.event.id.to_string();
-            let seq = next.event.seq;
             let view = EventView::new(council, next.event.clone());
-            let event_type = view.event_type.clone();
             let body = serde_json::to_string(&view).map_err(StoreError::from)?;
             let outcome = self.sender.send(&webhook, &id, body, now).await;
             let delivery = next.delivery.unwrap_or_else(|| Delivery {
-                id: WebhookDeliveryId::generate(),
-                webhook_id: webhook.id,
-                event_seq: seq,
-                event_id: next.event.id,
-                event_type,
-                person_id: None,
-                status: DeliveryStatus::Retrying,
-                attempts: 0,
-                response_status: None,
-                problem: None,
-                next_at: None,
-                created_at: now,
-                updated_at: now,
+                event_seq: next.event.seq,
+                ..Delivery::new(webhook.id, next.event.id, view.event_type, now)
             });
             match self.keep(council, &webhook, delivery, &outcome).await? {
                 Some(kept) if kept.paused_until.is_none() => state = kept,
@@ -193,15 +179,12 @@ impl Worker {
     ) -> Result<Option<Next>, ServiceError> {
         let now = Clock::System.now();
         let examined = self.examined.borrow().get(&webhook.id).copied().unwrap_or_default();
-        let (due, head) = self
-            .services
-            .store
-            .read(async |conn: &mut Conn| {
-                let due = delivery_next_due(conn, council, webhook.id, now).await?;
-                let head = audit_head(conn, council).await?;
-                Ok::<_, StoreError>((due, head.map_or(0, |head| head.seq)))
-            })
-            .await?;
+        let read = async |conn: &mut Conn| {
+            let due = delivery_next_due(conn, council, webhook.id, now).await?;
+            let head = audit_head(conn, council).await?;
+            Ok::<_, StoreError>((due, head.map_or(0, |head| head.seq)))
+        };
+        let (due, head) = self.services.store.read(read).await?;
         if let Some(delivery) = due {
             let event = self.changes_after(council, delivery.event_seq - 1, 1).await?.pop();
             let hidden =
@@ -209,7 +192,10 @@ impl Worker {
             if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
                 return Ok(event.map(|event| Next { event, delivery: Some(delivery) }));
             }
-            withhold(&self.services, council, delivery).await?;
+            // Its case has become hidden from the owner of the webhook.
+            let (council, ended) = (council.clone(), delivery.withheld());
+            let end = async move |tx: &mut Tx| delivery_put_in_txn(tx, &council, &ended).await;
+            self.services.store.write(end).await?;
         }
         let mut after = position.max(examined);
         while after < head {
