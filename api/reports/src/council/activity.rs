@@ -36,13 +36,9 @@ pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> 
     let past = records.decisions.iter().filter(|decision| is_history(decision));
     let past = counted(policy, "history", past.map(|it| (it, it.outcome.to_string())));
     if !past.is_empty() {
-        groups.push(group("Decisions imported as history, by outcome", past));
+        groups.push(Group::new("Decisions imported as history, by outcome", past));
     }
     groups
-}
-
-fn group(title: &str, figures: Vec<Figure>) -> Group {
-    Group { title: title.to_owned(), clauses: Vec::new(), figures }
 }
 
 fn sittings(records: &Records) -> Group {
@@ -55,7 +51,7 @@ fn sittings(records: &Records) -> Group {
         of(SittingStatus::Cancelled, "Cancelled"),
         of(SittingStatus::Scheduled, "Planned, nothing recorded"),
     ];
-    group("Sittings", figures)
+    Group::new("Sittings", figures)
 }
 
 fn agenda(records: &Records) -> Group {
@@ -71,7 +67,7 @@ fn agenda(records: &Records) -> Group {
         of(BookingStatus::Withdrawn, "Withdrawn"),
         of(BookingStatus::Listed, "Without a decision"),
     ];
-    group("Cases on the agenda", figures)
+    Group::new("Cases on the agenda", figures)
 }
 
 /// Counts decisions by a code.
@@ -97,7 +93,7 @@ fn of_panels(records: &Records) -> impl Iterator<Item = &Decision> {
 
 fn by_outcome(policy: &Policy, records: &Records) -> Group {
     let decisions = of_panels(records).map(|decision| (decision, decision.outcome.to_string()));
-    group("Decisions by outcome", counted(policy, "outcome", decisions))
+    Group::new("Decisions by outcome", counted(policy, "outcome", decisions))
 }
 
 fn by_request(policy: &Policy, records: &Records) -> Group {
@@ -106,7 +102,7 @@ fn by_request(policy: &Policy, records: &Records) -> Group {
         facts.unwrap_or("other").to_owned()
     };
     let decisions = of_panels(records).map(|decision| (decision, asked(decision)));
-    group("Decisions by type of request", counted(policy, "request", decisions))
+    Group::new("Decisions by type of request", counted(policy, "request", decisions))
 }
 
 fn urgent(records: &Records) -> Group {
@@ -121,7 +117,7 @@ fn urgent(records: &Records) -> Group {
         in_state(Some(RatificationState::Awaited), "urgent_awaited", "Awaiting ratification"),
         in_state(None, "urgent_final", "Without ratification"),
     ];
-    group("Decisions outside panel", figures)
+    Group::new("Decisions outside panel", figures)
 }
 
 fn actions(records: &Records) -> Group {
@@ -136,7 +132,7 @@ fn actions(records: &Records) -> Group {
         of(Some(true), "actions_late", "Completed late"),
         of(None, "actions_open", "Not completed at the end of the period"),
     ];
-    group("Actions due in the period", figures)
+    Group::new("Actions due in the period", figures)
 }
 
 fn children(records: &Records, period: Period) -> Group {
@@ -158,5 +154,5 @@ fn children(records: &Records, period: Period) -> Group {
         Figure::of_children("children_moved", "Moved to another placement", moved),
         Figure::of_children("children_at_end", "Looked after on the last day", at_end),
     ];
-    group("Children", figures)
+    Group::new("Children", figures)
 }

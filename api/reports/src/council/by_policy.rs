@@ -55,7 +55,7 @@ pub async fn groups(
     let mut questions: Vec<(CaseId, Facts)> = Vec::with_capacity(records.children.len());
     for child in &records.children {
         let known = child.sheet(policy.dictionary(), period.to)?;
-        let own = Own::of(policy, records, &known, period);
+        let own = ChildFacts::of(policy, records, &known, period);
         let mut sheet = FactSheet::from(known.facts());
         sheet.read(&own.alone(period), policy.dictionary());
         let facts = sheet.into_facts();
@@ -64,13 +64,8 @@ pub async fn groups(
         rows.extend(own.row);
         admitted.extend(own.admission);
     }
-    let whole = Map::from_iter([
-        (camel(fact::FROM), json!(period.from)),
-        (camel(fact::TO), json!(period.to)),
-        (camel(fact::CHILDREN), Value::Array(rows)),
-        (camel(fact::ADMISSIONS), Value::Array(admitted)),
-        (camel(fact::REPORTS), json!(forms)),
-    ]);
+    let mut whole = period_facts(period, rows, admitted);
+    whole.insert(camel(fact::REPORTS), json!(forms));
     let mut sheet = FactSheet::default();
     sheet.read(&whole, policy.dictionary());
     // A rule may look at the whole week or month in which the period begins.
@@ -123,8 +118,18 @@ pub async fn groups(
     Ok((groups, answer.findings.iter().filter(is_ours).cloned().collect()))
 }
 
+/// The facts that the questions about all children and about one child share.
+fn period_facts(period: Period, rows: Vec<Value>, admissions: Vec<Value>) -> Map<String, Value> {
+    Map::from_iter([
+        (camel(fact::FROM), json!(period.from)),
+        (camel(fact::TO), json!(period.to)),
+        (camel(fact::CHILDREN), Value::Array(rows)),
+        (camel(fact::ADMISSIONS), Value::Array(admissions)),
+    ])
+}
+
 /// What a report says about one child.
-struct Own {
+struct ChildFacts {
     row: Option<Value>,
     admission: Option<Value>,
     /// `None` for a child who was not looked after in the period.
@@ -132,7 +137,7 @@ struct Own {
     decisions: Vec<Value>,
 }
 
-impl Own {
+impl ChildFacts {
     fn of(policy: &Policy, records: &Records, sheet: &Sheet<'_>, period: Period) -> Self {
         let (child, all): (&Child, Vec<&Home>) = (sheet.child, homes(&sheet.timeline).collect());
         let reference = &child.case.reference;
@@ -169,13 +174,8 @@ impl Own {
 
     /// The facts for a question about this child alone.
     fn alone(&self, period: Period) -> Map<String, Value> {
-        let list = |one: &Option<Value>| Value::Array(one.iter().cloned().collect());
-        let mut facts = Map::from_iter([
-            (camel(fact::FROM), json!(period.from)),
-            (camel(fact::TO), json!(period.to)),
-            (camel(fact::CHILDREN), list(&self.row)),
-            (camel(fact::ADMISSIONS), list(&self.admission)),
-        ]);
+        let list = |one: &Option<Value>| one.iter().cloned().collect();
+        let mut facts = period_facts(period, list(&self.row), list(&self.admission));
         facts.extend(self.placements.clone().map(|all| (camel(fact::PLACEMENTS), all)));
         if !self.decisions.is_empty() {
             facts.insert(camel(fact::PANEL_DECISIONS), json!(self.decisions));
@@ -300,13 +300,8 @@ impl Leaf {
 
 /// The meaning of the last name in a place: the report's label or indicator, or the name as words.
 fn titled(policy: &Policy, report: Option<&Report>, place: &str) -> String {
-    let part = |name: &str| {
-        let code = snake(name);
-        let means = report.and_then(|report| {
-            let mut named = report.labels.iter().chain(&report.indicators);
-            named.find(|(indicator, _)| **indicator == *code).map(|(_, means)| means.clone())
-        });
-        means.unwrap_or_else(|| label(policy, &code))
-    };
-    part(place.rsplit('.').next().unwrap_or(place))
+    let code = snake(place.rsplit('.').next().unwrap_or(place));
+    let mut named = report.iter().flat_map(|report| report.labels.iter().chain(&report.indicators));
+    let found = named.find(|(indicator, _)| **indicator == *code);
+    found.map_or_else(|| label(policy, &code), |(_, means)| means.clone())
 }

@@ -68,6 +68,13 @@ pub struct Figure {
     pub children: Option<Vec<CaseId>>,
 }
 
+impl Group {
+    /// A group whose figures no clause gives.
+    pub(super) fn new(title: &str, figures: Vec<Figure>) -> Self {
+        Self { title: title.to_owned(), clauses: Vec::new(), figures }
+    }
+}
+
 impl Figure {
     /// A figure on children or their records.
     pub fn of_children(

@@ -8,11 +8,11 @@ use permanence_core::calendar::Period;
 use permanence_core::care::{CareHistory, FromAdmission, Gap, Stability, Timeliness};
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
+use permanence_panel::sittings::page::date_text;
 use permanence_service::ServiceError;
 use permanence_store::ids::CaseId;
 
 use super::figures::{Figure, Group, MEAN, PERCENT};
-use super::page::day_text;
 
 pub const MEASURES: &str = "national_measures";
 
@@ -69,7 +69,7 @@ pub(super) fn groups(
             }
         }
     }
-    let on = match day_text(day) {
+    let on = match date_text(day) {
         text if day < period.to => format!("{text}, the last day of the imported data"),
         text => text,
     };
@@ -77,16 +77,8 @@ pub(super) fn groups(
     let s2_title =
         format!("S2: children under 16 who had been in care for two and a half years on {on}");
     let mut groups = vec![
-        mean(
-            "a10",
-            "A10: from entering care to moving in, for children adopted in the period",
-            &a10,
-        ),
-        mean(
-            "a2",
-            "A2: from the placement order to the match, for children adopted in the period",
-            &a2,
-        ),
+        mean("a10", "from entering care to moving in", &a10),
+        mean("a2", "from the placement order to the match", &a2),
         share("s1", s1_title, ["Three or more placements", "Fewer placements"], &s1),
         share(
             "s2",
@@ -94,22 +86,15 @@ pub(super) fn groups(
             ["With the same carer for two years", "Moved in the last two years"],
             &s2,
         ),
-        mean(
-            "a1",
-            "A1: from entering care to the placement for adoption, for children adopted in the period",
-            &a1,
-        ),
-        mean(
-            "a20",
-            "A20: from entering care to the placement order, for children adopted in the period",
-            &a20,
-        ),
+        mean("a1", "from entering care to the placement for adoption", &a1),
+        mean("a20", "from entering care to the placement order", &a20),
     ];
     groups.extend(newest.and_then(|(history, _)| not_covered(history, period)));
     Ok(groups)
 }
 
-fn mean(code: &str, title: &str, values: &Values<u64>) -> Group {
+fn mean(code: &str, span: &str, values: &Values<u64>) -> Group {
+    let title = format!("{}: {span}, for children adopted in the period", code.to_uppercase());
     let counted = || values.iter().filter_map(|(id, days)| Some((*id, days.ok()?)));
     let children = counted().map(|(id, _)| id);
     let children = Figure::of_children(format!("{code}_counted"), "Children counted", children);
@@ -117,7 +102,7 @@ fn mean(code: &str, title: &str, values: &Values<u64>) -> Group {
     let mean =
         mean.map(|it| number(format!("{code}{MEAN}"), "Mean days of the children counted", it));
     let figures = mean.into_iter().chain([children]).chain(gaps(code, values)).collect();
-    Group { title: title.to_owned(), clauses: Vec::new(), figures }
+    Group::new(&title, figures)
 }
 
 /// If some children cannot be counted, the share is a range: those with complete records are not a fair sample.
@@ -139,7 +124,7 @@ fn share(code: &str, title: String, [yes, no]: [&str; 2], values: &Values<bool>)
         ]
     };
     let figures = shares.into_iter().flatten().chain([yes, no]).chain(gaps(code, values));
-    Group { title, clauses: Vec::new(), figures: figures.collect() }
+    Group::new(&title, figures.collect())
 }
 
 /// The children without a value, by the reason.
@@ -179,11 +164,8 @@ fn not_covered(newest: &CareHistory, period: Period) -> Option<Group> {
     let days =
         period.from.iter_days().take_while(|day| *day <= period.to).filter(is_missing).count();
     let label = "Days of the period that no imported return covers; their adoptions may be missing";
-    (days > 0 && !years.is_empty()).then(|| Group {
-        title: "Data".to_owned(),
-        clauses: Vec::new(),
-        figures: vec![Figure::of_others("days_not_covered", label, days)],
-    })
+    (days > 0 && !years.is_empty())
+        .then(|| Group::new("Data", vec![Figure::of_others("days_not_covered", label, days)]))
 }
 
 fn number(code: String, label: &str, count: u64) -> Figure {

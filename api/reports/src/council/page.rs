@@ -1,10 +1,12 @@
 //! A report as a page with charts, and as a table.
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::record::Case;
 use permanence_core::calendar::Period;
 use permanence_core::contract::code::is_median;
 use permanence_pages::{Bar, Block, Cell, Document, Run, Text};
+use permanence_panel::sittings::page::date_text;
 use permanence_service::CouncilContext;
 
 use super::figures::{Calculated, Figure, Group, Note};
@@ -16,12 +18,8 @@ const HIDDEN: &str = "fewer than 5, or hidden to protect such a number";
 /// Number of days or months that a sentence lists; of more it gives the latest.
 const MAX_LISTED: usize = 12;
 
-pub(super) fn day_text(day: NaiveDate) -> String {
-    day.format("%-d %B %Y").to_string()
-}
-
 fn period_text(period: Period) -> String {
-    format!("{} to {}", day_text(period.from), day_text(period.to))
+    format!("{} to {}", date_text(period.from), date_text(period.to))
 }
 
 /// The report as a page: its figures, what people wrote for it, and the children if the reader is to get their names.
@@ -103,32 +101,25 @@ fn entries_text(entries: &[String]) -> String {
     let in_words = |entry: &String| {
         let month = || format!("{entry}-01").parse::<NaiveDate>().ok();
         let month = || Some(month()?.format("%B %Y").to_string());
-        entry.parse().ok().map(day_text).or_else(month).unwrap_or_else(|| entry.clone())
+        entry.parse().ok().map(date_text).or_else(month).unwrap_or_else(|| entry.clone())
     };
     let left_out = entries.len().saturating_sub(MAX_LISTED);
-    let last: Vec<String> = entries.iter().skip(left_out).map(in_words).collect();
+    let last = entries.iter().skip(left_out).map(in_words).join(", ");
     match left_out {
-        0 => last.join(", "),
-        _ => format!("{} in all, the last of them {}", entries.len(), last.join(", ")),
+        0 => last,
+        _ => format!("{} in all, the last of them {last}", entries.len()),
     }
 }
 
 /// The texts under their subjects, which keep the order in which they first occur.
 fn written(document: &mut Document, notes: &[&Note], reader: &Reader) {
-    let mut subjects: Vec<&str> = Vec::new();
-    for note in notes {
-        if !subjects.contains(&note.subject.as_str()) {
-            subjects.push(&note.subject);
-        }
-    }
-    for subject in subjects {
+    for subject in notes.iter().map(|note| note.subject.as_str()).unique() {
         document.heading(2, subject);
         for note in notes.iter().filter(|note| note.subject == subject) {
             let child = note.case_id.and_then(|id| reader.cases.get(&id)).map(child_text);
-            let on = Some(day_text(note.written_on));
-            let lead: Vec<String> =
-                [child, on, note.written_by.clone()].into_iter().flatten().collect();
-            let mut text = Text::bold(&lead.join(", "));
+            let on = Some(date_text(note.written_on));
+            let lead = [child, on, note.written_by.clone()].into_iter().flatten().join(", ");
+            let mut text = Text::bold(&lead);
             text.0.push(Run::Break);
             text.0.extend(Text::from(note.text.as_str()).0);
             document.paragraph(text);
@@ -146,7 +137,7 @@ fn children(document: &mut Document, report: &Calculated, figure: &Figure, reade
     let since = |case: &Case| report.looked_after_since.get(&case.id).copied();
     cases.sort_by_key(|case| (since(case), case.reference.clone()));
     let row = |case: &Case| {
-        let mut row = vec![child_text(case), since(case).map(day_text).unwrap_or_default()];
+        let mut row = vec![child_text(case), since(case).map(date_text).unwrap_or_default()];
         if let Some(reasons) = &report.reasons {
             row.push(match reasons.get(&case.id) {
                 Some(reason) if reader.texts.contains(&case.id) => reason.clone(),
@@ -162,12 +153,9 @@ fn children(document: &mut Document, report: &Calculated, figure: &Figure, reade
 }
 
 fn child_text(case: &Case) -> String {
-    let names: Vec<&str> =
-        [case.given_name.as_deref(), case.family_name.as_deref()].into_iter().flatten().collect();
-    if names.is_empty() {
-        case.reference.clone()
-    } else {
-        format!("{} ({})", names.join(" "), case.reference)
+    match (&case.given_name, &case.family_name) {
+        (None, None) => case.reference.clone(),
+        _ => format!("{} ({})", case.full_name(), case.reference),
     }
 }
 

@@ -116,9 +116,8 @@ pub(super) async fn feedback(
         without.push(figure("withoutFeedback", waiting));
     }
     let group = |title: &str, figures: Vec<Figure>| Group {
-        title: title.to_owned(),
         clauses: report.clauses.clone(),
-        figures,
+        ..Group::new(title, figures)
     };
     let groups = vec![
         group("Children with feedback in the period", with),

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use itertools::Itertools as _;
 use serde_json::{Map, Value, json};
 
 use super::steps::Steps;
@@ -21,10 +22,7 @@ const EPISODE_ID: &str = "social_care_episode_id";
 pub(super) fn children(steps: &[Steps]) -> Vec<(&Steps, Result<Value, Vec<UnsentCause>>)> {
     let steps: Vec<&Steps> = steps.iter().filter(|one| one.is_adoption()).collect();
     let by_child = || steps.chunk_by(|one, next| one.case_id == next.case_id);
-    let mut uses: BTreeMap<&str, usize> = BTreeMap::new();
-    for id in by_child().filter_map(|all| child_id(all.last()?).ok()) {
-        *uses.entry(id).or_default() += 1;
-    }
+    let uses = by_child().filter_map(|all| child_id(all.last()?).ok()).counts();
     let mut children = Vec::new();
     for (latest, earlier) in by_child().filter_map(<[_]>::split_last) {
         let child = child_id(latest).and_then(|id| match uses.get(id) {
