@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::care_events::history::{EPISODE, REVIEW};
 use permanence_cases::care_events::origin::SOURCE;
 use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::facts::record::{CaseFact, ListedFacts};
 use permanence_core::care::Teller;
 use permanence_core::panel::{FollowUpState, SittingStatus};
 use permanence_drift::trackers::record::TrackerEntry;
@@ -37,6 +38,18 @@ impl CaseFile {
             (Item::of(it), owners.concat())
         }));
         items
+    }
+
+    /// A copy of another case's fact, with the version that lets it replace the one of this case.
+    pub(super) fn copy_of_fact(&self, fact: &CaseFact) -> CaseFact {
+        let version = self.facts.iter().find(|it| it.name == fact.name).map_or(0, |it| it.version);
+        CaseFact { case_id: self.case_id, version, ..fact.clone() }
+    }
+
+    /// The same for the facts of a list.
+    pub(super) fn copy_of_list(&self, list: &ListedFacts) -> ListedFacts {
+        let version = self.lists.iter().find(|it| it.list == list.list).map_or(0, |it| it.version);
+        ListedFacts { case_id: self.case_id, version, ..list.clone() }
     }
 
     /// These records, and all of this case that belong to them.

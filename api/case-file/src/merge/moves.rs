@@ -3,10 +3,11 @@
 //! Only the audit log, holds, redactions and the issues of imports keep the duplicate's id.
 
 use chrono::NaiveDate;
-use permanence_cases::facts::record::{CaseFact, ListedFacts};
+use permanence_cases::facts::record::CaseFact;
 use permanence_cases::imported::details_of;
 use permanence_cases::merged::merged_into;
 use permanence_cases::record::Case;
+use permanence_drift::trackers::record::TrackerEntry;
 use permanence_service::{Audited, ServiceError, Subject, Unit};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::Update;
@@ -96,15 +97,12 @@ pub(super) async fn facts(
     chosen: &Items,
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
-    let case_id = own.case_id;
     for fact in duplicate.facts.iter().filter(|it| chosen.contains(&Item::of_fact(it))) {
-        let version = own.facts.iter().find(|it| it.name == fact.name).map_or(0, |it| it.version);
         unit.update(CaseFact { withdrawn_on: Some(today), ..fact.clone() }, None).await?;
-        unit.update(CaseFact { case_id, version, ..fact.clone() }, None).await?;
+        unit.update(own.copy_of_fact(fact), None).await?;
     }
     for list in duplicate.lists.iter().filter(|it| chosen.contains(&Item::of_list(it))) {
-        let version = own.lists.iter().find(|it| it.list == list.list).map_or(0, |it| it.version);
-        unit.update(ListedFacts { case_id, version, ..list.clone() }, None).await?;
+        unit.update(own.copy_of_list(list), None).await?;
     }
     Ok(())
 }
@@ -117,9 +115,7 @@ pub(super) async fn end_entries(
     on: Option<NaiveDate>,
 ) -> Result<(), ServiceError> {
     for entry in duplicate.entries.iter().filter(|it| left.contains(&Item::of(*it))) {
-        let mut entry = entry.clone();
-        entry.left_on = on;
-        unit.update(entry, None).await?;
+        unit.update(TrackerEntry { left_on: on, ..entry.clone() }, None).await?;
     }
     Ok(())
 }

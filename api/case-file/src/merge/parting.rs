@@ -88,7 +88,7 @@ impl Parting {
         duplicate: &CaseFile,
         back: &Items,
     ) -> Result<(), ServiceError> {
-        let (case_id, is_theirs) = (duplicate.case_id, |it: &Version| it.is_of(&self.leaving));
+        let is_theirs = |it: &Version| it.is_of(&self.leaving);
         let mut given: Vec<CaseFact> = duplicate.facts.clone();
         given.retain(|it| back.contains(&Item::of_fact(it)));
         given.iter_mut().for_each(|it| it.withdrawn_on = None);
@@ -98,13 +98,8 @@ impl Parting {
             let earlier = self.before(fact, is_theirs)?.unwrap_or(withdrawn);
             unit.update(CaseFact { version: fact.version, ..earlier }, None).await?;
             if last.sent_for.is_some() {
-                let version = duplicate
-                    .facts
-                    .iter()
-                    .find(|it| it.name == fact.name)
-                    .map_or(0, |it| it.version);
                 given.retain(|it| it.name != fact.name);
-                given.push(CaseFact { case_id, version, ..fact.clone() });
+                given.push(duplicate.copy_of_fact(fact));
             }
         }
         for fact in given {
@@ -118,12 +113,7 @@ impl Parting {
             let earlier = self.before(list, is_theirs)?.unwrap_or(empty);
             unit.update(ListedFacts { version: list.version, ..earlier }, None).await?;
             if last.sent_for.is_some() {
-                let version = duplicate
-                    .lists
-                    .iter()
-                    .find(|it| it.list == list.list)
-                    .map_or(0, |it| it.version);
-                unit.update(ListedFacts { case_id, version, ..list.clone() }, None).await?;
+                unit.update(duplicate.copy_of_list(list), None).await?;
             }
         }
         Ok(())
