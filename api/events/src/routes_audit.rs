@@ -4,7 +4,6 @@ use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::{About, Listing, Page, Query, Reply, Routes};
-use permanence_service::audit::checkpoint::hex;
 use permanence_service::audit::service;
 use permanence_store::audit::AuditFilter;
 use permanence_store::audit::record::AuditEvent;
@@ -83,7 +82,7 @@ pub struct AuditEventView {
     /// Hash over the event and the previous hash, in hexadecimal.
     #[rule(len(64, 64))]
     #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
-    #[value(hex(&event.hash))]
+    #[value(hex::encode(&event.hash))]
     pub hash: String,
 }
 

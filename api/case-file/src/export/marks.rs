@@ -67,9 +67,9 @@ impl Marker<'_> {
     /// Withholds the reasons for which a case is restricted, or a person has access to it.
     pub fn learn(&mut self, record: &StandingRecord) {
         if is_restricted(record) {
-            texts_of(&record.document, &["reason"])
-                .into_iter()
-                .for_each(|it| self.withheld.add(it));
+            for reason in texts_of(&record.document, &["reason"]) {
+                self.withheld.add(reason);
+            }
         }
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_pages::{Document, Text};
 use permanence_panel::sittings::page::date_text;
 use permanence_service::rights::Right;
@@ -71,9 +72,8 @@ pub(super) struct Opening<'a> {
 impl Opening<'_> {
     pub fn write(&self, document: &mut Document, export: &CaseExport) {
         if self.left_out.is_none() {
-            let warning =
-                bold("For staff: check the marked parts before you give this document away.");
-            document.paragraph(paragraph(&format!("{warning} {FOR_OFFICER}"), &[]));
+            let warning = "For staff: check the marked parts before you give this document away.";
+            document.paragraph(with_lead(warning, FOR_OFFICER));
         }
         document.paragraph(WELCOME).heading(2, "About this record");
         let holder = format!(
@@ -94,7 +94,7 @@ impl Opening<'_> {
             ("What does the computer do?", COMPUTER),
             ("What do the words mean?", WORDS),
         ] {
-            document.paragraph(paragraph(&format!("{} {answer}", bold(question)), &[]));
+            document.paragraph(with_lead(question, answer));
         }
         let count = |(kind, words): &(LeftOutKind, &str)| {
             Some(format!("{words}: {}", self.left_out?.get(kind.as_str())?))
@@ -108,21 +108,20 @@ impl Opening<'_> {
         let missing: Vec<Text> =
             LEFT_OUT.iter().filter_map(count).chain(unread).map(Text::from).collect();
         if !missing.is_empty() {
-            let question = bold("What is not in this copy?");
-            document
-                .paragraph(paragraph(
-                    &format!("{question} You can ask the council about these parts."),
-                    &[],
-                ))
-                .list(missing);
+            let answer = "You can ask the council about these parts.";
+            document.paragraph(with_lead("What is not in this copy?", answer)).list(missing);
         }
     }
+}
+
+/// A paragraph that begins with bold words.
+fn with_lead(lead: &str, text: &str) -> Text {
+    paragraph(&format!("{} {text}", bold(lead)), &[])
 }
 
 fn sources(export: &CaseExport) -> String {
     let named = export.records.iter().flat_map(|one| texts_of(&one.record.document, &["source"]));
     let known: BTreeSet<&str> = named.filter_map(|source| look_up(&SOURCES, source)).collect();
-    let all: Vec<&str> =
-        known.into_iter().chain(["the papers and meetings of panels, if there were any"]).collect();
+    let mut all = known.into_iter().chain(["the papers and meetings of panels, if there were any"]);
     format!("From {}.", all.join("; "))
 }

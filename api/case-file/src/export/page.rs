@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::care_events::history::PREVIOUS_PERMANENCE;
 use permanence_cases::child::child_of;
 use permanence_cases::retention::kept_until;
@@ -100,10 +101,9 @@ impl<'a> Page<'a> {
 
     fn records(&mut self, timeline: &Timeline) {
         let Some((case, records)) = self.plain.export.records.split_first() else { return };
-        let mut details = self.wording(case).details("", &case.record.document);
-        let mut seen = BTreeSet::new();
+        let details = self.wording(case).details("", &case.record.document);
         // Imports keep copies of the members.
-        details.retain(|detail| seen.insert(detail.clone()));
+        let details: Vec<String> = details.into_iter().unique().collect();
         let opened = self.plain.sentence(
             "This record was opened on {createdAt}.",
             "",
@@ -131,9 +131,8 @@ impl<'a> Page<'a> {
         }
         for (heading, kinds) in LISTS {
             let own = records.iter().filter(|one| look_up(kinds, &one.record.kind).is_some());
-            let mut entries: Vec<_> = own.map(|one| self.entry(kinds, one)).collect();
-            entries.sort_by_key(|(place, _)| *place);
-            self.section(heading, "", entries.into_iter().map(|(_, text)| text).collect());
+            let entries = own.map(|one| self.entry(kinds, one)).sorted_by_key(|(place, _)| *place);
+            self.section(heading, "", entries.map(|(_, text)| text).collect());
         }
     }
 

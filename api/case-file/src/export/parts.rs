@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 
 use permanence_api_macros::dto;
 use permanence_cases::imported::IMPORT_UNDONE;
-use permanence_service::audit::checkpoint::hex;
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 
@@ -48,8 +47,9 @@ impl ExportedRecord {
                 true => json!([record.kind, record.id]),
                 false => json!(record.document.pointer(&pointer)),
             };
-            let mut id =
-                hex(&Sha256::new_with_prefix(key).chain_update(content.to_string()).finalize());
+            let mut id = hex::encode(
+                Sha256::new_with_prefix(key).chain_update(content.to_string()).finalize(),
+            );
             id.truncate(ID_LENGTH);
             let kind = match pointer.rsplit('/').next().unwrap_or_default() {
                 _ if pointer.is_empty() || marks.restricted.contains(&pointer) => {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_cases::merged::{has_left, is_by_merge};
 use permanence_core::{Code, CouncilCode};
 use permanence_pages::{Block, Text};
@@ -28,7 +29,7 @@ use super::marks::{Marker, Marks, texts_of};
 use super::quotes::Withheld;
 use super::withdrawn::mark_withdrawn;
 use crate::history::readable::{Readable, own_document};
-use crate::history::service::{StandingRecord, readable_as_of};
+use crate::history::service::{StandingRecord, changes_of, readable_as_of};
 use crate::history::store::for_each_event;
 
 pub use crate::released::export;
@@ -88,10 +89,10 @@ pub(crate) async fn readable_export(
     let own = readable.clone();
     let read = async move |conn: &mut Conn, caller: &Caller| {
         let logs = logs_of(conn, &caller.council, &own).await?;
-        let beside = beside(conn, &caller.council, &own, &logs).await?;
-        Ok::<_, StoreError>((logs, beside, readers_of(conn, &caller.council, &own.cases).await?))
+        let outside = outside_log(conn, &caller.council, &own, &logs).await?;
+        Ok::<_, StoreError>((logs, outside, readers_of(conn, &caller.council, &own.cases).await?))
     };
-    let (logs, mut beside, readers) = context.work().list(read).await?;
+    let (logs, mut outside, readers) = context.work().list(read).await?;
     records.retain(|record| {
         let last = logs.get(&(record.kind.clone(), record.id)).and_then(|log| log.last());
         last.is_some_and(|last| !is_left_by_merge(last))
@@ -101,26 +102,26 @@ pub(crate) async fn readable_export(
     }
     // The audit log has legal advice without its text.
     for record in &mut records {
-        if let Some(advice) = beside.advice.remove(&record.id) {
+        if let Some(advice) = outside.advice.remove(&record.id) {
             record.document = advice;
         }
     }
     // Minutes that were drafted during a merge kept the other child's name when a release undid it.
     let cases = logs.iter().filter(|((kind, _), _)| kind == "case").flat_map(|(_, all)| all);
     let references: Vec<_> = cases.map(|it| it.document.get("reference")).collect();
-    for item in beside.minutes.iter_mut().filter_map(|it| it.document.as_object_mut()) {
+    for item in outside.minutes.iter_mut().filter_map(|it| it.document.as_object_mut()) {
         if !readable.foreign.mixed.is_empty() && !references.contains(&item.get("reference")) {
             item.retain(|name, _| name != "reference" && name != "childName");
         }
     }
-    records.extend(beside.minutes);
-    let mut earlier = beside.changes;
+    records.extend(outside.minutes);
+    let mut earlier = outside.changes;
     earlier.extend(logs.iter().flat_map(|((kind, _), versions)| changes(kind, versions)));
     earlier.sort_by_key(|change| change.since);
 
     let mut marker =
         Marker { policy: context.policy(services.today())?, withheld: Withheld::default() };
-    beside.privileged.iter().for_each(|text| marker.withheld.add(text));
+    outside.privileged.iter().for_each(|text| marker.withheld.add(text));
     records.iter().chain(&earlier).for_each(|record| marker.learn(record));
     let first =
         logs.get(&("case".to_owned(), readable.case_id.untyped())).and_then(|it| it.first());
@@ -136,9 +137,9 @@ pub(crate) async fn readable_export(
         at,
         records: marked(records),
         readers,
-        letters: marked(beside.letters),
+        letters: marked(outside.letters),
         changes: marked(earlier),
-        sittings: beside.sittings,
+        sittings: outside.sittings,
         roles: actors.filter_map(|it| Some((it.id.clone(), it.role.clone()?))).collect(),
     };
     mark_withdrawn(&mut export);
@@ -153,9 +154,7 @@ async fn logs_of(
 ) -> Result<Logs, StoreError> {
     let mut events = Vec::new();
     for case_id in &readable.cases {
-        let filter =
-            AuditFilter { case_id: Some(*case_id), changes_only: true, ..AuditFilter::default() };
-        for_each_event(conn, council, &filter, |event| events.push(event)).await?;
+        for_each_event(conn, council, &changes_of(*case_id), |event| events.push(event)).await?;
     }
     events.retain(|event| readable.is_own(event));
     events.sort_by_key(|event| event.seq);
@@ -185,7 +184,7 @@ fn is_left_by_merge(Version { event, document }: &Version) -> bool {
 
 /// What is held on a child outside the log of the case.
 #[derive(Default)]
-struct Beside {
+struct OutsideLog {
     advice: BTreeMap<AnyId, Value>,
     minutes: Vec<StandingRecord>,
     /// Those of the minutes.
@@ -196,13 +195,13 @@ struct Beside {
     privileged: Vec<String>,
 }
 
-async fn beside(
+async fn outside_log(
     conn: &mut Conn,
     council: &CouncilCode,
     readable: &Readable,
     logs: &Logs,
-) -> Result<Beside, StoreError> {
-    let mut found = Beside::default();
+) -> Result<OutsideLog, StoreError> {
+    let mut found = OutsideLog::default();
     let documents = logs.values().flatten().map(|version| &version.document);
     let items: Vec<&str> = documents.clone().flat_map(|it| texts_of(it, &["itemId"])).collect();
     // One decision can be for all siblings of an item, and quote the privileged text on any of them.
@@ -255,7 +254,7 @@ async fn beside(
     Ok(found)
 }
 
-impl Beside {
+impl OutsideLog {
     fn add_minutes(&mut self, readable: &Readable, minutes: Minutes) {
         let (id, version, since) = (minutes.id.untyped(), minutes.version, minutes.updated_at);
         let items = minutes.content.items.into_iter();
@@ -308,7 +307,7 @@ async fn changes_of_minutes(
 
 /// A part of a letter as plain text.
 fn paragraphs(block: &Block) -> Vec<String> {
-    let row = |cells: &Vec<Text>| cells.iter().map(Text::plain).collect::<Vec<_>>().join(" – ");
+    let row = |cells: &Vec<Text>| cells.iter().map(Text::plain).join(" – ");
     match block {
         Block::Heading(_, text) | Block::Paragraph(text) => vec![text.plain()],
         Block::List { numbered, entries } => {

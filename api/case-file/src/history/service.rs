@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_cases::merged::{duplicates, has_left};
 use permanence_cases::store::case_get;
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -61,7 +62,7 @@ pub(crate) async fn readable_changes(
     page_of_changes(context.work(), filters, before, limit, Some(readable)).await
 }
 
-fn changes_of(case_id: CaseId) -> AuditFilter {
+pub(crate) fn changes_of(case_id: CaseId) -> AuditFilter {
     AuditFilter { case_id: Some(case_id), changes_only: true, ..AuditFilter::default() }
 }
 
@@ -250,10 +251,7 @@ fn compare(
     let both_objects = [before, after].iter().all(|value| value.is_none_or(Value::is_object));
     if both_objects && (before.is_some() || after.is_some()) {
         let (before, after) = (members(before), members(after));
-        let mut names: Vec<&String> = before.keys().chain(after.keys()).collect();
-        names.sort_unstable();
-        names.dedup();
-        for name in names {
+        for name in before.keys().chain(after.keys()).sorted().dedup() {
             compare(&pointer_to(pointer, name), before.get(name), after.get(name), found);
         }
     } else if before != after && !(before.is_none() && after == Some(&Value::Null)) {

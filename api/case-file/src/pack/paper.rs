@@ -1,5 +1,6 @@
 //! What the pack has for one paper: its file, the record that counts as it, or a page that says why it has neither.
 
+use permanence_cases::service::visible;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
@@ -15,7 +16,7 @@ use permanence_panel::papers::record::{Paper, PaperFile};
 use permanence_panel::sittings::page::date_text;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use super::record::Gap;
@@ -52,7 +53,7 @@ pub(super) async fn content(
     if let Some(first) = first.filter(|it| it.listed.booking.id != booking.id) {
         return Ok(Err(Gap::shared(&first.case.full_name())));
     }
-    if !visible(context, paper.case_id).await? {
+    if visible(&context.services, &context.caller, vec![paper.case_id]).await?.is_empty() {
         return Ok(Err(Gap::hidden()));
     }
     if !may_read(context, &reader.privilege, paper).await? {
@@ -74,11 +75,6 @@ pub(super) async fn content(
         (true, None) => Gap::without_file(paper),
         (true, Some(_)) => Gap::not_printed(),
     }))
-}
-
-async fn visible(context: &CouncilContext, id: CaseId) -> Result<bool, ServiceError> {
-    let found = permanence_cases::service::visible(&context.services, &context.caller, vec![id]);
-    Ok(!found.await?.is_empty())
 }
 
 /// The form that counts as a paper.
@@ -106,15 +102,8 @@ async fn report(
 ) -> Result<Option<ExceptionReport>, ServiceError> {
     let filter = ReportFilter { case_id: Some(paper.case_id), ..ReportFilter::default() };
     let all = context.work().list(async move |conn, caller| {
-        exception_report_list(
-            conn,
-            &caller.council,
-            &caller.scope,
-            &filter,
-            None,
-            MAX_RECORDS.into(),
-        )
-        .await
+        let Caller { council, scope, .. } = caller;
+        exception_report_list(conn, council, scope, &filter, None, MAX_RECORDS.into()).await
     });
     Ok(all.await?.into_iter().rfind(|report| report.updated_at == paper.updated_at))
 }

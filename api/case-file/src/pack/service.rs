@@ -1,5 +1,6 @@
 //! Gathers the pack of one reader. Each part is read as its own operation reads it, with the scope of that permission.
 
+use itertools::Itertools as _;
 use permanence_cases::child::{Child, child_of};
 use permanence_core::Finding;
 use permanence_core::rulebook::Policy;
@@ -137,8 +138,8 @@ async fn papers(
     }
     for entry in &judged.judgement.checklist {
         if entry.required && entry.received_at.is_none() {
-            let kinds = entry.document.as_str().split('|').map(|code| label(policy, code));
-            let title = kinds.collect::<Vec<_>>().join(" or ");
+            let kinds = entry.document.as_str().split('|');
+            let title = kinds.map(|code| label(policy, code)).join(" or ");
             papers.push(PackPaper { title, file: Err(Gap::missing()) });
         }
     }

@@ -1,14 +1,15 @@
 //! The page about one child: history, plan, findings and earlier decisions.
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::sheet::Sheet;
+use permanence_core::Finding;
 use permanence_core::care::{CodedValue as _, LegalStatus, Placement};
 use permanence_core::care::{Plan, Teller};
 use permanence_core::contract::record::day;
 use permanence_core::rulebook::Policy;
-use permanence_core::{ClauseId, Finding};
 use permanence_drift::weekly::picture::picture;
 use permanence_pages::{Block, Document, Text};
 use permanence_panel::bookings::lists::AgendaItem;
@@ -165,10 +166,9 @@ fn plan(page: &mut Document, policy: &Policy, facts: &Sheet<'_>) {
 }
 
 fn finding(finding: &Finding) -> Text {
-    let clauses: Vec<&str> = finding.clauses.iter().map(ClauseId::as_str).collect();
-    match clauses.as_slice() {
+    match finding.clauses.as_slice() {
         [] => finding.message.as_str().into(),
-        clauses => format!("{} ({})", finding.message, clauses.join(", ")).into(),
+        clauses => format!("{} ({})", finding.message, clauses.iter().join(", ")).into(),
     }
 }
 

@@ -105,10 +105,6 @@ fn note_removal(unit: &mut Unit<'_>, piece: &Piece) -> Result<(), ServiceError> 
 }
 
 impl Gathered {
-    fn changed(&self) -> impl Iterator<Item = &Piece> {
-        self.pieces.iter().filter(|piece| piece.state != State::Kept)
-    }
-
     /// Edits what follows from the edited pieces.
     fn edit_dependent(&mut self, now: DateTime<Utc>) -> Result<(), ServiceError> {
         let of = |table| self.changed().filter(move |it| it.place == Place::Record(table));

@@ -38,18 +38,14 @@ impl Gathered {
 
         self.mark(|it| is_earlier(it) && matches!(it.place, Place::Reason(_)));
         self.remove_responses(&Ids::from([id]));
-        for piece in self
-            .pieces
-            .iter_mut()
-            .filter(|it| is_earlier(it) && matches!(it.place, Place::Event(..)))
-        {
+        let is_version = |it: &Piece| is_earlier(it) && matches!(it.place, Place::Event(..));
+        for piece in self.pieces.iter_mut().filter(|it| is_version(it)) {
             if blank(&mut piece.document, &record.document, table) {
                 piece.note_edit();
             }
         }
 
-        let is_left = |it: &Piece| is_earlier(it) && matches!(it.place, Place::Event(..));
-        let (left, current) = (self.typed_texts(is_left), self.texts(is_left, is_date));
+        let (left, current) = (self.typed_texts(is_version), self.texts(is_version, is_date));
         texts.retain(|text| !left.contains(text));
         dates.retain(|date| !current.contains(date));
         // After this, a disposal no longer knows these names.

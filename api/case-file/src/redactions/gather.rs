@@ -141,6 +141,11 @@ impl Gathered {
         Ok(())
     }
 
+    /// The pieces that the plan edits or removes.
+    pub(super) fn changed(&self) -> impl Iterator<Item = &Piece> {
+        self.pieces.iter().filter(|piece| piece.state != State::Kept)
+    }
+
     fn ids_at(&self, pointer: &str) -> Ids {
         self.pieces.iter().filter_map(|piece| id_at(&piece.document, pointer)).collect()
     }

@@ -152,5 +152,5 @@ pub(super) async fn finish(services: &Services, council: &CouncilCode) {
             "the work after a redaction failed; the daily work will repeat it"
         );
     }
-    overwrite::after_approval(services, council).await;
+    overwrite::attempt(services, council, false).await;
 }

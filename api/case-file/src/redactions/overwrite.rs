@@ -37,11 +37,6 @@ pub async fn overwrite(
     store.write(note).await
 }
 
-/// Follows an approval. The redaction is committed, so a failure here is only logged.
-pub(super) async fn after_approval(services: &Services, council: &CouncilCode) {
-    attempt(services, council, false).await;
-}
-
 /// Like [`overwrite`], and logs a failure.
 pub async fn attempt(services: &Services, council: &CouncilCode, at_any_size: bool) {
     if let Err(fault) = overwrite(&services.store, council, at_any_size, services.now()).await {

@@ -68,8 +68,7 @@ impl Gathered {
 
     /// The moves, also through several children, that brought the papers which the plan changes.
     pub(super) fn moves_to_changed(&self) -> Vec<PaperMove> {
-        let changed =
-            self.pieces.iter().filter(|it| it.about == About::Child && it.state != State::Kept);
+        let changed = self.changed().filter(|it| it.about == About::Child);
         let mut papers: Ids = changed.map(|it| it.id).collect();
         let leads_here = |it: &PaperMove| papers.contains(&it.right.0) && papers.insert(it.wrong.0);
         self.moves.iter().rev().copied().filter(leads_here).collect()

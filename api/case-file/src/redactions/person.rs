@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_panel::people::record::PersonFilter;
 use permanence_panel::people::store::person_list;
@@ -75,7 +76,7 @@ impl Gathered {
         if kinds.is_empty() {
             return Ok(());
         }
-        let kinds = Vec::from_iter(kinds).join(", ");
+        let kinds = kinds.iter().join(", ");
         let message = format!(
             "Records of these kinds, or their earlier versions, still name the person: {kinds}."
         );

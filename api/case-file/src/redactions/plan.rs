@@ -126,15 +126,14 @@ impl Gathered {
 
     /// The operations that withdraw a decision or a booking also put right what followed from it. A redaction does not.
     fn refuse_counting(&self, ids: &Ids) -> Result<(), ServiceError> {
-        let status =
-            |piece: &Piece| piece.document.get("status").and_then(Value::as_str).map(str::to_owned);
+        let has_status = |piece: &Piece, status: &str| {
+            piece.document.get("status").is_some_and(|it| it == status)
+        };
         let is_to_come = |id: Option<AnyId>| {
             let mut sittings =
                 self.pieces.iter().filter(|it| it.place == Place::Record(Table::Sittings));
-            sittings.any(|it| {
-                Some(it.id) == id
-                    && status(it).as_deref() == Some(SittingStatus::Scheduled.as_str())
-            })
+            sittings
+                .any(|it| Some(it.id) == id && has_status(it, SittingStatus::Scheduled.as_str()))
         };
         for piece in self.pieces.iter().filter(|it| ids.contains(&it.id)) {
             let counts = match piece.place {
@@ -142,7 +141,7 @@ impl Gathered {
                     piece.document.get("withdrawnOn").is_none_or(Value::is_null)
                 }
                 Place::Record(Table::Bookings) => {
-                    status(piece).as_deref() == Some(BookingStatus::Listed.as_str())
+                    has_status(piece, BookingStatus::Listed.as_str())
                         && is_to_come(id_at(&piece.document, "/sittingId"))
                 }
                 _ => false,

@@ -15,7 +15,7 @@ impl Gathered {
     /// The records that the plan changes.
     pub(super) fn affected(&self) -> Vec<RedactedRecord> {
         let mut effects = BTreeMap::new();
-        for piece in self.pieces.iter().filter(|it| it.state != State::Kept) {
+        for piece in self.changed() {
             let effect = match (piece.place, piece.state) {
                 (Place::Response(_), _) => continue,
                 (Place::Record(_), State::Removed) => RedactionEffect::Deleted,

@@ -1,7 +1,6 @@
 //! Finds and replaces a text, and tells free text from the codes, dates and ids on which a record depends.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
-use permanence_service::audit::checkpoint::hex;
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
@@ -147,7 +146,7 @@ pub(super) fn remove(text: &mut String, part: &str) -> bool {
 /// The length and a digest of a text. Without the key, which is not in the destruction log, a guess cannot be checked.
 pub(super) fn fingerprint(key: &[u8], text: &str) -> String {
     let digest = Sha256::new().chain_update(key).chain_update(text).finalize();
-    format!("{}:{}", text.len(), hex(&digest))
+    format!("{}:{}", text.len(), hex::encode(digest))
 }
 
 /// The part of a text that has this fingerprint.

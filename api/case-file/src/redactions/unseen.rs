@@ -31,8 +31,7 @@ pub(super) async fn refuse(
     let is_own = |event: &AuditEvent| event.case_id.is_some_and(|id| plan.cases.contains(&id));
     let merge = events.find(|it| it.seq > asked && it.operation == MERGE && is_own(it));
 
-    let changed = plan.pieces.iter().filter(|piece| piece.state != State::Kept);
-    let changed = changed.filter_map(|piece| Some((piece, event_of(plan, piece)?)));
+    let changed = plan.changed().filter_map(|piece| Some((piece, event_of(plan, piece)?)));
     let (earlier, later): (Vec<_>, Vec<_>) = changed.partition(|(_, event)| event.seq < asked);
     let seen: BTreeSet<_> = earlier.iter().map(|(piece, _)| piece.id).collect();
     let unseen = later.into_iter().find(|(piece, event)| {

@@ -5,10 +5,10 @@
 
 use std::collections::{HashMap, HashSet};
 
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_panel::letters::record::ISSUED_DIGEST;
 use permanence_service::Subject;
-use permanence_service::audit::checkpoint::hex;
 use permanence_service::audit::seal::{SEAL, is_seal_of, take_privileged};
 use permanence_store::audit::bounds::audit_row_before;
 use permanence_store::audit::record::AuditEvent;
@@ -70,10 +70,9 @@ pub(super) async fn compare(store: &Store, council: &CouncilCode) -> Result<Comp
         for table in readers() {
             logged.compare(store, council, table, &mut found).await?;
         }
-        let mut left: Vec<_> = logged.records.into_keys().collect();
-        left.sort_unstable();
+        let left = logged.records.into_keys().sorted();
         let deleted = |(table, id)| Difference { table, id, fault: RowFault::Deleted };
-        found.differences.extend(left.into_iter().map(deleted));
+        found.differences.extend(left.map(deleted));
         logged.attendance.compare(store, council, &mut found).await?;
         logged.links.compare(store, council, &mut found).await?;
 
@@ -247,7 +246,7 @@ async fn contents(
     let Some(details) = record.get("details") else { return Ok(()) };
     if let Some(wanted) = details.get(ISSUED_DIGEST).and_then(Value::as_str) {
         let text = async |conn: &mut Conn| issued_letter_text(conn, council, id).await;
-        let stored = store.read(text).await?.map(|text| hex(&Sha256::digest(text)));
+        let stored = store.read(text).await?.map(|text| hex::encode(Sha256::digest(text)));
         found.add("issued_letters", id, fault(wanted, stored));
     }
     for file in details.get("files").and_then(Value::as_array).into_iter().flatten() {
@@ -261,7 +260,7 @@ async fn contents(
                 hash.update(piece);
                 count += 1;
             }
-            Ok::<_, StoreError>((count > 0).then(|| hex(&hash.finalize())))
+            Ok::<_, StoreError>((count > 0).then(|| hex::encode(hash.finalize())))
         };
         found.add("file_chunks", id, fault(wanted, store.list(whole).await?));
     }

@@ -5,7 +5,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Json, Query, Reply, Routes};
 use permanence_service::ServiceError;
-use permanence_service::audit::checkpoint::{Checkpoint, Found, hex};
+use permanence_service::audit::checkpoint::{Checkpoint, Found};
 use uuid::Uuid;
 
 use super::record::{Difference, RowFault};
@@ -159,7 +159,7 @@ async fn verify_audit_chain(
         intact,
         good_count: verified.chain.good,
         broken_at_seq: verified.chain.broken_at,
-        head_hash: head.map(|head| hex(&head.hash)),
+        head_hash: head.map(|head| hex::encode(&head.hash)),
         head_seq: head.map(|head| head.seq),
         checkpoint: head
             .filter(|_| intact)
