@@ -1,17 +1,19 @@
 //! The table of past decisions. They are stored as history, and a row is recognised again by its id, or by its day and type of
 //! request.
 
+use itertools::Itertools as _;
 use permanence_cases::imported::IMPORT_UNDONE;
+use permanence_core::Code;
 use permanence_core::contract::code::PANEL;
 use permanence_core::contract::fact;
 use permanence_core::outcomes::allowed;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Code, Facts};
 use permanence_panel::decisions::history::{PastDecision, is_history, past};
 use permanence_panel::decisions::record::Decision;
 use permanence_panel::decisions::service::NewDecision;
 use permanence_returns::format::Table;
 use permanence_service::ServiceError;
+use permanence_service::fact_sheet::FactSheet;
 use serde_json::{Map, Value, json};
 
 use super::kinds::{Kind, REFERENCE};
@@ -147,8 +149,14 @@ fn read(child: &Plan<'_>, row: &mut Row) -> Result<Option<Decision>, ServiceErro
     let Run { context, today, now, .. } = child.run;
     let policy = context.policy(*today)?;
     let outcomes = child.run.outcomes.get_or_init(|| {
-        let all = allowed(policy, &context.council.ask(*today, Facts::default()).question);
-        let all: Vec<Code> = all.into_iter().map(|it| it.code).collect();
+        // A panel's own outcomes are allowed only in a question that names the panel.
+        let panels = policy.rulebook.panels.iter().map(|it| Some(&it.code)).chain([None]);
+        let all = panels.flat_map(|panel| {
+            let mut facts = FactSheet::default();
+            facts.code(fact::PANEL, panel);
+            allowed(policy, &context.council.ask(*today, facts.into_facts()).question)
+        });
+        let all: Vec<Code> = all.map(|it| it.code).unique().collect();
         if all.is_empty() { listed(policy, "outcomes") } else { all }
     });
     let panels: Vec<Code> = policy.rulebook.panels.iter().map(|it| it.code.clone()).collect();
