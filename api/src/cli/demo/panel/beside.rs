@@ -14,7 +14,7 @@ use crate::cli::remote::{Content, FileToSend};
 const NEVER: i64 = 9_007_199_254_740_991;
 
 /// Number of looks for a delivery, and the time between them.
-const LOOKS: (usize, Duration) = (40, Duration::from_millis(100));
+const LOOKS: (usize, Duration) = (200, Duration::from_millis(100));
 
 impl Panel<'_> {
     pub(super) async fn beside(&self, case: &str) -> Result<(), Failure> {
