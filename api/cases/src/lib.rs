@@ -31,4 +31,3 @@ pub mod views_people;
 
 pub use facts::child;
 pub use protections::{access, holds};
-pub use store as store_list;

@@ -13,7 +13,7 @@ use std::time::{Duration, SystemTime};
 use std::{fs, io, thread};
 
 use permanence_cases::record::Case;
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_returns::Declared;
 use permanence_service::config::ImportFolder;

@@ -1,26 +1,13 @@
-//! Codes in answers and in a council's code lists.
+//! Codes in a council's code lists.
 
 use chrono::NaiveDate;
+use permanence_core::Code;
 pub use permanence_core::contract::code::postpones as postpones_in;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Code};
 use permanence_host::plugins::Council;
-use serde_json::Value;
 
 use crate::ServiceError;
-
-/// The list of codes under a name in an answer's results; `None` if the answer has no such result.
-#[must_use]
-pub fn listed_codes(answer: &Answer, name: &str) -> Option<Vec<Code>> {
-    let list = answer.results.get(name)?.as_array()?;
-    Some(list.iter().filter_map(Value::as_str).filter_map(|text| Code::new(text).ok()).collect())
-}
-
-/// The code under a name in an answer's results.
-#[must_use]
-pub fn given_code(answer: &Answer, name: &str) -> Option<Code> {
-    answer.results.get(name).and_then(Value::as_str).and_then(|text| Code::new(text).ok())
-}
+pub use crate::released::{given_code, listed_codes};
 
 /// The label of a code, for people to read.
 #[must_use]

@@ -30,6 +30,7 @@ mod object;
 pub mod outbound;
 pub mod pages;
 pub mod records;
+mod released;
 pub mod replay;
 pub mod rights;
 pub mod rules;

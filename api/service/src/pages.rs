@@ -1,9 +1,6 @@
 //! Pagination: queries read one row more than a page holds, which shows whether there is another page.
 
 use permanence_store::ids::CaseId;
-use permanence_store::{Conn, StoreError};
-
-use crate::{Caller, CouncilContext, ServiceError};
 
 /// Number of rows to query.
 pub fn one_more(limit: u16) -> i64 {
@@ -24,27 +21,6 @@ pub fn cases_of(rows: impl IntoIterator<Item = CaseId>) -> Vec<CaseId> {
     cases.sort_unstable();
     cases.dedup();
     cases
-}
-
-/// Loads a page of records that belong to cases.
-///
-/// `rows` queries the given number of rows within the caller's scope; `key` returns the key of a record.
-pub async fn page_of_cases<R, K>(
-    context: &CouncilContext,
-    limit: u16,
-    rows: impl AsyncFnOnce(&mut Conn, &Caller, i64) -> Result<Vec<R>, StoreError> + Send + 'static,
-    key: impl Fn(&R) -> K,
-) -> Result<(Vec<R>, Option<K>), ServiceError>
-where
-    R: Send + 'static,
-{
-    let caller = context.caller.clone();
-    let found = context
-        .services
-        .store
-        .list(async move |conn: &mut Conn| rows(conn, &caller, one_more(limit)).await)
-        .await?;
-    Ok(page(found, limit, key))
 }
 
 #[cfg(test)]

@@ -11,7 +11,7 @@ use permanence_cases::child::{Child, children_as_stored, split_withdrawn};
 use permanence_cases::imported::{IMPORT_UNDONE, SOURCE_FACTS};
 use permanence_cases::merged::has_left;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
 use permanence_core::weekly::Window;

@@ -7,7 +7,7 @@ use std::time::Duration;
 use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::owners::changes_of_own_records;
 use permanence_cases::record::Case;
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_returns::format::Table;
 use permanence_returns::plain::Sheet;
 use permanence_returns::report::{Rule, Section};

@@ -2,7 +2,7 @@
 
 pub(crate) mod additions;
 pub mod adjournment;
-pub(crate) mod agenda_page;
+pub mod agenda_page;
 mod approvals;
 pub(crate) mod continuation;
 pub(crate) mod due;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::{Months, NaiveDate};
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::hidden_cases;
 use permanence_service::access::readers::Ways;

@@ -25,4 +25,3 @@ pub mod upgraded;
 pub mod views;
 
 pub use crate::letters::issuing as letters;
-pub use record as job_run;

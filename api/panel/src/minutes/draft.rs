@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use permanence_cases::record::Case;
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};

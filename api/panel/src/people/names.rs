@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use permanence_cases::record::Case;
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;

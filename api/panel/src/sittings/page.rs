@@ -10,8 +10,6 @@ use permanence_service::codes::label;
 
 use super::record::Sitting;
 
-pub use crate::bookings::agenda_page::agenda;
-
 pub(crate) const INCOMPLETE: &str =
     "This copy is incomplete: it leaves out cases that are hidden from its reader.";
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
 use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_core::contract::record::RecordKind;

@@ -48,13 +48,13 @@ pub enum Found {
 impl Checkpoint {
     #[must_use]
     pub fn of(council: &CouncilCode, head: &AuditHead, at: DateTime<Utc>) -> Self {
-        let (position, hash) = (Some(head.seq), hex(&head.hash));
+        let (position, hash) = (Some(head.seq), hex::encode(&head.hash));
         Self { council: council.clone(), position, hash, at: Some(at) }
     }
 
     /// Compares it with the stored hash of its event. Only a verification of the chain shows that this hash is right.
     pub async fn find(&self, store: &Store) -> Result<Found, StoreError> {
-        let is_own = |event: &AuditEvent| hex(&event.hash) == self.hash;
+        let is_own = |event: &AuditEvent| hex::encode(&event.hash) == self.hash;
         let Some(position) = self.position else {
             let mut after = 0;
             loop {
@@ -154,10 +154,4 @@ pub async fn write_checkpoint(
     Ok(made
         .and_then(|()| checkpoint.append_to(&file))
         .map_err(|fault| StoreError::from(fault).in_path(&file))?)
-}
-
-/// Bytes in hexadecimal.
-#[must_use]
-pub fn hex(bytes: &[u8]) -> String {
-    hex::encode(bytes)
 }

@@ -59,7 +59,7 @@ pub(in crate::cli) fn with_temporary_database<T>(
     council: Arc<Council>,
     work: impl AsyncFnOnce(&CouncilContext) -> Result<T, Failure>,
 ) -> Result<T, Failure> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let runtime = crate::cli::runtime()?;
     let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
     let mut interrupt = listen(SignalKind::interrupt())?;
     let mut terminate = listen(SignalKind::terminate())?;

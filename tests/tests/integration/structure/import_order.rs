@@ -36,7 +36,6 @@ const UPWARD: &[(&str, &str, &str)] = &[
         "recipients depend on the sitting",
     ),
     ("api/panel/src/follow_ups/mod.rs", "letters::issuing", "re-export at a released path"),
-    ("api/panel/src/sittings/page.rs", "bookings::agenda_page", "re-export for `case-file`"),
 ];
 
 /// The layer of a path, and the position of its top-level module there. `None` if the order lacks the module.

@@ -11,6 +11,7 @@ const USED_WITHOUT_A_NAME: &[(&str, &str)] =
 const USED_BY_A_MACRO: &[(&str, &str)] = &[
     ("actix-web", "#[op("),
     ("diesel-async", "on!("),
+    ("diesel-async", "load!("),
     ("regex", "pattern = \""),
     ("serde", "#[dto"),
     ("utoipa", "#[dto"),
@@ -24,10 +25,10 @@ fn unused(manifest: &Source, code: &[Source]) -> Vec<String> {
         .filter(|name| USED_WITHOUT_A_NAME.iter().all(|(known, _)| known != name))
         .filter(|name| {
             let ident = name.replace('-', "_");
-            let sign =
-                USED_BY_A_MACRO.iter().find(|(known, _)| known == name).map(|(_, sign)| sign);
+            let signs = USED_BY_A_MACRO.iter().filter(|(known, _)| known == name);
             !code.iter().any(|source| {
-                names(&source.text, &ident) || sign.is_some_and(|sign| source.text.contains(sign))
+                names(&source.text, &ident)
+                    || signs.clone().any(|(_, sign)| source.text.contains(sign))
             })
         })
         .map(|name| format!("{}: {name} is not used", manifest.path))

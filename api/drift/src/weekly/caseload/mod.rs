@@ -14,8 +14,7 @@ use std::sync::{Arc, OnceLock};
 
 use chrono::{Days, NaiveDate};
 use permanence_cases::merged::merged_into;
-use permanence_cases::store::case_get;
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::{case_get, case_list_by_ids};
 use permanence_core::weekly::Window;
 use permanence_service::kept::Lock;
 use permanence_service::{CouncilContext, ServiceError};

@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::child::{Child, children_load};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::{Unsealed, unsealed};
-use permanence_cases::store_list::case_list_by_ids;
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
 use permanence_service::access::readers::Guards;
 use permanence_service::access::store_readers::guards;
