@@ -1,8 +1,9 @@
-//! What the subjects keep in memory about each council, until its rules are replaced.
+//! What the subjects keep in memory about each council, until its rules are replaced or the memory is needed.
 
 use std::any::{Any, TypeId};
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Instant;
 
 use permanence_core::CouncilCode;
 
@@ -15,15 +16,60 @@ type Shared = Arc<dyn Any + Send + Sync>;
 /// for another.
 #[derive(Debug, Default)]
 pub struct Kept {
-    values: Mutex<HashMap<(CouncilCode, TypeId), Shared>>,
+    councils: Mutex<HashMap<CouncilCode, Values>>,
+}
+
+#[derive(Debug, Default)]
+struct Values {
+    used_at: Option<Instant>,
+    by_type: HashMap<TypeId, Shared>,
 }
 
 impl Kept {
     /// The council's value of this type, which begins as the default.
     pub fn of<T: Default + Send + Sync + 'static>(&self, council: &CouncilCode) -> Arc<T> {
-        let mut values = self.values.lock().unwrap_or_else(PoisonError::into_inner);
-        let key = (council.clone(), TypeId::of::<T>());
-        let value = values.entry(key).or_insert_with(|| Arc::new(T::default()));
+        let mut councils = self.councils();
+        let values = councils.entry(council.clone()).or_default();
+        values.used_at = Some(Instant::now());
+        let value =
+            values.by_type.entry(TypeId::of::<T>()).or_insert_with(|| Arc::new(T::default()));
         Arc::clone(value).downcast().unwrap_or_default()
+    }
+
+    /// Drops the values of the council that has been idle longest, unless it is the only one. A request keeps those that it uses.
+    pub fn drop_idlest(&self) -> Option<CouncilCode> {
+        let mut councils = self.councils();
+        let idlest = councils.iter().min_by_key(|(_, values)| values.used_at);
+        let council = idlest.filter(|_| councils.len() > 1)?.0.clone();
+        let values = councils.remove(&council);
+        // No request waits while the memory is freed.
+        drop(councils);
+        drop(values);
+        Some(council)
+    }
+
+    fn councils(&self) -> MutexGuard<'_, HashMap<CouncilCode, Values>> {
+        self.councils.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::OnceLock;
+
+    use super::*;
+
+    #[test]
+    fn councils_are_dropped_in_the_order_of_their_last_use() {
+        let kept = Kept::default();
+        let [north, east, west] =
+            ["north", "east", "west"].map(|code| CouncilCode::new(code).expect("a code"));
+        for council in [&north, &east, &west, &north] {
+            kept.of::<OnceLock<()>>(council).get_or_init(|| ());
+        }
+        let dropped: Vec<_> = std::iter::from_fn(|| kept.drop_idlest()).collect();
+        assert_eq!(dropped, [east.clone(), west]);
+        assert!(kept.of::<OnceLock<()>>(&north).get().is_some());
+        assert!(kept.of::<OnceLock<()>>(&east).get().is_none());
     }
 }

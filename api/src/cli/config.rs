@@ -104,7 +104,7 @@ fn database(
     councils: Option<&Councils>,
     warnings: &mut Vec<String>,
 ) -> Result<String, Failure> {
-    crate::jobs::background::rebuild_hour()?;
+    crate::jobs::background::check_variables()?;
     runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.check().await?;

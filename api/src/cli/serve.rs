@@ -27,7 +27,7 @@ pub(super) fn run_with(
 ) -> Result<(), Failure> {
     log(&config)?;
     config.check_serving()?;
-    crate::jobs::background::rebuild_hour()?;
+    crate::jobs::background::check_variables()?;
     if config.mail.is_on() {
         Mailer::new(&config.mail)?;
     }

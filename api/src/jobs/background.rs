@@ -16,6 +16,8 @@ use permanence_service::audit::checkpoint::write_checkpoint;
 use permanence_service::config::Config;
 use permanence_service::{Caller, LastSuccess, Services};
 
+use super::memory_limit::MemoryLimit;
+
 /// Interval at which recorded reads are moved to the audit trail.
 const DRAIN_EVERY: Duration = Duration::from_secs(1);
 
@@ -42,9 +44,13 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
         let moved = || LastSuccess::now(&last_success.reads);
         reads.drain_forever(&store, DRAIN_EVERY, moved).await
     });
+    let memory = MemoryLimit::configured()?;
+    if let Some(limit) = memory {
+        actix_web::rt::spawn(limit.keep_forever(services.clone()));
+    }
     if config.jobs.run_every_minutes > 0 {
         let every = Duration::from_secs(config.jobs.run_every_minutes.saturating_mul(60));
-        actix_web::rt::spawn(run_jobs(services.clone(), every));
+        actix_web::rt::spawn(run_jobs(services.clone(), every, memory));
     }
     actix_web::rt::spawn(write_checkpoints(services.clone()));
     actix_web::rt::spawn(rebuild_at(rebuild_hour()?, services.clone()));
@@ -66,7 +72,13 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     Ok(())
 }
 
-pub(crate) fn rebuild_hour() -> std::io::Result<u32> {
+/// Checks the environment variables that [`start`] reads.
+pub(crate) fn check_variables() -> std::io::Result<()> {
+    rebuild_hour()?;
+    MemoryLimit::configured().map(drop)
+}
+
+fn rebuild_hour() -> std::io::Result<u32> {
     let (name, default) = REBUILD_HOUR;
     let Ok(text) = std::env::var(name) else { return Ok(default) };
     let hour = text.parse().ok().filter(|hour| *hour < 24);
@@ -108,7 +120,7 @@ async fn prepare_drift(services: &Services, council: &Arc<Council>) {
 }
 
 /// Does the due work of each council at regular intervals. Several servers can do so at once: each task is claimed by one of them.
-async fn run_jobs(services: Services, every: Duration) {
+async fn run_jobs(services: Services, every: Duration, memory: Option<MemoryLimit>) {
     tokio::time::sleep(FIRST_JOBS_AFTER.min(every)).await;
     loop {
         let mut all = true;
@@ -133,7 +145,9 @@ async fn run_jobs(services: Services, every: Duration) {
                             "due work done"
                         );
                     }
-                    prepare_drift(&services, council).await;
+                    if memory.is_none_or(MemoryLimit::has_room) {
+                        prepare_drift(&services, council).await;
+                    }
                 }
                 Err(cause) => {
                     all = false;

@@ -7,6 +7,7 @@
 //! so no answer depends on when the job ran. A notice stays open until it is sent.
 
 pub(crate) mod background;
+mod memory_limit;
 
 use chrono::{NaiveDate, TimeDelta};
 use permanence_case_file::redactions;

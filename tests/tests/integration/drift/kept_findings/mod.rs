@@ -1,6 +1,7 @@
 //! What a server keeps about overdue children: it is never out of date, and a change costs the same in any caseload.
 
 mod fresh;
+mod memory_limit;
 mod work;
 
 use permanence_api::auth::Role;
