@@ -5,7 +5,7 @@
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;
-use itertools::Itertools as _;
+use diesel::upsert::excluded;
 use permanence_core::CouncilCode;
 use permanence_store::keyed::Update;
 use permanence_store::schema::source_facts;
@@ -30,18 +30,24 @@ pub async fn source_facts_replace_in_txn(
     council: &CouncilCode,
     lists: &[ListedFacts],
 ) -> Result<(), StoreError> {
+    use source_facts::{facts, file, known_on, line, recorded_at, version};
+    let replaced = || {
+        (
+            known_on.eq(excluded(known_on)),
+            facts.eq(excluded(facts)),
+            file.eq(excluded(file)),
+            line.eq(excluded(line)),
+            version.eq(excluded(version)),
+            recorded_at.eq(excluded(recorded_at)),
+        )
+    };
     for chunk in lists.chunks(1_000) {
-        let cases = chunk.iter().map(|it| ((it.source.as_str(), it.list.as_str()), it.case_id));
-        for ((source, list), of_list) in cases.into_group_map().into_iter().sorted() {
-            let old = source_facts::table
-                .filter(source_facts::council.eq(council.as_str()))
-                .filter(source_facts::case_id.eq_any(&of_list))
-                .filter(source_facts::source.eq(source).and(source_facts::list.eq(list)));
-            on!(tx, execute(diesel::delete(old)))?;
-        }
         let rows = chunk.iter().map(|list| ListedFacts::insertion(council, list));
         let rows: Vec<_> = rows.collect::<Result<_, _>>()?;
-        on!(tx, execute(diesel::insert_into(source_facts::table).values(rows)))?;
+        let insert = diesel::insert_into(source_facts::table).values(rows);
+        // A conflict is found by the key. Without statistics, PostgreSQL would read all rows of the council for a `DELETE`.
+        let upsert = insert.on_conflict(source_facts::table.primary_key()).do_update();
+        on!(tx, execute(upsert.set(replaced())))?;
     }
     Ok(())
 }
