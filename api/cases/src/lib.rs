@@ -24,7 +24,6 @@ mod routes_path;
 pub mod routes_search;
 pub mod service;
 pub mod store;
-mod store_kinds;
 pub mod store_synced;
 pub mod views;
 pub mod views_people;

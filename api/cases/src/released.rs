@@ -18,10 +18,10 @@ use crate::facts::child::Child;
 use crate::facts::record::CaseFact;
 use crate::facts::said::entered_on;
 use crate::facts::stated::Stated;
-use crate::facts::store_stated::stated_list;
+use crate::facts::store_stated::child_records;
 use crate::record::Case;
-use crate::service::{CaseChanges, NewCase, create_with, update_with};
-use crate::store_kinds::Absent;
+use crate::service::{CaseChanges, CaseQuestion, NewCase, create_with, list_with, update_with};
+use crate::store::{CaseCursor, Details};
 
 /// Lists the records of several cases, each with its case.
 pub async fn stated_list_for_cases(
@@ -29,7 +29,7 @@ pub async fn stated_list_for_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<(CaseId, Stated)>, StoreError> {
-    stated_list(conn, council, cases, &Absent::default()).await
+    Ok(child_records(conn, council, cases).await?.stated)
 }
 
 /// The server reads a [`Sheet`](crate::facts::sheet::Sheet) instead.
@@ -68,6 +68,14 @@ impl Child {
         let shared = Dictionary::new(Vocabulary::shared(), &BTreeMap::new());
         self.sheet(&shared, as_of).is_ok_and(|sheet| sheet.said.contains(&said))
     }
+}
+
+pub async fn list(
+    services: &Services,
+    caller: &Caller,
+    question: CaseQuestion,
+) -> Result<(Vec<Case>, Option<CaseCursor>), ServiceError> {
+    list_with(services, caller, question, Details::All).await
 }
 
 pub async fn create(

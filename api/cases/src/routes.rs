@@ -19,6 +19,7 @@ use crate::retention::service::{self as retention, RetentionFilter};
 use crate::retention::views::tag;
 use crate::service;
 use crate::service::{CaseChanges, CaseQuestion, NewCase};
+use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
 use crate::views_people::{self, CasePersonEntry};
@@ -244,7 +245,8 @@ async fn list_cases(
             .complete(who.sees_all())
             .page(cases.iter().map(|(case, it)| CaseView::new(case, it)), next);
     }
-    let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
+    let (cases, next) =
+        service::list_with(who.services(), &who.caller(), question, Details::Shown).await?;
     listing.complete(who.sees_all()).page(cases.iter().map(CaseView::from), next)
 }
 

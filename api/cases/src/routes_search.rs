@@ -10,6 +10,7 @@ use sha2::{Digest as _, Sha256};
 use crate::record::CaseStatus;
 use crate::service;
 use crate::service::CaseQuestion;
+use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
 
@@ -79,7 +80,8 @@ async fn search_cases(
         descending: false,
         limit: query.limit,
     };
-    let (cases, next) = service::list(who.services(), &who.caller(), question).await?;
+    let (cases, next) =
+        service::list_with(who.services(), &who.caller(), question, Details::Shown).await?;
     listing
         .complete(who.sees_all())
         .page(cases.iter().map(CaseView::from), next.map(|next| (search, next)))

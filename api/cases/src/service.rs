@@ -19,11 +19,11 @@ use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
 use crate::record::{Case, CaseStatus, with_others};
 use crate::store::{
-    CaseCursor, CaseFilter, CasePage, CaseSort, case_find_by_reference, case_get, case_is_visible,
-    case_list, case_list_by_ids,
+    CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
+    case_is_visible, case_list_by_ids, case_list_with,
 };
 
-pub use crate::released::{create, update};
+pub use crate::released::{create, list, update};
 pub use crate::store::case_of;
 pub use permanence_service::Admits;
 
@@ -166,10 +166,11 @@ pub async fn visible(
 }
 
 /// Lists cases. Also returns the cursor of the next page, if there is one.
-pub async fn list(
+pub(crate) async fn list_with(
     services: &Services,
     caller: &Caller,
     question: CaseQuestion,
+    details: Details,
 ) -> Result<(Vec<Case>, Option<CaseCursor>), ServiceError> {
     let CaseQuestion { mut filter, sort, descending, after, limit } = question;
     let cases = services.work(caller).list(async move |conn, caller| {
@@ -179,7 +180,7 @@ pub async fn list(
             *reference = case.reference;
         }
         let page = CasePage { sort, descending, after: after.as_ref(), limit: one_more(limit) };
-        case_list(conn, &caller.council, &caller.scope, &filter, page).await
+        case_list_with(conn, &caller.council, &caller.scope, &filter, page, details).await
     });
     Ok(page(cases.await?, limit, |last| CaseCursor::at(last, sort)))
 }

@@ -10,6 +10,7 @@ use permanence_service::{Caller, ServiceError, case_people};
 use permanence_store::ids::CaseId;
 use permanence_store::keyset::{after, before};
 use permanence_store::schema::{attendance, audit_events, bookings, cases};
+use permanence_store::types::JsonDoc;
 use permanence_store::{
     CaseScope, Conn, Document, Filters as _, Locked, Moment, Row as _, StoreError, Tx, load, on,
     row, within_scope,
@@ -37,6 +38,38 @@ row! {
     update case_update_in_txn;
     create_all case_create_all_in_txn;
     update_all case_update_all_in_txn;
+}
+
+diesel::infix_operator!(WithoutMember, " - ", JsonDoc);
+
+/// The columns of a [`CaseRow`], in its order, for [`Details::Shown`] on PostgreSQL.
+macro_rules! shown_columns {
+    () => {{
+        use cases::*;
+        (
+            id,
+            reference,
+            given_name,
+            family_name,
+            date_of_birth,
+            sex,
+            social_worker,
+            team,
+            service,
+            status,
+            closed_on,
+            closed_reason,
+            source,
+            version,
+            created_at,
+            updated_at,
+            restricted,
+            given_name_key,
+            family_name_key,
+            WithoutMember::new(details, "imported".into_sql::<Text>()),
+            people_key,
+        )
+    }};
 }
 
 /// Returns the case with this id if it is within the scope.
@@ -143,6 +176,14 @@ pub async fn case_lock_in_txn(
     status.map(|text| known(text).ok_or(StoreError::Corrupt("a case's status"))).transpose()
 }
 
+/// How much of a case's `details` a list reads.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Details {
+    All,
+    /// May lack the notes of imports, which are most of them. Such a case is only shown, and never stored again.
+    Shown,
+}
+
 /// Lists cases. Each sort order is unique or ends in the id, so a page starts exactly after the previous one, even if cases were
 /// added in between.
 pub async fn case_list(
@@ -152,15 +193,31 @@ pub async fn case_list(
     filter: &CaseFilter,
     page: CasePage<'_>,
 ) -> Result<Vec<Case>, StoreError> {
+    case_list_with(conn, council, scope, filter, page, Details::All).await
+}
+
+pub(crate) async fn case_list_with(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    filter: &CaseFilter,
+    page: CasePage<'_>,
+    details: Details,
+) -> Result<Vec<Case>, StoreError> {
     use CaseSort::{Created, FamilyName, Reference, Updated};
     use cases::dsl;
     let status: Vec<&str> = filter.status.iter().map(|status| status.as_str()).collect();
+    // SQLite keeps a document as text, and would parse it to leave a member out.
+    let is_short = details == Details::Shown && matches!(conn, Conn::Pg(_));
     let rows: Vec<CaseRow> = load!(conn, {
         let mut query = dsl::cases
             .filter(dsl::council.eq(council.as_str()))
-            .select(CaseRow::as_select())
+            .select(<CaseRow as Selectable<Db>>::construct_selection())
             .limit(page.limit)
             .into_boxed::<Db>();
+        if is_short {
+            query = query.select(shown_columns!());
+        }
         within_scope!(query, council, scope);
         let workers = &filter.social_worker;
         query = query

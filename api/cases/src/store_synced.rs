@@ -8,30 +8,41 @@ use permanence_core::CouncilCode;
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::external_refs;
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::{Conn, StoreError, among, on};
 
 /// The days of one case, by system.
 pub type SyncDays = BTreeMap<String, NaiveDate>;
+
+pub(crate) type SyncRow = (Option<NaiveDate>, CaseId, String);
 
 pub async fn sync_days(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<HashMap<CaseId, SyncDays>, StoreError> {
-    let mut days: HashMap<CaseId, SyncDays> = HashMap::new();
     if cases.is_empty() {
-        return Ok(days);
+        return Ok(HashMap::new());
     }
-    let of_cases = external_refs::table
-        .filter(external_refs::council.eq(council.as_str()))
-        .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
-        .filter(external_refs::record_id.eq_any(cases))
-        .select((external_refs::synced_on, external_refs::record_id, external_refs::system));
-    let mut rows: Vec<(Option<NaiveDate>, CaseId, String)> = on!(conn, load(of_cases))?;
+    let of_cases = sync_rows(council.as_str()).filter(among!(external_refs::record_id, cases));
+    Ok(days_by_case(on!(conn, load(of_cases))?))
+}
+
+/// The query for the [`SyncRow`] of each id that a case has in another system.
+#[diesel::dsl::auto_type(no_type_alias)]
+pub(crate) fn sync_rows<'a>(council: &'a str) -> _ {
+    let kind: &'static str = ReferredKind::Case.as_str();
+    external_refs::table
+        .filter(external_refs::council.eq(council))
+        .filter(external_refs::kind.eq(kind))
+        .select((external_refs::synced_on, external_refs::record_id, external_refs::system))
+}
+
+pub(crate) fn days_by_case(mut rows: Vec<SyncRow>) -> HashMap<CaseId, SyncDays> {
+    let mut days: HashMap<CaseId, SyncDays> = HashMap::new();
     // Of several ids in one system, the latest counts.
     rows.sort_unstable();
     for (day, case, system) in rows {
         days.entry(case).or_default().extend(day.map(|day| (system, day)));
     }
-    Ok(days)
+    days
 }

@@ -3,6 +3,8 @@
 //! Such a statement has the same text for any number of rows, so each connection parses and plans it once.
 //! SQLite has no network round trips to save and executes one prepared statement for each row.
 
+use diesel::query_builder::{AstPass, QueryFragment, QueryId};
+use diesel::sqlite::Sqlite;
 use itertools::Itertools as _;
 
 /// Declares the columns of a row type for bulk writes: `Columns::of(rows).bound_to(&insertion(table, Columns::NAMES))`.
@@ -55,10 +57,7 @@ macro_rules! bulk_query {
                     $crate::bulk_query!(@run insertion, shared, council, records, $table, $columns);
                 }
                 $crate::Conn::Sqlite(sqlite) => {
-                    for record in records {
-                        let values = <$row as $crate::Row>::insertion(council, record)?;
-                        sqlite.run($crate::Prepared(::diesel::insert_into($table::table).values(values)))?;
-                    }
+                    $crate::bulk_query!(@insert_each sqlite, council, records, $table, $columns);
                 }
             }
             Ok(())
@@ -89,6 +88,25 @@ macro_rules! bulk_query {
             Ok(count == records.len())
         }
     };
+    (@insert_each $sqlite:ident, $council:ident, $records:ident, $table:ident, {
+        key { id }
+        fields { $($field:ident),+ $(,)? }
+        write |$this:ident| { $($column:ident: $written:expr),+ $(,)? }
+        $(read $read:tt)?
+    }) => {{
+        use ::diesel::dsl::SqlTypeOf;
+        let names = ["council", "id", $(stringify!($field),)+ $(stringify!($column),)+];
+        let start = format!("INSERT INTO {} ({}) VALUES (", stringify!($table), names.join(", "));
+        for $this in $records {
+            use ::diesel::IntoSql as _;
+            $sqlite.run($crate::bulk::InsertRow { start: &start, values: &[
+                &$council.as_str().into_sql::<::diesel::sql_types::Text>(),
+                &$this.id.into_sql::<$crate::types::Uid>(),
+                $(&$crate::columns::Field::<SqlTypeOf<$table::$field>>::write(&$this.$field)?.into_sql::<SqlTypeOf<$table::$field>>(),)+
+                $(&$written.into_sql::<SqlTypeOf<$table::$column>>(),)+
+            ] })?;
+        }
+    }};
     (@run $text:ident, $shared:ident, $council:ident, $records:ident, $table:ident, {
         key { id }
         fields { $($field:ident),+ $(,)? }
@@ -108,6 +126,30 @@ macro_rules! bulk_query {
             $(.bind::<Array<SqlTypeOf<$table::$column>>, _>($records.iter().map(|$this| $written).collect::<Vec<_>>()))+;
         ::diesel_async::RunQueryDsl::execute($crate::Prepared(statement), &mut $shared.diesel()).await?
     }};
+}
+
+/// An insert of one row into SQLite. Diesel's own takes longer to write its text than SQLite to run it.
+pub struct InsertRow<'a> {
+    /// The text before the first value.
+    pub start: &'a str,
+    pub values: &'a [&'a dyn QueryFragment<Sqlite>],
+}
+
+impl QueryFragment<Sqlite> for InsertRow<'_> {
+    fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, Sqlite>) -> diesel::QueryResult<()> {
+        for (index, value) in self.values.iter().enumerate() {
+            out.push_sql(if index == 0 { self.start } else { ", " });
+            value.walk_ast(out.reborrow())?;
+        }
+        out.push_sql(")");
+        Ok(())
+    }
+}
+
+/// Cached by its text.
+impl QueryId for InsertRow<'_> {
+    type QueryId = ();
+    const HAS_STATIC_QUERY_ID: bool = false;
 }
 
 pub fn insertion(table: &str, names: &[&str]) -> String {

@@ -38,6 +38,7 @@ mod row;
 pub mod schema;
 mod scope;
 mod sqlite;
+pub mod together;
 pub mod types;
 mod work;
 
@@ -92,12 +93,24 @@ impl Store {
                     path.display()
                 )));
             }
-            Location::Sqlite(path) => Backend::Sqlite(Arc::new(SqlitePool::open(&path)?)),
+            Location::Sqlite(path) => Backend::Sqlite(Arc::new(SqlitePool::open(&path, false)?)),
         };
         let store = Self { backend };
         let applied = store.read(async |conn: &mut Conn| migrations::applied(conn).await).await?;
         migrations::check(&applied)?;
         Ok(store)
+    }
+
+    /// Creates an SQLite file for one command, which removes it afterwards. A power cut can damage it.
+    pub fn temporary(path: &std::path::Path) -> Result<Self, StoreError> {
+        migrations::run(&path.display().to_string())?;
+        Ok(Self { backend: Backend::Sqlite(Arc::new(SqlitePool::open(path, true)?)) })
+    }
+
+    /// Whether it is [`Store::temporary`], so that long work delays no other user.
+    #[must_use]
+    pub fn is_temporary(&self) -> bool {
+        matches!(&self.backend, Backend::Sqlite(pool) if pool.is_temporary)
     }
 
     /// Checks that the database can be read and written.

@@ -7,23 +7,18 @@ use std::sync::Arc;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::coverage::import_coverage;
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::by_case;
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use crate::care_history::record::CareEvent;
-use crate::care_history::store::care_event_list_with_withdrawn;
 use crate::facts::record::{CaseFact, ListedFacts};
 use crate::facts::stated::Stated;
-use crate::facts::store::case_fact_list_for_cases;
-use crate::facts::store_sources::source_facts_list_for_cases;
-use crate::facts::store_stated::stated_list;
+use crate::facts::store_stated::{ChildRecords, child_records};
 use crate::imported::details_of;
 use crate::record::Case;
-use crate::store::case_is_visible;
-use crate::store_kinds::{Absent, Kind, case_get_with_absent};
-use crate::store_synced::sync_days;
+use crate::store::case_get;
+use crate::store_synced::days_by_case;
 
 /// A child's case with all records from which facts are derived.
 #[derive(Debug, Clone)]
@@ -50,13 +45,11 @@ pub async fn child_load(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<Option<Child>, StoreError> {
-    let Some((case, absent, coverage)) = case_get_with_absent(conn, council, id).await? else {
-        return Ok(None);
-    };
-    if !case_is_visible(conn, council, scope, &case).await? {
-        return Ok(None);
-    }
-    Ok(with_records(conn, council, vec![case], coverage, &absent).await?.pop().map(Child::dated))
+    let case = async |conn: &mut Conn| case_get(conn, council, scope, id).await;
+    // An error in its records must not tell that a hidden case exists.
+    let records = async |conn: &mut Conn| Ok(child_records(conn, council, &[id]).await);
+    let (Some(case), records) = conn.both(case, records).await? else { return Ok(None) };
+    Ok(with_records(vec![case], records?).pop().map(Child::dated))
 }
 
 /// Loads the child of a case within the caller's scope.
@@ -95,33 +88,13 @@ pub async fn children_as_stored(
     council: &CouncilCode,
     cases: Vec<Case>,
 ) -> Result<Vec<Child>, StoreError> {
-    let coverage = import_coverage(conn, council).await?;
-    with_records(conn, council, cases, coverage, &Absent::default()).await
+    let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
+    Ok(with_records(cases, Box::pin(child_records(conn, council, &ids)).await?))
 }
 
-async fn with_records(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: Vec<Case>,
-    coverage: Coverage,
-    absent: &Absent,
-) -> Result<Vec<Child>, StoreError> {
-    let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
-    let coverage = Arc::new(coverage);
-    let with = |kind| absent.with(kind, &ids);
-    let synced = cases.iter().filter(|it| it.details.pointer("/imported/synced").is_some());
-    let synced: Vec<CaseId> = synced.map(|case| case.id).collect();
-    let of_care = async |conn: &mut Conn| {
-        let events = care_event_list_with_withdrawn(conn, council, with(Kind::CareEvent)).await?;
-        let said = case_fact_list_for_cases(conn, council, with(Kind::Fact)).await?;
-        let listed = source_facts_list_for_cases(conn, council, with(Kind::ListedFacts)).await?;
-        Ok::<_, StoreError>((events, said, listed))
-    };
-    let of_panels = async |conn: &mut Conn| {
-        let days = sync_days(conn, council, &synced).await?;
-        Ok((stated_list(conn, council, &ids, absent).await?, days))
-    };
-    let ((events, said, listed), (stated, days)) = conn.both(of_care, of_panels).await?;
+fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {
+    let ChildRecords { events, said, listed, stated, syncs, coverage } = records;
+    let (days, coverage) = (days_by_case(syncs), Arc::new(coverage));
     let mut events = by_case(events.into_iter().map(|it| (it.case_id, it)));
     let mut said = by_case(said.into_iter().map(|it| (it.case_id, it)));
     let mut listed = by_case(listed.into_iter().map(|it| (it.case_id, it)));
@@ -142,7 +115,7 @@ async fn with_records(
         child.set_synced_on(synced_on);
         child
     };
-    Ok(cases.into_iter().map(child).collect())
+    cases.into_iter().map(child).collect()
 }
 
 /// Divides all events of a case into [`Child::events`] and [`Child::withdrawn`].

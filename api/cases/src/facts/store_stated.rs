@@ -1,50 +1,102 @@
-//! Reads the forms, and the records of panels and trackers, from which facts about children follow.
+//! Reads all records from which facts about children follow, in one statement.
 
 use std::collections::HashMap;
 
-use diesel::{ExpressionMethods as _, QueryDsl as _};
+use diesel::pg::Pg;
+use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_core::care::Coverage;
 use permanence_core::contract::record::Record;
-use permanence_core::panel::DecisionDetails;
+use permanence_core::panel::{DecisionDetails, FollowUpState};
 use permanence_service::records::RecordIds;
+use permanence_store::coverage::coverage_in;
 use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::of_cases::{CASES, distinct};
-use permanence_store::schema::{decisions, tracker_entries};
-use permanence_store::{Conn, Document, StoreError, on};
+use permanence_store::schema::{
+    bookings, care_events, case_facts, decisions, exception_reports, external_refs, follow_ups,
+    form_submissions, imports, legal_advice, paperwork, sittings, source_facts, tracker_entries,
+};
+use permanence_store::{Conn, Document, StoreError, among, last_import_result, load_together, on};
 use serde::Deserialize as _;
 
 use super::found::{Found, object, tracker_records};
+use super::record::{CaseFact, ListedFacts};
 use super::stated::Stated;
 use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
 };
+use crate::care_history::record::CareEvent;
 pub use crate::released::stated_list_for_cases;
-use crate::store_kinds::{Absent, Kind};
+use crate::store_synced::{SyncRow, sync_rows};
 
-/// Lists the records of several cases, each with its case. The kinds that are known to be absent need no query.
-pub(crate) async fn stated_list(
+/// The records of several cases; those of each case and kind are in a fixed order.
+#[derive(Default)]
+pub(crate) struct ChildRecords {
+    /// Also the withdrawn ones.
+    pub events: Vec<CareEvent>,
+    pub said: Vec<CaseFact>,
+    pub listed: Vec<ListedFacts>,
+    pub stated: Vec<(CaseId, Stated)>,
+    pub syncs: Vec<SyncRow>,
+    pub coverage: Coverage,
+}
+
+/// The caller checks that the cases are within the scope.
+pub(crate) async fn child_records(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
-    absent: &Absent,
-) -> Result<Vec<(CaseId, Stated)>, StoreError> {
-    let mut found = Found::default();
+) -> Result<ChildRecords, StoreError> {
+    let (mut all, mut found) = (ChildRecords::default(), Found::default());
     for chunk in cases.chunks(CASES) {
-        let with = |kind| absent.with(kind, chunk);
-        found.forms(Form::of_cases(conn, council, with(Kind::Form)).await?);
-        let bookings = Booking::of_cases(conn, council, with(Kind::Booking)).await?;
-        let booked = distinct(bookings.iter().map(|booking| booking.case_id));
-        found.bookings(bookings)?;
-        let decisions = Decision::of_cases(conn, council, with(Kind::Decision)).await?;
-        found.decisions(with_details(conn, council, decisions).await?)?;
-        found.papers(Paper::of_cases(conn, council, absent.with(Kind::Paper, &booked)).await?);
-        found.advice(Advice::of_cases(conn, council, absent.with(Kind::Advice, &booked)).await?);
-        found.follow_ups(FollowUp::of_cases(conn, council, with(Kind::FollowUp)).await?);
-        let entries = TrackerEntry::of_cases(conn, council, with(Kind::TrackerEntry)).await?;
+        macro_rules! rows {
+            ($row:ident in $table:ident by $($order:ident),+) => {
+                rows!($row in $table by $($order),+; $table::table)
+            };
+            ($row:ident in $table:ident by $($order:ident),+; $from:expr) => {
+                $from
+                    .filter($table::council.eq(council.as_str()))
+                    .filter(among!($table::case_id, chunk))
+                    .order(($table::case_id, $($table::$order),+))
+                    .select(<$row as Selectable<Pg>>::construct_selection())
+            };
+        }
+        let of_booking =
+            sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
+        let with_sittings = bookings::table.inner_join(sittings::table.on(of_booking));
+        load_together! { conn;
+            events: CareEvent = rows!(CareEvent in care_events by id);
+            said: CaseFact = rows!(CaseFact in case_facts by name)
+                .filter(case_facts::withdrawn_on.is_null());
+            listed: ListedFacts = rows!(ListedFacts in source_facts by source, list);
+            forms: Form = rows!(Form in form_submissions by id);
+            booked: Booking = rows!(Booking in bookings by id; with_sittings);
+            decided: Decision = rows!(Decision in decisions by id)
+                .filter(decisions::withdrawn_on.is_null());
+            papers: Paper = rows!(Paper in paperwork by id).filter(paperwork::withdrawn_on.is_null());
+            advice: Advice = rows!(Advice in legal_advice by id);
+            tasks: FollowUp = rows!(FollowUp in follow_ups by id)
+                .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()));
+            entries: TrackerEntry = rows!(TrackerEntry in tracker_entries by id);
+            reports: Report = rows!(Report in exception_reports by id);
+            syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));
+            imported: (Document,) = last_import_result!(council.as_str()).select((imports::result,)).limit(1);
+        }
+        all.events.extend(events);
+        all.said.extend(said);
+        all.listed.extend(listed);
+        all.syncs.extend(syncs);
+        all.coverage = coverage_in(imported.into_iter().next().map(|(result,)| result))?;
+        found.forms(forms);
+        found.bookings(booked)?;
+        found.decisions(with_details(conn, council, decided).await?)?;
+        found.papers(papers);
+        found.advice(advice);
+        found.follow_ups(tasks);
         found.tracker_entries(entries);
-        found.reports(Report::of_cases(conn, council, with(Kind::Report)).await?);
+        found.reports(reports);
     }
-    Ok(found.with_open_actions())
+    Ok(ChildRecords { stated: found.with_open_actions(), ..all })
 }
 
 /// Lists the entries, feedback and moves of all trackers of a council.
@@ -53,8 +105,8 @@ pub async fn tracker_record_list(
     council: &CouncilCode,
 ) -> Result<Vec<Record>, StoreError> {
     let all = tracker_entries::table.filter(tracker_entries::council.eq(council.as_str()));
-    let cases: Vec<CaseId> = on!(conn, load(all.select(tracker_entries::case_id)))?;
-    let entries = TrackerEntry::of_cases(conn, council, &distinct(cases)).await?;
+    let sorted = all.order(tracker_entries::id);
+    let entries: Vec<TrackerEntry> = on!(conn, load(sorted.select(TrackerEntry::as_select())))?;
     Ok(entries.into_iter().flat_map(tracker_records).collect())
 }
 

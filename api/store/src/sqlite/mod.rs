@@ -34,7 +34,12 @@ const WRITE_CHECK_EVERY: Duration = Duration::from_secs(5);
 const DAMAGED: &str =
     "SQLite reports that the database file is damaged; stop the server and restore a backup";
 
+/// Settings of a file that does not outlive its process: nothing is synced, and its log is emptied less often.
+const TEMPORARY: &str =
+    "PRAGMA synchronous = OFF; PRAGMA wal_autocheckpoint = 20000; PRAGMA mmap_size = 0;";
+
 pub(crate) struct SqlitePool {
+    pub(crate) is_temporary: bool,
     path: PathBuf,
     file: FileId,
     readers: Mutex<Vec<SqliteConn>>,
@@ -63,9 +68,10 @@ impl FileId {
 }
 
 impl SqlitePool {
-    pub(crate) fn open(path: &Path) -> Result<Self, StoreError> {
-        let writer = connect(path)?;
+    pub(crate) fn open(path: &Path, is_temporary: bool) -> Result<Self, StoreError> {
+        let writer = connect_as(path, is_temporary)?;
         Ok(Self {
+            is_temporary,
             path: path.to_owned(),
             file: FileId::of(path)?,
             readers: Mutex::default(),
@@ -128,7 +134,7 @@ impl SqlitePool {
     }
 
     fn connect(&self) -> Result<SqliteConn, StoreError> {
-        connect(&self.path).inspect_err(|fault| {
+        connect_as(&self.path, self.is_temporary).inspect_err(|fault| {
             if fault.is_damage() {
                 self.note_damage();
             }
@@ -160,4 +166,12 @@ impl SqlitePool {
             tracing::error!(target: LOG_TARGET, "{DAMAGED}");
         }
     }
+}
+
+fn connect_as(path: &Path, is_temporary: bool) -> Result<SqliteConn, StoreError> {
+    let mut conn = connect(path)?;
+    if is_temporary {
+        conn.batch_execute(TEMPORARY)?;
+    }
+    Ok(conn)
 }

@@ -44,7 +44,11 @@ impl Council {
 
     /// Books a new case, and returns the status of its booking.
     async fn book(&self, sitting: &str) -> (Value, Work) {
-        let booking = self.client.booking(&self.case().await, sitting, "permanent_fostering_match");
+        self.book_case(&self.case().await, sitting).await
+    }
+
+    async fn book_case(&self, case: &str, sitting: &str) -> (Value, Work) {
+        let booking = self.client.booking(case, sitting, "permanent_fostering_match");
         let request = booking.set("waitIfFull", true).request().key(&unique());
         let (answer, work) = self.meter.count(request.send()).await;
         (answer.expect(201).json()["booking"]["status"].clone(), work)
@@ -80,8 +84,33 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
     for _ in 0..10 {
         let (status, work) = council.book(&sitting).await;
         assert_eq!(status, "listed");
-        assert_work(&work, 12, 8);
+        assert_work(&work, 13, 9);
         council.grow(200).await;
+    }
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_child_with_a_history_needs_no_further_statement_and_is_listed_in_full() {
+    let mut council = Council::new(BRADFORD).await;
+    let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U6" });
+    let episode =
+        json!({ "id": "e", "kind": "episode", "startedOn": "2024-01-10", "details": details });
+    let child = json!({
+        "id": "1", "reference": "CH-1", "givenName": "Wren", "familyName": "Finch", "dateOfBirth": "2017-05-04",
+        "sex": "female", "socialWorker": "sw-1", "team": "north", "careEvents": [episode],
+    });
+    let system = council.app.client("bradford", Role::IntegrationClient);
+    system.post("/external/lcs/cases", json!({ "cases": [child] })).await.expect(200);
+    let listed = council.client.get("/cases").ok().await["items"][0].clone();
+    let mut alone = council.client.get(&format!("/cases/{}", id(&listed))).ok().await;
+    alone["retention"] = Value::Null;
+    assert_eq!(listed, alone);
+
+    for day in ["2026-06-02", "2026-06-09"] {
+        council.day = day;
+        let (_, work) = council.book_case(&id(&listed), &council.sitting(None).await).await;
+        assert_eq!((work.statements.len(), work.prepared), (13, 0), "{:#?}", work.statements);
     }
 }
 
@@ -89,13 +118,13 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list() {
     // Derby removes bookings whose papers are late, so its due work also looks at the list.
-    for (council, statements, times) in [(BRADFORD, 14, 2), (DERBY, 15, 3)] {
+    for (council, statements, times) in [(BRADFORD, 15, 2), (DERBY, 16, 3)] {
         let council = Council::new(council).await;
         let sitting = council.sitting(Some(2)).await;
         for before in 0..10 {
             let (status, work) = council.book(&sitting).await;
             assert_eq!(status, if before < 2 { "listed" } else { "deferred" });
-            assert_work(&work, statements, 8 + times * before.min(2));
+            assert_work(&work, statements, 9 + times * before.min(2));
         }
     }
 }
