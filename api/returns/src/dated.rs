@@ -20,8 +20,8 @@ macro_rules! kinds {
     ($($member:ident, $kind:ident, |$it:ident| $dates:expr;)+) => {
         /// The records that belong to one table of one year.
         pub(super) fn of(history: &CareHistory, piece: Piece) -> Vec<Dated<'_>> {
-            let mut records = Vec::new();
-            $(if Table::$kind.in_source(piece.table.source()) == Some(piece.table) {
+            let (mut records, source) = (Vec::new(), piece.table.source());
+            $(if Table::$kind.in_source(source) == Some(piece.table) {
                 records.extend(history.$member.iter().map(|$it| {
                     let (from, to) = $dates;
                     Dated { kind: Table::$kind, source: &$it.source, from, to }

@@ -12,13 +12,19 @@ const MIN_SIZE: usize = 25;
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Pace {
     size: usize,
+    least: usize,
     most: usize,
 }
 
 impl Pace {
     /// Starts with a small size, because nothing has been measured yet.
     pub(crate) fn new(most: usize) -> Self {
-        Self { size: most.min(MIN_SIZE), most }
+        Self { size: most.min(MIN_SIZE), least: most.min(MIN_SIZE), most }
+    }
+
+    /// For a database without other writers.
+    pub(crate) fn fixed(size: usize) -> Self {
+        Self { size, least: size, most: size }
     }
 
     pub(crate) fn size(&self) -> usize {
@@ -34,7 +40,7 @@ impl Pace {
         let micros = took.as_micros().max(1);
         let fits = TARGET.as_micros() * (count as u128) / micros;
         let fits = usize::try_from(fits).unwrap_or(self.most);
-        self.size = fits.min(self.size.saturating_mul(2)).clamp(MIN_SIZE.min(self.most), self.most);
+        self.size = fits.min(self.size.saturating_mul(2)).clamp(self.least, self.most);
     }
 }
 

@@ -43,7 +43,10 @@ impl<'a> Writer<'a> {
             council,
             progress: Progress::of(&import),
             places: Places::of(import.files.iter().map(|file| file.name.as_str())),
-            pace: Pace::new(MAX_CHILDREN),
+            pace: match services.store.is_temporary() {
+                true => Pace::fixed(MAX_CHILDREN),
+                false => Pace::new(MAX_CHILDREN),
+            },
             statistics_at: FIRST_STATISTICS,
             import,
         }

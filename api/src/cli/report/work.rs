@@ -26,7 +26,7 @@ use permanence_service::config::{Config, Database};
 use permanence_service::rights::Rights;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::audit::record::Actor;
-use permanence_store::{CaseScope, Store, migrations};
+use permanence_store::{CaseScope, Store};
 use serde_json::Value;
 use tokio::signal::unix::{SignalKind, signal};
 
@@ -70,7 +70,7 @@ pub(in crate::cli) fn with_temporary_database<T>(
         .tempdir()
         .map_err(|cause| format!("no temporary folder can be created ({cause}); set TMPDIR"))?;
     let report = runtime.block_on(async {
-        let work = async { work(&open(config, councils, council, folder.path()).await?).await };
+        let work = async { work(&open(config, councils, council, folder.path())?).await };
         tokio::select! {
             report = work => Some(report),
             _ = interrupt.recv() => None,
@@ -84,15 +84,14 @@ pub(in crate::cli) fn with_temporary_database<T>(
     report.unwrap_or_else(|| Err("interrupted; nothing was written".into()))
 }
 
-async fn open(
+fn open(
     mut config: Config,
     councils: Councils,
     council: Arc<Council>,
     folder: &Path,
 ) -> Result<CouncilContext, Failure> {
-    let url = folder.join("report.db").display().to_string();
-    migrations::run(&url)?;
-    let store = Store::connect(&url).await?;
+    let path = folder.join("report.db");
+    let (store, url) = (Store::temporary(&path)?, path.display().to_string());
     config.database =
         Database { url, reads: String::new(), scratch: String::new(), ..config.database };
     let (clock, auth) = (config.clock()?, Authenticator::new(&config.auth, &config.limits, None));

@@ -13,6 +13,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, OnceLock};
 
 use chrono::{Days, NaiveDate};
+use futures_util::{TryStreamExt as _, stream};
 use permanence_cases::merged::merged_into;
 use permanence_cases::store::{case_get, case_list_by_ids};
 use permanence_core::weekly::Window;
@@ -28,6 +29,9 @@ use kept::Caseload;
 
 /// Number of cases evaluated at a time. Other reads of the same thread wait while their records are read.
 pub(crate) const BATCH_SIZE: usize = 100;
+
+/// Number of batches that a command evaluates at once. A server leaves its other processors to the other councils.
+const BATCHES_OF_COMMAND: usize = 3;
 
 /// The usual distance of the list with which another is compared.
 pub(crate) const A_WEEK: Days = Days::new(7);
@@ -145,18 +149,24 @@ impl<'a> Selection<'a> {
         let is_empty = |(_, place): &(&CaseId, &Place)| room(place).get().is_none();
         let gaps: Vec<_> = places.iter().copied().filter(is_empty).collect();
         let kept = self.context.services.kept.of::<OfCouncil>(&self.context.caller.council);
-        for some in gaps.chunks(BATCH_SIZE) {
-            let _turn = if gaps.len() > BATCH_SIZE { Some(kept.turn.lock().await) } else { None };
+        let is_command = self.context.services.store.is_temporary();
+        let takes_turns = !is_command && gaps.len() > BATCH_SIZE;
+        let fill_batch = async |some: &Places<'_>| {
+            let _turn = if takes_turns { Some(kept.turn.lock().await) } else { None };
             let some: Vec<_> = some.iter().copied().filter(is_empty).collect();
             if some.is_empty() {
-                continue;
+                return Ok(());
             }
             let wanted = some.iter().map(|(id, place)| (**id, Place::clone(place)));
             let mut found = compute(wanted.collect()).await?;
             for (id, place) in some {
                 room(place).get_or_init(|| found.remove(id).unwrap_or_default());
             }
-        }
-        Ok(())
+            Ok(())
+        };
+        let at_once = if is_command { BATCHES_OF_COMMAND } else { 1 };
+        stream::iter(gaps.chunks(BATCH_SIZE).map(Ok))
+            .try_for_each_concurrent(at_once, &fill_batch)
+            .await
     }
 }
