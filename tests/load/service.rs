@@ -116,7 +116,7 @@ impl Service {
         self.process.id()
     }
 
-    /// Creates the cases, and saves the responses that the reference program sends.
+    /// Creates the cases with their histories, and saves the responses that the reference program sends.
     pub async fn fill(&mut self) -> Made {
         for number in 0..CASES {
             let case = json!({
@@ -130,6 +130,11 @@ impl Service {
             });
             let made = self.post("cases", &case).await;
             self.cases.push(serde_json::from_value(made["id"].clone()).unwrap());
+        }
+        let children: Vec<Value> = (0..CASES).map(with_history).collect();
+        for some in children.chunks(100) {
+            let synced = self.post("external/lcs/cases", &json!({ "cases": some })).await;
+            assert!(!synced.to_string().contains(r#""severity":"error""#), "{synced}");
         }
         let case_id = self.cases[0];
         let folder = self._folder.path().to_owned();
@@ -274,6 +279,31 @@ impl Drop for Yardstick {
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
+}
+
+/// A child for a sync, with three episodes, six reviews and a plan. Without a history, requests seem faster than they are.
+fn with_history(number: usize) -> Value {
+    let day = |ago: u64| chrono::Utc::now().date_naive() - chrono::Days::new(ago);
+    let event = |kind: &str, ago: u64, details: Value| {
+        let id = format!("{number}-{kind}-{ago}");
+        json!({ "id": id, "kind": kind, "startedOn": day(ago), "details": details })
+    };
+    let mut events =
+        vec![event("permanence_plan", 700, json!({ "option": "permanent_fostering" }))];
+    events.extend([780, 700, 530, 360, 190, 20].map(|ago| event("review", ago, json!({}))));
+    for (from, to, start, status) in
+        [(800, Some(620), "S", "C1"), (620, Some(400), "L", "C2"), (400, None, "P", "C2")]
+    {
+        let details = json!({ "start": start, "legalStatus": status, "placement": "U6" });
+        let mut episode = event("episode", from, details);
+        if let Some(to) = to {
+            episode["endedOn"] = json!(day(to));
+            episode["details"]["end"] = json!("X1");
+        }
+        events.push(episode);
+    }
+    let reference = format!("LOAD-{number:05}");
+    json!({ "id": reference, "reference": reference, "dateOfBirth": "2017-05-04", "careEvents": events })
 }
 
 /// A file in the build folder. This program runs from a folder inside it.
