@@ -20,20 +20,37 @@ use crate::tables::CaseFile;
 impl CaseFile {
     /// Its records without withdrawn facts, each with the records to which it belongs.
     pub(super) fn items(&self) -> Vec<(Item, Vec<AnyId>)> {
-        let facts = self.facts.iter().filter(|fact| fact.withdrawn_on.is_none());
-        let lists = self.lists.iter().filter(|list| !list.is_undone());
+        // Without `..`, so that a new kind cannot be forgotten. A hold stays, and covers both cases.
+        let Self {
+            facts,
+            lists,
+            events,
+            access,
+            entries,
+            reports,
+            bookings,
+            papers,
+            advice,
+            decisions,
+            forms,
+            follow_ups,
+            holds: _,
+            case_id: _,
+        } = self;
+        let facts = facts.iter().filter(|fact| fact.withdrawn_on.is_none());
+        let lists = lists.iter().filter(|list| !list.is_undone());
         let alone = (facts.map(Item::of_fact).chain(lists.map(Item::of_list)))
-            .chain(self.events.iter().map(Item::of))
-            .chain(self.access.iter().map(Item::of))
-            .chain(self.entries.iter().map(Item::of))
-            .chain(self.reports.iter().map(Item::of));
+            .chain(events.iter().map(Item::of))
+            .chain(access.iter().map(Item::of))
+            .chain(entries.iter().map(Item::of))
+            .chain(reports.iter().map(Item::of));
         let mut items: Vec<_> = alone.map(|item| (item, Vec::new())).collect();
-        items.extend(self.bookings.iter().map(|it| (Item::of(it), any(it.continues_id))));
-        items.extend(self.papers.iter().map(|it| (Item::of(it), any(Some(it.booking_id)))));
-        items.extend(self.advice.iter().map(|it| (Item::of(it), any(it.booking_id))));
-        items.extend(self.decisions.iter().map(|it| (Item::of(it), any(it.booking_id))));
-        items.extend(self.forms.iter().map(|it| (Item::of(it), any(it.booking_id))));
-        items.extend(self.follow_ups.iter().map(|it| {
+        items.extend(bookings.iter().map(|it| (Item::of(it), any(it.continues_id))));
+        items.extend(papers.iter().map(|it| (Item::of(it), any(Some(it.booking_id)))));
+        items.extend(advice.iter().map(|it| (Item::of(it), any(it.booking_id))));
+        items.extend(decisions.iter().map(|it| (Item::of(it), any(it.booking_id))));
+        items.extend(forms.iter().map(|it| (Item::of(it), any(it.booking_id))));
+        items.extend(follow_ups.iter().map(|it| {
             let owners = [any(it.booking_id), any(it.decision_id), any(it.details().follow_up_id)];
             (Item::of(it), owners.concat())
         }));

@@ -24,13 +24,15 @@ pub(super) async fn records(
     chosen: &Items,
 ) -> Result<(), ServiceError> {
     macro_rules! give {
-        ($($list:ident),+) => {$(
-            for record in from.$list.iter().filter(|it| chosen.contains(&Item::of(*it))) {
+        ($($list:ident),+) => {
+            // Without `..`, so that a new kind cannot be forgotten. Facts and lists are copied.
+            let CaseFile { $($list,)+ facts: _, lists: _, holds: _, case_id: _ } = from;
+            $(for record in $list.iter().filter(|it| chosen.contains(&Item::of(*it))) {
                 let mut record = record.clone();
                 record.case_id = to.id.into();
                 store(unit, record, from.case_id).await?;
-            }
-        )+};
+            })+
+        };
     }
     give!(access, events, bookings, papers, advice, decisions, follow_ups, forms, entries, reports);
 
