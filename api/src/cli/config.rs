@@ -32,16 +32,9 @@ enum Command {
 /// Checks everything that the configuration names, and prints one line for each part.
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Check = options.command;
-    let mode = match config.mode {
-        Mode::Production => "production",
-        Mode::Development => "development",
-    };
     let (mut loaded, mut warnings) = (None, secrets::open_files(config));
     let parts = [
-        (
-            "configuration",
-            config.check_serving().map(|()| format!("{mode} mode")).map_err(Failure::from),
-        ),
+        ("configuration", settings(config)),
         ("identity providers", providers(config)),
         ("plugins", councils(config, &mut loaded)),
         ("database", database(config, loaded.as_ref(), &mut warnings)),
@@ -71,6 +64,16 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         0 => Ok(()),
         count => Err(format!("{count} part(s) of the configuration cannot be used").into()),
     }
+}
+
+fn settings(config: &Config) -> Result<String, Failure> {
+    config.check_serving()?;
+    crate::jobs::background::check_variables()?;
+    let mode = match config.mode {
+        Mode::Production => "production",
+        Mode::Development => "development",
+    };
+    Ok(format!("{mode} mode"))
 }
 
 fn providers(config: &Config) -> Result<String, Failure> {
@@ -104,7 +107,6 @@ fn database(
     councils: Option<&Councils>,
     warnings: &mut Vec<String>,
 ) -> Result<String, Failure> {
-    crate::jobs::background::check_variables()?;
     runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.check().await?;

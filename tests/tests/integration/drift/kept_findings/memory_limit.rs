@@ -44,6 +44,9 @@ fn an_invalid_limit_is_named() {
         let mut check = Process::command(home.path(), &["config", "check"], &[(LIMIT, value)]);
         let output = check.output().expect("it starts");
         let said = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
-        assert!(!output.status.success() && said.contains(&format!("{LIMIT} must be")), "{said}");
+        assert!(
+            !output.status.success() && said.contains(&format!("configuration: {LIMIT} must be")),
+            "{said}"
+        );
     }
 }
