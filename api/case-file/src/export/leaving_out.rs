@@ -57,15 +57,11 @@ impl Choice<'_> {
     /// The pointer to an entry of `omit` or `keep` that names no part.
     pub fn apply(&self, export: &mut CaseExport) -> Result<LeftOut, String> {
         let all = || export.records.iter().chain(&export.letters).chain(&export.changes);
-        let is_marked = |id: &String| {
-            all().any(|one| {
-                one.marks
-                    .parts
-                    .iter()
-                    .any(|it| it.id == *id && is_in(one, it, ExportLeaveOut::Marked))
-            })
-        };
-        if let Some(place) = self.keep.iter().position(|id| !is_marked(id)) {
+        let marked = all().flat_map(|one| {
+            one.marks.parts.iter().filter(move |it| is_in(one, it, ExportLeaveOut::Marked))
+        });
+        let marked: BTreeSet<String> = marked.map(|it| it.id.clone()).collect();
+        if let Some(place) = self.keep.iter().position(|id| !marked.contains(id)) {
             return Err(format!("/keep/{place}"));
         }
         let mut omitted = Omitted::default();

@@ -2,19 +2,18 @@
 //!
 //! A text is marked unless it is known to be a code, a date, an id or the child's own name.
 
-use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;
 use permanence_core::code::snake;
 use permanence_core::rulebook::Policy;
 use permanence_panel::papers::record::PRIVILEGED_DOCUMENT;
 use serde_json::Value;
-use uuid::Uuid;
 
 use super::glossary::{STAFF, TECHNICAL, care_label};
 use super::parts::ExportPart;
 use super::quotes::Withheld;
 use super::wording::is_own_format;
 use crate::history::service::{StandingRecord, pointer_to};
+use crate::redactions::text::is_value;
 
 /// Records that may be withheld as a whole: legal advice, who has access to a restricted case, and holds.
 const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];
@@ -149,10 +148,7 @@ impl Marker<'_> {
             || Code::new(text).is_ok_and(is_listed)
             || dictionary.get(&snake(text)).is_some()
             || care_label(name, text).is_some()
-            || text.parse::<Uuid>().is_ok()
-            || text.parse::<NaiveDate>().is_ok()
-            || text.parse::<NaiveTime>().is_ok()
-            || DateTime::parse_from_rfc3339(text).is_ok()
+            || is_value(text)
     }
 }
 

@@ -7,7 +7,7 @@ use itertools::Itertools as _;
 use permanence_cases::care_events::history::PREVIOUS_PERMANENCE;
 use permanence_cases::child::child_of;
 use permanence_cases::retention::kept_until;
-use permanence_cases::store::case_get;
+use permanence_cases::service::case_of;
 use permanence_core::calendar::london;
 use permanence_core::care::{TimeInCare, Timeline};
 use permanence_pages::{Block, Document, Text};
@@ -46,8 +46,7 @@ pub(super) async fn page(
 ) -> Result<Document, ServiceError> {
     let (services, caller) = (&context.services, &context.caller);
     let read = async |conn: &mut Conn| {
-        let case = case_get(conn, &caller.council, &caller.scope, readable.case_id).await?;
-        let case = case.ok_or(ServiceError::NotFound)?;
+        let case = case_of(conn, caller, readable.case_id).await?;
         Ok::<_, ServiceError>((
             kept_until(conn, services, &caller.council, &case).await?,
             case.full_name(),

@@ -116,12 +116,10 @@ impl Wording<'_> {
         let mut found = Vec::new();
         for (name, old) in before.as_object().into_iter().flatten() {
             let (at, new) = (pointer_to(at, name), after.get(name).unwrap_or(&Value::Null));
-            if !self.is_written(&format!("/before{at}"), name, old)
-                && !FLAGS.contains(&name.as_str())
-            {
+            let (from, to) = (format!("/before{at}"), format!("/after{at}"));
+            if !self.is_written(&from, name, old) && !FLAGS.contains(&name.as_str()) {
                 continue;
             }
-            let (from, to) = (format!("/before{at}"), format!("/after{at}"));
             if old.is_object() && self.mark(&from).is_empty() {
                 found.extend(self.differences(&at, old, new));
             } else if let Some(old) = self.value(&from, old) {

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use permanence_cases::imported::BLANKED;
 use permanence_cases::merged::with_duplicates;
 use permanence_cases::owners::{Foreign, named_by_source};
-use permanence_cases::store::{case_get, case_is_visible};
+use permanence_cases::service::case_of;
+use permanence_cases::store::case_is_visible;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_panel::sittings::texts::{ON_WHOLE_SITTINGS, reads_all_texts};
@@ -44,8 +45,7 @@ impl Readable {
     ) -> Result<Self, ServiceError> {
         let sitting_texts = reads_all_texts(services, &scope_of(Right::PanelRead));
         let read = async |conn: &mut Conn| {
-            let found = case_get(conn, &caller.council, &caller.scope, case_id).await?;
-            let case = found.ok_or(ServiceError::NotFound)?;
+            let case = case_of(conn, caller, case_id).await?;
             let mut rights = BTreeSet::new();
             for right in BTreeSet::from_iter(kinds::of_cases().map(|(_, right)| right)) {
                 if case_is_visible(conn, &caller.council, &scope_of(right), &case).await? {
@@ -87,13 +87,10 @@ impl Readable {
         if !self.is_own(&event) {
             event.document = None;
         }
-        if named_by_source(&event).is_some() {
-            event.why = None;
-        }
-        if event.operation == "setCaseRestriction" && !self.has(Right::AccessManage) {
-            event.why = None;
-        }
-        if !self.sitting_texts && ON_WHOLE_SITTINGS.contains(&event.operation.as_str()) {
+        if named_by_source(&event).is_some()
+            || (event.operation == "setCaseRestriction" && !self.has(Right::AccessManage))
+            || (!self.sitting_texts && ON_WHOLE_SITTINGS.contains(&event.operation.as_str()))
+        {
             event.why = None;
         }
         hide_moved(&self.moves, &mut event);

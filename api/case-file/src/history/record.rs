@@ -1,6 +1,7 @@
 //! The timeline entry of a case.
 
 use chrono::NaiveDate;
+use permanence_api_macros::dto;
 use permanence_store::ids::AnyId;
 
 /// A past or future event on a case's timeline.
@@ -19,12 +20,16 @@ pub struct TimelineEntry {
 }
 
 /// Kinds of entries; entries of one day are sorted in this order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum TimelineKind {
+pub use TimelineEntryKind as TimelineKind;
+
+/// Kind of entry.
+#[dto(code)]
+pub enum TimelineEntryKind {
     /// An event in the child's care history.
     CareEvent,
     /// A booking of the case on a sitting, in any status.
     Booking,
+    /// A decision.
     Decision,
     /// A follow-up of a decision or a sitting, on the day it was completed or is due.
     FollowUp,

@@ -12,7 +12,7 @@ use serde_json::Value;
 use uuid::Uuid;
 
 use super::readable::Readable;
-use super::record::{TimelineEntry, TimelineKind};
+use super::record::{TimelineEntry, TimelineEntryKind};
 use super::service;
 use super::service::{Difference, StandingRecord};
 
@@ -37,21 +37,6 @@ pub struct GetCaseTimeline {
     /// Only entries of this kind. Repeat the parameter for several.
     #[rule(items(0, 5))]
     pub kind: Vec<TimelineEntryKind>,
-}
-
-/// Kind of entry.
-#[dto(code)]
-pub enum TimelineEntryKind {
-    /// An event in the child's care history.
-    CareEvent,
-    /// A booking of the case on a sitting, in any status.
-    Booking,
-    /// A decision.
-    Decision,
-    /// A follow-up of a decision or a sitting, on the day it was completed or is due.
-    FollowUp,
-    /// An import that changed the case.
-    Import,
 }
 
 /// A change to a case or to one of its records.
@@ -179,30 +164,6 @@ impl From<StandingRecord> for StandingRecordView {
     }
 }
 
-impl From<TimelineKind> for TimelineEntryKind {
-    fn from(kind: TimelineKind) -> Self {
-        match kind {
-            TimelineKind::CareEvent => Self::CareEvent,
-            TimelineKind::Booking => Self::Booking,
-            TimelineKind::Decision => Self::Decision,
-            TimelineKind::FollowUp => Self::FollowUp,
-            TimelineKind::Import => Self::Import,
-        }
-    }
-}
-
-impl From<TimelineEntryKind> for TimelineKind {
-    fn from(kind: TimelineEntryKind) -> Self {
-        match kind {
-            TimelineEntryKind::CareEvent => Self::CareEvent,
-            TimelineEntryKind::Booking => Self::Booking,
-            TimelineEntryKind::Decision => Self::Decision,
-            TimelineEntryKind::FollowUp => Self::FollowUp,
-            TimelineEntryKind::Import => Self::Import,
-        }
-    }
-}
-
 /// List the changes of a case
 ///
 /// Returns every change to the case and its records, newest first, with the time, the user, the reason and the members
@@ -250,7 +211,7 @@ async fn get_case_timeline(
     listing: Listing,
 ) -> Reply<Page<TimelineEntryView>> {
     let after = listing.after(&query.0)?;
-    let kinds = query.kind.iter().map(|kind| (*kind).into()).collect();
+    let kinds = query.kind.clone();
     let (caller, case_id) = (who.caller(), path.case_id.into());
     let (entries, next) =
         service::timeline(who.services(), &caller, case_id, kinds, after, query.limit).await?;

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_cases::merged::{duplicates, has_left};
-use permanence_cases::store::case_get;
+use permanence_cases::service::case_of;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::pages::{one_more, page};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, Work};
@@ -166,8 +166,7 @@ pub async fn timeline(
     let work = services.work(caller);
     let mut entries = work
         .list(async move |conn, caller| {
-            let case = case_get(conn, &caller.council, &caller.scope, case_id).await?;
-            let case = case.ok_or(ServiceError::NotFound)?;
+            let case = case_of(conn, caller, case_id).await?;
             let mut entries = case_timeline(conn, &caller.council, case_id).await?;
             for duplicate in duplicates(&case) {
                 entries.extend(import_entries(conn, &caller.council, duplicate.id).await?);
@@ -193,13 +192,9 @@ async fn compared(
     // The previous state of a record is usually on the same page.
     let mut newer: HashMap<(String, AnyId), usize> = HashMap::new();
     for event in events {
-        let Some(id) = event.subject_id.filter(|_| event.document.is_some()) else {
-            changes.push(CaseChange { event, differences: Vec::new() });
-            continue;
-        };
-        let subject = (event.subject_kind.clone(), id);
-        if let Some(change) =
-            newer.insert(subject, changes.len()).and_then(|at| changes.get_mut(at))
+        if let Some(id) = event.subject_id.filter(|_| event.document.is_some())
+            && let Some(at) = newer.insert((event.subject_kind.clone(), id), changes.len())
+            && let Some(change) = changes.get_mut(at)
         {
             change.differences = differences(own_document(&event)?, own_document(&change.event)?);
         }

@@ -10,7 +10,7 @@ use permanence_core::calendar::london;
 use permanence_core::contract::record::HISTORY;
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_list};
-use permanence_store::ids::{AnyId, BookingId, CareEventId, CaseId, DecisionId, FollowUpId};
+use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::schema::{
     audit_events, bookings, care_events, decisions, follow_ups, sittings,
 };
@@ -43,120 +43,62 @@ pub async fn case_timeline(
     council: &CouncilCode,
     case_id: CaseId,
 ) -> Result<Vec<TimelineEntry>, StoreError> {
-    let mut entries = care_entries(conn, council, case_id).await?;
-    entries.extend(booking_entries(conn, council, case_id).await?);
-    entries.extend(decision_entries(conn, council, case_id).await?);
-    entries.extend(follow_up_entries(conn, council, case_id).await?);
+    type Day = Option<NaiveDate>;
+    let mut entries = Vec::new();
+    let mut add = |kind, subject_id, on: Day, until, code, status| {
+        entries.extend(on.map(|on| TimelineEntry { on, kind, subject_id, code, until, status }));
+    };
+
+    let events = care_events::table
+        .filter(care_events::council.eq(council.as_str()))
+        .filter(care_events::case_id.eq(case_id))
+        .filter(care_events::withdrawn_on.is_null());
+    let columns =
+        (care_events::id, care_events::started_on, care_events::ended_on, care_events::kind);
+    let rows: Vec<(AnyId, Day, Day, String)> = load!(conn, events.select(columns))?;
+    for (id, started_on, ended_on, kind) in rows {
+        add(TimelineKind::CareEvent, id, started_on.or(ended_on), ended_on, kind, None);
+    }
+
+    let of_booking =
+        sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
+    let booked = bookings::table
+        .inner_join(sittings::table.on(of_booking))
+        .filter(bookings::council.eq(council.as_str()))
+        .filter(bookings::case_id.eq(case_id))
+        .select((bookings::id, sittings::held_on, bookings::request_type, bookings::status));
+    let rows: Vec<(AnyId, NaiveDate, String, String)> = load!(conn, booked)?;
+    for (id, on, request_type, status) in rows {
+        add(TimelineKind::Booking, id, Some(on), None, request_type, Some(status));
+    }
+
+    let decided = decisions::table
+        .filter(decisions::council.eq(council.as_str()))
+        .filter(decisions::case_id.eq(case_id))
+        .filter(decisions::withdrawn_on.is_null());
+    let rows: Vec<(AnyId, NaiveDate, String, String, Document)> = {
+        use decisions::{decided_on, details, id, kind, outcome};
+        load!(conn, decided.select((id, decided_on, outcome, kind, details)))?
+    };
+    for (id, on, outcome, kind, Document(details)) in rows {
+        let status = if details.get(HISTORY).is_some() { HISTORY.to_owned() } else { kind };
+        add(TimelineKind::Decision, id, Some(on), None, outcome, Some(status));
+    }
+
+    let tasks = follow_ups::table
+        .filter(follow_ups::council.eq(council.as_str()))
+        .filter(follow_ups::case_id.eq(case_id));
+    let rows: Vec<(AnyId, Day, Day, String, String)> = {
+        use follow_ups::{code, completed_on, due_on, id, status};
+        load!(conn, tasks.select((id, completed_on, due_on, code, status)))?
+    };
+    for (id, completed_on, due_on, code, status) in rows {
+        add(TimelineKind::FollowUp, id, completed_on.or(due_on), due_on, code, Some(status));
+    }
+
     entries.extend(import_entries(conn, council, case_id).await?);
     entries.sort_by_key(|entry| (entry.on, entry.kind, entry.subject_id));
     Ok(entries)
-}
-
-async fn care_entries(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    case_id: CaseId,
-) -> Result<Vec<TimelineEntry>, StoreError> {
-    use care_events::dsl;
-    type Row = (CareEventId, Option<NaiveDate>, Option<NaiveDate>, String);
-    let rows: Vec<Row> = load!(
-        conn,
-        dsl::care_events
-            .filter(dsl::council.eq(council.as_str()))
-            .filter(dsl::case_id.eq(case_id))
-            .filter(dsl::withdrawn_on.is_null())
-            .select((dsl::id, dsl::started_on, dsl::ended_on, dsl::kind))
-    )?;
-    let entry = |(id, started_on, ended_on, kind): Row| {
-        Some(TimelineEntry {
-            on: started_on.or(ended_on)?,
-            kind: TimelineKind::CareEvent,
-            subject_id: id.untyped(),
-            code: kind,
-            until: ended_on,
-            status: None,
-        })
-    };
-    Ok(rows.into_iter().filter_map(entry).collect())
-}
-
-async fn booking_entries(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    case_id: CaseId,
-) -> Result<Vec<TimelineEntry>, StoreError> {
-    let of_booking =
-        sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
-    let rows: Vec<(BookingId, NaiveDate, String, String)> = load!(
-        conn,
-        bookings::table
-            .inner_join(sittings::table.on(of_booking))
-            .filter(bookings::council.eq(council.as_str()))
-            .filter(bookings::case_id.eq(case_id))
-            .select((bookings::id, sittings::held_on, bookings::request_type, bookings::status))
-    )?;
-    let entry = |(id, on, code, status): (BookingId, NaiveDate, String, String)| TimelineEntry {
-        on,
-        kind: TimelineKind::Booking,
-        subject_id: id.untyped(),
-        code,
-        until: None,
-        status: Some(status),
-    };
-    Ok(rows.into_iter().map(entry).collect())
-}
-
-async fn decision_entries(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    case_id: CaseId,
-) -> Result<Vec<TimelineEntry>, StoreError> {
-    use decisions::dsl;
-    type Row = (DecisionId, NaiveDate, String, String, Document);
-    let rows: Vec<Row> = load!(
-        conn,
-        dsl::decisions
-            .filter(dsl::council.eq(council.as_str()))
-            .filter(dsl::case_id.eq(case_id))
-            .filter(dsl::withdrawn_on.is_null())
-            .select((dsl::id, dsl::decided_on, dsl::outcome, dsl::kind, dsl::details))
-    )?;
-    let entry = |(id, on, code, kind, details): Row| TimelineEntry {
-        on,
-        kind: TimelineKind::Decision,
-        subject_id: id.untyped(),
-        code,
-        until: None,
-        status: Some(if details.0.get(HISTORY).is_some() { HISTORY.to_owned() } else { kind }),
-    };
-    Ok(rows.into_iter().map(entry).collect())
-}
-
-async fn follow_up_entries(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    case_id: CaseId,
-) -> Result<Vec<TimelineEntry>, StoreError> {
-    use follow_ups::dsl;
-    type Row = (FollowUpId, Option<NaiveDate>, Option<NaiveDate>, String, String);
-    let rows: Vec<Row> = load!(
-        conn,
-        dsl::follow_ups
-            .filter(dsl::council.eq(council.as_str()))
-            .filter(dsl::case_id.eq(case_id))
-            .select((dsl::id, dsl::completed_on, dsl::due_on, dsl::code, dsl::status))
-    )?;
-    let entry = |(id, completed_on, due_on, code, status): Row| {
-        Some(TimelineEntry {
-            on: completed_on.or(due_on)?,
-            kind: TimelineKind::FollowUp,
-            subject_id: id.untyped(),
-            code,
-            until: due_on,
-            status: Some(status),
-        })
-    };
-    Ok(rows.into_iter().filter_map(entry).collect())
 }
 
 /// One entry per request that imported data for the case.

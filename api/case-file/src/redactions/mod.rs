@@ -21,6 +21,6 @@ pub mod service;
 mod store;
 mod store_people;
 mod store_records;
-mod text;
+pub(crate) mod text;
 mod unseen;
 mod views;

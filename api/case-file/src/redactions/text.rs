@@ -101,7 +101,7 @@ fn is_code(text: &str) -> bool {
             && text.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()))
 }
 
-pub(super) fn is_value(text: &str) -> bool {
+pub(crate) fn is_value(text: &str) -> bool {
     text.parse::<NaiveDate>().is_ok()
         || text.parse::<NaiveTime>().is_ok()
         || DateTime::parse_from_rfc3339(text).is_ok()

@@ -13,7 +13,7 @@ use serde::Deserialize as _;
 use serde_json::Value;
 
 use super::record::{Compared, RowFault};
-use super::store::{ExternalRow, external_rows, undone_imports};
+use super::store::{ExternalRow, link_rows};
 
 /// The rows that the log requires.
 #[derive(Default)]
@@ -53,12 +53,7 @@ impl Links {
         found: &mut Compared,
     ) -> Result<(), StoreError> {
         let own = council.clone();
-        let read = async move |conn: &mut Conn| {
-            Ok::<_, StoreError>((
-                external_rows(conn, &own).await?,
-                undone_imports(conn, &own).await?,
-            ))
-        };
+        let read = async move |conn: &mut Conn| link_rows(conn, &own).await;
         let (rows, undos) = store.list(read).await?;
         let fault = |is_logged: bool| (!is_logged).then_some(RowFault::Inserted);
 

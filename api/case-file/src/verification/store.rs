@@ -20,22 +20,16 @@ pub(super) async fn attendance_sittings(
 /// The record to which an id leads, the kind of that record, the other system and the id.
 pub(super) type ExternalRow = (AnyId, String, String, String);
 
-pub(super) async fn external_rows(
+/// The ids of other systems, and the imports with a request to undo them.
+pub(super) async fn link_rows(
     conn: &mut Conn,
     council: &CouncilCode,
-) -> Result<Vec<ExternalRow>, StoreError> {
+) -> Result<(Vec<ExternalRow>, Vec<AnyId>), StoreError> {
     use external_refs::{external_id, kind, record_id, system};
-    let all = external_refs::table.filter(external_refs::council.eq(council.as_str()));
-    load!(conn, all.select((record_id, kind, system, external_id)))
-}
-
-/// The imports with a request to undo them.
-pub(super) async fn undone_imports(
-    conn: &mut Conn,
-    council: &CouncilCode,
-) -> Result<Vec<AnyId>, StoreError> {
-    let all = import_undos::table.filter(import_undos::council.eq(council.as_str()));
-    load!(conn, all.select(import_undos::import_id))
+    let refs = external_refs::table.filter(external_refs::council.eq(council.as_str()));
+    let rows: Vec<ExternalRow> = load!(conn, refs.select((record_id, kind, system, external_id)))?;
+    let undos = import_undos::table.filter(import_undos::council.eq(council.as_str()));
+    Ok((rows, load!(conn, undos.select(import_undos::import_id))?))
 }
 
 /// The follow-ups that have an issued letter.
