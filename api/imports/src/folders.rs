@@ -85,12 +85,6 @@ struct ScannedFile {
     changed: Option<SystemTime>,
 }
 
-impl ScannedFile {
-    fn is_confirmation(&self) -> bool {
-        is_confirmation(&self.name)
-    }
-}
-
 pub(crate) fn is_confirmation(name: &Path) -> bool {
     let name = name.to_string_lossy().to_ascii_lowercase();
     name.strip_suffix(".txt").unwrap_or(&name) == CONFIRM
@@ -121,7 +115,7 @@ impl Folder {
         let caller = Caller { actor, operation: "createImport", ..Caller::of_jobs(&self.council) };
         let mut found = Vec::new();
         let outcome = match list_files(&self.path, Path::new(""), &mut found) {
-            Ok(()) if found == self.seen && !found.iter().all(ScannedFile::is_confirmation) => {
+            Ok(()) if found == self.seen && !found.iter().all(|it| is_confirmation(&it.name)) => {
                 self.import(services, &caller).await
             }
             Ok(()) => {
@@ -234,16 +228,12 @@ async fn send(
     arriving: &mut Arriving,
 ) -> Result<String, ServiceError> {
     let mut chunk = vec![0; CHUNK];
-    arriving.confirmed = files.iter().any(ScannedFile::is_confirmation);
-    for file in files.iter().filter(|file| !file.is_confirmation()) {
+    arriving.confirmed = files.iter().any(|it| is_confirmation(&it.name));
+    for file in files.iter().filter(|file| !is_confirmation(&file.name)) {
         let name = file.name.display().to_string();
         arriving.file(name, None).await?;
         let mut content = File::open(base.join(&file.name)).map_err(StoreError::from)?;
-        loop {
-            let count = content.read(&mut chunk).map_err(StoreError::from)?;
-            if count == 0 {
-                break;
-            }
+        while let count @ 1.. = content.read(&mut chunk).map_err(StoreError::from)? {
             arriving.write(chunk.get(..count).unwrap_or_default()).await?;
         }
     }

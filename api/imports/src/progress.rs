@@ -117,9 +117,7 @@ impl Place {
     /// Moves past these children.
     pub(crate) fn pass(&mut self, children: &[Child]) {
         for child in children {
-            let mut hash = Sha256::new();
-            hash.update(self.digest);
-            hash.update(&child.reference);
+            let hash = Sha256::new_with_prefix(self.digest).chain_update(&child.reference);
             self.digest = hash.finalize().into();
             self.children += 1;
         }

@@ -59,7 +59,7 @@ pub struct Import {
     pub finished_at: Option<DateTime<Utc>>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ImportIssue {
     /// Position in the report.
     pub seq: i64,

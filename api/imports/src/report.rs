@@ -87,15 +87,11 @@ impl Line {
             child: Some(reference.to_owned()),
             table: 0,
             text: ImportIssue {
-                seq: 0,
-                file: None,
-                line: None,
-                field: None,
                 rule: rule.to_owned(),
                 severity: severity.to_owned(),
                 action: action.to_owned(),
                 message: message.to_owned(),
-                case_id: None,
+                ..ImportIssue::default()
             },
         }
     }

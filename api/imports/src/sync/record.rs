@@ -10,6 +10,7 @@ use permanence_returns::report::{Action, Rule, Severity};
 use permanence_service::case_people::SEPARATOR;
 use permanence_store::ids::CaseId;
 
+use crate::record::ImportIssue;
 use crate::report::Line;
 use crate::work::counts::Counts;
 
@@ -160,11 +161,8 @@ impl SyncIssue {
     }
 
     pub(crate) fn held_back(rule: Rule, member: &str, message: &str) -> Self {
-        Self {
-            severity: rule.severity().as_str().to_owned(),
-            action: Action::HeldBack.as_str().to_owned(),
-            ..Self::refusal(rule.id(), member, message)
-        }
+        let severity = rule.severity().as_str().to_owned();
+        Self { severity, ..Self::refusal(rule.id(), member, message).with(Action::HeldBack) }
     }
 
     pub(crate) fn warning(rule: &str, member: &str, message: &str) -> Self {
@@ -183,15 +181,8 @@ impl SyncIssue {
 
 impl From<Line> for SyncIssue {
     fn from(line: Line) -> Self {
-        let issue = line.into_issue();
-        Self {
-            rule: issue.rule,
-            severity: issue.severity,
-            action: issue.action,
-            message: issue.message,
-            member: issue.field,
-            event: None,
-        }
+        let ImportIssue { rule, severity, action, message, field, .. } = line.into_issue();
+        Self { rule, severity, action, message, member: field, event: None }
     }
 }
 

@@ -61,14 +61,10 @@ impl Entry {
 /// Reads the member `mapping`.
 pub(crate) fn read(mapping: &Value) -> Result<Mapping, Vec<Fault>> {
     let mut reader = Reader(Vec::new());
-    let entries = match mapping {
-        Value::Null => &[],
-        Value::Array(entries) => entries.as_slice(),
-        _ => {
-            reader.fault("/mapping", "wrong_type", "Expected a list with an entry for each table.");
-            &[]
-        }
-    };
+    if !mapping.is_null() && !mapping.is_array() {
+        reader.fault("/mapping", "wrong_type", "Expected a list with an entry for each table.");
+    }
+    let entries = mapping.as_array().map(Vec::as_slice).unwrap_or_default();
     if entries.len() > MAX_ENTRIES || mapping.to_string().len() > MAX_BYTES {
         return Err(vec![too_large()]);
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use itertools::Itertools as _;
 use permanence_returns::format::Table;
 use permanence_returns::plain::{self, Claimed, Dates, Sheet};
 use permanence_returns::report::{Action, Issue, Rule, Section, Severity};
@@ -39,8 +40,7 @@ pub(super) struct Layout<'m> {
 pub(super) fn places_of(heading: &str, headings: &[String]) -> Vec<usize> {
     let all = |heading: &str| -> Vec<usize> {
         let wanted = key(heading);
-        let found = headings.iter().enumerate().filter(|(_, it)| key(it) == wanted);
-        found.map(|(place, _)| place).collect()
+        headings.iter().positions(|it| key(it) == wanted).collect()
     };
     let nth = heading.rsplit_once('#').and_then(|(name, number)| {
         all(name).get(number.parse::<usize>().ok()?.checked_sub(1)?).copied()
@@ -108,7 +108,7 @@ fn unused(layouts: &[Layout<'_>], headings: &[String]) -> Vec<String> {
 /// A heading as a report shows it.
 fn shown(heading: &str) -> String {
     let words = heading.split(|c: char| c.is_whitespace() || c.is_control());
-    words.filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" ").chars().take(100).collect()
+    words.filter(|it| !it.is_empty()).join(" ").chars().take(100).collect()
 }
 
 /// Whether a row is the heading of a table.

@@ -221,9 +221,7 @@ async fn later_import(
     let mut before = None;
     loop {
         let page = import_list(conn, &caller.council, &[], before, 100).await?;
-        if page.is_empty() {
-            return Ok(None);
-        }
+        let Some(last) = page.last() else { return Ok(None) };
         for import in &page {
             if import.id <= id {
                 return Ok(None);
@@ -236,18 +234,13 @@ async fn later_import(
                 return Ok(Some(import.id));
             }
         }
-        before = page.last().map(|import| import.id);
+        before = Some(last.id);
     }
 }
 
 pub(crate) fn by_case(events: Vec<CaseEvent>) -> BTreeMap<CaseId, Vec<CaseEvent>> {
-    let mut cases: BTreeMap<CaseId, Vec<CaseEvent>> = BTreeMap::new();
-    for event in events {
-        if let Some(case_id) = event.event.case_id {
-            cases.entry(case_id).or_default().push(event);
-        }
-    }
-    cases
+    let keyed = events.into_iter().filter_map(|it| Some((it.event.case_id?, it)));
+    keyed.into_group_map().into_iter().collect()
 }
 
 /// A record that an import changed.
