@@ -18,27 +18,15 @@ pub(crate) async fn can_continue(
     if position == 0 {
         return Ok(true);
     }
-    if !has_reached(services, caller, position).await? {
-        return Ok(false);
-    }
-    let is_lost = async |conn: &mut Conn| recovery_is_lost(conn, &caller.council, position).await;
-    Ok(!services.store.read::<_, StoreError, _>(is_lost).await?)
-}
-
-/// Whether the feed has reached a position. If not, the caller has it from changes that are lost, or from another database.
-async fn has_reached(
-    services: &Services,
-    caller: &Caller,
-    position: i64,
-) -> Result<bool, ServiceError> {
+    // Whether the feed has reached the position. If not, the caller has it from changes that are lost, or from another database.
     let council = caller.council.clone();
     let reached = async move |conn: &mut Conn| {
         let head = audit_head(conn, &council).await?;
         Ok::<_, StoreError>(position <= head.map_or(0, |head| head.seq))
     };
-    if services.store.read(reached.clone()).await? {
-        return Ok(true);
-    }
     // The first transaction after a restore or a failover moves the feed beyond all lost positions.
-    Ok(services.store.write(async move |tx: &mut Tx| reached(tx).await).await?)
+    let has_reached = services.store.read(reached.clone()).await?
+        || services.store.write(async move |tx: &mut Tx| reached(tx).await).await?;
+    let is_lost = async |conn: &mut Conn| recovery_is_lost(conn, &caller.council, position).await;
+    Ok(has_reached && !services.store.read::<_, StoreError, _>(is_lost).await?)
 }

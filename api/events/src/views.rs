@@ -44,7 +44,7 @@ pub struct EventView {
 }
 
 /// What a change was about.
-#[dto]
+#[dto(from(event: &AuditEvent, council: &CouncilCode))]
 pub struct EventData {
     /// Operation id of this API.
     #[rule(len(1, 80))]
@@ -53,8 +53,10 @@ pub struct EventData {
     /// Type of the record.
     #[rule(len(1, 80))]
     #[schema(example = "booking")]
+    #[value(event.subject_kind.clone())]
     pub record_kind: String,
     /// Id of the record.
+    #[value(event.subject_id.map(Uuid::from))]
     pub record_id: Option<Uuid>,
     /// Where to read the record, or the one that contains it. Append it to the address of the API.
     #[rule(len(1, 300))]
@@ -62,20 +64,24 @@ pub struct EventData {
         format = "uri-reference",
         example = "/v1/councils/anytown/bookings/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"
     )]
+    #[value(format!("/v1/councils/{council}{}", kinds::path(event)))]
     pub path: String,
     /// Version of the record after the change.
     #[schema(minimum = 1, example = 1)]
+    #[value(event.subject_version)]
     pub record_version: Option<i64>,
     /// The case to which the record belongs.
     pub case_id: Option<Uuid>,
     /// True if this change restricted the case, false if it ended the restriction, otherwise absent. Clients without access to a
     /// restricted case get only its removals after this: hide your copy unless you can still read the case.
+    #[value(event.restriction())]
     pub restricted: Option<bool>,
     /// Only in `permanence.recovery.created`: the last position that the database still had. The changes of events between that
     /// one and this one are lost.
     #[rule(len(1, 20))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "4700")]
+    #[value(event.last_kept_seq().map(|seq| seq.to_string()))]
     pub last_kept_sequence: Option<String>,
 }
 
@@ -87,26 +93,15 @@ impl EventView {
             Some(1) if event.subject_kind != REDACTION => "created",
             _ => "changed",
         };
-        let restricted = event.restriction();
-        let record_id = event.subject_id.map(Uuid::from);
         Self {
             specversion: "1.0".to_owned(),
             id: event.id.into(),
             source: format!("/v1/councils/{council}"),
             event_type: format!("permanence.{}.{what}", event.subject_kind),
-            subject: record_id.map(|id| id.to_string()),
+            subject: event.subject_id.map(|id| Uuid::from(id).to_string()),
             time: event.occurred_at,
             sequence: event.seq.to_string(),
-            data: EventData {
-                restricted,
-                path: format!("/v1/councils/{council}{}", kinds::path(&event)),
-                last_kept_sequence: event.last_kept_seq().map(|seq| seq.to_string()),
-                operation: event.operation,
-                record_kind: event.subject_kind,
-                record_id,
-                record_version: event.subject_version,
-                case_id: event.case_id.map(Into::into),
-            },
+            data: EventData::new(&event, council),
         }
     }
 }

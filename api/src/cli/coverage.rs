@@ -10,7 +10,7 @@ use clap::{ArgGroup, Args};
 use permanence_core::coverage::{Met, coverage};
 use permanence_core::story::Standing;
 use permanence_core::{ClauseId, CouncilCode};
-use permanence_http::openapi::{document, set};
+use permanence_http::openapi::set;
 use permanence_service::config::Config;
 use serde_json::{Value, json};
 
@@ -62,7 +62,7 @@ type Figures = [usize; 3];
 /// If a clause is not implemented, its link names an unknown operation of the API, or a story fails.
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let covered = covered(options, config)?;
-    let unmet = links::unmet(&covered, &document(crate::routes::configure));
+    let unmet = links::unmet(&covered);
     if options.json {
         let councils: Vec<Value> = covered.iter().map(Covered::to_json).collect();
         serde_json::to_writer_pretty(&mut *out, &json!({ "councils": councils, "unmet": unmet }))?;

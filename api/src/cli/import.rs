@@ -209,17 +209,12 @@ fn year(text: &str) -> Result<String, NoCollectionYear> {
 /// machine.
 pub(super) fn files(paths: &[PathBuf]) -> Result<Vec<FileToSend>, Failure> {
     let mut found = Vec::new();
-    let mut common: Option<PathBuf> = None;
+    let mut folders = Vec::new();
     for path in paths {
-        let folder = std::path::absolute(Path::new(".").join(base(path)))?;
-        let path = std::path::absolute(path)?;
-        common = Some(match common {
-            Some(common) => common_folder(&common, &folder),
-            None => folder,
-        });
-        gather(&path, &mut found)?;
+        folders.push(std::path::absolute(Path::new(".").join(base(path)))?);
+        gather(&std::path::absolute(path)?, &mut found)?;
     }
-    let common = common.unwrap_or_default();
+    let common = folders.into_iter().reduce(common_folder).unwrap_or_default();
     let name = |path: &Path| {
         let below = path.strip_prefix(&common).unwrap_or(path);
         below.iter().map(|part| part.to_string_lossy()).join("/")
@@ -240,7 +235,7 @@ fn base(path: &Path) -> &Path {
     }
 }
 
-fn common_folder(one: &Path, other: &Path) -> PathBuf {
+fn common_folder(one: PathBuf, other: PathBuf) -> PathBuf {
     one.components()
         .zip(other.components())
         .take_while(|(one, other)| one == other)

@@ -30,6 +30,7 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 use permanence_service::config::{Config, ConfigError};
 use permanence_store::causes::with_causes;
+use tokio::signal::unix::{SignalKind, signal};
 
 use self::rulebooks::Rulebooks;
 
@@ -115,6 +116,21 @@ pub(crate) type Failure = Box<dyn std::error::Error>;
 /// A runtime on this thread, for a command that serves no requests.
 fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
     tokio::runtime::Builder::new_current_thread().enable_all().build()
+}
+
+/// Takes over the signals that would end the process. The returned future is ready at the first of them.
+fn stop_signal(runtime: &tokio::runtime::Runtime) -> std::io::Result<impl Future + Send + use<>> {
+    let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
+    let mut interrupt = listen(SignalKind::interrupt())?;
+    let mut terminate = listen(SignalKind::terminate())?;
+    let mut hangup = listen(SignalKind::hangup())?;
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+            _ = hangup.recv() => {}
+        }
+    })
 }
 
 pub fn main() -> ExitCode {

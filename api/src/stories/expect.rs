@@ -8,7 +8,7 @@ use permanence_core::story::Claims;
 use permanence_http::openapi::{list, members, text};
 use serde_json::{Value, json};
 
-use super::cited::{Citations, Cited, Sort, own};
+use super::cited::{Citations, Cited, Sort};
 use super::clearing::{self, Sighting};
 use super::compare::{counterpart, has, plain, says_something, short};
 use super::operations::Operation;
@@ -47,24 +47,6 @@ pub(super) struct Judge {
 }
 
 impl Exchange {
-    pub fn new(
-        call: &Call,
-        path: String,
-        query: String,
-        child: Option<String>,
-        response: Response,
-    ) -> Self {
-        let request = Request {
-            label: call.label.clone(),
-            operation: call.operation,
-            person: call.person.clone(),
-            path,
-            query,
-            child: child.or_else(|| own(&response.json, "caseId").map(str::to_owned)),
-        };
-        Self { request, citations: Citations::of(&response.json), response }
-    }
-
     /// What cites the clause of a claim and has its members.
     fn matching(
         &self,

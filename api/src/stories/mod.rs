@@ -8,7 +8,7 @@ mod compare;
 mod earlier;
 mod expect;
 mod fair;
-mod operations;
+pub(crate) mod operations;
 mod play;
 mod records;
 mod script;
@@ -71,6 +71,14 @@ pub struct Outcome {
 /// Creates a migrated, empty database. Returns its URL, and what removes it when it is dropped.
 pub type NewDatabase<'a> = dyn Fn() -> Result<(String, Box<dyn Any>), String> + Sync + 'a;
 
+/// What all runs of one story share.
+struct Job<'a> {
+    book: &'a Book,
+    story: &'a Story,
+    database: &'a NewDatabase<'a>,
+    now: &'static AtomicI64,
+}
+
 impl Book {
     /// The stories that the council's plugin contains.
     pub fn of(council: &Arc<Council>) -> Self {
@@ -115,8 +123,7 @@ pub fn run(books: &[Book], verbose: bool) -> Result<Vec<Report>, String> {
         let folder = temporary_folder()?;
         let file = folder.path().join("story.db");
         fs::write(&file, &empty).map_err(|cause| cause.to_string())?;
-        let keeper: Box<dyn Any> = Box::new(folder);
-        Ok((file.display().to_string(), keeper))
+        Ok((file.display().to_string(), Box::new(folder)))
     };
     run_all(books, verbose, &copy, true)
 }
@@ -149,7 +156,7 @@ fn run_all(
             if stopped.load(Ordering::Relaxed) {
                 break;
             }
-            let outcome = run_with_variants(book, story, database, now, verbose, varies);
+            let outcome = run_with_variants(&Job { book, story, database, now }, verbose, varies);
             done.push((*index, outcome.inspect_err(|_| stopped.store(true, Ordering::Relaxed))?));
         }
         Ok(done)
@@ -173,25 +180,19 @@ fn run_all(
 
 /// Runs a story, again with an earlier time in care if its clauses are about a plan or a placement, and again with a moved
 /// sitting and a sibling if it has a booking.
-fn run_with_variants(
-    book: &Book,
-    story: &Story,
-    database: &NewDatabase<'_>,
-    now: &'static AtomicI64,
-    verbose: bool,
-    varies: bool,
-) -> Result<Outcome, String> {
-    let mut outcome = run_story(book, story, database, now, verbose, Run::Plain)?;
+fn run_with_variants(job: &Job<'_>, verbose: bool, varies: bool) -> Result<Outcome, String> {
+    let Job { book, story, .. } = *job;
+    let mut outcome = run_story(job, verbose, Run::Plain)?;
     let clauses: Vec<ClauseId> =
         outcome.claims.finds.union(&outcome.claims.gives).cloned().collect();
     let policy = book.council.policy().editions().last().filter(|_| outcome.failure.is_none());
     if policy.is_some_and(|policy| clauses.iter().any(|id| earlier::can_matter(policy, id))) {
-        let failure = run_story(book, story, database, now, false, Run::Earlier(&clauses))?.failure;
+        let failure = run_story(job, false, Run::Earlier(&clauses))?.failure;
         outcome.warning = failure.map(|it| format!("after an earlier time in care, {it}"));
     }
     if varies && outcome.failure.is_none() && story.steps.as_deref().is_ok_and(varied::has_booking)
     {
-        let run = run_story(book, story, database, now, verbose, Run::Varied)?;
+        let run = run_story(job, verbose, Run::Varied)?;
         if let Some(failure) = run.failure {
             let warning = format!("with a moved sitting and a sibling, {failure}");
             let all: Vec<String> = outcome.warning.into_iter().chain([warning]).collect();
@@ -204,14 +205,8 @@ fn run_with_variants(
 }
 
 /// Runs one story on a server of its own.
-fn run_story(
-    book: &Book,
-    story: &Story,
-    database: &NewDatabase<'_>,
-    now: &'static AtomicI64,
-    verbose: bool,
-    run: Run<'_>,
-) -> Result<Outcome, String> {
+fn run_story(job: &Job<'_>, verbose: bool, run: Run<'_>) -> Result<Outcome, String> {
+    let Job { book, story, database, now } = *job;
     let mut outcome = Outcome { story: story.name.clone(), ..Outcome::default() };
     let steps = match &story.steps {
         Ok(steps) => steps,

@@ -8,16 +8,16 @@ use permanence_http::openapi::{document, list, members, text};
 use reqwest::Method;
 use serde_json::Value;
 
-/// The API description. It is built once, when the first story is read.
-pub(super) static API: LazyLock<Api> =
+/// The API description. It is built once, when it is first needed.
+pub(crate) static API: LazyLock<Api> =
     LazyLock::new(|| Api::new(document(crate::routes::configure)));
 
-pub(super) struct Api {
+pub(crate) struct Api {
     described: Value,
     pub operations: BTreeMap<String, Operation>,
 }
 
-pub(super) struct Operation {
+pub(crate) struct Operation {
     pub id: String,
     pub method: Method,
     /// With its parameters in braces.
@@ -26,6 +26,8 @@ pub(super) struct Operation {
     pub in_path: Vec<String>,
     pub in_query: Vec<String>,
     pub in_body: Vec<String>,
+    /// The schema of the request body; null if it has none.
+    body: Value,
     /// The ids that the body must have.
     pub ids_in_body: Vec<String>,
     /// The media type of the body, if it has one.
@@ -80,6 +82,7 @@ impl Api {
             in_path: names("path"),
             in_query: names("query"),
             in_body: properties.map(|(name, _)| name.clone()).collect(),
+            body: schema.cloned().unwrap_or_default(),
             ids_in_body: required.filter(|name| name.ends_with("Id")).map(str::to_owned).collect(),
             sends: body.map(|(media, _)| media.clone()),
             if_match: named("If-Match").map(|it| it.get("required") == Some(&Value::Bool(true))),
@@ -123,6 +126,18 @@ impl Api {
 impl Operation {
     pub fn writes(&self) -> bool {
         self.method != Method::GET
+    }
+
+    /// Whether a request has the member at a pointer; `*` stands for any list item.
+    pub fn takes(&self, pointer: &str) -> bool {
+        let found = pointer.split('/').skip(1).try_fold(&self.body, |schema, member| {
+            let below = match member {
+                "*" => schema.get("items")?,
+                member => schema.get("properties")?.get(member)?,
+            };
+            Some(API.resolve(below).1)
+        });
+        found.is_some()
     }
 
     /// The names that a step can give, in the path, the query or the body.

@@ -8,8 +8,9 @@ use reqwest::header::{ACCEPT, CONTENT_TYPE, IF_MATCH};
 use reqwest::{Method, Url};
 use serde_json::{Map, Value};
 
+use super::cited::{Citations, own};
 use super::compare::plain;
-use super::expect::{Exchange, Judge};
+use super::expect::{Exchange, Judge, Request};
 use super::operations::{API, Operation};
 use super::records::{FOLLOW_UP, Records};
 use super::script::{Act, Step};
@@ -150,7 +151,10 @@ impl Player<'_> {
         if matches!(self.run, Run::Varied) && operation.id == "getReport" {
             return Ok(());
         }
-        let exchange = Exchange::new(call, path, query, child, response);
+        let child = child.or_else(|| own(&response.json, "caseId").map(str::to_owned));
+        let (label, person) = (call.label.clone(), call.person.clone());
+        let request = Request { label, operation, person, path, query, child };
+        let exchange = Exchange { request, citations: Citations::of(&response.json), response };
         self.judge.check(call, &exchange, &self.records, self.stage.is_in_latest_edition())
     }
 

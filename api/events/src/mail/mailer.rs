@@ -75,9 +75,7 @@ impl Mailer {
         let id = mime::id_of(council, message);
         let composed = mime::compose(&self.from, id, message, now).ok_or_else(|| Failure {
             blame: Blame::Address,
-            problem: "address_not_allowed",
-            status: None,
-            detail: "it is not one e-mail address".to_owned(),
+            ..unusable("address_not_allowed", &"it is not one e-mail address")
         })?;
         let kind = message.code.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_");
         self.hand_over(format!("{council}-{kind}-{id}.eml"), Some(composed)).await

@@ -1,6 +1,7 @@
 //! Sends one delivery.
 
-use std::cell::OnceCell;
+use std::cell::RefCell;
+use std::collections::HashMap;
 use std::error::Error;
 use std::time::Duration;
 
@@ -38,7 +39,7 @@ pub(crate) struct Outcome {
 }
 
 /// The way to a receiver.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 enum Route {
     /// Directly, to public addresses only.
     Public,
@@ -51,26 +52,18 @@ enum Route {
 /// the address.
 pub(super) struct Sender {
     settings: Webhooks,
-    public: OnceCell<Client>,
-    trusted: OnceCell<Client>,
-    proxy: OnceCell<Client>,
+    clients: RefCell<HashMap<Route, Client>>,
 }
 
 impl Sender {
     pub(super) fn new(settings: &Webhooks) -> Self {
-        let (public, trusted, proxy) = Default::default();
-        Self { settings: settings.clone(), public, trusted, proxy }
+        Self { settings: settings.clone(), clients: RefCell::default() }
     }
 
     /// A client is created for its first delivery. If the machine has no CA certificates then, each attempt looks for them again.
-    fn client(&self, route: Route) -> reqwest::Result<&Client> {
-        let kept = match route {
-            Route::Public => &self.public,
-            Route::Trusted => &self.trusted,
-            Route::Proxy => &self.proxy,
-        };
-        if let Some(client) = kept.get() {
-            return Ok(client);
+    fn client(&self, route: Route) -> reqwest::Result<Client> {
+        if let Some(client) = self.clients.borrow().get(&route) {
+            return Ok(client.clone());
         }
         let client = Client::builder()
             .timeout(Duration::from_secs(self.settings.timeout_seconds))
@@ -82,7 +75,8 @@ impl Sender {
             _ => client.dns_resolver(Resolver { allow_private: route == Route::Trusted }),
         };
         let client = client.build()?;
-        Ok(kept.get_or_init(|| client))
+        self.clients.borrow_mut().insert(route, client.clone());
+        Ok(client)
     }
 
     /// The way to this address; `None` if it is not allowed.

@@ -1,7 +1,6 @@
 //! What a council's panels did in a period. This report exists for every council.
 
-use std::collections::BTreeMap;
-
+use itertools::Itertools as _;
 use permanence_core::calendar::Period;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -24,17 +23,19 @@ pub const TITLE: &str = "Activity of the panels";
 
 #[must_use]
 pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> {
+    let by_outcome = counted(policy, "outcome", of_panels(records).map(outcome));
+    let by_request = counted(policy, "request", of_panels(records).map(request));
     let mut groups = vec![
         sittings(records),
         agenda(records),
-        by_outcome(policy, records),
-        by_request(policy, records),
+        Group::new("Decisions by outcome", by_outcome),
+        Group::new("Decisions by type of request", by_request),
         urgent(records),
         actions(records),
         children(records, period),
     ];
     let past = records.decisions.iter().filter(|decision| is_history(decision));
-    let past = counted(policy, "history", past.map(|it| (it, it.outcome.to_string())));
+    let past = counted(policy, "history", past.map(outcome));
     if !past.is_empty() {
         groups.push(Group::new("Decisions imported as history, by outcome", past));
     }
@@ -71,19 +72,15 @@ fn agenda(records: &Records) -> Group {
 }
 
 /// Counts decisions by a code.
-fn counted<'a>(
+fn counted(
     policy: &Policy,
     prefix: &str,
-    decisions: impl Iterator<Item = (&'a Decision, String)>,
+    decisions: impl Iterator<Item = (String, CaseId)>,
 ) -> Vec<Figure> {
-    let mut by_code: BTreeMap<String, Vec<CaseId>> = BTreeMap::new();
-    for (decision, code) in decisions {
-        by_code.entry(code).or_default().push(decision.case_id);
-    }
     let figure = |(code, cases): (String, Vec<CaseId>)| {
         Figure::of_children(format!("{prefix}_{code}"), label(policy, &code), cases)
     };
-    by_code.into_iter().map(figure).collect()
+    decisions.into_group_map().into_iter().sorted().map(figure).collect()
 }
 
 /// The decisions of panels and their chairs at the sittings on record.
@@ -91,18 +88,13 @@ fn of_panels(records: &Records) -> impl Iterator<Item = &Decision> {
     records.decisions.iter().filter(|it| it.kind != DecisionKind::Urgent && !is_history(it))
 }
 
-fn by_outcome(policy: &Policy, records: &Records) -> Group {
-    let decisions = of_panels(records).map(|decision| (decision, decision.outcome.to_string()));
-    Group::new("Decisions by outcome", counted(policy, "outcome", decisions))
+fn outcome(decision: &Decision) -> (String, CaseId) {
+    (decision.outcome.to_string(), decision.case_id)
 }
 
-fn by_request(policy: &Policy, records: &Records) -> Group {
-    let asked = |decision: &Decision| {
-        let facts = decision.facts.get(camel(fact::REQUEST_TYPE)).and_then(Value::as_str);
-        facts.unwrap_or("other").to_owned()
-    };
-    let decisions = of_panels(records).map(|decision| (decision, asked(decision)));
-    Group::new("Decisions by type of request", counted(policy, "request", decisions))
+fn request(decision: &Decision) -> (String, CaseId) {
+    let asked = decision.facts.get(camel(fact::REQUEST_TYPE)).and_then(Value::as_str);
+    (asked.unwrap_or("other").to_owned(), decision.case_id)
 }
 
 fn urgent(records: &Records) -> Group {

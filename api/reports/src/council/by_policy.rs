@@ -90,7 +90,7 @@ pub async fn groups(
         let results = |answer: &Answer| {
             let mut results = answer.results_by_clause().remove(clause)?;
             results.retain(|name, _| !stated.contains(name));
-            Some(leaves(&results, &by_reference))
+            Some(leaves("", &results, &by_reference))
         };
         let whole = results(&answer).unwrap_or_default();
         let of_children: Vec<(CaseId, BTreeMap<String, Leaf>)> =
@@ -145,15 +145,11 @@ impl ChildFacts {
         let row = current.map(|current| {
             let mut row = Map::new();
             row.insert(camel(fact::CHILD), json!(reference));
-            row.insert(
-                camel(fact::IN_LONG_TERM_CARE),
-                is_long_term(policy, sheet, current, period.to).into(),
-            );
+            let long_term = is_long_term(policy, sheet, current, period.to);
+            row.insert(camel(fact::IN_LONG_TERM_CARE), long_term.into());
             let decided = permanence_decision(policy, sheet, current);
             row.insert(camel(fact::PERMANENCE_DECISION), decided);
-            if let Some(reason) = records.reason(child, period.to) {
-                row.insert(camel(fact::REASON), json!(reason));
-            }
+            row.extend(records.reason(child, period.to).map(|it| (camel(fact::REASON), json!(it))));
             Value::Object(row)
         });
         let mut times = sheet.timeline.times_in_care().iter();
@@ -186,30 +182,24 @@ impl ChildFacts {
 
 /// The numbers and lists among the results of a clause, by their place.
 fn leaves(
+    prefix: &str,
     results: &Map<String, Value>,
     by_reference: &HashMap<&str, CaseId>,
 ) -> BTreeMap<String, Leaf> {
-    fn add(
-        place: String,
-        value: &Value,
-        by_reference: &HashMap<&str, CaseId>,
-        found: &mut BTreeMap<String, Leaf>,
-    ) {
+    let mut found = BTreeMap::new();
+    for (name, value) in results {
+        let place = format!("{prefix}{name}");
         match value {
             Value::Number(number) => {
                 found.extend(number.as_u64().map(|number| (place, Leaf::Number(number))));
             }
-            Value::Object(members) => {
-                for (name, value) in members {
-                    add(format!("{place}.{name}"), value, by_reference, found);
-                }
-            }
+            Value::Object(all) => found.extend(leaves(&format!("{place}."), all, by_reference)),
             Value::Array(entries) => {
                 let named = |entry: &Value| {
                     entry.get(fact::CHILD).unwrap_or(entry).as_str().map(str::to_owned)
                 };
                 let Some(texts) = entries.iter().map(named).collect::<Option<Vec<String>>>() else {
-                    return;
+                    continue;
                 };
                 let cases = texts.iter().map(|text| by_reference.get(text.as_str()).copied());
                 let leaf = match cases.collect::<Option<Vec<CaseId>>>() {
@@ -220,10 +210,6 @@ fn leaves(
             }
             Value::Null | Value::Bool(_) | Value::String(_) => {}
         }
-    }
-    let mut found = BTreeMap::new();
-    for (name, value) in results {
-        add(name.clone(), value, by_reference, &mut found);
     }
     found
 }
@@ -251,9 +237,10 @@ fn figures(
     }
     let mut figures = Vec::new();
     // A list of children that only repeats a number is not a figure of its own.
-    let numbers: Vec<u64> = whole.values().filter_map(Leaf::number).collect();
+    let numbers: Vec<Leaf> =
+        whole.values().filter(|leaf| matches!(leaf, Leaf::Number(_))).cloned().collect();
     whole.retain(|_, leaf| match leaf {
-        Leaf::Children(cases) => !numbers.contains(&(cases.len() as u64)),
+        Leaf::Children(cases) => !numbers.contains(&Leaf::Number(cases.len() as u64)),
         Leaf::Texts(texts) => !texts.is_empty() || numbers.is_empty(),
         Leaf::Number(_) => true,
     });
@@ -287,15 +274,6 @@ fn figures(
         figures.push(Figure { count, ..Figure::of_children(place, label, behind(place)) });
     }
     figures
-}
-
-impl Leaf {
-    fn number(&self) -> Option<u64> {
-        match self {
-            Self::Number(count) => Some(*count),
-            _ => None,
-        }
-    }
 }
 
 /// The meaning of the last name in a place: the report's label or indicator, or the name as words.

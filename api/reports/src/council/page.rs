@@ -42,7 +42,7 @@ pub(crate) fn page(context: &CouncilContext, report: &Calculated, reader: &Reade
         is_hidden |= counts.iter().any(Option::is_none);
         figures(&mut document, report, group, counts);
     }
-    let notes: Vec<&Note> = report.notes.iter().filter(|note| reader.reads(note)).collect();
+    let notes: Vec<&Note> = reader.notes(report).collect();
     written(&mut document, &notes, reader);
     // Where people wrote about the children, their texts name them.
     if reader.listed && report.notes.is_empty() {

@@ -181,8 +181,7 @@ async fn get_report_page(
     }
     let behind = reader.cases.keys().copied().filter(|_| reader.listed);
     let named = behind.filter(|id| {
-        report.notes.is_empty()
-            || report.notes.iter().any(|note| note.case_id == Some(*id) && reader.reads(note))
+        report.notes.is_empty() || reader.notes(&report).any(|note| note.case_id == Some(*id))
     });
     let name = format!("{}-{}", report.code, report.period.to);
     Ok(About::cases(named, Printed::new(name, page::page(&who.context()?, &report, &reader))))

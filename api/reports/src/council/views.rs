@@ -15,11 +15,12 @@ use uuid::Uuid;
 use super::figures::{Calculated, Figure, Group, Note, shown};
 
 /// A report with its figures for a period.
-#[dto]
+#[dto(from(report: &Calculated, reader: &Reader))]
 pub struct ReportFigures {
     /// Code of the report.
     #[rule(len(1, 80))]
     #[schema(example = "panel_activity")]
+    #[value(report.code.clone())]
     pub report: String,
     /// Title of the report.
     #[rule(len(1, 8000))]
@@ -27,9 +28,11 @@ pub struct ReportFigures {
     pub title: String,
     /// First day of the period.
     #[schema(example = "2025-04-01")]
+    #[value(report.period.from)]
     pub from_on: NaiveDate,
     /// Last day of the period.
     #[schema(example = "2026-03-31")]
+    #[value(report.period.to)]
     pub to_on: NaiveDate,
     /// Edition of the policy that was applied: the one in force on the last day.
     #[rule(len(1, 80))]
@@ -41,15 +44,19 @@ pub struct ReportFigures {
     pub clauses: Vec<String>,
     /// Whether numbers of children are rounded up to a multiple of 5, as strict access requires for callers who read only some
     /// cases or none.
+    #[value(reader.rounded)]
     pub rounded: bool,
     /// Figures, in groups.
     #[rule(items(0, 100))]
+    #[value(report.groups.iter().map(|it| group(report, it, reader)).collect())]
     pub groups: Vec<FigureGroup>,
     /// What people wrote for the report, such as feedback on a tracker, as far as the caller may read it.
     #[rule(items(0, 100000))]
+    #[value(reader.notes(report).map(|it| ReportNote::new(it, report, reader)).collect())]
     pub notes: Vec<ReportNote>,
     /// Findings of the policy on the report, such as a missing reason. Only for callers who may read all cases.
     #[rule(items(0, 10000))]
+    #[value(if reader.all { report.findings.clone() } else { Vec::new() })]
     pub findings: Vec<Finding>,
 }
 
@@ -156,8 +163,10 @@ pub(crate) struct Reader {
 }
 
 impl Reader {
-    pub(crate) fn reads(&self, note: &Note) -> bool {
-        note.case_id.map_or(self.forms, |id| self.texts.contains(&id))
+    /// The notes of a report that the caller may read.
+    pub(crate) fn notes<'a>(&'a self, report: &'a Calculated) -> impl Iterator<Item = &'a Note> {
+        let may_read = move |id: CaseId| self.texts.contains(&id);
+        report.notes.iter().filter(move |note| note.case_id.map_or(self.forms, may_read))
     }
 
     /// Whether the caller may see every child behind a figure.
@@ -180,29 +189,11 @@ impl Reader {
     }
 }
 
-impl ReportFigures {
-    pub(crate) fn new(report: &Calculated, reader: &Reader) -> Self {
-        let group = |group: &Group| {
-            let counted = group.figures.iter().zip(reader.counts(group));
-            let figures = counted.map(|(figure, count)| {
-                FigureView::new(figure, group, count, children(report, figure, reader))
-            });
-            FigureGroup { title: group.title.clone(), figures: figures.collect() }
-        };
-        let note = |note: &Note| ReportNote::new(note, report, reader);
-        Self {
-            report: report.code.clone(),
-            title: report.title.clone(),
-            from_on: report.period.from,
-            to_on: report.period.to,
-            edition: report.edition.clone(),
-            clauses: texts(&report.clauses),
-            rounded: reader.rounded,
-            groups: report.groups.iter().map(group).collect(),
-            notes: report.notes.iter().filter(|it| reader.reads(it)).map(note).collect(),
-            findings: if reader.all { report.findings.clone() } else { Vec::new() },
-        }
-    }
+fn group(report: &Calculated, group: &Group, reader: &Reader) -> FigureGroup {
+    let figures = group.figures.iter().zip(reader.counts(group)).map(|(figure, count)| {
+        FigureView::new(figure, group, count, children(report, figure, reader))
+    });
+    FigureGroup { title: group.title.clone(), figures: figures.collect() }
 }
 
 /// The children behind a figure whom the reader may see, if they are to be listed.

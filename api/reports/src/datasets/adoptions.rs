@@ -96,9 +96,7 @@ fn adoption(steps: &Steps) -> Value {
             ("matched_date", steps.matched_on),
             ("placed_date", steps.placed_on),
         ] {
-            if let Some(day) = day {
-                adoption.insert(name.to_owned(), json!(day));
-            }
+            adoption.extend(day.map(|day| (name.to_owned(), json!(day))));
         }
     }
     Value::Object(adoption)

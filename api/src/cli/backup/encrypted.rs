@@ -9,7 +9,6 @@ use age::{DecryptError, Decryptor, Encryptor, Identity, IdentityFile, Recipient}
 use permanence_service::config::Config;
 use permanence_store::private;
 use tempfile::TempDir;
-use tokio::signal::unix::{SignalKind, signal};
 
 use super::tar;
 use crate::cli::Failure;
@@ -155,18 +154,9 @@ impl PlainCopy {
 /// From now on, a signal that would end the process removes the folder first.
 fn remove_at_signal(folder: PathBuf) -> io::Result<()> {
     let runtime = crate::cli::runtime()?;
-    let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
-    let mut interrupt = listen(SignalKind::interrupt())?;
-    let mut terminate = listen(SignalKind::terminate())?;
-    let mut hangup = listen(SignalKind::hangup())?;
+    let stopped = crate::cli::stop_signal(&runtime)?;
     std::thread::Builder::new().spawn(move || {
-        runtime.block_on(async {
-            tokio::select! {
-                _ = interrupt.recv() => {}
-                _ = terminate.recv() => {}
-                _ = hangup.recv() => {}
-            }
-        });
+        runtime.block_on(stopped);
         // The command can add a file meanwhile.
         drop(fs::remove_dir_all(&folder).or_else(|_| fs::remove_dir_all(&folder)));
         drop(writeln!(io::stderr(), "permanence: interrupted"));

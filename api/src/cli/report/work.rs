@@ -28,7 +28,6 @@ use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceEr
 use permanence_store::audit::record::Actor;
 use permanence_store::{CaseScope, Store};
 use serde_json::Value;
-use tokio::signal::unix::{SignalKind, signal};
 
 use super::{Options, Problem, Report, first_problems, steps};
 use crate::cli::remote::{Content, FileToSend};
@@ -60,10 +59,7 @@ pub(in crate::cli) fn with_temporary_database<T>(
     work: impl AsyncFnOnce(&CouncilContext) -> Result<T, Failure>,
 ) -> Result<T, Failure> {
     let runtime = crate::cli::runtime()?;
-    let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
-    let mut interrupt = listen(SignalKind::interrupt())?;
-    let mut terminate = listen(SignalKind::terminate())?;
-    let mut hangup = listen(SignalKind::hangup())?;
+    let stopped = crate::cli::stop_signal(&runtime)?;
     let folder = tempfile::Builder::new()
         .prefix("permanence-report-")
         .permissions(Permissions::from_mode(0o700))
@@ -73,9 +69,7 @@ pub(in crate::cli) fn with_temporary_database<T>(
         let work = async { work(&open(config, councils, council, folder.path())?).await };
         tokio::select! {
             report = work => Some(report),
-            _ = interrupt.recv() => None,
-            _ = terminate.recv() => None,
-            _ = hangup.recv() => None,
+            _ = stopped => None,
         }
     });
     // Waits for the threads that still write to the folder.
