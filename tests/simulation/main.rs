@@ -39,6 +39,9 @@ struct Options {
     /// Uses PostgreSQL in place of SQLite.
     #[arg(long)]
     postgres: bool,
+    /// Runs the server in strict mode.
+    #[arg(long)]
+    strict: bool,
     /// Plays these steps, such as 'Life(A, Enters); Wait(40)'.
     #[arg(long, value_parser = fitting, conflicts_with_all = ["seconds", "seed", "length"])]
     steps: Option<Box<[Step]>>,
@@ -50,8 +53,12 @@ struct Options {
 impl Options {
     /// Plays steps and prints the result. Returns whether they have passed.
     fn play(&self, name: &str, council: &'static Council, steps: &[Step]) -> bool {
-        let simulation =
-            Simulation { council, on_postgres: self.postgres, keeps_going: self.keep_going };
+        let simulation = Simulation {
+            council,
+            on_postgres: self.postgres,
+            is_strict: self.strict,
+            keeps_going: self.keep_going,
+        };
         let played = simulation.play(steps, Checks::EveryStep);
         let result = if played.faults.is_empty() { "ok" } else { "FAILED" };
         println!("{name}, {}: {result} after {} steps", council.code, played.steps);

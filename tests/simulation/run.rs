@@ -14,6 +14,7 @@ use crate::model::step::{Step, print};
 pub struct Simulation {
     pub council: &'static Council,
     pub on_postgres: bool,
+    pub is_strict: bool,
     /// Whether it goes on after a fault.
     pub keeps_going: bool,
 }
@@ -46,8 +47,9 @@ impl Simulation {
         runtime.block_on(async {
             let database =
                 if self.on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
-            let mut driver =
-                Driver::start(self.council, database).await.expect("the server starts");
+            let mut driver = Driver::start(self.council, database, self.is_strict)
+                .await
+                .expect("the server starts");
             let mut copies = Copies::start(self.council).await.expect("the second server starts");
             let mut played = Played::default();
             for step in steps {
@@ -87,8 +89,9 @@ impl Simulation {
     /// The command that plays these steps.
     pub fn command(&self, steps: &[Step]) -> String {
         let database = if self.on_postgres { " --postgres" } else { "" };
+        let mode = if self.is_strict { " --strict" } else { "" };
         format!(
-            "./test --simulate --council {}{database} --steps '{}'",
+            "./test --simulate --council {}{database}{mode} --steps '{}'",
             self.council.code,
             print(steps)
         )

@@ -18,7 +18,11 @@ const LENGTH: usize = 25;
 
 fn simulation(council: &str) -> Simulation {
     let council = Council::named(council).unwrap();
-    Simulation { council, on_postgres: false, keeps_going: false }
+    Simulation { council, on_postgres: false, is_strict: false, keeps_going: false }
+}
+
+fn strict(council: &str) -> Simulation {
+    Simulation { is_strict: true, ..simulation(council) }
 }
 
 fn assert_passes(simulation: &Simulation, name: &str, steps: &[Step], checks: Checks) {
@@ -42,8 +46,8 @@ fn a_seed_passes_under_the_law_alone() {
 }
 
 #[test]
-fn a_seed_passes_in_bradford() {
-    assert_seed_passes(&simulation("bradford"), 1);
+fn a_seed_passes_in_bradford_in_strict_mode() {
+    assert_seed_passes(&strict("bradford"), 1);
 }
 
 #[test]
@@ -52,8 +56,8 @@ fn a_seed_passes_in_derby() {
 }
 
 #[test]
-fn a_seed_passes_in_dudley() {
-    assert_seed_passes(&simulation("dudley"), 3);
+fn a_seed_passes_in_dudley_in_strict_mode() {
+    assert_seed_passes(&strict("dudley"), 3);
 }
 
 #[test]
@@ -62,8 +66,8 @@ fn a_seed_passes_in_east_riding() {
 }
 
 #[test]
-fn a_seed_passes_in_somerset() {
-    assert_seed_passes(&simulation("somerset"), 5);
+fn a_seed_passes_in_somerset_in_strict_mode() {
+    assert_seed_passes(&strict("somerset"), 5);
 }
 
 /// The steps that a short seed seldom reaches.
@@ -193,15 +197,17 @@ const SIBLINGS: &str = "SiblingsEnter; Life(C, Enters); Book(A); Book(B); Book(C
 fn siblings_and_offers_pass_in_each_council() {
     for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
         let steps = fitting(SIBLINGS).unwrap();
-        assert_passes(&simulation(council.code), council.code, &steps, Checks::AtTheEnd);
+        for simulation in [simulation(council.code), strict(council.code)] {
+            assert_passes(&simulation, council.code, &steps, Checks::AtTheEnd);
+        }
     }
 }
 
 /// A policy may refuse a booking or a decision, so a run would not notice if it refused all.
 #[tokio::test]
-async fn each_panel_decides() {
+async fn each_panel_decides_in_strict_mode() {
     for council in COUNCILS.iter().filter(|council| council.panel.is_some()) {
-        let mut driver = Driver::start(council, TestDatabase::sqlite()).await.unwrap();
+        let mut driver = Driver::start(council, TestDatabase::sqlite(), true).await.unwrap();
         for step in fitting("Life(B, Enters); Book(B); Wait(25); Hear").unwrap() {
             driver.take(step).await.unwrap();
         }

@@ -11,6 +11,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::Reply;
+use crate::app::State;
 use crate::body::{JSON, bytes, parse};
 use crate::body_errors::BodySchema;
 use crate::clearing::{Members, Sent};
@@ -53,6 +54,9 @@ impl<T: Clearable> Changes<T> {
             return parse(&schema, body).map(|patch| Self { patch, doubt: None });
         };
         let sent = Sent::new(value, T::MEMBERS, is_generated_csharp(request));
+        if request.app_data::<State>().is_some_and(|state| state.services.is_strict()) {
+            return Ok(Self { patch: parse_value(&schema, &sent.strict()?)?, doubt: None });
+        }
         if let Some(explicit) = sent.explicit()? {
             return Ok(Self { patch: parse_value(&schema, &explicit)?, doubt: None });
         }

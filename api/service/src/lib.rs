@@ -244,6 +244,12 @@ impl Services {
         Ok(CouncilContext { services: self.clone(), caller, council })
     }
 
+    /// Whether the server refuses what it otherwise accepts with a warning.
+    #[must_use]
+    pub fn is_strict(&self) -> bool {
+        self.access.strict_mode
+    }
+
     /// The current date in England.
     #[must_use]
     pub fn today(&self) -> NaiveDate {

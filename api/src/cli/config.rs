@@ -73,7 +73,7 @@ fn settings(config: &Config) -> Result<String, Failure> {
         Mode::Production => "production",
         Mode::Development => "development",
     };
-    Ok(format!("{mode} mode"))
+    Ok(format!("{mode} mode, {}", if config.is_strict() { "strict" } else { "not strict" }))
 }
 
 fn providers(config: &Config) -> Result<String, Failure> {

@@ -84,11 +84,12 @@ fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> 
     let mut books: Vec<Book> = Vec::new();
     for council in councils.iter() {
         if options.council.as_ref().is_none_or(|code| code == council.code()) {
-            books.push(match &options.stories {
+            let book = match &options.stories {
                 Some(path) => Book::at(council, path)
                     .map_err(|cause| format!("--stories {}: {cause}", path.display()))?,
                 None => Book::of(council),
-            });
+            };
+            books.push(Book { strict: config.is_strict(), ..book });
         }
     }
     if books.is_empty() {

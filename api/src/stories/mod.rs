@@ -42,6 +42,8 @@ pub struct Book {
     pub files: BTreeMap<String, String>,
     /// The only story to run; the other files can still be included.
     pub only: Option<String>,
+    /// Whether the servers are in strict mode.
+    pub strict: bool,
 }
 
 /// What the stories of one council have shown.
@@ -83,7 +85,7 @@ impl Book {
     /// The stories that the council's plugin contains.
     pub fn of(council: &Arc<Council>) -> Self {
         let files = council.policy().stories.files.clone();
-        Self { council: Arc::clone(council), files, only: None }
+        Self { council: Arc::clone(council), files, only: None, strict: false }
     }
 
     /// The stories of a folder, or the one story of a file.
@@ -102,7 +104,7 @@ impl Book {
         if files.is_empty() || (!is_folder && only.is_none()) {
             return Err(io::Error::other("no file whose name ends in .yaml"));
         }
-        Ok(Self { council: Arc::clone(council), files, only })
+        Ok(Self { council: Arc::clone(council), files, only, strict: false })
     }
 }
 
@@ -218,7 +220,7 @@ fn run_story(job: &Job<'_>, verbose: bool, run: Run<'_>) -> Result<Outcome, Stri
         // The server takes over these signals, so without this they would end one story and not the command.
         let mut interrupt = signal(SignalKind::interrupt()).map_err(|cause| cause.to_string())?;
         let mut terminate = signal(SignalKind::terminate()).map_err(|cause| cause.to_string())?;
-        let stage = Stage::open(&book.council, &url, folder.path(), now)
+        let stage = Stage::open(book, &url, folder.path(), now)
             .await
             .map_err(|cause| format!("the server for a story does not start: {cause}"))?;
         let ended = tokio::select! {

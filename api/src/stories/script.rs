@@ -68,6 +68,7 @@ pub(super) fn read(book: &Book) -> Vec<Story> {
                 let mut reader = Reader {
                     files: &files,
                     policy,
+                    strict: book.strict,
                     open: Vec::new(),
                     now: None,
                     steps: Vec::new(),
@@ -101,6 +102,7 @@ type Included<'a> = (&'a str, &'a File);
 struct Reader<'a> {
     files: &'a Files<'a>,
     policy: &'a CouncilPolicy,
+    strict: bool,
     /// The files that are being read, the story first.
     open: Vec<String>,
     now: Option<DateTime<Utc>>,
@@ -113,7 +115,13 @@ impl<'a> Reader<'a> {
         for step in &file.steps {
             let place = format!("{within}{name}.yaml:{}", step.referenced.line());
             let here = |cause: String| format!("{place}: {cause}");
-            let (act, included) = self.step(&step.value).map_err(here)?;
+            let mut step = step.value.clone();
+            match step.as_object_mut().and_then(|keys| keys.shift_remove("if_strict")) {
+                Some(Value::Bool(strict)) if strict != self.strict => continue,
+                Some(Value::Bool(_)) | None => {}
+                Some(_) => return Err(here("`if_strict` takes true or false".to_owned())),
+            }
+            let (act, included) = self.step(&step).map_err(here)?;
             self.steps.push(Step { place: place.clone(), act });
             if let Some((name, file)) = included {
                 self.file(name, file, &format!("{place}, in "))?;

@@ -22,6 +22,7 @@ use reqwest::{Client, Method, RequestBuilder, Url};
 use serde_json::{Map, Value};
 use tokio::task::JoinHandle;
 
+use super::Book;
 use super::compare::plain;
 use super::step::Person;
 use crate::cli::Failure;
@@ -51,19 +52,22 @@ pub(super) struct Response {
 impl Stage {
     /// Starts a server with the default settings. It has no background work, so only the story's requests change anything.
     pub async fn open(
-        council: &Arc<Council>,
+        book: &Book,
         database: &str,
         folder: &Path,
         now: &'static AtomicI64,
     ) -> Result<Self, Failure> {
         let mut config = Config::load(None, std::iter::empty())?;
+        if book.strict {
+            config.make_strict();
+        }
         config.database.reads = folder.join("reads").display().to_string();
         config.server.workers = 1;
         config.server.metrics_port = 0;
         let audience = config.auth.audience.clone();
         let key = DevelopmentKey::ephemeral()?;
         let auth = Authenticator::new(&config.auth, &config.limits, Some(&key));
-        let councils: Councils = std::iter::once(Arc::clone(council)).collect();
+        let councils: Councils = std::iter::once(Arc::clone(&book.council)).collect();
         let store = Store::connect(database).await?;
         let state = AppState::new(config, Clock::Moved(now), auth, store, councils)?;
         let listener = TcpListener::bind("127.0.0.1:0")?;
@@ -73,7 +77,7 @@ impl Stage {
         let server = build_server_with(state, listener, crate::routes::configure)?;
         let handle = server.handle();
         let running = actix_web::rt::spawn(server);
-        let council = Arc::clone(council);
+        let council = Arc::clone(&book.council);
         Ok(Self { council, address, audience, key, client, now, server: handle, running })
     }
 

@@ -5,12 +5,25 @@ steps:
 - include: booked
   with: { type: care_order_discharge, on: 2026-03-10 }
 - social_worker submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
+  if_strict: false
   has: { findings: [&paper { code: post_not_held, responsibleRole: service_manager }, { code: post_not_held, responsibleRole: team_manager }] }
+- social_worker submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
+  if_strict: true
+  status: 422
+  has: { errors: [{ pointer: /approvals, code: post_not_held }] }
 - panel_chair getAgendaPage:
+  if_strict: false
   says: [Approval not confirmed, Recorded by social_worker on behalf of]
 - team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
+  if_strict: false
   has: { findings: [*paper] }
   lacks: { findings: [{ code: post_not_held, responsibleRole: team_manager }] }
+- team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
+  if_strict: true
+  has: { findings: [{ code: approval_missing }] }
+- service_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [service_manager] }
+  if_strict: true
+  lacks: { findings: [{ code: approval_missing }, { code: post_not_held }] }
 - legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_at_meeting, advice: The order can end. }
 - panel_administrator appointMember: { role: iro_manager, name: Kit Harrow, personRef: panel_member }
 - panel_member listLegalAdvice:
@@ -28,12 +41,26 @@ steps:
 - panel_member listLegalAdvice:
   status: 403
 - panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
+  if_strict: false
   has:
     onBehalf: [{ post: panel, recordedBy: { id: stranger }, finding: { code: post_not_held } }]
     findings: [*paper]
+- panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
+  if_strict: true
+  status: 422
+  has: { errors: [{ pointer: /decidedBy, code: post_not_held }] }
+- panel_chair recordDecision: { outcome: approved, rationale: The child is safe at home. }
+  if_strict: true
 - panel_administrator draftMinutes:
 - head_of_service approveSittingMinutes:
+  if_strict: false
   has: { minutes: { onBehalf: [{ post: panel_chair, finding: { code: post_not_held } }] } }
+- head_of_service approveSittingMinutes:
+  if_strict: true
+  status: 422
+  has: { errors: [{ pointer: "", code: post_not_held }] }
+- panel_administrator approveSittingMinutes: { onBehalfOf: Rowan Ashdown }
+  if_strict: true
 - panel_chair getMinutesPage:
   says: [Approved on behalf of the chair, "Kit Harrow, ", (observer)]
 - panel_chair getMinutesPage: { part: restricted }

@@ -48,7 +48,7 @@ steps:
 # The same carers as special guardians.
 - panel_administrator createSitting: { heldOn: 2026-04-29 }
 - include: booked_guardianship
-- social_worker submitPaperwork: { document: sgo_financial_form_hos_approved, approvals: [team_manager] }
+- team_manager submitPaperwork: { document: sgo_financial_form_hos_approved, approvals: [team_manager] }
   finds: { DER-PAPERWORK-15: paperwork_incomplete }
-- social_worker submitPaperwork: { document: sgo_financial_form_hos_approved, approvals: [head_of_service] }
+- head_of_service submitPaperwork: { document: sgo_financial_form_hos_approved, approvals: [head_of_service] }
   clears: [DER-PAPERWORK-15]

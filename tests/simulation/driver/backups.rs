@@ -62,6 +62,7 @@ impl Driver {
             self.server.council,
             database,
             self.server.clock,
+            self.server.is_strict,
             &self.mailbox.settings(),
         )
         .await;

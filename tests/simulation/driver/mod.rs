@@ -62,9 +62,14 @@ pub struct Records {
 }
 
 impl Driver {
-    pub async fn start(council: &'static Council, database: TestDatabase) -> Outcome<Self> {
+    pub async fn start(
+        council: &'static Council,
+        database: TestDatabase,
+        is_strict: bool,
+    ) -> Outcome<Self> {
         let (world, mailbox) = (World::new(), Mailbox::open().await);
-        let server = Server::start(council, database, new_clock(), &mailbox.settings()).await;
+        let server =
+            Server::start(council, database, new_clock(), is_strict, &mailbox.settings()).await;
         let mut driver = Self {
             records: Records { facts: Facts::of(&server).await?, ..Records::default() },
             server,

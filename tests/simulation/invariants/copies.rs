@@ -36,7 +36,7 @@ pub struct Copies {
 
 impl Copies {
     pub async fn start(council: &'static Council) -> Outcome<Self> {
-        let server = Server::start(council, TestDatabase::sqlite(), new_clock(), &[]).await;
+        let server = Server::start(council, TestDatabase::sqlite(), new_clock(), false, &[]).await;
         Ok(Self { facts: Facts::of(&server).await?, server })
     }
 

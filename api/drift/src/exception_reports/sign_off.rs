@@ -10,6 +10,7 @@ use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
 use permanence_panel::people::names::Names;
+use permanence_panel::posts::record::OnBehalf;
 use permanence_panel::posts::service::Posts;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, local, local_day, record};
@@ -65,6 +66,7 @@ pub async fn sign(
         signed_at,
         recorded_by: context.caller.actor.id.clone(),
     };
+    OnBehalf::check(context, signature.on_behalf.as_slice(), "/role")?;
     let mut people: Vec<String> =
         report.signatures.iter().map(|one| one.recorded_by.clone()).collect();
     people.push(signature.recorded_by.clone());
@@ -74,7 +76,9 @@ pub async fn sign(
     let is_repeated = |old: &Signature| {
         old.set_aside && (&old.role, &old.recorded_by) == (&signature.role, &signature.recorded_by)
     };
-    if signature.set_aside && report.signatures.iter().any(is_repeated) {
+    if signature.set_aside
+        && (context.services.is_strict() || report.signatures.iter().any(is_repeated))
+    {
         let message =
             "One person cannot sign for two posts. Another person has to sign for this one.";
         return Err(ServiceError::Conflict(message.into()));

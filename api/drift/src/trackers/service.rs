@@ -8,6 +8,7 @@ use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
+use permanence_panel::posts::record::OnBehalf;
 use permanence_panel::posts::service::Posts;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
@@ -171,6 +172,7 @@ pub async fn feed_back(
     }
     let posts = Posts::of(context, feedback.given_on).await?;
     feedback.on_behalf = posts.on_behalf(&feedback.given_by, Some(&child.case));
+    OnBehalf::check(context, feedback.on_behalf.as_slice(), "/givenBy")?;
     entry.feedback.push(feedback);
     entry.feedback.sort_by_key(|one| one.given_on);
     context.work().write(async move |unit| unit.update(entry, None).await).await

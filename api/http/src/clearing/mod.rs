@@ -3,15 +3,13 @@
 //! A blank is null or false: what the generated client for C# sends for a member that was not set.
 
 mod released;
+mod strict;
 
 use serde_json::{Map, Value, json};
 
 use crate::Reply;
 use crate::faults::escape;
 use crate::problem::{FieldError, Problem};
-
-/// Members of a patch that are not members of its record.
-const ABOUT_THE_CHANGE: [&str; 3] = ["/clear", "/reason", "/why"];
 
 /// The members of one type of patch, as JSON pointers in which `*` is any name or index.
 #[derive(Debug, Clone, Copy)]
@@ -54,15 +52,14 @@ impl Sent {
         Self { body, members, is_csharp }
     }
 
-    /// If the body has `clear`: the patch that clears exactly these members.
-    pub(super) fn explicit(&self) -> Reply<Option<Value>> {
-        let Some(names) = self.body.get("clear").and_then(Value::as_array) else { return Ok(None) };
-        let mut patch = match self.may_be_generated() {
-            true => self.without_blanks(),
-            false => self.without(Value::is_null),
-        };
+    fn clear(&self) -> Option<&Vec<Value>> {
+        self.body.get("clear").and_then(Value::as_array)
+    }
+
+    /// Adds a blank to the patch for each name under `clear`.
+    fn with_cleared(&self, mut patch: Value) -> Reply<Value> {
         let Members { clearable, booleans, open, .. } = self.members;
-        for (index, name) in names.iter().enumerate() {
+        for (index, name) in self.clear().into_iter().flatten().enumerate() {
             let pointer = format!("/{}", name.as_str().unwrap_or_default().trim_start_matches('/'));
             if !is_among(&pointer, clearable) && !is_among(&pointer, open) {
                 return Err(not_clearable(index, clearable.iter().chain(open)));
@@ -78,13 +75,7 @@ impl Sent {
             let blank = if is_among(&pointer, booleans) { json!(false) } else { Value::Null };
             holder.insert(unescape(name), blank);
         }
-        Ok(Some(patch))
-    }
-
-    /// The members whose null changes nothing, because they cannot be cleared.
-    pub(super) fn idle_nulls(&self) -> Vec<String> {
-        let nulls = self.changes().into_iter().filter(|(_, value)| value.is_null());
-        nulls.map(|(at, _)| at).filter(|at| !is_among(at, self.members.clearable)).collect()
+        Ok(patch)
     }
 
     pub(super) fn without_blanks(&self) -> Value {
@@ -100,13 +91,6 @@ impl Sent {
             }
         }
         patch
-    }
-
-    /// The members of the record that the body names.
-    fn changes(&self) -> Vec<(String, &Value)> {
-        let mut found = self.leaves();
-        found.retain(|(pointer, _)| !ABOUT_THE_CHANGE.contains(&pointer.as_str()));
-        found
     }
 
     /// The members of the body; instead of one that contains clearable members, those.

@@ -1,11 +1,40 @@
-//! How the released versions tell a null that clears from a member that the C# client has not set. A patch clears what either
-//! of them cleared.
+//! Without strict mode: tells a null that clears from a field that the C# client has not set. A patch clears what it cleared
+//! in any released version.
 
 use serde_json::Value;
 
 use super::{Sent, is_among, is_blank, parent};
+use crate::Reply;
+
+/// Members of a patch that are not members of its record.
+const ABOUT_THE_CHANGE: [&str; 3] = ["/clear", "/reason", "/why"];
 
 impl Sent {
+    /// If the body has `clear`: the patch that clears exactly these members.
+    pub(crate) fn explicit(&self) -> Reply<Option<Value>> {
+        if self.clear().is_none() {
+            return Ok(None);
+        }
+        let patch = match self.may_be_generated() {
+            true => self.without_blanks(),
+            false => self.without(Value::is_null),
+        };
+        self.with_cleared(patch).map(Some)
+    }
+
+    /// The members whose null changes nothing, because they cannot be cleared.
+    pub(crate) fn idle_nulls(&self) -> Vec<String> {
+        let nulls = self.changes().into_iter().filter(|(_, value)| value.is_null());
+        nulls.map(|(at, _)| at).filter(|at| !is_among(at, self.members.clearable)).collect()
+    }
+
+    /// The members of the record that the body names.
+    fn changes(&self) -> Vec<(String, &Value)> {
+        let mut found = self.leaves();
+        found.retain(|(pointer, _)| !ABOUT_THE_CHANGE.contains(&pointer.as_str()));
+        found
+    }
+
     pub(crate) fn may_be_generated(&self) -> bool {
         let generated = self.members.generated;
         self.is_csharp || (!generated.is_empty() && self.names_all(generated))

@@ -17,6 +17,7 @@ use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
 use super::decision_maker::{decides_later, is_member};
+use super::outcomes::refuse_unknown;
 use super::preparation::prepare;
 use super::ratification::{RatificationState, note_ratified};
 use super::record::Decision;
@@ -75,6 +76,7 @@ pub(crate) async fn judge_item(
     let mut members: Vec<Member> = MEMBERS.to_vec();
     members.push((AFTER_DISSENT, if lacks_views { "/memberViews" } else { "/chairDecision" }));
     refuse(policy, &[&judged.answer], &members, "/outcome")?;
+    refuse_unknown(context, decided_on, &judged.facts, &new.outcome)?;
     let (mut decision, drafts) =
         prepare(context, policy, &item, new, decided_on, judged, quorum).await?;
     let state = note_ratified(context, &item, &mut decision).await?;

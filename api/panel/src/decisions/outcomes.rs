@@ -1,6 +1,6 @@
 //! The outcomes that the council's policy allows for a booking.
 
-use permanence_core::Code;
+use chrono::NaiveDate;
 use permanence_core::contract::code::PANEL;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::fact;
@@ -9,6 +9,7 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_core::mechanism::Context;
 use permanence_core::outcomes::{AllowedOutcome, allowed};
 use permanence_core::rulebook::{Policy, Rule};
+use permanence_core::{Code, Facts};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
@@ -17,6 +18,8 @@ use serde_json::Value;
 use super::awaited::as_recommended;
 use crate::bookings::item::Item;
 use crate::bookings::record::{BookingStatus, recommendation_of};
+
+pub(super) const UNKNOWN_OUTCOME: &str = "unknown_outcome";
 
 /// The outcomes of a decision on the day of the sitting, which is its default date; none if the booking cannot be decided.
 pub(crate) fn outcomes_of(
@@ -49,6 +52,41 @@ pub(crate) fn outcomes_of(
         }
     }
     Ok(outcomes)
+}
+
+/// The allowed outcomes as a text, if this one is not among them.
+///
+/// # Errors
+/// In strict mode [`ServiceError::Invalid`], instead of the text.
+pub(super) fn instead_of(
+    context: &CouncilContext,
+    allowed: &[AllowedOutcome],
+    outcome: &Code,
+) -> Result<Option<String>, ServiceError> {
+    let codes: Vec<&str> = allowed.iter().map(|it| it.code.as_str()).collect();
+    if codes.is_empty() || codes.contains(&outcome.as_str()) {
+        return Ok(None);
+    }
+    let codes = codes.join(", ");
+    if context.services.is_strict() {
+        let message = format!("The policy does not have this outcome. Use one of: {codes}.");
+        return Err(ServiceError::invalid("/outcome", UNKNOWN_OUTCOME, message));
+    }
+    Ok(Some(codes))
+}
+
+/// In strict mode, refuses an outcome that the policy does not offer for these facts, even if no clause forbids it.
+pub(super) fn refuse_unknown(
+    context: &CouncilContext,
+    on: NaiveDate,
+    facts: &Facts,
+    outcome: &Code,
+) -> Result<(), ServiceError> {
+    if context.services.is_strict() {
+        let question = context.council.ask(on, facts.clone()).question;
+        instead_of(context, &allowed(context.policy(on)?, &question), outcome)?;
+    }
+    Ok(())
 }
 
 /// Whether a decision with this outcome would ask for another decision.

@@ -7,7 +7,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
 
 use super::judgement::{check, not_before_sitting, quorum, refuse_without_quorum};
-use super::outcomes::outcomes_of;
+use super::outcomes::{UNKNOWN_OUTCOME, instead_of, outcomes_of};
 use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
@@ -93,15 +93,13 @@ fn unknown_outcome(
     item: &Item,
     outcome: &Code,
 ) -> Result<Option<Finding>, ServiceError> {
-    let allowed = outcomes_of(context, item)?;
-    let codes: Vec<&str> = allowed.iter().map(|it| it.code.as_str()).collect();
+    let Some(codes) = instead_of(context, &outcomes_of(context, item)?, outcome)? else {
+        return Ok(None);
+    };
     let message = format!(
-        "The policy does not have this outcome. Withdraw the recommendation, and record it as one of: {}.",
-        codes.join(", ")
+        "The policy does not have this outcome. Withdraw the recommendation, and record it as one of: {codes}."
     );
-    let is_unknown = !codes.is_empty() && !codes.contains(&outcome.as_str());
-    let code = Code::new("unknown_outcome").ok().filter(|_| is_unknown);
-    Ok(code.map(|code| Finding::new(code, Effect::Flag, message)))
+    Ok(Code::new(UNKNOWN_OUTCOME).ok().map(|code| Finding::new(code, Effect::Flag, message)))
 }
 
 /// Removes a withdrawn recommendation from its booking.

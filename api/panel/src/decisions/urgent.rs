@@ -16,6 +16,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
 use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
+use super::outcomes::refuse_unknown;
 use super::preparation::decision;
 use super::ratification::asked_for;
 use super::record::{Decision, DecisionKind};
@@ -95,6 +96,7 @@ async fn plan(
     let mut members = MEMBERS.to_vec();
     members.extend([(fact::REQUEST_TYPE, "/requestType"), (fact::REASON, "/reason")]);
     refuse(policy, &[&judged.answer, &outcomes], &members, "/outcome")?;
+    refuse_unknown(context, decided_on, &with, &new.decision.outcome)?;
     let actions = &new.decision.actions;
     let ratification = asked_for([&judged.answer, &outcomes]);
     let (ratification, action) = ratification.unzip();

@@ -17,6 +17,7 @@ use crate::bookings::offers::takes_advice;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
 use crate::minutes::service::Shown;
+use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 use crate::sittings::page::date_text;
 
@@ -146,6 +147,7 @@ async fn plan(
     }
     let on_behalf =
         Posts::of(context, given_on).await?.on_behalf(&new.given_by, Some(&item.child.case));
+    OnBehalf::check(context, on_behalf.as_slice(), "/givenBy")?;
     let advice = LegalAdvice {
         id: LegalAdviceId::generate(),
         case_id: item.booking.case_id,

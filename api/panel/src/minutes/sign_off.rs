@@ -146,10 +146,12 @@ async fn for_chair(
         context.read(async |conn, council| attendance_list_of_sitting(conn, council, id).await);
     let attendance = read.await?;
     let posts = Posts::of(context, on).await?.sitting(&sitting, &attendance);
-    Ok(Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
+    let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
         true => Some(posts.declared(&post)),
         false => posts.on_behalf(&post, None),
-    }))
+    });
+    OnBehalf::check(context, note.as_slice(), "")?;
+    Ok(note)
 }
 
 /// The given day, or today; not in the future and not before the sitting.

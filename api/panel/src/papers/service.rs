@@ -183,7 +183,10 @@ pub(super) async fn note_approvals(
     let mut notes = OnBehalf::all_in(&paper.details);
     notes.retain(|note| paper.approvals.contains(&note.post));
     let added = paper.approvals.iter().filter(|post| !before.contains(post));
-    notes.extend(added.filter_map(|post| posts.on_behalf(post, Some(&item.child.case))));
+    let added: Vec<OnBehalf> =
+        added.filter_map(|post| posts.on_behalf(post, Some(&item.child.case))).collect();
+    OnBehalf::check(context, &added, "/approvals")?;
+    notes.extend(added);
     OnBehalf::set_in(&mut paper.details, &notes);
     Ok(())
 }
@@ -259,6 +262,7 @@ pub async fn keep_on_list(
     let posts =
         Posts::of(context, today).await?.on_panel(&item.sitting.panel).chaired_by(item.chairing());
     let note = posts.on_behalf(&decided_by, Some(&item.child.case));
+    OnBehalf::check(context, note.as_slice(), "/decidedBy")?;
     let maintained = Maintained { requested_by, decided_by, on: today, edition: answer.edition };
     change(context, item, admits, reason, move |booking| {
         booking.status = booking.after(BookingMove::Keep)?;

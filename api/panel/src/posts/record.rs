@@ -4,6 +4,7 @@ use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::codes::label;
+use permanence_service::{CouncilContext, ServiceError};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
@@ -71,6 +72,27 @@ impl OnBehalf {
         let mut finding = Finding::new(code, Effect::Flag, message);
         finding.responsible_role = Some(self.post.clone());
         Some(finding)
+    }
+
+    /// In strict mode, refuses a request with a note that would have a warning. `pointer` is the field that names the post.
+    pub fn check(
+        context: &CouncilContext,
+        notes: &[Self],
+        pointer: &str,
+    ) -> Result<(), ServiceError> {
+        let unfit = notes.iter().find(|note| note.finding().is_some());
+        match unfit.filter(|_| context.services.is_strict()) {
+            None => Ok(()),
+            Some(note) if note.names_worker => {
+                Err(ServiceError::invalid("/onBehalfOf", NOT_HELD, NAMES_WORKER))
+            }
+            Some(Self { post, .. }) => {
+                let message = format!(
+                    "You do not hold the post `{post}` here. Its holder or the panel administrator must record this."
+                );
+                Err(ServiceError::invalid(pointer, NOT_HELD, message))
+            }
+        }
     }
 
     /// The note as a sentence for a page.

@@ -30,11 +30,15 @@ impl Config {
         for (name, value) in overrides {
             set(&mut whole, &name, &value)?;
         }
-        let config: Self =
+        let strict = whole.remove("strict").unwrap_or(Value::Boolean(false));
+        let mut config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
                 // The whole error would quote the file.
                 bad(&error.path().to_string(), error.inner().message())
             })?;
+        if strict.as_bool().ok_or_else(|| bad("strict", "must be true or false"))? {
+            config.make_strict();
+        }
         config.check()?;
         Ok(config)
     }
@@ -123,6 +127,15 @@ mod tests {
         .expect("it is valid");
         assert_eq!((config.server.port, config.database.url.as_str()), (8081, "12345"));
         assert_eq!(config.cors.origins, ["https://a.example"]);
+    }
+
+    #[test]
+    fn strict_mode_includes_strict_access_but_not_the_reverse() {
+        let with = |name| load(&[(name, "true")]).map(|it| (it.is_strict(), it.access.strict)).ok();
+        assert_eq!(with("PERMANENCE__STRICT"), Some((true, true)));
+        assert_eq!(with("PERMANENCE__ACCESS__STRICT"), Some((false, true)));
+        assert_eq!(with("OTHER"), Some((false, false)));
+        assert!(complaint(&[("PERMANENCE__STRICT", "yes")]).contains("`strict`"));
     }
 
     #[test]

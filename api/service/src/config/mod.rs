@@ -287,6 +287,9 @@ fn roles_claim() -> String {
 pub struct Access {
     /// Whether the narrower rules of `docs/permissions.md` apply.
     pub strict: bool,
+    /// The top-level key `strict`. It is here because a new field of [`Config`] would break code that builds one.
+    #[serde(skip)]
+    pub(crate) strict_mode: bool,
 }
 
 /// Rate limits for each caller.
@@ -334,6 +337,15 @@ pub enum ConfigError {
 impl Config {
     pub fn is_development(&self) -> bool {
         self.mode == Mode::Development
+    }
+
+    pub fn is_strict(&self) -> bool {
+        self.access.strict_mode
+    }
+
+    /// Turns on strict mode, which includes strict access.
+    pub fn make_strict(&mut self) {
+        self.access = Access { strict: true, strict_mode: true };
     }
 
     pub fn clock(&self) -> Result<Clock, ConfigError> {

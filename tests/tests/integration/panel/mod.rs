@@ -34,6 +34,7 @@ mod several_panels;
 mod sittings;
 pub(crate) mod stated;
 mod stories;
+mod strict;
 mod tasks;
 mod urgent;
 mod year;

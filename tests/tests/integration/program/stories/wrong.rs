@@ -37,7 +37,7 @@ fn run(all: &[&str]) -> Report {
         files.insert(format!("story_{index:02}"), story);
     }
     let council = Arc::clone(councils().get("somerset").unwrap());
-    stories::run(&[Book { council, files, only: None }], false).unwrap().remove(0)
+    stories::run(&[Book { council, files, only: None, strict: false }], false).unwrap().remove(0)
 }
 
 /// Each story, which begins with `start`, must fail with its words.

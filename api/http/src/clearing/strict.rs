@@ -1,0 +1,40 @@
+//! In strict mode a null clears its field, or the patch is refused.
+
+use serde_json::Value;
+
+use super::{Sent, is_among};
+use crate::Reply;
+use crate::problem::{FieldError, Problem};
+
+const NEEDS_CLEAR: &str = "The generated C# client sends null for each field that is not set. \
+    Send `clear` with the names of the fields to clear, or as an empty list.";
+
+const NOT_CLEARABLE: &str = "This field cannot be cleared. Leave it out, or give it a value.";
+
+impl Sent {
+    /// The patch that clears each field which is null or is named under `clear`.
+    pub(crate) fn strict(&self) -> Reply<Value> {
+        if self.is_csharp {
+            let missing = || FieldError::body("/clear", "required", NEEDS_CLEAR);
+            self.clear().ok_or_else(|| Problem::invalid(vec![missing()]))?;
+            return self.with_cleared(self.without_blanks());
+        }
+        // This also stops a C# client with another `User-Agent` from erasing a record.
+        let faults: Vec<FieldError> = self
+            .leaves()
+            .into_iter()
+            .filter(|(at, value)| value.is_null() && !is_among(at, self.members.clearable))
+            .map(|(at, _)| FieldError::body(at, "invalid_value", NOT_CLEARABLE))
+            .collect();
+        if !faults.is_empty() {
+            return Err(Problem::invalid(faults));
+        }
+        let mut patch = self.body.clone();
+        for pointer in self.members.booleans {
+            if let Some(value @ Value::Null) = patch.pointer_mut(pointer) {
+                *value = Value::Bool(false);
+            }
+        }
+        self.with_cleared(patch)
+    }
+}
