@@ -28,8 +28,8 @@ use crate::people::store::person_get;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage};
 use crate::sittings::store::sitting_list;
 
-/// Maximum number of entries of each kind.
-const MAX_ENTRIES: i64 = 1_000;
+/// A calendar has no pages, so a limit would drop its latest entries without a warning.
+const ALL: i64 = i64::MAX;
 
 /// Writes a calendar.
 pub(super) async fn write(
@@ -58,7 +58,7 @@ async fn sittings(
     let filter = SittingFilter { from, panel, ..SittingFilter::default() };
     let work = context.work();
     work.list(async move |conn, caller| {
-        let page = SittingPage { descending: false, after: None, limit: MAX_ENTRIES };
+        let page = SittingPage { descending: false, after: None, limit: ALL };
         sitting_list(conn, &caller.council, &filter, page).await
     })
     .await
@@ -151,8 +151,7 @@ async fn gather(
     let mut terms = Vec::new();
     let mut bookings = Vec::new();
     if let Some(reference) = &person.reference {
-        terms =
-            panel_member_list(conn, council, &MemberFilter::default(), None, MAX_ENTRIES).await?;
+        terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL).await?;
         terms.retain(|term| term.person_ref.as_ref() == Some(reference));
         let own = CaseScope {
             worker: Some(reference.clone()),
@@ -160,7 +159,7 @@ async fn gather(
             ..CaseScope::default()
         };
         let all = BookingFilter::default();
-        bookings = booking_list(conn, council, &own, &all, None, MAX_ENTRIES).await?;
+        bookings = booking_list(conn, council, &own, &all, None, ALL).await?;
     }
     let filter = FollowUpFilter {
         assignee: Some(person.id),
@@ -170,9 +169,7 @@ async fn gather(
     };
     let mut tasks = Vec::new();
     for kind in TASKS {
-        tasks.extend(
-            follow_up_list(conn, council, scope, kind, &filter, (None, MAX_ENTRIES)).await?,
-        );
+        tasks.extend(follow_up_list(conn, council, scope, kind, &filter, (None, ALL)).await?);
     }
     Ok((terms, bookings, tasks))
 }

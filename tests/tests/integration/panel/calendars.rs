@@ -4,6 +4,7 @@ use permanence_api::auth::Role;
 use reqwest::Method;
 use serde_json::{Value, json};
 
+use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::{Callers, Day};
 
@@ -28,6 +29,21 @@ fn entry(calendar: &str, text: &str) -> String {
 fn line(entry: &str, name: &str) -> String {
     let is_named = |line: &&str| line.split([':', ';']).next() == Some(name);
     entry.lines().find(is_named).unwrap_or_else(|| panic!("no {name}: {entry}")).to_owned()
+}
+
+/// Adds withdrawn copies of the only booking, with earlier ids. So many requests would be slow.
+async fn add_older_bookings(database: &TestDatabase, count: u32) {
+    let kind = if database.is_postgres() { "uuid " } else { "x" };
+    let ids: Vec<String> =
+        (0..count).map(|n| format!("({kind}'01900000000070008000{n:012x}')")).collect();
+    let same = "council, case_id, sitting_id, request_type, maintained_by_chair, booked_by, booked_on, \
+        facts, details, version, created_at, updated_at";
+    let sql = format!(
+        "WITH older(id) AS (VALUES {}) INSERT INTO bookings (id, status, {same}) \
+        SELECT older.id, 'withdrawn', {same} FROM older, bookings",
+        ids.join(",")
+    );
+    database.run(&sql).await;
 }
 
 on_both_databases!(
@@ -131,7 +147,7 @@ on_both_databases!(
         assert_eq!(reads.count(), 1, "{log}");
     }
 
-    async fn a_personal_calendar_names_no_child(database: &TestDatabase) {
+    async fn a_personal_calendar_has_the_latest_booking_and_no_name(database: &TestDatabase) {
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let person =
             json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff" });
@@ -147,6 +163,7 @@ on_both_databases!(
             "requestType": "permanent_fostering_match", "requestedBy": "social_worker" });
         let booking = day.post(Role::PanelAdministrator, "/bookings", &booking).created().await;
         let feed = day.post(Role::SocialWorker, "/calendar-feeds", json!({})).created().await;
+        add_older_bookings(database, 1_000).await;
         let mine = calendar(&day, &feed).await;
         let slot = entry(&mine, booking["booking"]["id"].as_str().expect("an id"));
         assert!(line(&slot, "DTSTART").contains("20260325"), "{slot}");
