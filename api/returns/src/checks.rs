@@ -5,7 +5,7 @@ use std::cell::LazyCell;
 
 use itertools::Itertools as _;
 use permanence_core::care::{
-    CareHistory, EndReason, Episode, EpisodeStart, LegalStatus, PlacementGroup,
+    ADULT_AGE, CareHistory, EndReason, Episode, EpisodeStart, LegalStatus, PlacementGroup,
 };
 
 use super::report::{Action, Issue, Rule, Severity};
@@ -84,9 +84,8 @@ fn first_episode<'a>(history: &'a CareHistory, lines: &mut Lines<'a>) {
         if first.started_on < born {
             lines.push((Rule::StartBeforeBirth, "DECOM", first));
         }
-        let eighteen = born.checked_add_months(chrono::Months::new(18 * 12));
         if first.start == Some(EpisodeStart::StartedCare)
-            && eighteen.is_some_and(|day| first.started_on >= day)
+            && first.started_on.years_since(born) >= Some(ADULT_AGE)
         {
             lines.push((Rule::StartedAsAdult, "DECOM", first));
         }

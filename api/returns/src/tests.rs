@@ -255,3 +255,15 @@ fn a_change_of_carer_after_respite_starts_a_new_placement() {
     assert_eq!(placement("BD9 3CC"), "2025-12-05");
     assert_eq!(placement("ls61aa"), "2023-07-10");
 }
+
+#[test]
+fn a_child_born_on_29_february_is_18_on_1_march() {
+    for (start, is_adult) in [("28/02/2026", false), ("01/03/2026", true)] {
+        let header = "CHILD,SEX,DOB,ETHNIC,UPN,MOTHER,MC_DOB\n7,M,29/02/2008,WBRI,,,\n";
+        let episodes = format!("{EPISODES}7,{start},S,V2,N1,U6,PR1,20/03/2026,E8,,\n");
+        let reading =
+            read_texts(&[("2025-header.csv", header), ("2025-episodes.csv", episodes.as_str())]);
+        let warns = reading.issues.iter().any(|issue| issue.rule == Rule::StartedAsAdult);
+        assert_eq!(warns, is_adult, "{start}: {:?}", rules(&reading));
+    }
+}

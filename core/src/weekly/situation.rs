@@ -1,9 +1,10 @@
 //! What a list shows about a child, and the gaps in it.
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 
 use super::{Basis, Reason};
 use crate::care::ADULT_AGE;
+use crate::statute::pathway::birthday;
 use crate::{Certainty, Code, Facts};
 
 /// The fact that is missing if no rule can check a child.
@@ -46,7 +47,7 @@ impl Situation {
     }
 
     pub(super) fn adult_on(&self) -> Option<NaiveDate> {
-        self.date_of_birth?.checked_add_months(Months::new(ADULT_AGE * 12))
+        birthday(self.date_of_birth?, ADULT_AGE)
     }
 
     /// The gaps for which rules stay silent, so that the child would otherwise be on no list.

@@ -100,6 +100,7 @@ fn the_look_ahead_ends_before_the_18th_birthday() {
     assert_eq!(ahead("2020-01-01"), day("2026-03-31"));
     assert_eq!(ahead("2008-03-20"), day("2026-03-19"));
     assert_eq!(ahead("2000-01-01"), day("2026-03-02"));
+    assert_eq!(window("2026-02-16").day_ahead(&born("2008-02-29")), day("2026-02-28"));
 }
 
 #[test]
