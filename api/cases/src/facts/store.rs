@@ -11,6 +11,7 @@ use permanence_store::schema::case_facts;
 use permanence_store::{Conn, Row as _, StoreError, Tx, load, of_cases, on, row};
 
 use super::record::CaseFact;
+pub use crate::released::store::case_fact_list_for_cases;
 
 row! {
     CaseFact in case_facts {
@@ -46,17 +47,6 @@ pub async fn case_fact_list(
         .filter(case_facts::name.gt(after))
         .order(case_facts::name.asc());
     load!(conn, in_force.limit(limit).select(CaseFact::as_select()))
-}
-
-/// Lists all facts of several cases, grouped by case.
-pub async fn case_fact_list_for_cases(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: &[CaseId],
-) -> Result<Vec<CaseFact>, StoreError> {
-    let in_force = case_facts::table.filter(case_facts::withdrawn_on.is_null());
-    let sorted = in_force.order((case_facts::case_id, case_facts::name));
-    Ok(of_cases!(conn, council, cases, case_facts, sorted.select(CaseFact::as_select())))
 }
 
 /// Lists the withdrawn facts of several cases.

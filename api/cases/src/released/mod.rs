@@ -1,5 +1,7 @@
 //! Functions that only the public paths of released versions need.
 
+pub(crate) mod store;
+
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
