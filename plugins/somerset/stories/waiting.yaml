@@ -33,15 +33,14 @@ steps:
 - panel_administrator listActions: *again
   has: { items: [{ dueOn: 2026-04-06 }] }
 
-# Closing a task moves nothing.
+# A completed task comes back while its item waits. One cancellation ends the request of a postponed item.
 - panel_administrator completeAction: { actionId: $unreached.move_item_not_reached }
-- panel_administrator cancelFollowUp: &cancel { followUpId: $item.book_case_again, reason: The move is off. }
+- panel_administrator cancelFollowUp: { followUpId: $item.book_case_again, reason: The move is off. }
 - panel_administrator listActions: &move { code: move_item_not_reached, status: open }
   has: { items: [] }
 - day: 2026-04-06
 - panel_administrator listActions: *move
   has: { items: [{ dueOn: 2026-04-13 }] }
-- panel_administrator cancelFollowUp: *cancel
 - day: 2026-04-20
 - panel_administrator listActions: *again
   has: { items: [] }

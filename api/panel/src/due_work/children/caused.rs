@@ -21,8 +21,8 @@ pub(super) const A_WEEK: Days = Days::new(7);
 pub(super) enum Returns {
     Never,
     AfterAWeek,
-    /// The same, but a second cancellation is final, because no other operation can end the request.
-    UntilCancelledTwice,
+    /// A week after a completion, but not after a cancellation: no other operation can decline the step.
+    UnlessCancelled,
 }
 
 /// A follow-up that the records call for.
@@ -65,11 +65,11 @@ impl Wanted {
         let Some(closed_on) = settled.iter().map(|one| local_day(one.updated_at)).max() else {
             return Some(draft);
         };
-        let cancelled = settled.iter().filter(|one| one.status == FollowUpState::Cancelled);
+        let is_cancelled = settled.iter().any(|one| one.status == FollowUpState::Cancelled);
         let is_final = match self.returns {
             Returns::Never => true,
             Returns::AfterAWeek => false,
-            Returns::UntilCancelledTwice => cancelled.count() > 1,
+            Returns::UnlessCancelled => is_cancelled,
         };
         let back_on = closed_on.checked_add_days(A_WEEK).filter(|on| !is_final && *on <= today)?;
         draft.due_on = draft.due_on.max(back_on.checked_add_days(A_WEEK));

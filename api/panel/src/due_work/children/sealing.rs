@@ -28,6 +28,6 @@ pub(super) fn wanted(file: &File) -> Option<Wanted> {
         draft: draft.with(|details| details.operation = Some("setCaseRestriction".to_owned())),
         origin: Origin { case_id: Some(case.id), ..Origin::default() },
         on,
-        returns: Returns::UntilCancelledTwice,
+        returns: Returns::UnlessCancelled,
     })
 }

@@ -105,7 +105,7 @@ fn next_step(
     let since = withdrawn.map(|it| local_day(it.updated_at)).fold(since, NaiveDate::max);
     let draft = own(code, responsible(policy, code), operation, since)?;
     let can_end = booking.is_active() || code == task::OBTAIN_DECISION;
-    let returns = if can_end { Returns::AfterAWeek } else { Returns::UntilCancelledTwice };
+    let returns = if can_end { Returns::AfterAWeek } else { Returns::UnlessCancelled };
     Some(Wanted { draft, origin: Origin::from(booking), on: held_on, returns })
 }
 

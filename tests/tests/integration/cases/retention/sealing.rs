@@ -60,6 +60,18 @@ on_both_databases!(
         assert!(proposed(&later, HEAD).await.is_empty());
     }
 
+    async fn one_cancellation_ends_the_proposal(database: &TestDatabase) {
+        let council = Council::with(database, NOW, &[]).await;
+        let case = council.case("CH-1", Some("2020-05-04")).await;
+        council.episode(&case, "2024-01-10", ADOPTED).await;
+        let tasks = council.get(HEAD, "/actions?code=seal_adopted_case").items().await;
+        let path = format!("/follow-ups/{}/cancellation", tasks[0]["id"].as_str().expect("an id"));
+        let why = json!({ "reason": "The order is under appeal." });
+        council.post(HEAD, &path, why).await.expect(200);
+        let later = Council::with(database, NEXT_WEEK, &[]).await;
+        assert!(proposed(&later, HEAD).await.is_empty());
+    }
+
     async fn automatic_sealing_leaves_doubtful_cases_to_a_person(database: &TestDatabase) {
         let council = Council::with(database, NOW, &[("SEALING", "off")]).await;
         let case = council.case("CH-1", Some("2020-05-04")).await;
