@@ -127,7 +127,7 @@ const GROUPS: &[Group] = &[
         about: "Changes for other systems, as a feed or by webhook, and calendars for people.",
         operations: "listEvents createWebhook listWebhooks getWebhook updateWebhook rotateWebhookSecret
             listWebhookDeliveries redeliverWebhook removeWebhook createCalendarFeed getCalendar
-            listCalendarFeeds revokeCalendarFeed",
+            listCalendarFeeds revokeCalendarFeed listMailDeliveries",
     },
     Group {
         name: "Access and audit",

@@ -88,6 +88,6 @@ async fn mail(state: &AppState, code: &CouncilCode, out: &mut impl Write) -> Res
         jobs::send_mail(&state.services, code).await?;
     writeln!(out, "{code}: {accepted} e-mails sent, {refused} refused, {waiting} waiting")?;
     let Some(problem) = outage else { return Ok(()) };
-    let hint = "`permanence config check` or the list of deliveries gives the cause";
+    let hint = "`permanence config check` or `listMailDeliveries` gives the cause";
     Err(format!("the mail server cannot be used ({problem}); {hint}").into())
 }

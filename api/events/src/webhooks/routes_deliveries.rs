@@ -1,17 +1,18 @@
-//! Deliveries of webhooks. Permission: `webhooks.manage`.
+//! Deliveries of webhooks and of mail. Permission: `webhooks.manage`.
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::{Json, Listing, Operations, Page, Path, Query, Reply, Routes};
+use permanence_store::ids::WebhookId;
 use uuid::Uuid;
 
-use super::record::{Delivery, DeliveryStatus};
+use super::record::{Delivery, DeliveryStatus, mail_webhook};
 use super::routes::WebhookPath;
 use super::service;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(list_webhook_deliveries).add(redeliver_webhook);
+    routes.add(list_webhook_deliveries).add(list_mail_deliveries).add(redeliver_webhook);
 }
 
 /// Path of a delivery.
@@ -96,7 +97,7 @@ fn operations(delivery: &Delivery) -> Operations {
 /// Returns the events that were sent, latest first. Those that were delivered are kept for 30 days; events that still wait for
 /// their first attempt are not listed.
 ///
-/// With the id `00000000-0000-7000-8000-000000000001` it returns the council's e-mails, also those that wait.
+/// With the id `00000000-0000-7000-8000-000000000001` it returns the same as `listMailDeliveries`.
 #[op(get "/v1/councils/{council}/webhooks/{webhookId}/deliveries", tag = "Integration")]
 async fn list_webhook_deliveries(
     who: Authz<scope::WebhooksManage>,
@@ -104,8 +105,30 @@ async fn list_webhook_deliveries(
     query: Query<ListWebhookDeliveries>,
     listing: Listing,
 ) -> Reply<Page<WebhookDeliveryView>> {
+    deliveries(who, path.webhook_id.into(), query, listing).await
+}
+
+/// List the deliveries of mail
+///
+/// Returns the council's e-mails of the last 30 days and those that wait, latest first. Each has its kind in `eventType` and its
+/// recipient in `personId`, but no text or address.
+#[op(get "/v1/councils/{council}/mail-deliveries", tag = "Integration")]
+async fn list_mail_deliveries(
+    who: Authz<scope::WebhooksManage>,
+    query: Query<ListWebhookDeliveries>,
+    listing: Listing,
+) -> Reply<Page<WebhookDeliveryView>> {
+    deliveries(who, mail_webhook(), query, listing).await
+}
+
+async fn deliveries(
+    who: Authz<scope::WebhooksManage>,
+    id: WebhookId,
+    query: Query<ListWebhookDeliveries>,
+    listing: Listing,
+) -> Reply<Page<WebhookDeliveryView>> {
     let before = listing.after(&query.0)?;
-    let (caller, id, status) = (who.caller(), path.webhook_id.into(), query.status.clone());
+    let (caller, status) = (who.caller(), query.status.clone());
     let found =
         service::deliveries(who.services(), &caller, id, status, before, query.limit).await?;
     listing.page(found.0.iter().map(WebhookDeliveryView::from), found.1)

@@ -92,7 +92,7 @@ impl Office {
     /// Waits until the list of deliveries has this number with this value.
     async fn deliveries(&self, count: usize, member: &str, value: &str) -> Vec<Value> {
         wait_until(90, async || {
-            let page = self.get(Role::HeadOfService, &format!("{MAIL}/deliveries")).ok().await;
+            let page = self.get(Role::HeadOfService, "/mail-deliveries").ok().await;
             let all = page["items"].as_array().unwrap().iter();
             let found: Vec<Value> = all.filter(|one| one[member] == value).cloned().collect();
             if found.len() == count {
@@ -136,6 +136,10 @@ async fn two_servers_send_each_message_once(database: &TestDatabase) {
         let id = |one: &Value| format!("<{}@anytown.example>", one["eventId"].as_str().unwrap());
         assert!(delivered.iter().any(|one| id(one) == message.message_id), "{headers}");
     }
+
+    let released = one.get(Role::HeadOfService, &format!("{MAIL}/deliveries")).ok().await;
+    assert_eq!(released["items"], json!(delivered));
+    one.get(Role::SocialWorker, "/mail-deliveries").await.expect(403);
 
     // Clients of webhooks meet nothing new.
     assert_eq!(one.get(Role::HeadOfService, "/webhooks").await.json()["items"], json!([]));
