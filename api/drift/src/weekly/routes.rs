@@ -63,7 +63,8 @@ pub struct ListOverdueChildren {
 ///
 /// The list `tracker` has every child in care with their stage, and `waiting_longest` those with a warning of drift.
 ///
-/// Each page has a `summary` with the counts of all lists, the missing facts and the last day of the data.
+/// Each page has a `summary` with the counts of the lists, the missing facts and the last day of the data. New and resolved
+/// matters are counted only if the list is compared with an earlier day: see `since`.
 ///
 /// With `fillIn` the response is always CSV and has no pages: one row for each child and missing fact, with the columns
 /// `reference`, `fact`, `label`, `expectedForm` and an empty `value`. `createImport` reads that file once it is filled in.

@@ -40,7 +40,7 @@ pub(crate) enum WeeklyAnswer {
 }
 
 impl WeeklyAnswer {
-    /// A page of children with the counts of all lists.
+    /// A page of children with the counts of the lists.
     pub(super) fn page(mut page: Page<OverdueChild>, lists: &Weekly) -> Self {
         page.more.insert("summary".to_owned(), json!(OverdueSummary::from(lists)));
         Self::Page(page)
