@@ -1,7 +1,7 @@
 //! Only the user of the service can open its files.
 
 use std::fs::Permissions;
-use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, chown};
 use std::path::Path;
 
 use permanence_api::auth::Role;
@@ -70,4 +70,22 @@ fn a_mode_that_an_operator_has_set_stays_with_a_warning() {
     );
     Process::start(home.path(), &[]).logs(&warning);
     assert_eq!(mode(&file), 0o640);
+}
+
+#[test]
+fn a_restored_database_belongs_to_the_owner_of_its_folder() {
+    let home = tempfile::tempdir().unwrap();
+    let (home, folder) = (home.path(), home.path().join("service"));
+    let owner = |path: &Path| path.metadata().unwrap().uid();
+    succeeds(home, &["migrate"], &[]);
+    succeeds(home, &["backup", "monday"], &[]);
+    std::fs::create_dir(&folder).unwrap();
+    // Only root can restore for another user.
+    if owner(&folder) == 0 {
+        chown(&folder, Some(4242), None).unwrap();
+    }
+    succeeds(home, &["restore", "monday"], &[("PERMANENCE__DATABASE__URL", "service/a.db")]);
+    for name in ["a.db", "a.db.reads"] {
+        assert_eq!(owner(&folder.join(name)), owner(&folder), "{name}");
+    }
 }
