@@ -19,6 +19,7 @@ use crate::derived::known_from;
 use crate::evaluation::{ClauseAnswer, Effect, Finding};
 use crate::facts::FactValue;
 use crate::rulebook::{Rule, Step};
+use crate::statute;
 
 /// Parameters.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -126,6 +127,8 @@ pub(crate) enum Status {
     Overdue,
     OnTime,
     Late,
+    /// Done on an unknown day, which may have been late.
+    Completed,
     NotKnown,
 }
 
@@ -146,6 +149,7 @@ impl Status {
             Self::Overdue => "overdue",
             Self::OnTime => "completed_on_time",
             Self::Late => "completed_late",
+            Self::Completed => "completed",
             Self::NotKnown => "not_known",
         }
     }
@@ -228,7 +232,7 @@ impl Works for DueDate {
         let is_once = self.then_every.is_none();
         let met = is_once
             && (self.met_by.iter().any(done_some_day) || self.met_when.as_ref().is_some_and(holds));
-        let done = self
+        let dated = self
             .met_days(context)
             .map(|(day, _)| day)
             .filter(|_| is_once)
@@ -237,9 +241,15 @@ impl Works for DueDate {
                 let only_planned = *day > context.as_of();
                 !(self.until_held && only_planned && due.is_some_and(|due| due < context.as_of()))
             })
-            .min()
-            .or(if met { due } else { None });
-        let status = Status::of(due, done, context.as_of());
+            .min();
+        let done = dated.or(due.filter(|_| met));
+        let may_be_late = dated.is_none() && done.is_some_and(|due| due < context.as_of());
+        // A council's rule keeps `completed_on_time`, which the examples of released rulebooks expect.
+        let status = if may_be_late && statute::is_law(context.policy()) {
+            Status::Completed
+        } else {
+            Status::of(due, done, context.as_of())
+        };
         let name = &self.returns;
         give(answer, &name.due, day(due));
         give(answer, &name.status, if ended { "not_applicable" } else { status.as_str() });

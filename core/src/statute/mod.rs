@@ -37,6 +37,11 @@ pub fn on(day: NaiveDate) -> Option<&'static Policy> {
     LAW.get_or_init(|| read().ok()).as_ref().and_then(|law| law.on(day))
 }
 
+/// Whether these rules apply to all of England, and are not a council's own.
+pub(crate) fn is_law(policy: &Policy) -> bool {
+    policy.council.code.as_str() == "england"
+}
+
 fn read() -> Result<CouncilPolicy, String> {
     let law = editions::Law::embedded().map_err(|error| error.to_string())?;
     CouncilPolicy::new(law.into_document()).map_err(|problems| {

@@ -172,6 +172,16 @@ fn a_decision_for_adoption_is_a_plan_and_a_remand_needs_none() {
 }
 
 #[test]
+fn an_undated_plan_is_on_time_only_until_it_is_due() {
+    let facts = json!({ "secondStatutoryReviewOn": "2025-07-15", "hasPermanencePlan": true });
+    for (as_of, status) in [("2025-07-15", "completed_on_time"), ("2025-07-16", "completed")] {
+        let found = dates(as_of, facts.clone(), "ENG-PLAN-01");
+        assert_eq!(found["statutoryPermanencePlanStatus"], status);
+        assert!(of("ENG-PLAN-01", as_of, &facts).is_none());
+    }
+}
+
+#[test]
 fn an_unknown_plan_is_not_called_overdue() {
     let facts = json!({ "secondStatutoryReviewOn": "2025-07-15" });
     assert_eq!(
