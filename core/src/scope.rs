@@ -1,6 +1,7 @@
-//! What a fact, a form, a decision or a task belongs to, and so when it stops counting.
+//! Scopes: the period to which a fact, a form, a decision or a task belongs, such as a placement. It stops applying when
+//! that period ends.
 //!
-//! The [timeline](crate::care::Timeline) of a child knows when each of these spans ended.
+//! The child's [timeline](crate::care::Timeline) has the end of each period.
 
 use chrono::NaiveDate;
 use schemars::JsonSchema;

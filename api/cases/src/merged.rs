@@ -1,5 +1,5 @@
-//! What two cases note of their merge, for all who read or change them. The merge itself is in `case-file`, which reaches every
-//! kind of record.
+//! The metadata that a merge leaves on both cases. The merge itself is in `case-file`, which has access to every kind of
+//! record.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_service::external::record::ExternalRef;

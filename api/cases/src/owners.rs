@@ -1,7 +1,8 @@
-//! Whose an event is. While two children are merged by mistake, the log of each gets data of the other.
+//! Decides which child an audit event is about. While two children are merged by mistake, the log of each gets data of the
+//! other.
 //!
-//! The history, the export, redactions and the undo of a merge all ask here. The answer follows from the log alone, so it also
-//! holds for the merges of earlier versions.
+//! The history, the export, redactions and the undo of a merge all use this module. It reads only the audit log, so it also
+//! works for merges made by earlier versions.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 

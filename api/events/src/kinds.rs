@@ -1,4 +1,4 @@
-//! The address at which a follower reads what changed, and the kind of event that a misspelt name means.
+//! The URL of the record that an event is about, and suggestions for misspelt kinds of event.
 
 use permanence_core::facts::closest_word;
 use permanence_service::audit::kinds::{find, in_feed};

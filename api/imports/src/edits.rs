@@ -1,5 +1,5 @@
-//! The one rule for files, a council's own tables and the sync: an edit overrides one value of the source, and ends when the
-//! source sends another.
+//! Resolves conflicts between user edits and imported values, for files, tables and the sync alike. An edit overrides the
+//! source's value until the source sends a different one.
 
 use permanence_cases::imported::Allocated;
 

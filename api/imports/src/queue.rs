@@ -1,10 +1,9 @@
 //! The queue of imports, processed after their requests have been answered.
 //!
-//! Any server process can work on it. An import belongs to the process that last updated it.
-//! If it is not updated for a while, its process has stopped, and another one resumes it.
-//! A process that stops as planned returns its imports to the queue. An import during which the process ended twice without that
-//! is not started again, because it would probably end the next process too.
-//! The work runs on a separate thread, so that requests do not wait for it.
+//! Any server process can work on it. An import belongs to the process that last updated it. If it is not updated for a
+//! while, its process has stopped, and another one resumes it. A process that shuts down cleanly returns its imports to the
+//! queue. An import that was interrupted by two crashes is not started again, because it would probably crash the next
+//! process too. The work runs on a separate thread, so that requests do not wait for it.
 
 use std::thread;
 use std::time::Duration;

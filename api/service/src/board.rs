@@ -1,7 +1,7 @@
-//! Keeps what was computed for each case in memory, such as that nothing is due for it, until the records change from which it follows.
+//! Caches a computed result for each case, such as "nothing is due", until the case's records change.
 //!
-//! The audit trail tells which cases changed, because each change has a position in the council's chain. So what is kept
-//! is right with several servers on one database. A restore or a failover is an event of the whole council at a new position, so it drops everything.
+//! Changed cases are found in the audit trail, where each change has a position. So the cache is correct with several
+//! servers on one database. A restore or a failover adds an event for the whole council, which clears the cache.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};

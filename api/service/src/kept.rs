@@ -1,4 +1,4 @@
-//! What the subjects keep in memory about each council, until its rules are replaced or the memory is needed.
+//! The caches that other crates keep for each council. They are dropped when its rules are replaced or memory is needed.
 
 use std::any::{Any, TypeId};
 use std::collections::HashMap;

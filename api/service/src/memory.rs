@@ -1,4 +1,4 @@
-//! Memory that reading the councils' rulebooks leaves behind.
+//! Releases the memory that is left over from reading the councils' rulebooks.
 #![expect(unsafe_code, reason = "the allocators' own functions have no safe form")]
 
 /// Returns free memory to the system.

@@ -1,4 +1,4 @@
-//! What the shared caches and the policy need to know of a council's records.
+//! Queries on a council's records for the shared caches and for policy questions.
 
 use chrono::NaiveDate;
 use diesel::prelude::*;

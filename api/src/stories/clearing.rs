@@ -1,4 +1,4 @@
-//! Decides whether a finding has ended. That it is absent proves this only in a response that would have shown it.
+//! Decides whether a finding has ended. Its absence counts only in a response that would otherwise have included it.
 
 use permanence_http::openapi::{members, text};
 

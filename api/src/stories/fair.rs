@@ -1,4 +1,4 @@
-//! What a story may not do, because it would prove a rule without the records that feed it.
+//! Rejects shortcuts with which a story would prove a rule without creating the records that the rule reads.
 
 use permanence_core::code::camel;
 use permanence_core::contract::record::RecordKind;

@@ -1,4 +1,4 @@
-//! Gives each booking of a story a sitting that is moved, and a sibling on its item. Neither may change what the story shows.
+//! Varies a story: each booking's sitting is moved, and a sibling joins its item. The story must give the same results.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! A condition on a list of values that often has only one.
+//! An SQL filter on a list of values, optimised for a list with one value.
 
 use diesel::backend::Backend;
 use diesel::expression::{AppearsOnTable, Expression, ValidGrouping};

@@ -1,4 +1,4 @@
-//! Looks at a database that is not opened as a store, because it may have another format.
+//! Inspects a database without opening it as a store, because its format may be that of another version.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! Conditions that a list has only if its caller asks for them.
+//! Optional filters for list queries.
 
 use diesel::QueryDsl;
 use diesel::query_dsl::methods::FilterDsl;

@@ -1,7 +1,7 @@
-//! Work on a connection, without its type.
+//! Type-erased database work.
 //!
-//! The code that lends a connection, begins and ends a transaction, repeats it and changes threads is long. If it knew the type of
-//! the work, it would be compiled for each of about two hundred uses.
+//! Use cases are boxed, so the long code for connections, transactions, retries and threads compiles once. Generic code
+//! would be compiled for each of about two hundred uses.
 
 use std::any::Any;
 

@@ -1,4 +1,5 @@
-//! The keys of a condition. The officer's words are read into the tests of the long form, and only those are written back.
+//! The keys of a condition in a rulebook. Short-form keys are converted to long-form tests, and only the long form is
+//! serialised.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,4 @@
-//! What a test looks at: a fact of the question, or a member of the entry at hand.
+//! The subject of a test: a fact of the question, or a field of the current list entry.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! What a paper has to state. Nothing is stated twice: the rules on papers are asked with an empty paper, and what they then
-//! miss becomes the form.
+//! Derives the form of a paper from the rules, so that it needs no second definition. The rules run on an empty paper, and
+//! the content that they report as missing becomes the form.
 
 use std::collections::BTreeSet;
 

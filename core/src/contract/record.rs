@@ -1,4 +1,4 @@
-//! The records about a child in the one form in which a rulebook can name them: a kind, a date and members.
+//! A generic view of a child's records, by which a rulebook selects them: a kind, a date and fields.
 
 use chrono::NaiveDate;
 use schemars::JsonSchema;

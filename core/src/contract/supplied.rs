@@ -1,4 +1,4 @@
-//! Which facts the server has when it asks a capability about stored records.
+//! The facts that the server supplies for each capability when it evaluates stored records.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
-//! One rule for certainty, for every mechanism, for coded rules and for the law.
+//! Decides how certain a finding is, in the same way for every mechanism, for coded rules and for the law.
 //!
-//! A limit that ran out within the data is known as of the data's last day. One that ran out later is not known. Neither
-//! a message nor a status states what is not known.
+//! If a time limit expired by the last day of the data, the finding holds as of that day. If it expired later, the result
+//! is unknown, and neither the message nor the status says that it is overdue.
 
 use chrono::NaiveDate;
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! The last day of the imported data behind a rule.
 //!
-//! Sources end on different days, and what users record is always current. A rule is known as far as the oldest of the
-//! facts that it reads.
+//! Sources end on different days, while records entered by users are always current. A rule's result is known up to the
+//! earliest last day among the facts that it reads.
 
 use std::collections::BTreeSet;
 

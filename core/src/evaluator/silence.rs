@@ -1,4 +1,4 @@
-//! What it means that a step is not recorded. For a child who is kept here, it was not taken.
+//! Interprets a step that has no record. If staff keep the child's records in this service, the step counts as not taken.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The outcomes that a panel can choose from, and what a decision with each of them must contain.
 //!
-//! Nothing is stated twice: each outcome is put to the rules on decisions, once for each role that might decide, and what they
-//! would refuse or miss becomes the form. Coded rules are not asked.
+//! The form of each outcome is derived from the rules on decisions. They run on the outcome once for each role that might
+//! decide, and their refusals and missing values become the form. Coded rules are not run.
 
 mod form;
 mod needs;

@@ -1,4 +1,4 @@
-//! What the rules on decisions refuse and miss, given an outcome and the role that decides.
+//! The refusals and missing values that the rules on decisions report for an outcome and a deciding role.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! What a council has to do again and again, apart from any child: a sitting, a meeting, a report.
+//! A council's recurring duties that concern no single child, such as a sitting, a meeting or a report.
 
 use chrono::{Datelike, Days, NaiveDate};
 use schemars::JsonSchema;

@@ -1,4 +1,5 @@
-//! A clause is its own matter unless its author joins it to another.
+//! Groups clauses into matters: the weekly list shows one reason for each. A clause is a separate matter unless the
+//! rulebook joins it to another.
 
 use super::{IfUnknown, Rule};
 use crate::code::Code;

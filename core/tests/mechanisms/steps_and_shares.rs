@@ -1,4 +1,4 @@
-//! Who owes what, which step comes next and what it cannot do without, which of several papers is enough.
+//! Responsible roles, the next step and its prerequisites, and alternative papers.
 
 use serde_json::{Value, json};
 

@@ -1,4 +1,4 @@
-//! Facts that no rule reads which was asked.
+//! Facts in a question that none of the evaluated rules reads.
 
 use permanence_core::unused;
 use permanence_core::{Capability, ClauseId};

@@ -1,7 +1,8 @@
-//! The sentences and words of the page. A member of the server that is not here is not written, unless it has free text.
+//! Sentence templates and labels for the export page. A built-in field that is not listed here is left out, unless it has
+//! free text.
 //!
-//! In a sentence, `{a/b}` is a member, and `{a=x}` is no text but requires that value. Of the choices in `[one|other]`, the
-//! first that has all its members is written, or none. The first date gives a record its place in the chronology.
+//! In a template, `{a/b}` inserts a field, and `{a=x}` inserts nothing but requires that value. `[one|other]` uses the
+//! first choice whose fields are all present, or none. The first date in a template places the record in the chronology.
 
 use permanence_returns::format::Format;
 

@@ -1,4 +1,4 @@
-//! What a reader has to know before the records: who holds them, why and for how long, and their rights.
+//! The introduction of an export: who holds the records, why and for how long, and the reader's rights.
 
 use std::collections::BTreeSet;
 

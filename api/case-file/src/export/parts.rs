@@ -1,7 +1,7 @@
 //! Gives an id to each part that an officer can leave out.
 //!
-//! The id is a keyed digest of the content. So equal texts are one choice, a text that has changed since it was checked has
-//! another id, and an id in a URL reveals nothing.
+//! The id is a keyed digest of the content. So equal texts are left out together, a text that changes after the officer's
+//! check gets a new id, and an id in a URL reveals nothing.
 
 use std::collections::BTreeSet;
 

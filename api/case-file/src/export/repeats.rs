@@ -1,4 +1,4 @@
-//! The care events for which the rules use another one, so that the page has each event once.
+//! Finds duplicate care events, so that the export page shows each event once.
 
 use permanence_cases::care_events::record::CareEvent;
 use permanence_store::ids::AnyId;

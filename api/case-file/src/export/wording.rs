@@ -1,4 +1,4 @@
-//! Writes a record in words: first its sentence from the glossary, then the other members that are meant for a reader.
+//! Writes a record as text: first its sentence from the glossary, then its other readable fields.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use permanence_core::Code;

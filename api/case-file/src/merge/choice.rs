@@ -1,4 +1,4 @@
-//! Decides which records move. A record that belongs to a booking, a decision or a follow-up always goes where that goes.
+//! Decides which records move in a merge. A record that belongs to a booking, a decision or a follow-up moves with it.
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::{EPISODE, REVIEW};

@@ -1,4 +1,4 @@
-//! Sorts out what sources wrote into a merged case: each child keeps what was sent under their own reference or id.
+//! Splits imported data when a merge is undone: each child keeps the data that was sent under their own reference or id.
 
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
 use permanence_cases::care_events::history::EPISODE;

@@ -1,4 +1,4 @@
-//! The pages that take the place of papers.
+//! Generated pages that replace a paper's file in the pack.
 
 use permanence_pages::{Block, Document, Omission, Text};
 use permanence_panel::papers::file_type::FileType;

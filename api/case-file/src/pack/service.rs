@@ -1,4 +1,4 @@
-//! Gathers the pack of one reader. Each part is read as its own operation reads it, with the scope of that permission.
+//! Collects the pack for one reader. Each part needs the same permission and scope as the operation that returns it alone.
 
 use itertools::Itertools as _;
 use permanence_cases::child::{Child, child_of};

@@ -1,4 +1,4 @@
-//! Carries out an entry of the destruction log in a restored database.
+//! Repeats a redaction from the destruction log in a restored database.
 
 use permanence_cases::merged::{merged_into, with_duplicates};
 use permanence_cases::store::case_get;

@@ -1,5 +1,5 @@
-//! Stores the edited pieces. Each changed record gets a new version with an event, so that caches, other systems and writers who
-//! read it earlier notice.
+//! Stores the result of a redaction. Each changed record gets a new version and an audit event, so that caches, other
+//! systems and concurrent writers notice the change.
 
 use chrono::{DateTime, Utc};
 use permanence_panel::letters::record::{ISSUED_DIGEST, IssuedLetter};

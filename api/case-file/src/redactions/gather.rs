@@ -1,4 +1,4 @@
-//! Gathers every piece that can have data of one child.
+//! Loads all records, audit events and stored responses that can contain data about one child.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Reaches what a paper has left with the wrong child.
+//! Extends a redaction to the earlier versions of a paper that was first filed under the wrong child.
 
 use chrono::NaiveDate;
 use permanence_cases::retention::is_on_hold;

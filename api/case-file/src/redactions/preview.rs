@@ -1,4 +1,4 @@
-//! What a plan changes, and what it leaves.
+//! The preview of a redaction: the data that it would remove, and the data that would remain.
 
 use std::collections::{BTreeMap, BTreeSet};
 

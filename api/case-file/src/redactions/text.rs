@@ -1,4 +1,4 @@
-//! Finds and replaces a text, and tells free text from the codes, dates and ids on which a record depends.
+//! Finds and replaces a text. Distinguishes free text from the codes, dates and ids that a record needs.
 
 use chrono::{DateTime, NaiveDate, NaiveTime};
 use sha2::{Digest as _, Sha256};

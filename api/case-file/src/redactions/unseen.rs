@@ -1,6 +1,6 @@
-//! Keeps an approval from destroying more than the preview of its request had.
+//! Prevents the approval of a redaction from removing more than its preview showed.
 //!
-//! The audit log says what has come since the request, so no preview is stored.
+//! Data that was added after the request is found in the audit log, so the preview is not stored.
 
 use std::collections::BTreeSet;
 

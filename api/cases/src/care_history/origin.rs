@@ -1,7 +1,7 @@
-//! The server's own member in the details of an event from another system: where it is from, its ids there and, after a
-//! correction, what its source gave, so that the same mistake in another source can be recognised.
+//! Metadata in the details of an imported care event: its source and its ids there. After a correction it also has the
+//! source's original values, so that the same mistake can be recognised in another source.
 //!
-//! Imports and lists look at it for every event, so it is read in place.
+//! Imports and lists need it for every event, so it is read without copying.
 
 use chrono::NaiveDate;
 use permanence_core::case::EXTERNAL_REFS;

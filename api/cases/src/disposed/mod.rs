@@ -1,4 +1,5 @@
-//! Recognises a child whose case was disposed of, by a keyed digest of each reference in the fingerprint of that disposal.
+//! Recognises a child whose case was disposed of. Each disposal keeps a fingerprint: keyed digests of the child's
+//! references.
 
 mod store;
 

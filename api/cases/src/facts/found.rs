@@ -1,4 +1,4 @@
-//! Turns stored forms, and the records of panels and trackers, into the records that a rulebook names.
+//! Converts stored forms, panel records and tracker entries to the generic records that a rulebook can select.
 
 use std::collections::{HashMap, HashSet};
 

@@ -1,4 +1,4 @@
-//! Collects the entries of a child's list of plans from every kind of record, and lets that list decide the facts of the plan.
+//! Collects a child's permanence plans from all kinds of record into one dated list, and derives the plan's facts from it.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! When a fact that was set by name applies: while its span lasts, and until a record replaces it.
+//! Decides whether a fact that a user set still applies. It ends with its scope, such as the placement, or when a record
+//! replaces it.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -1,6 +1,7 @@
-//! The one way from a child's records to the facts that rules read.
+//! Derives the facts that rules read from a child's records. No other code does this.
 //!
-//! The sources give the timeline. Each record then gives its values if their spans last, and one value is chosen for each fact.
+//! First the child's timeline is built from the sources. Each record then supplies its values, unless their scope (such as
+//! a placement) has ended. Finally one value is chosen for each fact.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,4 @@
-//! How people write the value of a fact in a table.
+//! The text formats of a fact's value in an imported table.
 
 use permanence_core::contract::fact;
 use permanence_core::facts::{Dictionary, FactType};

@@ -1,7 +1,7 @@
 //! The restriction, access, exclusions and holds of each child. They are also in the destruction log, so that a restore does not lift them.
 //!
-//! A line has the whole state, with the position of its last change in the audit log. Positions are never used again, so the
-//! higher one says whether the line or the database is newer.
+//! Each line of that log has a child's complete protections, and the audit position of their last change. Positions are
+//! never reused, so comparing them shows whether the line or the database is newer.
 
 pub mod access;
 pub mod holds;

@@ -1,7 +1,7 @@
-//! The list of an earlier day, for what is new and what is resolved.
+//! Rebuilds the weekly list of an earlier day, to find the new and the resolved matters.
 //!
-//! Today's records cannot show it: a review that was recorded late would never have been overdue, and a list that gives
-//! a plan replaces the list that gave none. So the records of that day are taken from the audit log.
+//! The records of that day are read from the audit log. Today's records would give a wrong result: a review that was
+//! entered late would never appear overdue, and a newer import may have added a plan that was missing then.
 
 use std::collections::{BTreeMap, HashMap};
 use std::sync::Arc;

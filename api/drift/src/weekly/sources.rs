@@ -1,4 +1,4 @@
-//! The reasons that come from a child's sources, and from no rule.
+//! Reasons for listing a child that come from the state of their imported data, not from a rule.
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;

@@ -1,4 +1,5 @@
-//! Tells missing data from what was not checked. A fact that none of a child's sources can show is not missing for that child.
+//! Distinguishes missing facts from unchecked ones. A fact is not reported as missing if none of the child's sources can
+//! supply it.
 
 use std::collections::BTreeSet;
 

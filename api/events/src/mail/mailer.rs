@@ -1,4 +1,4 @@
-//! The configured way out for messages: a mail server, or a folder.
+//! The configured transport for mail: an SMTP server or a folder.
 
 use std::io::Write as _;
 use std::path::{Path, PathBuf};

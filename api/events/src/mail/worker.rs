@@ -1,7 +1,8 @@
 //! Sends the messages that are due.
 //!
-//! The records say which messages matter, so a crash or a long outage loses none and sends none that is out of date. The queue
-//! of webhooks adds the claim, by which one server sends at a time, the retries, and the list of deliveries.
+//! Each poll computes the due messages from the records, so a crash or a long outage loses none and sends none that is out
+//! of date. The webhook queue provides the retries, the list of deliveries, and the claim that lets only one server send at
+//! a time.
 
 use std::collections::HashMap;
 use std::pin::pin;

@@ -1,6 +1,6 @@
 //! Stores the deliveries of webhooks, in the table `webhook_deliveries`.
 //!
-//! A change has a delivery once it was sent for the first time; those that wait are read from the audit trail.
+//! A delivery is stored at the first attempt. Events that have not been attempted yet are read from the audit trail.
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;

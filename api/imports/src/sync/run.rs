@@ -1,4 +1,4 @@
-//! A request of a sync as an import: its totals, and the issues that staff can list.
+//! Records a sync request as an import, with its totals and the issues that staff can list.
 
 use chrono::{DateTime, Utc};
 use permanence_core::care::Coverage;

@@ -1,5 +1,5 @@
-//! The table of actions. A row is recognised again by its id, or by its text. Each action notes what its row said, so that a
-//! later table changes only what has changed in the table, and nothing that a user has changed.
+//! Imports the table of actions. A row is matched to a stored action by its id or its text. Each action keeps the values of
+//! its row, so that a later import applies only the changed cells and never overwrites a user's edit.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;

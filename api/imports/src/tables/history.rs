@@ -1,4 +1,4 @@
-//! Tells from the audit log what users entered and what imports wrote.
+//! Uses the audit log to distinguish values that users entered from imported ones.
 
 use std::collections::HashMap;
 

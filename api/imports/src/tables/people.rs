@@ -1,4 +1,5 @@
-//! The columns of the table of allocations that name a child's other people. An unusable cell loses only itself.
+//! Reads the columns of the allocations table that name a child's other people. An invalid cell is skipped, and the rest of
+//! its row is used.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::Imported;

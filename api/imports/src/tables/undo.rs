@@ -1,4 +1,4 @@
-//! Undoes the changes of an import to people. They belong to no case, so a later change does not block the undo: it stays.
+//! Undoes an import's changes to people. A later change to a person is kept, and does not block the undo.
 
 use permanence_panel::people::record::Person;
 use permanence_service::{Caller, ServiceError, Services};

@@ -1,5 +1,5 @@
-//! The newest complete file says who is in care. A case notes when such a file first lacked its child, and the import says
-//! whether that can be believed.
+//! Tracks children who are missing from the newest complete file of children in care. The case records when the child was
+//! first missing, and the import records whether the file is reliable.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Absence, IN_CARE, details_of, is_imported};

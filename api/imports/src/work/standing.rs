@@ -1,5 +1,5 @@
-//! Closes and reopens the cases that imports created or a system syncs. Any other is closed only by a user, and reopened
-//! only by a new time in care.
+//! Closes and reopens cases that were imported or are synced. Any other case is closed only by a user, and an import
+//! reopens it only for a new time in care.
 //!
 //! A case is closed only if a source states that the child left care, and no source has the child in care on that day or later.
 

@@ -1,4 +1,5 @@
-//! Copies the notes, marks, links and form fields of a page: only what is known to show something, and no action but a link.
+//! Copies the annotations of a PDF page: notes, marks, links and form fields. Only known visual entries are copied, and no
+//! actions except links.
 
 use std::io;
 

@@ -1,4 +1,4 @@
-//! Copies the pages of a PDF file. Each is built again from the members that show something, so nothing else comes with it.
+//! Copies the pages of a PDF file. Each page is rebuilt from its visual entries, so no other content is copied.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,4 @@
-//! The dated tasks that a policy creates with a booking follow it to another sitting, and end when it leaves the list.
+//! Moves a booking's dated tasks with it to another sitting, and ends them when it leaves the list.
 
 use permanence_service::{ServiceError, Unit};
 

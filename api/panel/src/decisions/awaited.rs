@@ -1,5 +1,5 @@
-//! A decision whose outcome only recommends. The policy says so by creating the action `obtain_decision` with it. The item then
-//! takes one more decision, and the first becomes its recommendation.
+//! Decisions that are only recommendations. A policy marks one by creating the action `obtain_decision` with it. The item
+//! then accepts a second decision, and the first becomes its recommendation.
 
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::record::RecordKind;

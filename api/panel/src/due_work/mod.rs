@@ -1,8 +1,8 @@
 //! The work that becomes due as time passes: notices, the removal of bookings from the list of their sitting, and
 //! the tasks that records start and clear.
 //!
-//! A request does the due work of what it is about before anything else, and `permanence jobs run` does that of the whole
-//! council. So no answer depends on when the job ran.
+//! Each request first does the due work for the records that it uses, and `permanence jobs run` does it for the whole
+//! council. So no response depends on when the job last ran.
 
 mod bookings;
 mod children;

@@ -1,4 +1,5 @@
-//! What cannot be undone by withdrawing a decision gets a task: letters that went out, completed actions, approved minutes.
+//! Creates tasks to correct the effects that withdrawing a decision cannot undo: sent letters, completed actions and
+//! approved minutes.
 
 use chrono::Days;
 use itertools::Itertools as _;

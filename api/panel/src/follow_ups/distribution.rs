@@ -1,4 +1,4 @@
-//! Checks a distribution of minutes against the council's policy: who may receive them, and who has still to.
+//! Checks a distribution of minutes against the council's policy: who may receive them, and who has not received them yet.
 
 use chrono::NaiveDate;
 use permanence_cases::child::child_of;

@@ -1,4 +1,4 @@
-//! Actions on their own: no booking, decision or rule requires them, so only a user or an import ends them.
+//! Standalone actions. No booking, decision or rule requires them, so only a user or an import ends them.
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::closure::refuse_closed_in_txn;

@@ -1,4 +1,4 @@
-//! Whose a task is. The list of a caller's own tasks and the operation that completes one ask the same question.
+//! Decides whether a caller owns a task. Listing one's own tasks and completing a task use the same check.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

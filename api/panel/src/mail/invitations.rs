@@ -1,6 +1,8 @@
-//! Keeps each person's calendar in step with a sitting: it compares where they are expected with what they were sent last.
+//! Computes calendar invitations and their updates, by comparing each person's part in a sitting with the last invitation
+//! sent.
 //!
-//! The entry and the list of their items are remembered apart, because a change of each can have its own message.
+//! The calendar entry and the person's list of items are tracked separately, because a change to either can need its own
+//! message.
 
 use chrono::{Days, NaiveDate, NaiveTime};
 use itertools::Itertools as _;

@@ -1,7 +1,7 @@
 //! Which message goes to whom, and its text. The crate `events` sends them.
 //!
-//! Messages follow from the records as they are, and from what each person has already received. So nothing is sent that has
-//! stopped mattering, and no text is stored.
+//! The due messages are computed from the current records and from the messages that each person has already received. So
+//! no outdated message is sent, and no text is stored.
 
 mod addresses;
 mod invitations;

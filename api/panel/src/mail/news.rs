@@ -1,4 +1,4 @@
-//! What each person has to learn today: from notices, and from the papers and minutes of sittings.
+//! Computes the updates that are due to each person today, from notices and from the papers and minutes of sittings.
 
 use chrono::{Days, NaiveDate, NaiveTime};
 use permanence_core::calendar::london;

@@ -1,4 +1,4 @@
-//! The people behind a role: never one who has left, or from whom the case is hidden.
+//! Resolves a role to recipients. Leaves out people who have left, and people from whom the case is hidden.
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;

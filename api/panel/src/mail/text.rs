@@ -1,4 +1,5 @@
-//! The words of a message. They come from this file and from the rulebook's labels; only a recipient's name and a venue are typed.
+//! The text of a message. It comes from this file and the rulebook's labels; the only user input is the recipient's name
+//! and the venue.
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_service::CouncilContext;

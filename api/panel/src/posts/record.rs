@@ -1,4 +1,4 @@
-//! The note on a record that it was made for a post which its recorder does not hold.
+//! Marks a record that a user entered on behalf of a post that they do not hold.
 
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;

@@ -1,7 +1,7 @@
 //! The figures that the rules of a council's policy calculate.
 //!
-//! The rules are asked about all children together, and about each child alone. The second question shows which children are
-//! behind a figure, and gives the figures that count within one child's history, such as moves.
+//! The rules run once on all children together, and once on each child alone. The single runs show which children a figure
+//! includes, and give the counts within one child's history, such as moves.
 
 use std::collections::{BTreeMap, HashMap};
 

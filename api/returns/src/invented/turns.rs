@@ -1,4 +1,5 @@
-//! A life that its caller leads one turn at a time: through changed plans, breakdowns and returns to care.
+//! Builds an invented history step by step. The caller chooses each event, such as a changed plan, a breakdown or a return
+//! to care.
 
 use chrono::NaiveDate;
 use permanence_core::care::{

@@ -1,4 +1,4 @@
-//! Builds one child from its rows, and takes rows back that turn out not to belong to a case.
+//! Builds one child's data from its rows, and marks rows as unused if they turn out not to belong to a case.
 
 use std::collections::{BTreeMap, BTreeSet};
 

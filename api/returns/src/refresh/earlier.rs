@@ -1,4 +1,5 @@
-//! Keeps what a row of list 8 forgets. It shows only the present, so the spans that have ended are noted when it is replaced.
+//! Keeps history that Annex A list 8 would overwrite. A row shows only the present, so the periods that have ended are
+//! saved when it is replaced.
 
 use chrono::NaiveDate;
 use permanence_core::care::EarlierSpan;

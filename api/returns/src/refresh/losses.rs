@@ -1,4 +1,5 @@
-//! Counts what a table takes away although it has all its rows: children who leave care, and values of a list.
+//! Counts the losses that a table causes even though no row is missing: children who leave care, and values that a list no
+//! longer has.
 
 use std::collections::BTreeMap;
 

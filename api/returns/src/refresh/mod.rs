@@ -1,7 +1,7 @@
-//! Lays the files of an import over what is stored about one child.
+//! Merges the files of an import with the stored data of one child.
 //!
-//! The files replace only what they show. If a row of the child was refused, or the child is missing, the stored records
-//! stay, and so does the last day for which they are known.
+//! The files replace only the data that they contain. If a row of the child was refused, or the child is missing, the
+//! stored records and their last known day are kept.
 
 mod complete;
 mod earlier;

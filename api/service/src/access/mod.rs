@@ -1,4 +1,5 @@
-//! What narrows the scope of a caller's roles: restrictions, exclusions, and with strict access the items that they hear.
+//! Narrows the cases that a caller's roles allow: by restrictions, by exclusions and, with strict access, to the items that
+//! the caller hears.
 
 pub mod readers;
 pub mod record;

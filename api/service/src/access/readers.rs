@@ -1,4 +1,4 @@
-//! The one definition of whom a restriction or an exclusion lets see a case. Requests, tasks and mail all ask it.
+//! Decides who may see a case that has a restriction or an exclusion. Requests, tasks and mail all use this check.
 
 use std::collections::{BTreeSet, HashMap};
 

@@ -1,6 +1,8 @@
-//! The records up to an adoption. A post on the child's restricted case does not open them; only a grant does.
+//! Seals the records up to an adoption. Reading them needs a grant of access; a post on the child's restricted case is not
+//! enough.
 //!
-//! They follow from the audit log. By the current records, anyone who can correct the adoption could lift the seal.
+//! The seal is derived from the audit log. If it used the current records, anyone who can correct the adoption could lift
+//! it.
 
 use std::collections::{BTreeMap, BTreeSet};
 

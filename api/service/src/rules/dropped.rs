@@ -1,4 +1,4 @@
-//! What new rules lack although open records use it.
+//! Finds codes and facts that open records still use, but that a new rulebook no longer defines.
 
 use std::collections::BTreeSet;
 

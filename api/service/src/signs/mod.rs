@@ -1,4 +1,4 @@
-//! The few records on which retention and sealing depend.
+//! Signs: the records that can show an adoption or a death. Retention and sealing depend on them.
 
 pub mod store;
 

@@ -1,4 +1,4 @@
-//! Finds the signs of many cases in one statement.
+//! Loads the records that can show an adoption or a death, for many cases in one statement.
 
 use std::collections::HashMap;
 

@@ -1,4 +1,5 @@
-//! Which of a council's own steps a report judges. Without a record of such a step for any child, the lack of one proves nothing.
+//! Decides which of a council's own steps a report checks. If the files record a step for no child, its absence does not
+//! show that it was missed.
 
 use std::collections::BTreeSet;
 use std::io::{Write as _, stderr};

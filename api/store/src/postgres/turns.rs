@@ -1,8 +1,8 @@
 //! The order in which the transactions of this process append to a council's audit chain.
 //!
-//! Waiting for a turn costs the database nothing; other processes wait at the head of the chain. A transaction takes its turn
-//! before it locks that head: PostgreSQL cannot see a deadlock between the two. Its turn ends before its commit, so that the next
-//! one already waits at the head.
+//! Transactions queue in this process, which costs the database nothing; other processes wait for the lock on the chain's
+//! head. A transaction takes its turn before that lock, because PostgreSQL could not detect a deadlock between the two. It
+//! releases its turn before it commits, so that the next transaction is already waiting for the lock.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};

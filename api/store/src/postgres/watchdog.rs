@@ -1,7 +1,7 @@
 //! Notices a server that has stopped answering.
 //!
-//! A statement may take half a minute, and a server that hangs looks the same from its connection.
-//! So work that takes long is a reason to ask the server something else, and only if that stays unanswered the work fails.
+//! A slow statement and a hung server look the same from one connection. So slow work triggers a separate probe of the
+//! server, and fails only if that probe gets no answer.
 
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, PoisonError};

@@ -1,4 +1,4 @@
-//! What lists and users say about a child beyond the episodes: a later admission, a later move, or the end of care.
+//! Adds events from lists and users that are newer than the episodes: an admission, a move, or the end of care.
 
 use std::collections::BTreeMap;
 

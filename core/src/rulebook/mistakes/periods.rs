@@ -1,4 +1,4 @@
-//! A period in a text that differs from the one that the rule applies.
+//! Finds texts that state a different period from the one that their rule applies.
 
 use std::collections::BTreeSet;
 

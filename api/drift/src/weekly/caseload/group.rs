@@ -1,4 +1,4 @@
-//! Some cases of one kind, with what has been computed for each of them and for all together.
+//! A small group of cached cases, with the results for each case and the totals of the group.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap, HashSet};

@@ -1,4 +1,4 @@
-//! All cases of a council in groups, brought up to date from the audit log.
+//! The cache of a council's cases, in groups. It is updated from the audit log.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;

@@ -1,8 +1,8 @@
-//! Keeps today's findings on a council's children in memory, until the records change from which they follow.
+//! Caches today's findings on a council's children until their records change.
 //!
-//! The cases are in small groups, each with its own counts and order. A request adds up the groups that it sees and merges
-//! their first rows, so after a change it evaluates one child and sorts one group, however many there are. A child is
-//! evaluated only when a request needs the result.
+//! The cases are in small groups, each with its own counts and sort order. A request adds up the groups in its scope and
+//! merges their first rows. So a change costs one evaluation and the sorting of one group, for a council of any size. A
+//! child is evaluated only when a request needs the result.
 
 pub(crate) mod entry;
 pub(crate) mod group;

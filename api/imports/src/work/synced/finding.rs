@@ -1,4 +1,5 @@
-//! Finds the case of each child of a sync: by the system's id, or else as an import does. Refuses what may be about another child.
+//! Matches each child of a sync to a case: by the system's id, or else as an import does. Refuses data that may belong to
+//! another child.
 
 use std::collections::HashMap;
 

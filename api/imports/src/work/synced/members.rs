@@ -1,4 +1,4 @@
-//! Updates the members of a case from a sync.
+//! Updates the fields of a case from a sync.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Follow-ups that exist while their cause lasts: each is created once for an occasion, and cancelled when the cause is gone.
+//! Follow-ups that depend on a condition, such as an item without a decision. Each is created once when the condition
+//! arises, and cancelled when it no longer holds.
 
 use chrono::{DateTime, Days, NaiveDate, Utc};
 use permanence_core::contract::code::task::{OBTAIN_DECISION, SEAL_CASE};

@@ -1,4 +1,4 @@
-//! The server's own tasks: each item that waits for a next step is on a to-do list, under every policy.
+//! Built-in tasks that put each item on a to-do list until its next step is recorded. They apply under every policy.
 
 use chrono::NaiveDate;
 use permanence_core::Code;

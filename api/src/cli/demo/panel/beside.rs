@@ -1,4 +1,4 @@
-//! Records beside the cases: posts, what other systems use, and imports.
+//! Demo records that belong to no case: posts, integrations and imports.
 
 use std::time::Duration;
 

@@ -1,4 +1,5 @@
-//! Invented children whose records are kept here. Their facts are worked out as those of stored records are.
+//! Invented children, as if staff had entered their records. Their facts are derived in the same way as those of stored
+//! cases.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Tries each clause on invented children and sittings. Where none of them makes it fire or meets it, the lives are
+//! Tries each clause on invented children and sittings. If the clause never fires or is never met, the histories are
 //! varied, to distinguish a clause for rare cases from one that can never act.
 
 mod cases;

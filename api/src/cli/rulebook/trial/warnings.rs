@@ -1,4 +1,4 @@
-//! Why a clause does not act as its author can have meant.
+//! Warnings about clauses whose results in the trial are unlikely to be intended.
 
 use std::collections::BTreeSet;
 
