@@ -115,7 +115,7 @@ mod tests {
 
     #[test]
     fn the_documentation_explains_every_check() {
-        let page = include_str!("../../../../docs/identity-providers.md");
+        let page = include_str!("../../../../docs/deployment.md");
         for check in Check::ALL {
             assert!(page.contains(&format!("| `check=\"{}\"`", check.as_str())), "{check:?}");
         }

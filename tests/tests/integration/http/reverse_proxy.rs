@@ -15,7 +15,7 @@ use tempfile::TempDir;
 use crate::databases::TestDatabase;
 use crate::support::{Answered, Asked, NOW, TestApp, councils};
 
-const PAGE: &str = include_str!("../../../../docs/reverse-proxy.md");
+const PAGE: &str = include_str!("../../../../docs/deployment.md");
 const CASES: &str = "/permanence/v1/councils/derby/cases";
 
 /// nginx with the configuration of the page, in front of a server with the configuration of the page.
@@ -27,9 +27,10 @@ struct Proxy {
     _folder: TempDir,
 }
 
-/// The only code block of the page in this language.
+/// The first code block in this language in the section on the proxy.
 fn block(language: &str) -> &'static str {
-    let (_, rest) = PAGE.split_once(&format!("```{language}\n")).expect("a block");
+    let (_, section) = PAGE.split_once("\n## Reverse proxy\n").expect("the section");
+    let (_, rest) = section.split_once(&format!("```{language}\n")).expect("a block");
     rest.split_once("```").expect("the end of the block").0
 }
 

@@ -9,7 +9,7 @@ use crate::support::{Process, TestApp};
 
 /// The statements that the manual tells the owner of the database to run.
 fn documented() -> &'static str {
-    let manual = include_str!("../../../../docs/postgresql.md");
+    let manual = include_str!("../../../../docs/deployment.md");
     let (_, statements) =
         manual.split_once("```sql\nALTER DEFAULT PRIVILEGES").expect("the statements");
     let end = statements.find("```").expect("their end");

@@ -9,13 +9,14 @@ use serde_json::{Value, json};
 
 use super::provider::{Provider, SigningKey, now};
 
-const PAGE: &str = include_str!("../../../../../docs/identity-providers.md");
+const PAGE: &str = include_str!("../../../../../docs/deployment.md");
 const ENTRA: &str = "https://login.microsoftonline.com/aaaabbbb-0000-cccc-1111-dddd2222eeee/v2.0";
 const KEYCLOAK: &str = "https://login.example.org/realms/anytown";
 
-/// The configuration examples of the page.
+/// The configuration examples of the section on identity providers.
 fn examples() -> Vec<&'static str> {
-    let blocks = PAGE.split("```toml\n").skip(1);
+    let section = PAGE.split("\n## ").find(|part| part.starts_with("Identity providers\n"));
+    let blocks = section.expect("the section").split("```toml\n").skip(1);
     blocks.map(|rest| rest.split_once("```").expect("the end of the block").0).collect()
 }
 

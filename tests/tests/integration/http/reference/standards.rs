@@ -55,7 +55,7 @@ async fn a_version_that_apache_has_marked_as_compressed_is_recognised() {
 
 #[tokio::test]
 async fn the_nginx_guide_compresses_the_large_responses() {
-    let guide = include_str!("../../../../../docs/reverse-proxy.md");
+    let guide = include_str!("../../../../../docs/deployment.md");
     let types = guide.lines().find(|line| line.contains("gzip_types")).expect("the line");
     let app = TestApp::on(TestDatabase::sqlite()).await;
     let token = app.token("derby", Role::HeadOfService);

@@ -24,7 +24,7 @@ struct Pooler {
 
 impl Pooler {
     fn start(database: &TestDatabase, mode: &str) -> Self {
-        let manual = include_str!("../../../../../docs/postgresql.md");
+        let manual = include_str!("../../../../../docs/deployment.md");
         let settings = manual.split("```ini\n").nth(1).and_then(|rest| rest.split("```").next());
         let folder = tempfile::tempdir().expect("a folder");
         std::fs::set_permissions(folder.path(), std::fs::Permissions::from_mode(0o755)).unwrap();
