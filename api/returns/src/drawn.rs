@@ -2,6 +2,9 @@
 //!
 //! The day may be in the name of the file or folder. Otherwise it is the latest past date in the list: the list was
 //! produced on that day or later, so no fact gets a date that is too late.
+//!
+//! A single review over four weeks after the other dates counts as booked. Of two lists, the one with the later rows is
+//! newer if their names have the same day, or if the rows of one stop over four weeks before the day in its name.
 
 use std::collections::{BTreeMap, BTreeSet};
 

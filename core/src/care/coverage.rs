@@ -2,6 +2,9 @@
 //!
 //! A missing record means "it did not happen" only on a day that the sources cover. Before the first covered year, in a
 //! year that was not imported, and after the last day that a return is complete for, it means nothing.
+//!
+//! A file with a review from before its collection year has all of that child's reviews since then. A child whose last
+//! episode ended without a reason for leaving care is known up to that day.
 
 use std::collections::BTreeMap;
 

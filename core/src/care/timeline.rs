@@ -1,6 +1,16 @@
 //! A child's times in care, each with its placements, legal statuses and plans, and the days on which they ended.
 //!
 //! Everything that asks whether a record still counts asks [`Timeline::end_of`].
+//!
+//! - The day of a move or a new plan belongs to the new span, and the last day in care to the old one.
+//! - A record between two times in care belongs to the next. A plan or a match does so only within six months of the
+//!   admission, and if that is nearer than the last day in care.
+//! - Short breaks are not a time in care, and turning 18 ends no span.
+//! - List 8 shows only the present. If no list has the end of a span, it ends with the last list that showed it.
+//!
+//! A fact without a scope has that of the shared fact with its name, or else that of the record that gives it. An
+//! action has the scope of its request or occasion. Episodes and relatives belong to the child. Scopes never apply to a
+//! question that sends its own facts.
 
 mod moves;
 mod plans;

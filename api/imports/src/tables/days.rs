@@ -1,4 +1,7 @@
 //! Compares the day of a fact or a decision with the child's birth and time in care, to notice a mistyped year.
+//!
+//! A day over nine months before the birth is refused. A decision before the time in care gets only a warning, because
+//! a policy may count a hearing that prepared the admission.
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::child::children_load;

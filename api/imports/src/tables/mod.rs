@@ -2,6 +2,9 @@
 //!
 //! A mapping, or the standard headings, divide each sheet into parts of one kind. The rows about a child are then compared with
 //! the records. What a user entered stays.
+//!
+//! An action that a later table completes without a date is completed on that day. If a user has ended an action, an
+//! open row with a new due date is a new action.
 
 mod actions;
 mod allocations;

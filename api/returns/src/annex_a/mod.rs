@@ -9,7 +9,7 @@
 //!   was the child's second or tenth. An empty cell means that none was held.
 //! - The child may have returned to the most recent placement from a holiday or hospital, so its true start date may be
 //!   earlier.
-//! - A plan that is called "other" does not count as a permanence plan in any rule.
+//! - A plan called "other" is a plan without an option. Treatment or a transition leaves the plan unknown.
 
 mod adoption;
 mod looked_after;

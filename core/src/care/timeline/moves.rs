@@ -1,4 +1,9 @@
 //! The placements of a time in care, and what ends with each move.
+//!
+//! - A long-term match of a fostered child belongs to the present carers, unless the child moves without a breakdown to
+//!   a placement that is coded as long-term.
+//! - An approval of relatives or parents in the 14 days before a move to other ones belongs to the new placement.
+//! - A second approval in one placement belongs to the next of the same kind, if the child moves within three months.
 
 use chrono::{Days, Months, NaiveDate};
 

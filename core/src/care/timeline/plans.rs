@@ -1,4 +1,7 @@
 //! The one dated list of a child's plans. Care events, forms, decisions and imports all add to it, and the latest entry wins.
+//!
+//! An entry without a date has the day of its record, or of the first list 8 that had this plan. A child whose plan has
+//! ended without another has no plan.
 
 use std::collections::BTreeMap;
 
