@@ -91,13 +91,29 @@ fn a_mistake_or_a_failed_example_builds_nothing() {
     }
 }
 
+/// The blocks of a page that belong in `file`.
+fn blocks(page: &str, file: &str) -> Vec<String> {
+    let page = fs::read_to_string(docs().join(page)).unwrap();
+    let start = format!("```yaml {file}\n");
+    page.split(&start).skip(1).map(|block| block.split("```").next().unwrap().to_owned()).collect()
+}
+
 #[test]
 fn the_blocks_of_the_tutorial_are_a_rulebook_without_mistakes() {
-    let page = fs::read_to_string(docs().join("rulebook.md")).unwrap();
-    let blocks = page.split("```yaml anytown.yaml\n").skip(1);
-    let text: String = blocks.map(|block| block.split("```").next().unwrap()).collect();
     let folder = tempdir().unwrap();
-    fs::write(folder.path().join("anytown.yaml"), text).unwrap();
+    let file = folder.path().join("anytown.yaml");
+    let mut text = String::new();
+    for block in blocks("rulebook.md", "anytown.yaml") {
+        text.push_str(&block);
+        fs::write(&file, &text).unwrap();
+        permanence_plugin::build::compile(&file).unwrap();
+    }
+    text.extend(blocks("rulebook-guide.md", "anytown.yaml"));
+    text.push_str("stories: stories\n");
+    fs::write(&file, text).unwrap();
+    let story = "stories/meeting.yaml";
+    fs::create_dir(folder.path().join("stories")).unwrap();
+    fs::write(folder.path().join(story), blocks("rulebook-guide.md", story).concat()).unwrap();
     let checked = run(folder.path(), "check anytown.yaml").unwrap();
     assert!(checked.contains("ANY-MOVES-01: After 2 moves in 12 calendar months"), "{checked}");
     assert!(!checked.contains("warning") && !checked.contains("questions only"), "{checked}");
