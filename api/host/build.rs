@@ -2,6 +2,7 @@
 //!
 //! `cargo install` copies a program and nothing else, and without councils the program could answer nothing. So this script builds
 //! the libraries in a folder of its own. It finds their crates by their common prefix and names no council.
+//! They are not linked in, because these councils would then work differently from all others.
 //!
 //! `PERMANENCE_EMBED_COUNCILS` changes this:
 //!

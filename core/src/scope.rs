@@ -1,7 +1,10 @@
 //! Scopes: the period to which a fact, a form, a decision or a task belongs, such as a placement. It stops applying when
 //! that period ends.
 //!
-//! The child's [timeline](crate::care::Timeline) has the end of each period.
+//! The [timeline](crate::care::Timeline) of a child knows when each of these spans ended.
+//!
+//! Each kind of placement has its own scope, because a match is recorded before the move and must not end with the old
+//! placement. A built rulebook has its scopes as code lists, because a new public field would break released code.
 
 use chrono::NaiveDate;
 use schemars::JsonSchema;

@@ -1,4 +1,7 @@
 //! What imports note in the details of a case.
+//!
+//! The last day of each table is stored with the import, and a case notes only where it is behind. A day on every record would
+//! rewrite the whole council each week.
 
 use std::collections::{BTreeMap, BTreeSet};
 

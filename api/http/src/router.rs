@@ -2,6 +2,8 @@
 //!
 //! All threads share one tree of paths. The router of the framework would compile a regular expression for every operation on every
 //! thread, and try them one after the other.
+//!
+//! The framework also reads all arguments at once, so it could validate a request before authenticating it.
 
 use std::collections::BTreeMap;
 

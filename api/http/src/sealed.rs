@@ -1,4 +1,7 @@
 //! Keeps sealed records out of every response, so that no operation can forget it.
+//!
+//! The released type of a scope covers only whole cases. A page or a file about a whole case must check for sealed records
+//! itself.
 
 use actix_web::body::{BoxBody, MessageBody as _};
 use actix_web::http::header::CONTENT_TYPE;

@@ -1,4 +1,6 @@
 //! A list as a table for spreadsheets: one row for each item, one column for each member of its schema.
+//!
+//! Columns taken from the rows would differ between pages. Only open objects still add such columns, as in released versions.
 
 use std::collections::{BTreeMap, BTreeSet};
 

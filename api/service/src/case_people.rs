@@ -1,4 +1,7 @@
 //! The people whom a case names. Scope, tasks, mail and the names in letters follow from this one list.
+//!
+//! It is in `details`, which the history, merges and redactions already cover. `cases.people_key` has a digest of each member
+//! of staff, to find a caller's cases.
 
 use chrono::NaiveDate;
 use permanence_core::Code;

@@ -1,4 +1,6 @@
 //! Maps a record to its table. The columns' types come from `schema`, so a field is named once.
+//!
+//! The derives of diesel would need an attribute on every code and time, because `core` does not depend on diesel.
 
 use permanence_core::CouncilCode;
 

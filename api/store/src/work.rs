@@ -1,7 +1,7 @@
-//! Type-erased database work.
+//! Boxes use cases, so that transaction code compiles once.
 //!
-//! Use cases are boxed, so the long code for connections, transactions, retries and threads compiles once. Generic code
-//! would be compiled for each of about two hundred uses.
+//! The code that lends a connection, begins and ends a transaction, repeats it and changes threads is long. If it were generic over
+//! the work, it would be compiled for each of about two hundred uses.
 
 use std::any::Any;
 

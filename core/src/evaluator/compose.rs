@@ -143,7 +143,7 @@ fn silent(policy: &Policy, capability: Option<Capability>) -> Vec<String> {
     no_rule.map(|it| it.to_string()).into_iter().chain(topics).collect()
 }
 
-/// Merges two values of one name: null gives way to the other value, lists are joined, a yes and a no are combined as
+/// Merges two values of one name: a value overrides null, lists are joined, a yes and a no are combined as
 /// the policy defines. Returns false if the values conflict.
 fn merge(policy: &Policy, name: &str, known: &mut Value, value: Value) -> bool {
     match (&mut *known, value) {

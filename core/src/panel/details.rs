@@ -1,4 +1,7 @@
 //! Reads and changes the member `details` of a record as a struct.
+//!
+//! The field stays JSON, so that values written by a later version are kept. Damaged details are an error, except where a
+//! policy or a client chooses the fields: there a value in another format counts as absent.
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer, Serialize};

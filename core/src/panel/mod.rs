@@ -1,4 +1,7 @@
 //! The records of a panel, from a sitting to what follows from its decisions, and the rules that hold for every council.
+//!
+//! Records are generic over their ids. The store's ids are diesel types, on which this crate must not depend, and a second set
+//! would need a conversion in every query.
 
 mod attendance;
 mod booking;

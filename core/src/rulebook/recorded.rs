@@ -1,4 +1,7 @@
 //! Which record gives which fact and completes which task, as stated in a rulebook.
+//!
+//! A fact that is sent with a decision counts for the child only if it is listed here. Otherwise the date of one deferral would
+//! also apply to the next.
 
 mod check;
 

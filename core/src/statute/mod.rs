@@ -5,6 +5,9 @@
 //!
 //! Each day is judged by the law in force on it. `docs/law.md` lists the clauses and their sources, which are published
 //! at legislation.gov.uk under the Open Government Licence v3.0.
+//!
+//! A duty that no import shows (`recorded.json`) raises no finding until the child has one of its facts. Otherwise every list
+//! would begin with hundreds of unknowns.
 
 mod accommodation;
 mod adoption;

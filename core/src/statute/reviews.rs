@@ -180,7 +180,7 @@ impl Reviews {
         match input.sent.get(name).map(FactValue::as_date) {
             Some(Some(day)) if day > self.as_of => Some(Known::None),
             Some(Some(day)) if Some(day) >= self.began => Some(Known::Day(day)),
-            // The "none" of one source gives way to the reviews of a newer one.
+            // The reviews of a newer source override the "none" of an older one.
             Some(None) if self.held.iter().all(|it| it.number.is_some_and(|it| it < number)) => {
                 Some(Known::None)
             }

@@ -2,6 +2,9 @@
 //!
 //! Every place that can have data of a child becomes a [`piece::Piece`] of JSON. A [`plan`] edits the pieces in memory, so the
 //! preview and the removal are the same code. [`apply`] stores them in one transaction.
+//!
+//! An approval is checked against the audit log. A digest of the preview would also change when the approver is given access. A
+//! disposal deletes rows, so no reader has to expect an empty record.
 
 mod again;
 mod apply;

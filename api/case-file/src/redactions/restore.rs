@@ -1,4 +1,6 @@
 //! Compares a database with its destruction log, and applies what a restore or a failover has lost.
+//!
+//! The server does this when it starts: the entries are already approved, and a warning would leave a removed child readable.
 
 use std::collections::BTreeSet;
 use std::fmt;

@@ -56,7 +56,7 @@ impl<'a> Wanted<'a> {
         }
     }
 
-    /// Sets what follows from having no record. It gives way to any other source.
+    /// Sets the default for a child without a record. Any source overrides it.
     fn without_records(&mut self, name: &str, value: Value, by: Teller) {
         if !self.sheet.settled.contains_key(name) {
             self.set(name, value, (by, self.sheet.as_of));

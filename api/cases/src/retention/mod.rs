@@ -1,6 +1,8 @@
 //! How long each case is kept, and which cases of adopted children are not sealed.
 //!
 //! Both follow from the records as they are, so imports, corrections and merges need no code of their own.
+//!
+//! Unfiltered lists leave retention out, because it would read every care event of a page.
 
 mod record;
 pub mod sealing;

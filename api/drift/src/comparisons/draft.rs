@@ -1,4 +1,6 @@
 //! Computes the weekly list under the active rules and under a draft. Nothing is stored.
+//!
+//! There are no pages, because only the whole caseload shows that a clause applies to no child.
 
 use std::collections::HashMap;
 use std::sync::Arc;

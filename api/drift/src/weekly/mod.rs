@@ -1,4 +1,7 @@
 //! The weekly list: one row for each child who needs action, and the lists beside it.
+//!
+//! "Due soon" evaluates today's facts for a later day, so it works for every rule. Last week's list is computed from the audit
+//! log, so it needs no job on that day.
 
 pub(crate) mod caseload;
 mod earlier;

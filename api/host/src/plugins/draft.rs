@@ -1,4 +1,6 @@
 //! A rulebook that a caller sends. It is data only: no library gets its rules or the facts that it derives.
+//!
+//! Facts of another dictionary could make a coded rule fail, and take the council out of service.
 
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::evaluation::Question;

@@ -1,4 +1,8 @@
 //! A council that consists of a rulebook and no code: a built file, or in development mode its YAML source.
+//!
+//! A built file is the document that a library returns, so both get the same checks. Patching it into a prebuilt library would
+//! make data executable and prevent reloads. The program passes in the YAML reader, so a change to the SDK does not recompile
+//! the server's crates.
 
 use std::fs::File;
 use std::io::{Read as _, Seek as _};

@@ -1,4 +1,6 @@
 //! Where libraries come from: files named in the configuration, a folder, or this program itself.
+//!
+//! Digests can be in a list that is replaced with the libraries, so that an upgrade does not change the configuration.
 
 use std::env::consts::DLL_EXTENSION;
 use std::ffi::OsStr;

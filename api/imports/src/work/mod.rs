@@ -3,6 +3,9 @@
 //! Children are compared with the records outside any transaction.
 //! Their changes are written in short transactions, together with their issues and the progress of the import, so that another
 //! worker can resume from there.
+//!
+//! Files are read twice, because only a whole table shows that it is older or incomplete. Users' corrections are read from the
+//! audit log, so no endpoint has to mark them.
 
 mod absence;
 pub mod changes;

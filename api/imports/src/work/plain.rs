@@ -1,4 +1,6 @@
 //! Imports the plain tables of a council's own spreadsheets, after the returns: first the staff, then child by child.
+//!
+//! These tables are small, so an interrupted import starts them again.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;

@@ -2,6 +2,8 @@
 //!
 //! Each part is written to the file when it is added, so only one is in memory. The server never parses a paper: another
 //! process appends its objects, and reports where they are.
+//!
+//! Pages and annotations are rebuilt from allowed entries, because a list of dangerous ones would be incomplete.
 
 mod annotations;
 mod closing;

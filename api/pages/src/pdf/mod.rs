@@ -1,4 +1,7 @@
 //! A document as a PDF file that follows PDF/UA-1, so that screen readers can read it.
+//!
+//! A browser would be a second server to secure. Fonts are built in, so a file is the same on every machine. A character
+//! without a font is marked and counted, so that one name cannot prevent an agenda.
 
 mod fonts;
 mod layout;

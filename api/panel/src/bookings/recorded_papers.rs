@@ -1,4 +1,6 @@
 //! Records that count as a paper of a booking, so that no one submits them again.
+//!
+//! The checklist and the pack read one list. Records are not copied into it, so it follows their corrections.
 
 use std::borrow::Cow;
 

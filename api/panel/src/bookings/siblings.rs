@@ -1,4 +1,6 @@
 //! Siblings who are heard as one item and have the same carers share the papers and forms about these carers.
+//!
+//! Each child still has their own decision and follow-ups, so that scope, export, merge and disposal act on one case.
 
 use itertools::Itertools as _;
 use permanence_cases::facts::stated::{Named, Stated};

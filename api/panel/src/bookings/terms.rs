@@ -1,4 +1,6 @@
 //! The terms on which a case was booked: the edition that judges the booking, and the deadline for its papers.
+//!
+//! The deadline never moves into the past, because that would remove a child whose papers were on time.
 
 use chrono::NaiveDate;
 use permanence_core::contract::NamedDay;

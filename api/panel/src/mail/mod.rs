@@ -1,7 +1,7 @@
 //! Which message goes to whom, and its text. The crate `events` sends them.
 //!
-//! The due messages are computed from the current records and from the messages that each person has already received. So
-//! no outdated message is sent, and no text is stored.
+//! Each poll computes the due messages from the current records and earlier deliveries. So no outdated message is
+//! sent, and no text is stored.
 
 mod addresses;
 mod invitations;

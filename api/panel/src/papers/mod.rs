@@ -1,4 +1,7 @@
 //! Papers submitted for bookings.
+//!
+//! A paper lists the versions of its file, so scope, history and merges need no code for files. An upload is JSON for generated
+//! clients, or a form, which can be streamed.
 
 pub mod content;
 pub mod external;

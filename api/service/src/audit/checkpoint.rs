@@ -1,5 +1,6 @@
-//! Audit checkpoints: the position and hash of an event, kept outside the database. They reveal a truncated or rewritten
-//! chain.
+//! Checkpoints: the position and hash of an event, kept outside the database. They show a chain that was cut or written again.
+//!
+//! They are not signed, because the key would be on the same server.
 
 use std::fmt;
 use std::io::Write as _;

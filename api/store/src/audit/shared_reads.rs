@@ -3,6 +3,8 @@
 //! It takes one position in the chain for each case. It has no `document` and no case; `marks` is the number of its cases, which
 //! are in [`read_cases`](super::read_cases). Its `seq`, `id` and `hash` are those of its last event, and that hash is over the
 //! previous hash, the columns and all the cases. The ids and hashes of its other events are derived from these.
+//!
+//! With a row for each case, a page of 50 would take more than 20 KB.
 
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;

@@ -1,4 +1,6 @@
 //! SQLite connections: any number of readers and one writer.
+//!
+//! The planner's statistics are written in migrations, because collected ones would change the plans of a running server.
 
 mod connection;
 mod overwrite;

@@ -1,4 +1,6 @@
 //! Writes the tables of records anew, so that no page keeps a copy of a deleted row.
+//!
+//! `VACUUM` would copy all papers too, and a second file for papers would lose atomic commits.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::dsl::sql;

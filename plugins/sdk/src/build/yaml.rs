@@ -1,4 +1,6 @@
 //! A YAML file as a tree in which every word has its line.
+//!
+//! Deserialising straight into types would report one error at a time, and named values could not be substituted.
 
 mod error;
 mod syntax;

@@ -1,5 +1,7 @@
 //! Tries each clause on invented children and sittings. If the clause never fires or is never met, the histories are
 //! varied, to distinguish a clause for rare cases from one that can never act.
+//!
+//! Unlike an analysis, this works for every mechanism. It can miss a very rare case, so it only warns.
 
 mod cases;
 mod items;
