@@ -1,4 +1,4 @@
-"""An invented case system for docs/sync.md. Its records are in `system.json`; it keeps what the sync writes in `written.json`."""
+"""An invented case system for docs/integration.md. Its records are in `system.json`; it keeps what the sync writes in `written.json`."""
 
 import json
 import pathlib

@@ -41,7 +41,7 @@ fn the_documented_problem_codes_are_those_of_the_code() {
         .map(|code| format!("| {} | `{}` | {} |\n", code.status(), code.as_str(), code.about()));
     let table =
         format!("| Status | `code` | Cause |\n| --- | --- | --- |\n{}", rows.collect::<String>());
-    assert_generated("docs/api-design.md", "problem codes", &table);
+    assert_generated("docs/api.md", "problem codes", &table);
 }
 
 #[test]
@@ -88,6 +88,6 @@ fn the_documented_life_cycles_are_those_of_the_code() {
         ("exception report", drawn::<ExceptionReportState>()),
     ] {
         let diagram = format!("```mermaid\n{drawn}```\n");
-        assert_generated("docs/life-cycles.md", name, &diagram);
+        assert_generated("docs/panels.md", name, &diagram);
     }
 }

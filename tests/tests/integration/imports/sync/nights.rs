@@ -1,4 +1,4 @@
-//! The program of docs/sync.md runs for 100 nights, with edits on both sides. Each difference is then a listed conflict.
+//! The program of docs/integration.md runs for 100 nights, with edits on both sides. Each difference is then a listed conflict.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -12,7 +12,7 @@ use crate::databases::TestDatabase;
 use crate::support::{Random, councils, id};
 
 const COUNCIL: &str = "/v1/councils/east-riding";
-const PAGE: &str = include_str!("../../../../../docs/sync.md");
+const PAGE: &str = include_str!("../../../../../docs/integration.md");
 const MEMBERS: [&str; 6] =
     ["reference", "givenName", "familyName", "dateOfBirth", "socialWorker", "team"];
 
