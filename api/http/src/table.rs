@@ -12,6 +12,15 @@ use utoipa::ToSchema;
 /// Members that say what a client can do next, and nothing about the record.
 const LEFT_OUT: [&str; 2] = ["etag", "operations"];
 
+/// New columns that their schema would put before a released one, by the type of the items.
+/// They come last, in this order, because some programs read a table by position.
+const APPENDED: [(&str, &str); 4] = [
+    ("BookingSummary", "heldOn"),
+    ("CareEventView", "counts"),
+    ("CaseView", "people"),
+    ("TaskView", "schema"),
+];
+
 /// Maximum nesting of columns; it ends recursive schemas.
 const DEEPEST: usize = 8;
 
@@ -32,6 +41,11 @@ impl Columns {
         let schemas = schemas.into_iter().map(|(name, schema)| (name, json!(schema))).collect();
         let mut columns = Self::default();
         columns.add("", &json!(T::schema()), &schemas, 0);
+        columns.names.append(&mut columns.absent);
+        let item = T::name();
+        columns.names.sort_by_key(|name| {
+            APPENDED.iter().position(|it| it.0 == item && it.1 == name.as_str())
+        });
         columns
     }
 
@@ -60,7 +74,7 @@ impl Columns {
 
     /// Their names, in order.
     pub(super) fn names(&self) -> Vec<&str> {
-        self.names.iter().chain(&self.absent).map(String::as_str).unique().collect()
+        self.names.iter().map(String::as_str).unique().collect()
     }
 
     /// The names of those that hold an open object.

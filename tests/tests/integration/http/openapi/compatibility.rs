@@ -141,6 +141,12 @@ impl<'a> Comparison<'a> {
                 self.say(at, &format!("has no {kind}"));
             } else {
                 self.schema(at, &body["schema"], &now["schema"], reader);
+                let mut columns = items(&body["x-columns"]).enumerate();
+                if let Some((_, name)) =
+                    columns.find(|(place, name)| now["x-columns"][*place] != **name)
+                {
+                    self.say(at, &format!("moves the column {name}; see APPENDED in table.rs"));
+                }
             }
         }
     }

@@ -92,3 +92,15 @@ fn incompatible_changes_are_found() {
     });
     assert_eq!(more, Vec::<String>::new());
 }
+
+#[test]
+fn a_table_can_only_grow_at_its_end() {
+    let table = |columns: &[&str]| {
+        let response = json!({ "content": { "text/csv": { "x-columns": columns } } });
+        json!({ "paths": { "/cases": { "get": { "responses": { "200": response } } } } })
+    };
+    let faults = |columns: &[&str]| broken(&table(&["id", "team"]), &table(columns)).len();
+    assert_eq!(faults(&["id", "team", "people"]), 0);
+    assert_eq!(faults(&["id", "people", "team"]), 1);
+    assert_eq!(faults(&["id"]), 1);
+}
