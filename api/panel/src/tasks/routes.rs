@@ -14,7 +14,9 @@ use super::service;
 use super::service::Task;
 use super::views_schema::schema;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter};
+use crate::follow_ups::record::{
+    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
+};
 use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};
 use crate::mail::CASE_HIDDEN;
@@ -49,14 +51,32 @@ pub struct ListTasks {
     pub overdue: bool,
     /// Only tasks that are due on this date or earlier.
     pub due_to: Option<NaiveDate>,
+    /// Only tasks of this kind. Repeat the parameter for several.
+    #[rule(items(0, 5))]
+    pub kind: Vec<FollowUpKind>,
+    /// Only tasks with this status. Repeat the parameter for several. Default: `open`.
+    #[rule(items(0, 6))]
+    pub status: Vec<FollowUpStanding>,
+    /// Only tasks with this code. Repeat the parameter for several.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["visit_child"]))]
+    pub code: Vec<String>,
+    /// Only tasks of this case.
+    pub case_id: Option<Uuid>,
+    /// Only tasks of this booking.
+    pub booking_id: Option<Uuid>,
+    /// Only tasks of this sitting.
+    pub sitting_id: Option<Uuid>,
+    /// Only tasks of this decision.
+    pub decision_id: Option<Uuid>,
 }
 
-/// An open task with its child.
+/// A task with its child.
 #[dto]
 pub struct TaskView {
     /// The follow-up to complete.
     pub follow_up: FollowUpView,
-    /// Operation that completes it, or takes the step that it waits for.
+    /// Operation that completes it, or takes the step that it waits for. `completeTask` can replace any deprecated one.
     #[rule(len(1, 80))]
     #[schema(example = "completeAction")]
     pub operation: String,
@@ -77,12 +97,15 @@ pub struct TaskView {
     pub schema: Value,
 }
 
-/// List open tasks
+/// List tasks
 ///
 /// Returns the open actions, letters, records, distributions and notices within the caller's scope, earliest due date
 /// first. Each names its child and the operation that completes it. The server adds a task for whatever waits for a next
 /// step, such as an item that was not reached, and clears it when that step is taken. Callers with `access.manage` also get
 /// the task `give_case_access` of a case that is hidden from them, with only its reference.
+///
+/// For completed or cancelled tasks, send `status`. An open action that a listed letter completes is left out, unless you filter
+/// by `kind`, `code` or `status`.
 #[op(get "/v1/councils/{council}/tasks", tag = "Panel")]
 async fn list_tasks(
     who: Authz<scope::PanelRead>,
@@ -94,6 +117,7 @@ async fn list_tasks(
     let context = who.context()?;
     let mut named = Filters::of_records(&context.council);
     let role = named.responsible("role", &query.role);
+    let code = named.any_codes("code", &query.code);
     named.check()?;
     let completes_all = context.caller.rights.has(Right::ActionsWrite);
     let owner = match query.mine || !completes_all {
@@ -102,11 +126,17 @@ async fn list_tasks(
     };
     let due_before = query.due_to.and_then(|day| day.succ_opt());
     let filter = FollowUpFilter {
+        case_id: query.case_id.map(Into::into),
+        booking_id: query.booking_id.map(Into::into),
+        sitting_id: query.sitting_id.map(Into::into),
+        decision_id: query.decision_id.map(Into::into),
+        status: query.status.clone(),
         role,
+        code,
         today,
         assignee: query.assignee_id.map(Into::into),
         overdue_on: due_before.into_iter().chain(query.overdue.then_some(today)).min(),
-        ..FollowUpFilter::default()
+        whose: None,
     };
     let manager = who.if_permitted::<scope::AccessManage>().await?;
     let grants_access = manager.is_some();
@@ -114,6 +144,7 @@ async fn list_tasks(
         &context,
         owner.as_ref().filter(|_| query.mine),
         manager.map(|it| it.scope_of(Right::AccessManage)),
+        &query.kind,
         filter,
         after,
         query.limit,
@@ -125,6 +156,7 @@ async fn list_tasks(
     let view = |task: &Task| {
         let mut view = TaskView::new(policy, task, today, &names);
         if !completes_all
+            && task.follow_up.status == FollowUpState::Open
             && owner.as_ref().is_some_and(|it| it.has(&task.follow_up, task.case.as_ref()))
         {
             view.follow_up.operations.add(COMPLETE, Right::PanelRead);

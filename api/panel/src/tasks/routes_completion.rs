@@ -48,10 +48,10 @@ pub struct TaskCompletion {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub sent_to: Option<Vec<String>>,
-    /// For a distribution: whether legal advice was taken on a recipient outside the panel.
+    /// For a letter or a distribution: whether legal advice was taken on a recipient outside the panel.
     #[schema(example = false)]
     pub legal_advice_taken: Option<bool>,
-    /// For a distribution: whether the chair consented to a recipient outside the panel.
+    /// For a letter or a distribution: whether the chair consented to a recipient outside the panel.
     #[schema(example = false)]
     pub chair_consent: Option<bool>,
     /// For a letter: the facts that it states. With `text` they replace its draft.
@@ -65,9 +65,12 @@ pub struct TaskCompletion {
 
 /// Complete a task
 ///
-/// Completes an action, a record, a letter, a distribution or a notice, as the operation for its kind does. A caller with
+/// Completes an action, a record, a letter, a distribution or a notice. A caller with
 /// `actions.write` can complete every task in their scope, and any other caller those that `listTasks` has for them with `mine`.
 /// A letter stays open until its addressees have it, and minutes until all recipients do; `details.missingRecipients` names them.
+///
+/// Completion after the due date is accepted and reported as late. The response is 422 with the clause if the policy forbids the
+/// completion: for example, a letter lacks required content, or the chair has not approved the minutes.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/completion", tag = "Panel", also(409, 503))]
 async fn complete_task(
     who: Authz<scope::PanelRead>,
@@ -89,7 +92,7 @@ async fn complete_task(
     let evidence = body.evidence.filter(|all| !all.is_empty()).map(|all| json!(all));
     let mut details = FollowUpDetails::members(|details| details.evidence = evidence);
     let TaskCompletion { legal_advice_taken, chair_consent, facts, text, .. } = body;
-    if task.kind == FollowUpKind::Distribution {
+    if matches!(task.kind, FollowUpKind::Letter | FollowUpKind::Distribution) {
         details.extend(Disclosure { legal_advice_taken, chair_consent }.details());
     }
     let done = Completion { on: body.completed_on, note: body.note, details };
@@ -124,8 +127,8 @@ impl TaskCompletion {
                 self.sent_to.iter().flatten().next().is_some(),
                 &[Letter, Distribution, Notice],
             ),
-            ("/legalAdviceTaken", self.legal_advice_taken == Some(true), &[Distribution]),
-            ("/chairConsent", self.chair_consent == Some(true), &[Distribution]),
+            ("/legalAdviceTaken", self.legal_advice_taken == Some(true), &[Letter, Distribution]),
+            ("/chairConsent", self.chair_consent == Some(true), &[Letter, Distribution]),
             ("/facts", self.facts.iter().flatten().next().is_some(), &[Letter]),
             ("/text", self.text.is_some(), &[Letter]),
         ];

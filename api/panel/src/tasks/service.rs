@@ -1,4 +1,4 @@
-//! Lists open follow-ups of all kinds, with the child of each.
+//! Lists follow-ups of all kinds, with the child of each.
 
 use std::collections::BTreeMap;
 
@@ -43,25 +43,36 @@ pub async fn list(
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    list_of(context, None, None, filter, after, limit).await
+    let filter = FollowUpFilter { status: Vec::new(), ..filter };
+    list_of(context, None, None, &[], filter, after, limit).await
 }
 
-/// The same; with an owner, only their tasks. `managed` are the cases to which the caller can give access.
+/// The same; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
+/// means all kinds, and no status means open.
 pub(super) async fn list_of(
     context: &CouncilContext,
     owner: Option<&Owner<'_>>,
     managed: Option<CaseScope>,
-    filter: FollowUpFilter,
+    kinds: &[FollowUpKind],
+    mut filter: FollowUpFilter,
     mut after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    let filter = FollowUpFilter { status: vec![FollowUpStanding::Open], ..filter };
-    catch_up(context, About::FollowUps(&filter), Extent::All).await?;
+    // With one of these filters, the letter that stands for an action may be missing from the list.
+    let merges = kinds.is_empty() && filter.code.is_empty() && filter.status.is_empty();
+    if filter.status.is_empty() {
+        filter.status.push(FollowUpStanding::Open);
+    }
+    let all = TASKS.into_iter().chain([FollowUpKind::Notice]);
+    let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
+    let managed =
+        managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
+    let selection = Selection { kinds, filter, managed, merges };
+    catch_up(context, About::FollowUps(&selection.filter), Extent::All).await?;
     let mut tasks: Vec<Task> = Vec::new();
     loop {
         let (found, next) =
-            next_batch(context, managed.clone(), filter.clone(), after, limit.max(MIN_READ))
-                .await?;
+            next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
         tasks.extend(found.into_iter().filter(is_own));
@@ -72,31 +83,47 @@ pub(super) async fn list_of(
     }
 }
 
-/// The next open follow-ups. Each piece of work is there once.
+/// The follow-ups that a list reads.
+#[derive(Clone)]
+struct Selection {
+    kinds: Vec<FollowUpKind>,
+    filter: FollowUpFilter,
+    /// Further actions, in the cases to which the caller can give access.
+    managed: Option<(CaseScope, FollowUpFilter)>,
+    /// Whether an action is left out if a letter stands for it.
+    merges: bool,
+}
+
+/// The filter, narrowed to the open tasks to give access; `None` if it excludes them.
+fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
+    let code = Code::new(GIVE_ACCESS).ok()?;
+    let mut status = filter.status.clone();
+    status.retain(|it| matches!(it, FollowUpStanding::Open | FollowUpStanding::Overdue));
+    let is_wanted = !status.is_empty() && (filter.code.is_empty() || filter.code.contains(&code));
+    is_wanted.then(|| FollowUpFilter { code: vec![code], status, ..filter.clone() })
+}
+
+/// The next follow-ups. Each piece of work is there once.
 async fn next_batch(
     context: &CouncilContext,
-    managed: Option<CaseScope>,
-    filter: FollowUpFilter,
+    Selection { kinds, filter, managed, merges }: Selection,
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
     let entries = &context.policy(context.services.today())?.rulebook.recorded;
-    let twins: Vec<(Code, Value)> = entries.iter().flat_map(completed_by_letter).collect();
+    let twins: Vec<(Code, Value)> =
+        entries.iter().filter(|_| merges).flat_map(completed_by_letter).collect();
     let work = context.work();
     work.list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
         let rows = (after.as_ref(), one_more(limit));
         let mut all = Vec::new();
-        for kind in TASKS.into_iter().chain([FollowUpKind::Notice]) {
+        for &kind in &kinds {
             all.extend(follow_up_list(conn, council, scope, kind, &filter, rows).await?);
         }
-        if let Some(managed) = &managed {
-            let filter = FollowUpFilter {
-                code: Code::new(GIVE_ACCESS).into_iter().collect(),
-                ..filter.clone()
-            };
+        if let Some((managed, filter)) = &managed {
             all.extend(
-                follow_up_list(conn, council, managed, FollowUpKind::Action, &filter, rows).await?,
+                follow_up_list(conn, council, managed, FollowUpKind::Action, filter, rows).await?,
             );
         }
         all.sort_by_key(|one| (one.due_key, one.id));

@@ -54,5 +54,24 @@ on_both_databases!(
         let rest = list(Role::HeadOfService, "").await;
         assert_eq!(rest.len(), all.len() - 1);
         assert!(list(Role::HeadOfService, "&overdue=true").await.is_empty());
+
+        let done = list(Role::HeadOfService, "&status=completed&kind=action").await;
+        assert!(done.iter().any(|it| it["followUp"]["id"] == task["followUp"]["id"]));
+        let every = "status=open&status=completed&status=cancelled";
+        let mut filters = vec![every.to_owned(), "status=completed".to_owned()];
+        for name in ["code", "caseId", "bookingId", "sittingId", "decisionId"] {
+            let value = all.iter().find_map(|it| it["followUp"][name].as_str());
+            filters.push(format!("{every}&{name}={}", value.unwrap_or(&sitting)));
+        }
+        for path in ["actions", "letters", "records", "distribution", "notices"] {
+            for filter in &filters {
+                let query = format!("/{path}?limit=200&{filter}");
+                let old = day.get(Role::HeadOfService, &query).ok().await;
+                let kind = path.trim_end_matches('s');
+                let new = list(Role::HeadOfService, &format!("&kind={kind}&{filter}")).await;
+                let new: Value = new.iter().map(|it| it["followUp"].clone()).collect();
+                assert_eq!(new, old["items"], "{query}");
+            }
+        }
     }
 );
