@@ -1,4 +1,4 @@
-//! How the page `/docs/` presents the API: its groups of operations and its guides.
+//! The core operations, and how the page `/docs/` presents the API: its groups of operations and its guides.
 //!
 //! The groups are not the tags of the API description, because generated clients take their class names from the tags.
 
@@ -10,31 +10,33 @@ macro_rules! guides {
 
 /// Groups and operations are in the order of the work. A group has at most 20 operations.
 pub const REFERENCE: Reference = Reference {
+    core: "getMe getCouncil listCodes syncCases putExternalPerson mergeCases createImport getImport listCases
+        getCaseOverview listOverdueChildren createSitting listSittings getAgenda getNextFreeSitting createBooking
+        getBooking submitPaperwork recordAttendance recordDecision getDecision draftMinutes approveSittingMinutes
+        listTasks completeTask listEvents",
+    samples: include_str!("first_calls.sh"),
     first: Group {
         name: "Start here",
-        about: "Ten calls in the order of the work: send the children, find who needs action, take one through a sitting, and follow what changes.",
-        operations:
-            "getCouncil syncCases listOverdueChildren createSitting createBooking submitPaperwork
-            recordAttendance recordDecision listTasks listEvents",
+        about: "Send a child, find who needs action, take the child through a sitting, and follow the changes. Each call has a `curl` sample for the demo: run them in this order in one shell, with `jq` installed.",
+        operations: "getCouncil syncCases listOverdueChildren createSitting createBooking submitPaperwork
+            recordAttendance getBooking recordDecision listTasks listEvents",
     },
     groups: GROUPS,
     guides: guides![
-        "first-day",
-        "first-panel",
-        "api-design",
-        "permissions",
-        "identity-providers",
-        "integration",
-        "sync",
-        "imports",
-        "events",
-        "front-ends",
-        "tasks",
-        "panel-documents",
-        "clients/typescript",
-        "clients/python",
-        "clients/java",
-        "clients/csharp"
+        "first-day", "first-panel", "api", "permissions", "integration", "imports", "conflicts", "panels", "clients", "deployment", "glossary"
+    ],
+    moved: &[
+        ("api-design", "api"),
+        ("identity-providers", "deployment"),
+        ("sync", "integration"),
+        ("events", "integration"),
+        ("front-ends", "panels"),
+        ("tasks", "panels"),
+        ("panel-documents", "panels"),
+        ("clients/typescript", "clients"),
+        ("clients/python", "clients"),
+        ("clients/java", "clients"),
+        ("clients/csharp", "clients"),
     ],
 };
 
@@ -80,13 +82,13 @@ const GROUPS: &[Group] = &[
         name: "Sittings",
         about: "The days of a panel, their agendas, and who attended.",
         operations: "createSitting listSittings getSitting updateSitting reinstateSitting listSittingChanges
-            getAgenda getAgendaPage getSittingPack recordAttendance recordAttendanceLists",
+            getAgenda getAgendaPage getSittingPack recordAttendance",
     },
     Group {
         name: "Bookings",
         about: "A child's place at a sitting, with the papers and the legal advice for it.",
         operations: "getNextFreeSitting createBooking putExternalBooking listBookings getBooking
-            getExternalBooking submitPaperwork submitPapers putExternalPaper getExternalPaper
+            getExternalBooking submitPaperwork putExternalPaper getExternalPaper
             uploadPaperFile downloadPaperFile withdrawPaper
             recordLegalAdvice listLegalAdvice overridePaperworkRemoval moveBooking deferBooking
             adjournBooking withdrawBooking",
@@ -106,15 +108,14 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Tasks",
-        about: "Follow-ups: actions, records, distributions and notices. `listTasks` has all open ones, with letters.",
-        operations: "listTasks getFollowUp updateFollowUp createAction listActions completeAction completeActions listRecords
-            completeRecord approveMinutes listDistribution completeDistribution listNotices completeNotice
+        about: "Follow-ups: actions, letters, records, distributions and notices.",
+        operations: "listTasks completeTask getFollowUp updateFollowUp createAction approveMinutes
             escalateFollowUp cancelFollowUp reopenFollowUp",
     },
     Group {
         name: "Letters",
         about: "The letters that follow a decision, and their templates.",
-        operations: "listLetters draftLetter getLetterPage issueLetter listLetterTemplates getLetterTemplate
+        operations: "draftLetter getLetterPage listLetterTemplates getLetterTemplate
             putLetterTemplate getLetterTemplatePage",
     },
     Group {
@@ -147,6 +148,12 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Service",
         about: "Health of the service, and its API description.",
-        operations: "getLiveness getReadiness getOpenApi getOpenApi30 getSwagger",
+        operations: "getLiveness getReadiness getOpenApi getCoreOpenApi getOpenApi30 getSwagger",
+    },
+    Group {
+        name: "Deprecated",
+        about: "These keep working. Each names the operation to use instead.",
+        operations: "listActions listLetters listRecords listDistribution listNotices completeAction completeActions
+            issueLetter completeRecord completeDistribution completeNotice submitPapers recordAttendanceLists",
     },
 ];

@@ -148,7 +148,7 @@ fn handed_in(policy: &Policy, form: &Code) -> &'static [&'static str] {
 fn hands_out(capability: Capability) -> &'static [&'static str] {
     match capability {
         Capability::Paperwork => &["getBooking", "submitPaperwork"],
-        Capability::FollowUp => &["listActions", "listLetters", "listRecords", "listDistribution"],
+        Capability::FollowUp => &["listTasks", "completeTask"],
         Capability::Decision => &["recordDecision", "getDecision"],
         Capability::UrgentDecision => &["recordUrgentDecision"],
         Capability::Quorum => &["recordAttendance"],

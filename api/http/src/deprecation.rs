@@ -1,57 +1,43 @@
-//! Operations that another one replaces. They work for another twelve months, and their responses say so.
+//! Operations that another one replaces. They keep working, and their responses name the successor.
 
 use actix_web::http::header::{HeaderMap, HeaderName, HeaderValue};
-use chrono::{Months, NaiveDate, NaiveTime};
+use chrono::{NaiveDate, NaiveTime};
 
 /// Header with the day since which an operation is deprecated (RFC 9745).
 const SINCE: HeaderName = HeaderName::from_static("deprecation");
 
-/// Header with the day from which on it may be missing (RFC 8594).
-const UNTIL: HeaderName = HeaderName::from_static("sunset");
+/// Header with the id of the successor. It is not a `Link`, because clients follow that header as the next page of a list.
+const SUCCESSOR: HeaderName = HeaderName::from_static("successor-operation");
 
-/// How long a deprecated operation works.
-const KEPT: Months = Months::new(12);
-
-/// The day since which an operation is deprecated.
+/// The day since which an operation is deprecated, and the id of its successor: `2026-12-30 for listTasks`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Deprecated(pub &'static str);
 
 impl Deprecated {
-    fn days(self) -> Option<(NaiveDate, NaiveDate)> {
-        let since: NaiveDate = self.0.parse().ok()?;
-        Some((since, since.checked_add_months(KEPT)?))
+    fn since(self) -> &'static str {
+        self.0.split(' ').next().unwrap_or_default()
+    }
+
+    pub(crate) fn successor(self) -> Option<&'static str> {
+        self.0.split_once(" for ").map(|(_, id)| id)
     }
 
     /// The sentence for the description of the operation.
     #[must_use]
     pub fn sentence(self) -> String {
-        let until = self.days().map(|(_, until)| until.to_string()).unwrap_or_default();
-        format!("Deprecated since {}; it works until {until} at least.", self.0)
+        let advice = self.successor().map(|id| format!(": use `{id}`")).unwrap_or_default();
+        format!("Deprecated since {}{advice}. This operation keeps working.", self.since())
     }
 
     /// Adds the headers to a response.
     pub(super) fn stamp(self, headers: &mut HeaderMap) {
-        let Some((since, until)) = self.days() else { return };
-        let since = format!("@{}", since.and_time(NaiveTime::MIN).and_utc().timestamp());
-        let until = until.format("%a, %d %b %Y 00:00:00 GMT").to_string();
-        for (name, value) in [(SINCE, since), (UNTIL, until)] {
-            if let Ok(value) = HeaderValue::from_str(&value) {
+        let day = self.since().parse::<NaiveDate>().ok();
+        let since =
+            day.map(|day| format!("@{}", day.and_time(NaiveTime::MIN).and_utc().timestamp()));
+        for (name, value) in [(SINCE, since.as_deref()), (SUCCESSOR, self.successor())] {
+            if let Some(Ok(value)) = value.map(HeaderValue::from_str) {
                 headers.insert(name, value);
             }
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_response_says_until_when_the_operation_works() {
-        let mut headers = HeaderMap::new();
-        Deprecated("2026-12-22").stamp(&mut headers);
-        let value = |name| headers.get(name).and_then(|value| value.to_str().ok());
-        assert_eq!(value(SINCE), Some("@1797897600"));
-        assert_eq!(value(UNTIL), Some("Wed, 22 Dec 2027 00:00:00 GMT"));
     }
 }

@@ -9,17 +9,18 @@ use permanence_service::config::Auth;
 use serde_json::Value;
 use tokio::sync::OnceCell;
 
-use crate::openapi::{LiveExamples, document, downgrade, set, swagger};
+use crate::openapi::{LiveExamples, document, downgrade, set, subset, swagger};
 use crate::problem::Problem;
 use crate::{Configure, Routes, published};
 
-/// The API description in its three formats.
+/// The API description in its three formats, and its core.
 #[derive(Debug)]
 pub(super) struct Description {
     routes: Configure,
     published_path: String,
     examples: LiveExamples,
     current: OnceCell<Bytes>,
+    core: OnceCell<Bytes>,
     v3_0: OnceCell<Bytes>,
     v2_0: OnceCell<Bytes>,
 }
@@ -31,6 +32,7 @@ impl Description {
             published_path: published_path.to_owned(),
             examples,
             current: OnceCell::new(),
+            core: OnceCell::new(),
             v3_0: OnceCell::new(),
             v2_0: OnceCell::new(),
         }
@@ -38,7 +40,15 @@ impl Description {
 
     /// OpenAPI 3.1, with examples that work on this server if it has demonstration data.
     pub(super) async fn current(&self) -> Result<Bytes, Problem> {
-        let text = self.kept(&self.current, |document| document).await?;
+        self.with_examples(self.kept(&self.current, |document| document).await?)
+    }
+
+    /// The same with only the core operations.
+    pub(super) async fn core(&self) -> Result<Bytes, Problem> {
+        self.with_examples(self.kept(&self.core, subset::core_only).await?)
+    }
+
+    fn with_examples(&self, text: Bytes) -> Result<Bytes, Problem> {
         if self.examples.is_empty() {
             return Ok(text);
         }

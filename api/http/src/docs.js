@@ -4,6 +4,17 @@
 /** @typedef {{ name: string, description: string, operations: string[] }} Group */
 /** @typedef {Record<string, string>} Guides The Markdown of each guide, by its name. */
 
+// Swagger UI shows code in bold purple, and breaks its lines within words.
+const STYLE = `
+  #swagger-ui .renderedMarkdown code { color: #1f2328; font-size: 13px; font-weight: 400; padding: 1px 4px; }
+  #swagger-ui .renderedMarkdown pre { background: #eff1f3; overflow-x: auto; padding: 12px; white-space: pre; }
+  #swagger-ui .renderedMarkdown pre code { background: none; line-height: 1.5; padding: 0; }
+  #swagger-ui .renderedMarkdown p { word-break: normal; }`;
+
+const TOKEN = "**Get a token:** `permanence demo` prints a line `export TOKEN=…`. Paste it into your shell for the `curl` samples, " +
+  "or paste the token under **Authorize** to send requests from this page. For another server in development mode, run " +
+  "`permanence token --council CODE --role ROLE`. In production, tokens come from [your identity provider](?guide=deployment).";
+
 /** @param {string} address */
 async function read(address) {
   const response = await fetch(address);
@@ -120,12 +131,14 @@ function guideOf(guides, name) {
 
 window.onload = async () => {
   const address = "{description}";
-  /** @type {[any, { groups: Group[], guides: Guides }]} */
-  const [spec, { groups, guides }] = await Promise.all([read(address), read("reference.json")]);
+  /** @type {[any, { groups: Group[], guides: Guides, moved: Record<string, string> }]} */
+  const [spec, { groups, guides, moved }] = await Promise.all([read(address), read("reference.json")]);
   const { SwaggerUIBundle } = /** @type {any} */ (window);
   // Without `validatorUrl`, the page would send the address of this server to a validator on the internet.
   const common = { dom_id: "#swagger-ui", validatorUrl: null };
-  const guide = new URLSearchParams(location.search).get("guide") ?? "";
+  document.head.append(Object.assign(document.createElement("style"), { textContent: STYLE }));
+  const asked = new URLSearchParams(location.search).get("guide") ?? "";
+  const guide = Object.hasOwn(moved, asked) ? moved[asked] : asked;
   if (Object.hasOwn(guides, guide)) {
     const plugins = [() => ({ components: { operations: () => null } })];
     SwaggerUIBundle({ ...common, spec: guideOf(guides, guide), plugins });
@@ -139,12 +152,18 @@ window.onload = async () => {
   const [about, ...conventions] = spec.info.description.split("\n\n");
   spec.info.description = [
     about,
+    TOKEN,
     `**Guides:** ${links.join(" · ")}`,
-    `To generate a client, use [openapi.json](${address}).`,
+    `To generate a client, use [openapi.json](${address}), or [openapi-core.json](../openapi-core.json) for only the core operations.`,
     "<details><summary>Conventions and names</summary>",
     ...conventions,
     "</details>",
   ].join("\n\n");
+  // Swagger UI does not show these extensions.
+  for (const { operation } of operationsOf(spec)) {
+    if (operation["x-core"]) operation.summary += " (core)";
+    for (const { source } of operation["x-codeSamples"] ?? []) operation.description += `\n\n~~~sh\n${source}\n~~~`;
+  }
   SwaggerUIBundle({
     ...common,
     spec,

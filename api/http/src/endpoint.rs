@@ -23,7 +23,7 @@ pub struct Endpoint {
     pub method: Method,
     /// The path, with its variables in braces.
     pub path: &'static str,
-    /// The day since which it is deprecated, if it is.
+    /// The day and the successor, if it is deprecated.
     pub deprecated: Option<Deprecated>,
     pub call: Call,
     pub sketch: fn() -> Sketch,
@@ -76,7 +76,7 @@ impl Routes {
         self
     }
 
-    /// Sets the groups and guides of the page `/docs/`.
+    /// Sets the core operations, and the groups and guides of the page `/docs/`.
     pub fn reference(&mut self, reference: Reference) -> &mut Self {
         self.reference = reference;
         self

@@ -29,6 +29,7 @@ pub fn configure(routes: &mut Routes) {
         .add(get_liveness)
         .add(get_readiness)
         .add(get_open_api)
+        .add(get_core_open_api)
         .add(get_open_api_3_0)
         .add(get_swagger);
 }
@@ -99,6 +100,14 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
 #[op(get "/openapi.json", tag = "Service", public)]
 async fn get_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {
     Ok(OpenApiJson(description.current().await?))
+}
+
+/// Get the API description of the core
+///
+/// Returns the same description as `getOpenApi` with only the core operations and their schemas, for a small generated client.
+#[op(get "/openapi-core.json", tag = "Service", public)]
+async fn get_core_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.core().await?))
 }
 
 /// Get the API description as OpenAPI 3.0

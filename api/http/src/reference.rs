@@ -1,4 +1,4 @@
-//! The groups and guides of the page `/docs/`.
+//! The core operations, and the groups and guides of the page `/docs/`.
 
 use serde_json::{Map, Value, json};
 
@@ -10,11 +10,17 @@ const OTHERS: &str = "Other operations";
 /// What the page shows beside the API description.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Reference {
+    /// Ids of the core operations, separated by white space.
+    pub core: &'static str,
+    /// A shell script with a paragraph for each of the first calls. A paragraph begins with `## ` and the operation id.
+    pub samples: &'static str,
     /// The operations to begin with. Each is in one of the groups too.
     pub first: Group,
     pub groups: &'static [Group],
     /// The name of each guide below `docs/`, and its Markdown.
     pub guides: &'static [(&'static str, &'static str)],
+    /// Names under which a release served a guide, each with the guide that has its text now.
+    pub moved: &'static [(&'static str, &'static str)],
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -53,9 +59,10 @@ impl Reference {
         });
         let groups: Vec<Value> =
             groups.filter(|group| group.pointer("/operations/0").is_some()).collect();
-        let guides: Map<String, Value> =
-            self.guides.iter().map(|(name, text)| ((*name).to_owned(), json!(text))).collect();
-        json!({ "groups": groups, "guides": guides })
+        let object = |pairs: &[(&str, &str)]| -> Map<String, Value> {
+            pairs.iter().map(|(name, text)| ((*name).to_owned(), json!(text))).collect()
+        };
+        json!({ "groups": groups, "guides": object(self.guides), "moved": object(self.moved) })
     }
 
     /// The first group with an operation whose path begins most like that of this one.
@@ -95,7 +102,7 @@ mod tests {
         let wanted = json!([
             group("Formats", json!(["getSwagger", "getOpenApi"])),
             group("Health", json!(["getReadiness", "getLiveness"])),
-            group(OTHERS, json!(["getOpenApi30"])),
+            group(OTHERS, json!(["getCoreOpenApi", "getOpenApi30"])),
         ]);
         assert_eq!(page.get("groups"), Some(&wanted));
     }

@@ -35,7 +35,7 @@ pub struct Matched {
     pub variables: Vec<(String, String)>,
     /// The operation id; `None` if the path does not support the method.
     pub operation: Option<&'static str>,
-    /// The day since which the operation is deprecated, if it is.
+    /// The day and the successor, if the operation is deprecated.
     pub deprecated: Option<Deprecated>,
 }
 

@@ -89,7 +89,7 @@ fn cors(origins: &[String]) -> Cors {
             "x-request-id",
             "ratelimit",
             "ratelimit-policy",
-            "sunset",
+            "successor-operation",
             "unprintable-characters",
             "www-authenticate",
         ])

@@ -101,7 +101,7 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
     let example =
         example.iter().map(|example| quote!(sketch.body_example(::serde_json::json!(#example));));
     let method = format_ident!("{}", method.to_string().to_uppercase());
-    let usual = if deprecated.is_some() { "deprecated" } else { "beta" };
+    let usual = if deprecated.is_some() { "deprecated" } else { "stable" };
     let status = status.as_ref().map_or_else(|| usual.to_owned(), LitStr::value);
     let deprecated = match deprecated {
         Some(since) => quote!(Some(::permanence_http::Deprecated(#since))),

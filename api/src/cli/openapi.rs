@@ -6,6 +6,7 @@ use clap::{Args, ValueEnum};
 use permanence_http::openapi::document;
 use permanence_http::openapi::downgrade::{v2_0, v3_0};
 use permanence_http::openapi::postman::collection;
+use permanence_http::openapi::subset::core_only;
 use serde_json::Value;
 
 use super::Failure;
@@ -30,6 +31,8 @@ enum Format {
     /// OpenAPI 3.1
     #[value(name = "3.1")]
     Current,
+    /// OpenAPI 3.1 with only the core operations
+    Core,
     /// OpenAPI 3.0.3
     #[value(name = "3.0")]
     V3_0,
@@ -44,6 +47,7 @@ enum Format {
 pub fn run(options: &Options) -> Result<(), Failure> {
     let written = match options.format {
         Format::Current => text()?,
+        Format::Core => converted(|all| core_only(all.clone()))?,
         Format::V3_0 => converted(v3_0)?,
         Format::V2_0 => converted(v2_0)?,
         Format::Postman => converted(collection)?,

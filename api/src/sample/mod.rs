@@ -184,7 +184,7 @@ async fn count_notes(_who: Authz<scope::CasesRead>) -> Reply<Accepted<SeenPerson
 /// Get the number of notes
 ///
 /// There is one note. The operation is there to test what the response of a deprecated one says.
-#[op(get "/v1/councils/{council}/number-of-notes", tag = "Cases", deprecated = "2026-12-22")]
+#[op(get "/v1/councils/{council}/number-of-notes", tag = "Cases", deprecated = "2026-12-22 for listNotes")]
 async fn get_number_of_notes(_who: Authz<scope::CasesRead>) -> Reply<Json<SeenPerson>> {
     Ok(Json(SeenPerson { age: 1 }))
 }

@@ -14,10 +14,16 @@ pub struct Demo {
 
 impl Demo {
     pub fn start(folder: &std::path::Path, now: &str) -> Self {
+        Self::with(folder, now, &[])
+    }
+
+    /// The same with further environment variables.
+    pub fn with(folder: &std::path::Path, now: &str, settings: &[(&str, &str)]) -> Self {
         let mut process = Command::new(library("permanence"))
             .args(["demo", "--port", "0", "--children", "24", "--folder"])
             .arg(folder)
             .env("PERMANENCE__CLOCK__FIXED", now)
+            .envs(settings.iter().copied())
             .current_dir(folder)
             .stdout(Stdio::piped())
             .stderr(Stdio::null())

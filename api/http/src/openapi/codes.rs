@@ -97,7 +97,7 @@ fn open_nullable(value: &mut Value, schemas: &Value) -> bool {
     true
 }
 
-fn remove_unused(document: &mut Value) {
+pub(super) fn remove_unused(document: &mut Value) {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
     let mut used = BTreeSet::new();
     for part in operations(document).chain(document.pointer("/components/responses")) {

@@ -25,10 +25,11 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - New members and codes can be added to responses at any time; requests with unknown members are rejected.\n\
      - `PATCH` takes a JSON merge patch, as `application/merge-patch+json` or `application/json`.\n\
      - Every request accepts the header `X-Request-ID`, your id for it. The response returns it if it has at most 64 letters, digits, `.`, `-` or `_`.\n\
-     - The `x-status` of an operation is `alpha`, `beta`, `stable` or `deprecated`; a deprecated operation remains available for twelve months.\n\n\
+     - The `x-status` of an operation is `stable` or `deprecated`. A deprecated operation keeps working; its description and the header `Successor-Operation` name the one to use instead.\n\
+     - Begin with the core operations, which have `x-core`. `/openapi-core.json` describes only these.\n\n\
      Some things have more than one name:\n\n\
-     - A *follow-up* is an action, a letter, a record, a distribution or a notice. A *task* is an open follow-up, with the same id: `listTasks` has those of every kind, `listActions` only actions.\n\
-     - *Paperwork* and *papers* are the same. `submitPaperwork` submits one paper, `submitPapers` several.\n\
+     - A *follow-up* is an action, a letter, a record, a distribution or a notice. A *task* is a follow-up with its child, under the same id. `listTasks` and `completeTask` work for every kind.\n\
+     - *Paperwork* and *papers* are the same. `submitPaperwork` submits one paper.\n\
      - An *exception* is a finding that a child is overdue, which is *drift*. Begin with `listOverdueChildren`, which has one row for each child.\n\
      - `approveSittingMinutes` approves minutes that are written here. `approveMinutes` is for minutes that are kept in another system.\n\
      - `why` and `reason` both explain a change. Patches of cases, care events, forms and tracker entries have `why`; other requests have `reason`.\n\
@@ -58,7 +59,7 @@ const TAGS: &[(&str, &str)] = &[
 /// Builds the API description of these routes; needs no server, database or plugin.
 pub fn document(routes: Configure) -> Value {
     let mut document = frame();
-    let Routes { endpoints, additions, .. } = Routes::configured(routes);
+    let Routes { endpoints, additions, reference } = Routes::configured(routes);
     for endpoint in endpoints {
         let mut sketch = (endpoint.sketch)();
         let components = document.components.get_or_insert_with(Components::new);
@@ -67,6 +68,7 @@ pub fn document(routes: Configure) -> Value {
     }
     let mut document = finish(document);
     additions.iter().for_each(|add| add(&mut document));
+    super::subset::mark(&mut document, &reference);
     document
 }
 

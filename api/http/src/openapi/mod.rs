@@ -12,6 +12,7 @@ mod live;
 mod open;
 pub mod postman;
 mod sketch;
+pub mod subset;
 pub(crate) mod swagger;
 mod values;
 

@@ -269,7 +269,7 @@ impl Sketch {
         for (status, mut response) in self.responses {
             crate::plain_text::describe(&mut response);
             response.headers.insert("X-Request-ID".to_owned(), RefOr::T(header("X-Request-ID")));
-            for name in deprecated.iter().flat_map(|_| ["Deprecation", "Sunset"]) {
+            for name in deprecated.iter().flat_map(|_| ["Deprecation", "Successor-Operation"]) {
                 response.headers.insert(name.to_owned(), RefOr::T(header(name)));
             }
             responses.responses.insert(status.to_string(), RefOr::T(response));
@@ -321,10 +321,7 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
             "</v1/councils/anytown/cases?cursor=eyJ2IjoxfQ>; rel=\"next\"",
         ),
         "Deprecation" => ("Day since which the operation is deprecated (RFC 9745).", "@1797897600"),
-        "Sunset" => (
-            "Day until which the operation works at least (RFC 8594).",
-            "Wed, 22 Dec 2027 00:00:00 GMT",
-        ),
+        "Successor-Operation" => ("Id of the operation to use instead.", "listTasks"),
         "Export-Complete" => (
             "`false` if children may be missing: some cannot be sent, the caller's scope is not the whole council, or some cases are hidden.",
             "true",

@@ -136,7 +136,7 @@ pub struct CompletedAction {
 ///
 /// Submits each paper as `submitPaperwork` does. An entry that is refused does not affect the others; the response has the
 /// result of each.
-#[op(post "/v1/councils/{council}/papers", tag = "Panel", also(409, 503))]
+#[op(post "/v1/councils/{council}/papers", tag = "Panel", also(409, 503), deprecated = "2026-12-30 for submitPaperwork")]
 async fn submit_papers(
     who: Authz<scope::PanelBook>,
     key: Idempotency,
@@ -175,7 +175,7 @@ pub(crate) fn new_paper(paper: BookingPaper) -> Reply<DatedPaper> {
 ///
 /// Replaces the attendance list of each sitting as `recordAttendance` does. An entry that is refused does not affect the
 /// others; the response has the result of each.
-#[op(post "/v1/councils/{council}/attendance-lists", tag = "Panel", also(503))]
+#[op(post "/v1/councils/{council}/attendance-lists", tag = "Panel", also(503), deprecated = "2026-12-30 for recordAttendance")]
 async fn record_attendance_lists(
     who: Authz<scope::PanelManage>,
     body: Json<AttendanceLists>,
@@ -198,7 +198,7 @@ async fn record_attendance_lists(
 ///
 /// Completes each action as `completeAction` does. An entry that is refused does not affect the others; the response has the
 /// result of each.
-#[op(post "/v1/councils/{council}/action-completions", tag = "Panel", also(503))]
+#[op(post "/v1/councils/{council}/action-completions", tag = "Panel", also(503), deprecated = "2026-12-30 for completeTask")]
 async fn complete_actions(
     who: Authz<scope::ActionsWrite>,
     body: Json<ActionsComplete>,

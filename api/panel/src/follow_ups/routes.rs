@@ -96,7 +96,7 @@ pub async fn names(context: &CouncilContext, found: &[FollowUp]) -> Reply<Names>
 ///
 /// Returns actions, earliest due date first; actions without a due date come last. Each has the responsible role and
 /// the clauses that require it.
-#[op(get "/v1/councils/{council}/actions", tag = "Panel")]
+#[op(get "/v1/councils/{council}/actions", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
 async fn list_actions(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
@@ -108,7 +108,7 @@ async fn list_actions(
 /// List letters
 ///
 /// Returns the letters required by decisions, earliest due date first, with their recipients and missing content.
-#[op(get "/v1/councils/{council}/letters", tag = "Panel")]
+#[op(get "/v1/councils/{council}/letters", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
 async fn list_letters(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
@@ -121,7 +121,7 @@ async fn list_letters(
 ///
 /// Returns the records to create in the case management system after a decision, such as minutes or a summary, earliest
 /// due date first.
-#[op(get "/v1/councils/{council}/records", tag = "Panel")]
+#[op(get "/v1/councils/{council}/records", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
 async fn list_records(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
@@ -133,7 +133,7 @@ async fn list_records(
 /// List distribution
 ///
 /// Returns the documents to distribute after a decision, with recipients and due dates, earliest due date first.
-#[op(get "/v1/councils/{council}/distribution", tag = "Panel")]
+#[op(get "/v1/councils/{council}/distribution", tag = "Panel", deprecated = "2026-12-30 for listTasks")]
 async fn list_distribution(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,

@@ -160,7 +160,7 @@ impl SendingRecord {
 ///
 /// Marks the action as completed. Completion after the due date is accepted and reported as late; the due date itself
 /// is on time.
-#[op(post "/v1/councils/{council}/actions/{actionId}/completion", tag = "Panel", also(409, 503))]
+#[op(post "/v1/councils/{council}/actions/{actionId}/completion", tag = "Panel", also(409, 503), deprecated = "2026-12-30 for completeTask")]
 async fn complete_action(
     who: Authz<scope::ActionsWrite>,
     path: Path<ActionPath>,
@@ -200,7 +200,7 @@ async fn draft_letter(
 /// required content is missing, the response is 422 with the clause. A letter sent after its due date is accepted and
 /// reported as late. It stays open until its addressees are among the recipients, and names those who are not in
 /// `details.missingRecipients`. Siblings with the same carers and outcome get one letter. `getLetterPage` returns the text exactly as it was issued.
-#[op(post "/v1/councils/{council}/letters/{letterId}/issue", tag = "Panel", also(409, 503))]
+#[op(post "/v1/councils/{council}/letters/{letterId}/issue", tag = "Panel", also(409, 503), deprecated = "2026-12-30 for completeTask")]
 async fn issue_letter(
     who: Authz<scope::ActionsWrite>,
     path: Path<LetterPath>,
@@ -217,7 +217,7 @@ async fn issue_letter(
 ///
 /// Marks the record as created in the case management system, with its reference there. Completion after the due date
 /// is accepted and reported as late.
-#[op(post "/v1/councils/{council}/records/{recordId}/completion", tag = "Panel", also(409, 503))]
+#[op(post "/v1/councils/{council}/records/{recordId}/completion", tag = "Panel", also(409, 503), deprecated = "2026-12-30 for completeTask")]
 async fn complete_record(
     who: Authz<scope::ActionsWrite>,
     path: Path<RecordPath>,
@@ -239,7 +239,7 @@ async fn complete_record(
 /// minutes, the response is 422 with the clause; see `approveMinutes`. The same applies to a recipient who may not have
 /// them. While a recipient whom the policy requires is missing, a distribution of minutes stays open and names them in
 /// `details.missingRecipients`; the next request adds to the recipients.
-#[op(post "/v1/councils/{council}/distribution/{distributionId}/completion", tag = "Panel", also(409, 503))]
+#[op(post "/v1/councils/{council}/distribution/{distributionId}/completion", tag = "Panel", also(409, 503), deprecated = "2026-12-30 for completeTask")]
 async fn complete_distribution(
     who: Authz<scope::ActionsWrite>,
     path: Path<DistributionPath>,

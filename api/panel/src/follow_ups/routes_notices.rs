@@ -66,7 +66,7 @@ pub struct MinutesApproval {
 /// Returns the notices that are or were due, earliest due date first: reminders, papers to the chair, removals from the
 /// agenda, and overdue follow-ups. `responsibleRole` is the recipient. A notice is open until `completeNotice` records that
 /// it was sent.
-#[op(get "/v1/councils/{council}/notices", tag = "Panel", also(503))]
+#[op(get "/v1/councils/{council}/notices", tag = "Panel", also(503), deprecated = "2026-12-30 for listTasks")]
 async fn list_notices(
     who: Authz<scope::PanelRead>,
     query: Query<ListFollowUps>,
@@ -79,7 +79,7 @@ async fn list_notices(
 ///
 /// Marks the notice as sent, with the date and recipients. A system that delivers notices calls this after a successful
 /// delivery. Sending after the due date is accepted and reported as late.
-#[op(post "/v1/councils/{council}/notices/{noticeId}/completion", tag = "Panel", also(409))]
+#[op(post "/v1/councils/{council}/notices/{noticeId}/completion", tag = "Panel", also(409), deprecated = "2026-12-30 for completeTask")]
 async fn complete_notice(
     who: Authz<scope::ActionsWrite>,
     path: Path<NoticePath>,

@@ -24,7 +24,7 @@ pub fn configure(routes: &mut Routes) {
 /// Path of a template.
 #[dto(path)]
 pub struct LetterTemplatePath {
-    /// Code of the letter, as in `listLetters`.
+    /// Code of the letter, as in `listTasks`.
     #[rule(len(1, 80))]
     #[schema(example = "decision_letter")]
     pub letter: String,

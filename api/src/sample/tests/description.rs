@@ -19,7 +19,7 @@ fn the_description_matches_the_handler() {
     let list = operation("/v1/councils/{council}/notes", "get");
     assert_eq!(list["operationId"], "listNotes");
     assert_eq!(list["security"], json!([{"bearer": ["cases.read"]}]));
-    assert_eq!(list["x-status"], "beta");
+    assert_eq!(list["x-status"], "stable");
     assert!(
         list["description"]
             .as_str()

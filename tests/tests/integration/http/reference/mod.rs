@@ -2,6 +2,8 @@
 
 mod page;
 mod power_platform;
+mod samples;
+mod stability;
 mod standards;
 
 use serde_json::Value;

@@ -17,7 +17,7 @@ async fn reference(app: &TestApp) -> Value {
 }
 
 #[tokio::test]
-async fn ten_calls_come_first_and_every_operation_is_in_one_small_group() {
+async fn eleven_calls_come_first_and_every_operation_is_in_one_small_group() {
     let reference = reference(&TestApp::on(TestDatabase::sqlite()).await).await;
     let mut all: Vec<String> =
         Spec::of_this_build().operations().into_iter().map(|it| it.id).collect();
@@ -26,7 +26,7 @@ async fn ten_calls_come_first_and_every_operation_is_in_one_small_group() {
             assert!(all.iter().any(|known| known == id), "{id} does not exist: {WHERE}");
         }
     }
-    assert_eq!(items(&reference["groups"][0]["operations"]).count(), 10);
+    assert_eq!(items(&reference["groups"][0]["operations"]).count(), 11);
     let mut grouped = Vec::new();
     for group in items(&reference["groups"]).skip(1) {
         let (name, ids) = (text(&group["name"]), &group["operations"]);
@@ -40,7 +40,13 @@ async fn ten_calls_come_first_and_every_operation_is_in_one_small_group() {
     for (name, guide) in reference["guides"].as_object().expect("guides") {
         assert!(text(guide).starts_with("# "), "{name} has no title for its link");
     }
-    assert!(text(&reference["guides"]["integration"]).contains("putExternalCase"));
+    assert!(text(&reference["guides"]["integration"]).contains("syncCases"));
+    let released = "first-day first-panel api-design permissions identity-providers integration sync imports events
+        front-ends tasks panel-documents clients/typescript clients/python clients/java clients/csharp";
+    for name in released.split_whitespace() {
+        let now = reference["moved"][name].as_str().unwrap_or(name);
+        assert!(reference["guides"][now].is_string(), "the address of {name} leads to no guide");
+    }
 }
 
 /// Generated clients take their class names from the tags.
@@ -68,7 +74,7 @@ fn the_introduction_names_only_operations_that_exist() {
     let (_, names) = about.split_once("more than one name").expect("the list of names");
     let words = names.split('`').skip(1).step_by(2);
     let named: Vec<&str> = words.filter(|word| word.contains(char::is_uppercase)).collect();
-    assert!(named.contains(&"approveSittingMinutes") && named.contains(&"submitPapers"));
+    assert!(named.contains(&"approveSittingMinutes") && named.contains(&"submitPaperwork"));
     assert!(named.iter().all(|id| ids.contains(*id)), "{named:?}");
 }
 

@@ -1,0 +1,68 @@
+# The `curl` samples of the API description. They run in this order against a new demo.
+
+## getCouncil
+# First paste the line `export TOKEN=...` that the demo printed.
+API=${PERMANENCE_URL:-http://127.0.0.1:8080}/v1/councils/bradford
+AUTH="Authorization: Bearer $TOKEN"
+JSON="Content-Type: application/json"
+curl -sS -H "$AUTH" "$API" | jq '{name, currentEdition}'
+
+## syncCases
+ANSWER=$(curl -sS -H "$AUTH" -H "$JSON" "$API/external/my-system/cases" -d '{"cases": [{
+  "id": "1", "reference": "FIRST-1", "givenName": "Wren", "familyName": "Example", "dateOfBirth": "2022-06-11",
+  "careEvents": [{"id": "E-1", "kind": "episode", "startedOn": "2025-06-02",
+    "details": {"start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR1"}}]
+}]}')
+CASE=$(jq -r '.results[0].caseId' <<<"$ANSWER")
+jq . <<<"$ANSWER"
+
+## listOverdueChildren
+ANSWER=$(curl -sS -H "$AUTH" "$API/overdue-children?limit=3")
+TODAY=$(jq -r .summary.asOf <<<"$ANSWER")
+jq '.items[] | {reference, reason: .reason.message}' <<<"$ANSWER"
+
+## createSitting
+# The sitting was yesterday, so that its decision can be recorded now.
+DAY=$(jq -nr --arg day "$TODAY" '$day + "T00:00:00Z" | fromdate - 86400 | todate[:10]')
+ANSWER=$(curl -sS -H "$AUTH" -H "$JSON" "$API/sittings" -d '{"heldOn": "'$DAY'"}')
+SITTING=$(jq -r '.made[0].id' <<<"$ANSWER")
+jq '.made[0] // .' <<<"$ANSWER"
+
+## createBooking
+ANSWER=$(curl -sS -H "$AUTH" -H "$JSON" "$API/bookings" -d '{
+  "caseId": "'$CASE'", "sittingId": "'$SITTING'",
+  "requestType": "permanent_fostering_match", "requestedBy": "social_worker"
+}')
+BOOKING=$(jq -r .booking.id <<<"$ANSWER")
+jq '.checklist // .' <<<"$ANSWER"
+
+## submitPaperwork
+curl -sS -H "$AUTH" -H "$JSON" "$API/bookings/$BOOKING/papers" -d '{
+  "document": "long_term_fostering_matching_report", "receivedAt": "'$DAY'T08:00:00Z",
+  "approvals": ["team_manager"], "contents": ["child_involvement", "danger_statements", "safety_statements"]
+}' | jq '.papers // .'
+
+## recordAttendance
+# `If-Match: *` accepts any version of the sitting. `demo` is the user of your token.
+curl -sS -X PUT -H "$AUTH" -H "$JSON" -H "If-Match: *" "$API/sittings/$SITTING/attendance" -d '{"present": [
+  {"role": "head_of_service", "capacity": "member", "personRef": "demo"},
+  {"role": "iro_manager", "capacity": "member", "personRef": "iro-2"},
+  {"role": "social_work_service_manager", "capacity": "member", "personRef": "sm-3"}
+]}' | jq '.quorum // .'
+
+## getBooking
+# The booking has the version that a decision needs, and the outcomes, each with the `schema` of its form.
+ANSWER=$(curl -sS -H "$AUTH" "$API/bookings/$BOOKING")
+VERSION=$(jq -r .booking.etag <<<"$ANSWER")
+jq '[.outcomes[].code]' <<<"$ANSWER"
+
+## recordDecision
+curl -sS -H "$AUTH" -H "$JSON" -H "If-Match: $VERSION" "$API/bookings/$BOOKING/decision" -d '{
+  "outcome": "approved", "rationale": "The carers meet the needs of the child."
+}' | jq 'del(.followUps)'
+
+## listTasks
+curl -sS -H "$AUTH" "$API/tasks?caseId=$CASE" | jq '.items[].followUp | {kind, code, responsibleRole, dueOn}'
+
+## listEvents
+curl -sS -H "$AUTH" "$API/events?caseId=$CASE" | jq -r '.items[].type'
