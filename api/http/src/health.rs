@@ -155,7 +155,7 @@ impl Answers for OpenApiJson {
             .description(Some("An OpenAPI document."))
             .build();
         sketch.schemas.push(("OpenApiDocument".to_owned(), RefOr::T(Schema::Object(schema))));
-        let example: Value = serde_json::json!({"openapi": "3.1.0", "info": {"title": "Permanence", "version": "0.1.0"}});
+        let example: Value = serde_json::json!({"openapi": "3.1.0", "info": {"title": "Permanence", "version": "1.0.0"}});
         let reference = RefOr::Ref(Ref::from_schema_name("OpenApiDocument"));
         sketch.answer_with(200, "The API description.", &[], JSON, content(reference, example));
     }

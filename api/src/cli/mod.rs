@@ -30,19 +30,24 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 use permanence_service::config::{Config, ConfigError};
 use permanence_store::causes::with_causes;
+use permanence_store::migrations::FORMAT;
 use tokio::signal::unix::{SignalKind, signal};
 
 use self::rulebooks::Rulebooks;
 
 /// Permanence panels of English councils, under each council's own policy.
 #[derive(Debug, Parser)]
-#[command(name = "permanence", version)]
+#[command(name = "permanence", version = version())]
 struct Cli {
     /// Configuration file; see `permanence.toml` in the repository for all keys
     #[arg(long, global = true, env = "PERMANENCE_CONFIG")]
     config: Option<PathBuf>,
     #[command(subcommand)]
     command: Command,
+}
+
+fn version() -> &'static str {
+    format!("{} (database format {FORMAT})", env!("CARGO_PKG_VERSION")).leak()
 }
 
 #[derive(Debug, Subcommand)]

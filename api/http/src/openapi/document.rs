@@ -73,8 +73,7 @@ pub fn document(routes: Configure) -> Value {
 }
 
 fn frame() -> OpenApi {
-    let contact =
-        ContactBuilder::new().name(Some("Permanence")).email(Some("permanence@example.org"));
+    let contact = ContactBuilder::new().name(Some("Permanence"));
     let info = InfoBuilder::new()
         .title("Permanence")
         .version(env!("CARGO_PKG_VERSION"))

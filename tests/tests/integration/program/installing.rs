@@ -18,6 +18,17 @@ fn text(bytes: &[u8]) -> String {
 }
 
 #[test]
+fn the_version_names_the_database_format() {
+    let printed = text(&permanence(Path::new("."), &["--version"], &[]).stdout);
+    let migrations = Path::new(env!("CARGO_MANIFEST_DIR")).join("../migrations/sqlite");
+    assert_eq!(
+        (printed, migrations.read_dir().unwrap().count()),
+        (format!("permanence {} (database format 19)\n", env!("CARGO_PKG_VERSION")), 24),
+        "a new migration needs a new `migrations::FORMAT`"
+    );
+}
+
+#[test]
 fn exported_councils_load_from_their_list() {
     let folder = tempfile::tempdir().unwrap();
     let home = folder.path().canonicalize().unwrap();
