@@ -26,7 +26,7 @@ pub enum Symptom {
 }
 
 impl Symptom {
-    /// The number in `docs/simulation.md`.
+    /// The number in `docs/development.md`.
     pub fn invariant(self) -> u8 {
         match self {
             Self::NoOpenCase | Self::NoReader => 1,

@@ -1,4 +1,5 @@
-//! Finds the child to whom an event belongs. While two children are merged by mistake, the log of each gets data of the other.
+//! Decides which child an audit event is about. While two children are merged by mistake, the log of each gets data of the
+//! other.
 //!
 //! The history, the export, redactions and the undo of a merge all use this module. It reads only the audit log, so it also
 //! works for merges made by earlier versions.

@@ -1,4 +1,4 @@
-//! The one list of sittings that rules get: the real ones, and those of the pattern only beyond the last.
+//! The sittings that are passed to rules: the stored ones, and after the last of them the dates of the panel's pattern.
 //!
 //! The pattern would count a moved sitting on its old day. The price is that a changed sitting re-evaluates the caseload.
 

@@ -21,7 +21,7 @@ use super::backup::explain;
 
 const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would bring removed data back and lift later restrictions and holds";
 const TO_REPAIR: &str =
-    "To correct the records, start with `permanence serve --repair`; see docs/redaction.md.";
+    "To correct the records, start with `permanence serve --repair`; see docs/data-protection.md.";
 
 /// Options of the command.
 #[derive(Debug, Args)]

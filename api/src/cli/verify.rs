@@ -73,7 +73,7 @@ pub(super) fn restored(
     match check(&Options { checkpoint, continued: None }, config, out) {
         Ok(faults) if faults.chains == 0 && faults.councils > 0 => Ok(writeln!(
             out,
-            "Warning: the backup was restored with these faults; see docs/audit.md."
+            "Warning: the backup was restored with these faults; see docs/data-protection.md."
         )?),
         Ok(faults) => broken(faults.chains),
         // The backup of another version is restored all the same.

@@ -139,7 +139,7 @@ async fn deliveries(
 /// Sends the event to the webhook again within seconds, also if it was delivered. It has the same id. If its case has become
 /// hidden from the caller who set the address of the webhook, the delivery fails with the problem `withheld`.
 ///
-/// An e-mail can be repeated only while it is `retrying`; it is then tried at the next look for messages.
+/// An e-mail can be repeated only while it is `retrying`; it is then tried at the next poll.
 #[op(post "/v1/councils/{council}/webhook-deliveries/{deliveryId}/redelivery", tag = "Integration", also(409))]
 async fn redeliver_webhook(
     who: Authz<scope::WebhooksManage>,

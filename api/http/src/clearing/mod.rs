@@ -1,4 +1,4 @@
-//! Which members a request clears. `docs/api-design.md` has the rules.
+//! Which members a request clears. `docs/api.md` has the rules.
 //!
 //! A blank is null or false: what the generated client for C# sends for a member that was not set.
 

@@ -3,6 +3,9 @@
 //! A mapping, or the standard headings, divide each sheet into parts of one kind. The rows about a child are then compared with
 //! the records. What a user entered stays.
 //!
+//! An action that a later table completes without a date is completed on that day. If a user has ended an action, an
+//! open row with a new due date is a new action.
+//!
 //! The request checks the mapping, so a wrong heading is a 422. An import never widens the importer's own access.
 
 mod actions;

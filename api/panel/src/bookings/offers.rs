@@ -1,4 +1,5 @@
-//! Checks that an operation on a booking shares with the list of the operations that the booking offers.
+//! Preconditions of the operations on a booking. Each operation and the booking's list of available operations use the same
+//! checks.
 //!
 //! The error of a check is the reason in `notOffered`. The council's rules are not asked, because there is no request yet.
 

@@ -1,5 +1,5 @@
-//! Decisions from before a council kept its panels here. They have no booking, no rule checks them and nothing follows from
-//! them, but they give the same facts about a child as any other decision of a panel.
+//! Decisions from before the council used this service. They have no booking, are not checked by rules and create no
+//! follow-ups. They supply the same facts about a child as any other panel decision.
 //!
 //! An invented booking would need exceptions in every rule on papers, quorum and minutes.
 

@@ -1,4 +1,5 @@
-//! Checkpoints: the position and hash of an event, kept outside the database. They show a chain that was cut or written again.
+//! Audit checkpoints: the position and hash of an event, kept outside the database. They reveal a truncated or rewritten
+//! chain.
 //!
 //! They are not signed, because the key would be on the same server.
 

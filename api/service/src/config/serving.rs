@@ -16,7 +16,7 @@ impl Config {
         let has_list = !self.plugins.list.as_os_str().is_empty();
         let cause = "no council's plugin is configured, so there is nothing to serve; see docs/deployment.md";
         require(has_list || !self.plugins.libraries.is_empty(), "plugins.libraries", cause)?;
-        let cause = "no identity provider is configured, so no caller could be authenticated; see docs/identity-providers.md";
+        let cause = "no identity provider is configured, so no caller could be authenticated; see docs/deployment.md";
         require(!self.auth.issuers.is_empty(), "auth.issuers", cause)
     }
 }

@@ -40,13 +40,13 @@ impl PgPool {
             typed::<(String, String), StoreError>(self.read(Box::new(ask)).await)?;
         if tables.split(", ").any(|table| table == "__diesel_schema_migrations") {
             return Err(StoreError::unavailable(
-                "the role has no rights on the tables. Run the GRANT statements of `docs/postgresql.md` as their owner",
+                "the role has no rights on the tables. Run the GRANT statements of `docs/deployment.md` as their owner",
             ));
         }
         if !tables.is_empty() {
             tracing::warn!(
                 target: LOG_TARGET, tables,
-                "the role has no rights on some tables; run the GRANT statements of `docs/postgresql.md` as their owner"
+                "the role has no rights on some tables; run the GRANT statements of `docs/deployment.md` as their owner"
             );
         }
         // Some errors, such as deadlocks, are recognised only by their text.

@@ -62,7 +62,7 @@ pub(super) struct File {
     scopes: Option<BTreeMap<Code, BTreeMap<Code, Vec<Code>>>>,
     /// The clauses, each with its text, its rule and its examples.
     clauses: Option<Vec<clause::ShortClause>>,
-    /// Other limits for [the warnings of drift](tracker.md#warnings-of-drift).
+    /// Other limits for [the warnings of drift](weekly-list.md#warnings-of-drift).
     practice: Option<BTreeMap<Code, Value>>,
     /// The folder with the stories, relative to this file.
     stories: Option<String>,
