@@ -146,13 +146,14 @@ impl<'a> Wanted<'a> {
         let member = |name: &str| reviews.first()?.get(camel(name));
         let is_first = member(fact::REVIEW_NUMBER).is_some_and(|number| *number == 1);
         let is_whole = self.day(fact::REVIEWS_KNOWN_FROM).is_none();
+        let is_unset = !self.sheet.settled.contains_key(fact::FIRST_STATUTORY_REVIEW_ON);
         let source = self.source(fact::REVIEWS);
         match member(fact::REVIEW_ON) {
             Some(on) if is_first || is_whole => {
                 self.set(fact::FIRST_STATUTORY_REVIEW_ON, on.clone(), source);
             }
-            None if is_whole && reviews.is_empty() => {
-                self.without_records(fact::FIRST_STATUTORY_REVIEW_ON, Value::Null, source.0);
+            None if is_whole && reviews.is_empty() && is_unset => {
+                self.set(fact::FIRST_STATUTORY_REVIEW_ON, Value::Null, source);
             }
             _ => {}
         }

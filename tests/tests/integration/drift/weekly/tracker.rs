@@ -299,6 +299,13 @@ fn a_step_that_no_file_shows_is_one_sentence_and_old_data_is_named_under_a_polic
             .unwrap()
             .contains("SOM-TRACKER-01")
     );
+
+    // This policy reads the first review, which some of the children have not had.
+    let examples = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/examples");
+    std::os::unix::fs::symlink(examples, folder.path().join("examples")).unwrap();
+    let printed =
+        report(&folder, "--rulebook examples/spiretown.yaml --as-of 2026-04-20 --out week.csv");
+    assert!(printed.contains("The data is 52 days old."), "{printed}");
 }
 
 #[test]
