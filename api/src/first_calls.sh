@@ -43,12 +43,12 @@ curl -sS -H "$AUTH" -H "$JSON" "$API/bookings/$BOOKING/papers" -d '{
 }' | jq '.papers // .'
 
 ## recordAttendance
-# `If-Match: *` accepts any version of the sitting. `demo` is the user of your token.
+# `If-Match: *` accepts any version of the sitting.
 curl -sS -X PUT -H "$AUTH" -H "$JSON" -H "If-Match: *" "$API/sittings/$SITTING/attendance" -d '{"present": [
-  {"role": "head_of_service", "capacity": "member", "personRef": "demo"},
+  {"role": "head_of_service", "capacity": "member", "personRef": "hos-1"},
   {"role": "iro_manager", "capacity": "member", "personRef": "iro-2"},
   {"role": "social_work_service_manager", "capacity": "member", "personRef": "sm-3"}
-]}' | jq '.quorum // .'
+]}' | jq '.quorum[0].state // .'
 
 ## getBooking
 # The booking has the version that a decision needs, and the outcomes, each with the `schema` of its form.
@@ -59,7 +59,7 @@ jq '[.outcomes[].code]' <<<"$ANSWER"
 ## recordDecision
 curl -sS -H "$AUTH" -H "$JSON" -H "If-Match: $VERSION" "$API/bookings/$BOOKING/decision" -d '{
   "outcome": "approved", "rationale": "The carers meet the needs of the child."
-}' | jq 'del(.followUps)'
+}' | jq '.errors // {id, outcome, status}'
 
 ## listTasks
 curl -sS -H "$AUTH" "$API/tasks?caseId=$CASE" | jq '.items[].followUp | {kind, code, responsibleRole, dueOn}'

@@ -40,7 +40,7 @@ async fn eleven_calls_come_first_and_every_operation_is_in_one_small_group() {
     for (name, guide) in reference["guides"].as_object().expect("guides") {
         assert!(text(guide).starts_with("# "), "{name} has no title for its link");
     }
-    assert!(text(&reference["guides"]["integration"]).contains("syncCases"));
+    assert!(text(&reference["guides"]["integration"]).contains("putExternalCase"));
     let released = "first-day first-panel api-design permissions identity-providers integration sync imports events
         front-ends tasks panel-documents clients/typescript clients/python clients/java clients/csharp";
     for name in released.split_whitespace() {
