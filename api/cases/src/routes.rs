@@ -172,7 +172,7 @@ pub struct CaseUpdate {
     #[rule(len(1, 2000))]
     #[schema(example = "The family moved.")]
     pub why: Option<String>,
-    /// Names of the members to clear, such as `socialWorker`. With this list, also an empty one, null keeps a value.
+    /// Names of the members to clear, such as `socialWorker`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

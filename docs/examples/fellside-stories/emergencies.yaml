@@ -8,9 +8,10 @@ steps:
 - include: child
   with: { reference: CH-1 }
 - day: 2026-03-03
+- panel_administrator createPerson: { reference: panel_chair, name: Morgan Example, kind: staff, roles: [head_of_service, service_manager] }
 # Example 10
 - panel_chair recordUrgentDecision: &urgent
-    { requestType: admission_to_care, decidedBy: service_manager, outcome: agreed, rationale: The child is not safe tonight. }
+    { requestType: admission_to_care, decidedBy: service_manager, outcome: approved, rationale: The child is not safe tonight. }
   refused: { FEL-GATEWAY-URGENT: decision_maker_not_authorised }
 - panel_chair recordUrgentDecision: { <<: *urgent, decidedBy: head_of_service }
   clears: [FEL-GATEWAY-URGENT]
@@ -24,7 +25,7 @@ steps:
 - day: 2026-03-11
 - panel_administrator recordAttendance: { sittingId: $legal, present: [{ role: head_of_service, capacity: member }] }
 # Example 11
-- panel_chair recordDecision: { outcome: agreed, rationale: The application was right. }
+- panel_chair recordDecision: { outcome: approved, rationale: The application was right. }
   refused: { FEL-LEGAL-OUTCOMES: outcome_not_allowed }
 - panel_chair recordDecision: { outcome: ratified, rationale: The application was right. }
   clears: [FEL-LEGAL-OUTCOMES]

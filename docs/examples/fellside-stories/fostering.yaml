@@ -31,7 +31,7 @@ steps:
 - panel_administrator recordAttendance:
     present: [*chair, *worker, *independent, *independent, { role: independent_member, capacity: observer }]
   has: { quorum: [{ results: { quorate: false } }] }
-- panel_chair recordRecommendation: &match { bookingId: $first, outcome: recommend_support, rationale: The match meets the child's needs. }
+- panel_chair recordRecommendation: &match { bookingId: $first, outcome: approved, rationale: The match meets the child's needs. }
   refused: { FEL-FOSTERING-QUORUM: not_quorate }
 # Example 18
 - panel_administrator recordAttendance: { present: *five }

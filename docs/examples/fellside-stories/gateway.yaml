@@ -41,4 +41,4 @@ steps:
 - day: 2026-03-19T14:00
 - panel_administrator recordAttendance:
     present: [{ role: head_of_service, capacity: member }, { role: service_manager, capacity: member }]
-- panel_chair recordDecision: { bookingId: $first, outcome: agreed, rationale: The family cannot care for the child. }
+- panel_chair recordDecision: { bookingId: $first, outcome: approved, rationale: The family cannot care for the child. }

@@ -3,4 +3,4 @@ steps:
 - panel_administrator createSitting: { panel: $panel, heldOn: $on }
 - social_worker createBooking: { requestType: $type }
 - panel_administrator recordAttendance: { present: [{ role: head_of_service, capacity: member }] }
-- panel_chair recordDecision: { outcome: agreed, rationale: The panel looked at the placement. }
+- panel_chair recordDecision: { outcome: approved, rationale: The panel looked at the placement. }

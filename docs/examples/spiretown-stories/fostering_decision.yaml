@@ -19,7 +19,7 @@ steps:
     - { role: independent_member, capacity: member, personRef: m-3 }
     - { role: member, capacity: member, personRef: m-4 }
     - { role: member, capacity: member, personRef: m-5 }
-- panel_chair recordRecommendation: { outcome: recommend_support, rationale: The carers suit the child. }
+- panel_chair recordRecommendation: { outcome: approved, rationale: The carers suit the child. }
 - panel_administrator draftMinutes:
 - day: 2026-03-27
 - panel_chair approveSittingMinutes:

@@ -2,7 +2,7 @@ title: A plan that was agreed before the second review raises nothing
 steps:
 # Example 9
 - include: heard
-  with: { outcome: agreed }
+  with: { outcome: approved }
 - team_manager listExceptions:
   has: { items: [] }
 - team_manager listCheckpoints:

@@ -9,6 +9,6 @@ steps:
 - panel_administrator createSitting: { panel: permanency_panel, heldOn: 2026-03-26 }
 - social_worker createBooking: { requestType: permanence_plan_tracking }
 - day: 2026-03-26
-- panel_chair recordDecision: { outcome: agreed, rationale: The plan is now complete. }
+- panel_chair recordDecision: { outcome: approved, rationale: The plan is now complete. }
 - team_manager listExceptions:
   clears: [SPI-CHECKPOINT-01]

@@ -5,7 +5,7 @@ steps:
 - panel_administrator createSitting: { panel: resource_panel, heldOn: 2026-03-09 }
 - social_worker createBooking: { requestType: therapy_funding }
 - day: 2026-03-09T15:00
-- panel_chair recordDecision: { outcome: agreed, rationale: The therapy is needed. }
+- panel_chair recordDecision: { outcome: approved, rationale: The therapy is needed. }
 - day: 2026-03-18
 - social_worker createCareEvent: { kind: review, startedOn: 2026-03-18 }
 - day: 2026-03-19

@@ -21,6 +21,7 @@ steps:
   finds: { BRA-LEGAL-ADVICE-01: legal_advice_missing }
 - team_manager listExceptions:
   clears: [BRA-ROUTE-06]
+- panel_administrator createPerson: { reference: legal_adviser, name: Morgan Example, kind: staff, roles: [head_of_service] }
 - legal_adviser recordLegalAdvice: { givenBy: head_of_service, kind: lawyer_says_not_required }
   finds: { BRA-LEGAL-ADVICE-03: waiver_not_by_lawyer }
 - legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_remote, advice: The order can end. }

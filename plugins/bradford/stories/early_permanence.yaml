@@ -11,6 +11,7 @@ steps:
   clears: [BRA-OPTION-08]
 - team_manager listExceptions:
   finds: { BRA-DECISION-05: early_permanence_not_endorsed }
+- panel_administrator createPerson: { reference: head_of_service, name: Morgan Example, kind: staff, roles: [fostering_agency_decision_maker] }
 - head_of_service recordUrgentDecision: &endorsement
     requestType: early_permanence_consideration
     decidedBy: head_of_service

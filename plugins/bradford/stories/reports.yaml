@@ -13,6 +13,7 @@ steps:
 - day: 2026-03-17
 - panel_administrator submitCouncilForm: { form: performance_report, content: { reportOn: 2026-03-16, issues: Papers arrive late. } }
 - panel_administrator updateTrackerEntry: { content: { trackerMeetingOn: 2026-03-12 } }
+- panel_administrator createPerson: { reference: head_of_service, name: Morgan Example, kind: staff, roles: [through_care_service_manager] }
 - head_of_service recordTrackerFeedback: { givenOn: 2026-03-17, givenBy: through_care_service_manager, text: A foster family has been found. }
 - head_of_service listTasks: {}
   gives: { BRA-TRACKER-04: { code: report_on_section_h, dueOn: 2026-05-17 } }

@@ -21,7 +21,8 @@ steps:
 - team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
   if_strict: true
   has: { findings: [{ code: approval_missing }] }
-- service_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [service_manager] }
+- panel_administrator createPerson: { reference: senior, name: Morgan Example, kind: staff, roles: [service_manager] }
+- team_manager/senior submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager, service_manager] }
   if_strict: true
   lacks: { findings: [{ code: approval_missing }, { code: post_not_held }] }
 - legal_adviser recordLegalAdvice: { givenBy: local_authority_lawyer, kind: advice_at_meeting, advice: The order can end. }

@@ -47,7 +47,7 @@ steps:
   clears: [DUD-ATTENDANCE-02]
 - head_of_service recordDecision: { outcome: ratified, rationale: A good match., decidedBy: head_of_service }
   refused: { DUD-DECISION-04: recommendation_missing }
-- panel_chair recordRecommendation: { outcome: recommend_support, rationale: The child is settled there. }
+- panel_chair recordRecommendation: { outcome: ratified, rationale: The child is settled there. }
 - social_worker getCaseOverview: {}
   gives: { DUD-ROUTE-05: { nextStep: match_ratified, by: [head_of_service] } }
 - panel_chair recordDecision: { outcome: ratified, rationale: A good match., decidedBy: service_manager }

@@ -4,6 +4,7 @@ steps:
 - include: child_in_care
 - panel_administrator createSitting: { heldOn: 2026-02-19 }
   name: next
+- panel_administrator createPerson: { reference: panel_chair, name: Morgan Example, kind: staff, roles: [strategic_manager_resources, deputy_director_children_and_families] }
 - panel_chair recordUrgentDecision: &move
     requestType: placement_move
     decidedBy: operations_manager_cla

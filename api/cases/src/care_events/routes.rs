@@ -93,7 +93,6 @@ pub struct CareEventUpdate {
     #[schema(example = "Entered for the wrong child.")]
     pub why: Option<String>,
     /// Names of the members to clear, such as `endedOn` or `details/note`; a boolean becomes false.
-    /// With this list, also an empty one, null keeps a value.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

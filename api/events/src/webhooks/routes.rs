@@ -84,7 +84,7 @@ pub struct WebhookUpdate {
     pub record_kinds: Option<Vec<String>>,
     /// Status. A webhook that is active again goes on where it stopped.
     pub status: Option<WebhookStatus>,
-    /// Names of the members to clear: `description`. With this list, also an empty one, null keeps a value.
+    /// Names of the members to clear: `description`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

@@ -327,7 +327,7 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
             "true",
         ),
         "Ignored-Nulls" => (
-            "The members that kept their value although the patch has null for them; absent if there are none. A patch that names every member, or has the `User-Agent` of the generated C# client, may need `clear`.",
+            "Only without strict mode: the fields that kept their value although the patch has null for them; absent if there are none. A patch that names every member, or has the `User-Agent` of the generated C# client, may need `clear`.",
             "/socialWorker, /team",
         ),
         "Unprintable-Characters" => (

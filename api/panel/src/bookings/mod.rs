@@ -3,7 +3,7 @@
 pub(crate) mod additions;
 pub mod adjournment;
 pub mod agenda_page;
-mod approvals;
+pub(crate) mod approvals;
 pub(crate) mod continuation;
 pub(crate) mod due;
 pub mod external;

@@ -95,7 +95,6 @@ pub struct MinutesUpdate {
     #[schema(example = false)]
     pub refresh: Option<bool>,
     /// Names of the members to clear, such as `closing`, or `entries/0/discussion` for the first entry of this request.
-    /// With this list, also an empty one, null keeps a value.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

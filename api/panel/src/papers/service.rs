@@ -19,6 +19,7 @@ use serde_json::json;
 
 use super::record::{Paper, PaperDetails};
 use crate::bookings::additions::current_in_txn;
+use crate::bookings::approvals::is_confirmed;
 use crate::bookings::due::{assess, complete_in_txn};
 use crate::bookings::item::Item;
 use crate::bookings::moves::change;
@@ -183,8 +184,14 @@ pub(super) async fn note_approvals(
     let mut notes = OnBehalf::all_in(&paper.details);
     notes.retain(|note| paper.approvals.contains(&note.post));
     let added = paper.approvals.iter().filter(|post| !before.contains(post));
-    let added: Vec<OnBehalf> =
+    let mut added: Vec<OnBehalf> =
         added.filter_map(|post| posts.on_behalf(post, Some(&item.child.case))).collect();
+    // A second approver names the first too, because a rule may read only the latest paper.
+    let approves =
+        paper.approvals.iter().any(|post| posts.holds(post.as_str(), Some(&item.child.case)));
+    if approves && context.services.is_strict() {
+        added.retain(|note| !is_confirmed(&item.papers, &paper.document, &note.post));
+    }
     OnBehalf::check(context, &added, "/approvals")?;
     notes.extend(added);
     OnBehalf::set_in(&mut paper.details, &notes);

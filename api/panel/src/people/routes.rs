@@ -152,7 +152,7 @@ pub struct PersonUpdate {
     /// Whether the person gets one email a day instead of each by itself. Calendar invitations are always sent at once.
     #[schema(example = true)]
     pub daily_summary: Option<bool>,
-    /// Names of the members to clear, such as `leftOn`. With this list, also an empty one, null keeps a value.
+    /// Names of the members to clear, such as `leftOn`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

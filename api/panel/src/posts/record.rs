@@ -88,7 +88,7 @@ impl OnBehalf {
             }
             Some(Self { post, .. }) => {
                 let message = format!(
-                    "You do not hold the post `{post}` here. Its holder or the panel administrator must record this."
+                    "You do not hold the post `{post}` here. Ask its holder to record this, or the panel administrator to give you the post."
                 );
                 Err(ServiceError::invalid(pointer, NOT_HELD, message))
             }

@@ -139,7 +139,7 @@ fn the_other_keys_of_the_short_format_act_on_stored_records() {
 
 #[test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
-fn the_stories_of_the_short_format_pass_on_postgres() {
+fn the_stories_of_the_short_format_pass_on_postgres_in_strict_mode() {
     let files = [
         "examples/fellside.yaml",
         "examples/spiretown.yaml",
@@ -148,7 +148,7 @@ fn the_stories_of_the_short_format_pass_on_postgres() {
     ];
     let books = files.map(|file| {
         let document = permanence_plugin::build::compile(&docs().join(file)).unwrap();
-        Book::of(&Arc::new(from_document(&document).unwrap()))
+        Book { strict: true, ..Book::of(&Arc::new(from_document(&document).unwrap())) }
     });
     let database = || -> Result<(String, Box<dyn Any>), String> {
         let database = TestDatabase::postgres();

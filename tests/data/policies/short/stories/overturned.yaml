@@ -8,10 +8,10 @@ steps:
 - panel_administrator createSitting: { panel: advice_panel, heldOn: 2026-04-01 }
 - social_worker createBooking: { requestType: placement_move }
 - panel_administrator recordAttendance: { present: [{ role: service_manager, capacity: member }] }
-- panel_chair recordRecommendation: { outcome: recommend_support, rationale: The placement suits the child. }
+- panel_chair recordRecommendation: { outcome: approved, rationale: The placement suits the child. }
 - team_manager listExceptions: { clause: ANY-ADVICE-01 }
   clears: [ANY-ADVICE-01]
 - day: 2026-04-08
-- head_of_service recordDecision: { outcome: not_agreed, rationale: The checks are not complete., decidedBy: head_of_service }
+- head_of_service recordDecision: { outcome: rejected, rationale: The checks are not complete., decidedBy: head_of_service }
 - team_manager listExceptions: { clause: ANY-ADVICE-01 }
   finds: { ANY-ADVICE-01: not_agreed_at_advice_panel }
