@@ -1,7 +1,7 @@
 # The `curl` samples of the API description. They run in this order against a new demo.
 
 ## getCouncil
-# First paste the line `export TOKEN=...` that the demo printed.
+# First paste the line `export TOKEN=...` that the demo printed. To repeat the samples, restart the demo.
 API=${PERMANENCE_URL:-http://127.0.0.1:8080}/v1/councils/bradford
 AUTH="Authorization: Bearer $TOKEN"
 JSON="Content-Type: application/json"

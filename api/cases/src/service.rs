@@ -8,6 +8,7 @@ use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, set_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::pages::{one_more, page};
+use permanence_service::rights::{Right, Role};
 use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, current};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
@@ -73,6 +74,31 @@ pub struct CaseQuestion {
 /// The people that a request names; `None` if it has no list.
 pub(crate) type People = Option<Vec<CasePerson>>;
 
+/// In strict mode, the posts that a request gives to its own sender, who has no such role and does not manage the panel.
+fn claimed_posts(services: &Services, caller: &Caller, people: &People) -> Vec<CasePerson> {
+    if !services.is_strict() || caller.rights.has(Right::PanelManage) {
+        return Vec::new();
+    }
+    let has_role = |it: &CasePerson| {
+        Role::parse(it.role.as_str()).is_some_and(|role| caller.rights.has_role(role))
+    };
+    let own = people.iter().flatten().filter(|it| it.staff() == Some(&caller.actor.id));
+    own.filter(|it| it.role != *SOCIAL_WORKER && !has_role(it)).cloned().collect()
+}
+
+/// Refuses such a post unless the case already has it, because its holder can sign for it.
+fn refuse_new(claimed: &[CasePerson], case: &Case) -> Result<(), ServiceError> {
+    let is_new = |one: &CasePerson| {
+        !case_people::of(case).iter().any(|it| it.role == one.role && it.person == one.person)
+    };
+    if claimed.iter().any(is_new) {
+        let message =
+            "You cannot give yourself a post. Ask your manager or the panel administrator.";
+        return Err(ServiceError::invalid("/people", "post_not_held", message));
+    }
+    Ok(())
+}
+
 /// Replaces the people of a case. An entry without a day keeps the one that it had, or begins today.
 fn name_people(case: &mut Case, people: People, today: NaiveDate) {
     let Some(mut people) = people else { return };
@@ -124,6 +150,7 @@ pub(crate) async fn create_with(
         updated_at: work.now,
         restricted: false,
     };
+    refuse_new(&claimed_posts(services, caller, &people), &case)?;
     name_people(&mut case, people, services.today());
     let reference = case.reference.clone();
     let made = work.create(once, async move |unit| {
@@ -199,7 +226,9 @@ pub(crate) async fn update_with(
     why: Option<String>,
 ) -> Result<Case, ServiceError> {
     let (reference, today) = (changes.reference.clone().unwrap_or_default(), services.today());
+    let claimed = claimed_posts(services, caller, &people);
     let outcome = change(services, caller, id, admits, why, move |case| {
+        refuse_new(&claimed, case)?;
         changes.apply(case);
         name_people(case, people, today);
         Ok(())

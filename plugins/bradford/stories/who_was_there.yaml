@@ -49,7 +49,7 @@ steps:
 - panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
   if_strict: true
   status: 422
-  has: { errors: [{ pointer: /decidedBy, code: post_not_held }] }
+  has: { errors: [{ pointer: "", code: post_not_held }] }
 - panel_chair recordDecision: { outcome: approved, rationale: The child is safe at home. }
   if_strict: true
 - panel_administrator draftMinutes:

@@ -9,7 +9,11 @@ use crate::problem::{FieldError, Problem};
 const NEEDS_CLEAR: &str = "The generated C# client sends null for each field that is not set. \
     Send `clear` with the names of the fields to clear, or as an empty list.";
 
-const NOT_CLEARABLE: &str = "This field cannot be cleared. Leave it out, or give it a value.";
+const NOT_CLEARABLE: &str =
+    "This field cannot be cleared. Leave it out, or give it a value; `[]` empties a list.";
+
+const IN_DOUBT: &str = "This patch looks like one of the generated C# client, but lacks its `User-Agent`. \
+    Send either nulls or `clear`.";
 
 impl Sent {
     /// The patch that clears each field which is null or is named under `clear`.
@@ -29,6 +33,16 @@ impl Sent {
         if !faults.is_empty() {
             return Err(Problem::invalid(faults));
         }
+        if self.has_unset_flag()
+            && self.clear().is_some()
+            && self.without(Value::is_null) != self.body
+        {
+            return Err(Problem::invalid(vec![FieldError::body(
+                "/clear",
+                "contradiction",
+                IN_DOUBT,
+            )]));
+        }
         let mut patch = self.body.clone();
         for pointer in self.members.booleans {
             if let Some(value @ Value::Null) = patch.pointer_mut(pointer) {
@@ -36,5 +50,13 @@ impl Sent {
             }
         }
         self.with_cleared(patch)
+    }
+
+    /// In a patch whose nullable fields can all be cleared, a flag that is false is the only sign of the C# client.
+    fn has_unset_flag(&self) -> bool {
+        let mut fixed =
+            self.members.generated.iter().filter(|at| !is_among(at, self.members.clearable));
+        self.may_be_generated()
+            && fixed.any(|at| self.body.pointer(at) == Some(&Value::Bool(false)))
     }
 }

@@ -5,6 +5,7 @@
 use serde_json::{Map, Value, json};
 
 use super::{list, list_mut, members, members_mut, operations_mut, set};
+use crate::merge_patch::MERGE_PATCH_JSON;
 
 /// Adds an example to every JSON request and response.
 pub(crate) fn complete(mut document: Value) -> Value {
@@ -55,8 +56,13 @@ fn contents(holder: &mut Value, schemas: &Value) {
     for (media_type, content) in contents.into_iter().flatten() {
         if media_type.contains("json")
             && !has_example(content)
-            && let Some(example) = content.get("schema").and_then(|it| example(it, schemas, 0))
+            && let Some(mut example) = content.get("schema").and_then(|it| example(it, schemas, 0))
         {
+            // A field's example is null if it has none, but in a patch a null clears.
+            if let Some(fields) = example.as_object_mut().filter(|_| media_type == MERGE_PATCH_JSON)
+            {
+                fields.retain(|_, value| !value.is_null());
+            }
             set(content, "example", example);
         }
     }

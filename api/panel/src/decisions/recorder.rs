@@ -82,8 +82,11 @@ pub(super) async fn note_posts(
     let notes: Vec<OnBehalf> =
         named.filter_map(|post| Code::new(post).ok()).filter_map(note).collect();
     for note in &notes {
-        let is_ratifier = ratifier == Some(note.post.as_str());
-        let pointer = if is_ratifier { "/facts/ratifiedBy" } else { "/decidedBy" };
+        let pointer = match note.post.as_str() {
+            PANEL => "",
+            post if ratifier == Some(post) => "/facts/ratifiedBy",
+            _ => "/decidedBy",
+        };
         OnBehalf::check(context, std::slice::from_ref(note), pointer)?;
     }
     if let Value::Array(findings) = &mut decision.findings {

@@ -3,9 +3,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::Capability;
-use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
-use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::facts::FactValue;
@@ -17,8 +15,7 @@ use super::completion::complete_by_record;
 use super::judgement::{Known, insert, is_approved, known, load};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin, create_in_txn};
-use crate::posts::record::OnBehalf;
-use crate::posts::service::Posts;
+use crate::posts::chair::for_chair;
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
 ///
@@ -35,11 +32,8 @@ pub async fn approve(
     approvable(&minutes)?;
     let on = on.unwrap_or_else(|| context.services.today());
     let approval = Approval::of(context, minutes, on).await?;
-    if context.services.is_strict()
-        && let Ok(chair) = Code::new(PANEL_CHAIR)
-    {
-        let note = Posts::of(context, on).await?.on_behalf(&chair, None);
-        OnBehalf::check(context, note.as_slice(), "")?;
+    if context.services.is_strict() {
+        for_chair(context, approval.minutes.sitting_id, on, false).await?;
     }
     context.work().write(async move |unit| approval.store_in_txn(unit).await).await
 }

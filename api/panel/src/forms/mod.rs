@@ -6,5 +6,6 @@ pub mod record;
 pub mod routes;
 pub mod routes_submissions;
 pub mod service;
+mod signatures;
 pub mod store;
 pub mod views;

@@ -21,6 +21,7 @@ use serde_json::{Map, Value};
 
 use super::check::{FormCheck, check, without_form};
 use super::record::{FormFilter, FormSubmission, FormsAbout};
+use super::signatures::check_signatures;
 use super::store::{form_submission_get, form_submission_list};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_get;
@@ -100,6 +101,8 @@ async fn plan(
         (About::Case, Some(_)) | (About::Council, None) => {}
     }
     fits(context, policy, What::Form, &form.code, &new.content)?;
+    let case = child.as_ref().map(|it| &it.case);
+    check_signatures(context, case, &Map::new(), &new.content).await?;
     let submission = FormSubmission {
         id: FormSubmissionId::generate(),
         form: new.form,
@@ -173,6 +176,8 @@ pub async fn update(
     after.booking_id = change.booking_id.unwrap_or(after.booking_id);
     let (child, booking) = child_and_booking(context, after.case_id, after.booking_id).await?;
     fits(context, policy, What::Form, &form.code, &after.content)?;
+    let case = child.as_ref().map(|it| &it.case);
+    check_signatures(context, case, &before.content, &after.content).await?;
     if after == before {
         return judged(context, before, child.as_ref(), booking.as_ref()).await;
     }

@@ -3,7 +3,6 @@
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::rights::Right;
 use permanence_service::{Admits, CouncilContext, ServiceError};
@@ -14,7 +13,6 @@ use super::extract::minutes_follow_ups;
 use super::record::{Minutes, MinutesStatus};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
-use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
@@ -25,8 +23,8 @@ use crate::follow_ups::record::{
     Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::people::names::Names;
+use crate::posts::chair::for_chair;
 use crate::posts::record::OnBehalf;
-use crate::posts::service::Posts;
 pub use crate::released::minutes::{approve, distribute};
 use crate::sittings::service::get as sitting;
 
@@ -50,7 +48,8 @@ pub(crate) async fn approve_for_caller(
     let on = dated(context, &minutes, on, "/approvedOn").await?;
     let me = context.caller.actor.id.clone();
     let named = on_behalf_of.filter(|name| !name.trim().is_empty());
-    minutes.details.on_behalf = for_chair(context, minutes.sitting_id, on, named.is_some()).await?;
+    minutes.details.on_behalf =
+        for_chair(context, Some(minutes.sitting_id), on, named.is_some()).await?;
     let by = match named {
         Some(name) => name,
         None if context.caller.rights.has(Right::PanelDecide) => {
@@ -132,26 +131,6 @@ pub(crate) async fn distribute_for_caller(
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })
     .await
-}
-
-/// The note on an approval that the chair did not record themselves. The chair of any session can approve.
-async fn for_chair(
-    context: &CouncilContext,
-    id: SittingId,
-    on: NaiveDate,
-    is_declared: bool,
-) -> Result<Option<OnBehalf>, ServiceError> {
-    let sitting = sitting(context, id).await?;
-    let read =
-        context.read(async |conn, council| attendance_list_of_sitting(conn, council, id).await);
-    let attendance = read.await?;
-    let posts = Posts::of(context, on).await?.sitting(&sitting, &attendance);
-    let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
-        true => Some(posts.declared(&post)),
-        false => posts.on_behalf(&post, None),
-    });
-    OnBehalf::check(context, note.as_slice(), "")?;
-    Ok(note)
 }
 
 /// The given day, or today; not in the future and not before the sitting.

@@ -1,5 +1,6 @@
 //! The posts of a council's policy: who holds them, what is recorded on their behalf, and what their holders may read.
 
+pub(crate) mod chair;
 pub mod privilege;
 pub mod record;
 pub mod service;

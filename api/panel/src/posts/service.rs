@@ -51,6 +51,7 @@ pub struct Posts<'a> {
     recorder: Recorder,
     records_for_others: bool,
     is_system: bool,
+    is_strict: bool,
     on: NaiveDate,
 }
 
@@ -93,6 +94,7 @@ impl<'a> Posts<'a> {
             chairing: None,
             is_chair_taken: false,
             is_system,
+            is_strict: context.services.is_strict(),
             on,
             recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
             records_for_others: RECORD_FOR_OTHERS.iter().any(|role| caller.rights.has_role(*role)),
@@ -188,10 +190,14 @@ impl<'a> Posts<'a> {
         (!self.holds(post.as_str(), case)).then(|| self.note(post, self.records_for_others))
     }
 
-    /// The note for a record whose request names the person who acted, as `panel.record` allows.
+    /// The note for a record whose request names the person who acted, as `panel.record` allows. In strict mode a
+    /// name does not replace the post.
     #[must_use]
     pub fn declared(&self, post: &Code) -> OnBehalf {
-        self.note(post, true)
+        self.note(
+            post,
+            !self.is_strict || self.records_for_others || self.holds(post.as_str(), None),
+        )
     }
 
     /// Every post that the caller holds for some child.

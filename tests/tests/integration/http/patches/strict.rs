@@ -43,7 +43,7 @@ on_both_databases!(
         let explicit = with(patch.clone(), &json!({ "clear": ["socialWorker"] }));
         for body in [&patch, &explicit] {
             let faults = user.refusal("case-system/2.1", &case, body).await;
-            assert!(faults.contains("/reference invalid_value"), "{faults}");
+            assert_eq!(faults, "/externalRefs invalid_value, /why invalid_value");
         }
         assert_eq!(
             user.changes(CSHARP, &case, &explicit).await,
@@ -51,3 +51,13 @@ on_both_databases!(
         );
     }
 );
+
+#[tokio::test]
+async fn the_csharp_client_under_another_name_does_not_erase_minutes() {
+    let (_app, user) = strict(&TestDatabase::sqlite()).await;
+    let patch = csharp("MinutesUpdate", json!({ "clear": [] }));
+    let answer = user
+        .patch_from("case-system/2.1", "/minutes/01980f0e-8a70-7c55-9d36-1b1f5a8f0c11", &patch)
+        .await;
+    assert_eq!(answer.expect(422).json()["errors"][0]["code"], "contradiction");
+}
