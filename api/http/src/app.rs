@@ -107,7 +107,10 @@ impl AppState {
         councils: Councils,
     ) -> Result<Self, StartError> {
         config.apply_to(&councils)?;
-        let reads = Arc::new(ReadJournal::open(&config.database.reads_folder())?);
+        let folder = config.database.reads_folder();
+        permanence_service::data_files::create_folder(&folder)
+            .map_err(|cause| StoreError::from(cause).in_path(&folder))?;
+        let reads = Arc::new(ReadJournal::open(&folder)?);
         let services = Services {
             store: store.clone(),
             reads,

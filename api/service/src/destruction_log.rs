@@ -36,7 +36,7 @@ impl LogFile {
             lines += &(serde_json::to_string(entry)? + "\n");
         }
         let write = || {
-            self.path.parent().map_or(Ok(()), private::create_folder)?;
+            crate::data_files::prepare_file(&self.path)?;
             let mut file = private::file().create(true).append(true).open(&self.path)?;
             file.write_all(lines.as_bytes())?;
             file.sync_all()

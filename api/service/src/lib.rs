@@ -16,6 +16,7 @@ pub mod case_people;
 pub mod codes;
 pub mod config;
 pub mod cursor_keys;
+pub mod data_files;
 pub mod destruction_log;
 pub mod error;
 pub mod external;

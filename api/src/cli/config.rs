@@ -9,10 +9,10 @@ use permanence_events::mail::Mailer;
 use permanence_host::plugins::{self, Councils};
 use permanence_http::auth;
 use permanence_service::config::{Config, Mode};
-use permanence_service::rules;
-use permanence_store::Store;
+use permanence_service::{data_files, rules};
 use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
+use permanence_store::{Store, StoreError};
 
 use super::{Failure, backup, redactions, rulebooks, runtime, secrets};
 
@@ -129,8 +129,9 @@ fn database(
 
 fn reads(config: &Config) -> Result<String, Failure> {
     let folder = config.database.reads_folder();
-    ReadJournal::open(&folder)
-        .and_then(|journal| journal.check())
+    data_files::create_folder(&folder)
+        .map_err(StoreError::from)
+        .and_then(|()| ReadJournal::open(&folder)?.check())
         .map_err(|cause| backup::explain(&folder.display().to_string(), &cause))?;
     Ok(folder.display().to_string())
 }

@@ -8,8 +8,8 @@ use clap::{Args, Subcommand};
 use permanence_case_file::redactions::log::{self, Line};
 use permanence_case_file::redactions::overwrite::overwrite;
 use permanence_case_file::redactions::restore::{Log, Outcome};
-use permanence_service::Services;
 use permanence_service::config::Config;
+use permanence_service::{ServiceError, Services};
 use permanence_store::audit::audit_councils;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
@@ -108,10 +108,13 @@ pub(super) async fn before_serving(
         {
             return Err(format!("{why}\n{TO_REPAIR}").into());
         }
-        match log::apply_own(services, &council).await.map_err(|cause| explain(what, &cause)) {
+        match log::apply_own(services, &council).await {
             Ok(warnings) => warnings.iter().for_each(|warning| tracing::warn!("{warning}")),
-            Err(why) if repair => tracing::error!("{why}"),
-            Err(why) => return Err(format!("{why}\n{TO_REPAIR}").into()),
+            Err(cause) if repair => tracing::error!("{}", explain(what, &cause)),
+            Err(ServiceError::Conflict(why)) => {
+                return Err(format!("{what}: {why}\n{TO_REPAIR}").into());
+            }
+            Err(cause) => return Err(explain(what, &cause).into()),
         }
         if let Err(cause) = log::keep(services, &council).await {
             tracing::error!("{}", explain("the destruction log could not be written", &cause));

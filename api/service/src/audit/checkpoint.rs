@@ -152,9 +152,8 @@ pub async fn write_checkpoint(
     let checkpoint = Checkpoint::of(council, &head, services.now());
     tracing::info!(target: LOG_TARGET, "{checkpoint}");
     let Some(folder) = &services.checkpoints else { return Ok(()) };
-    let made = private::create_folder(folder);
     let file = folder.join(format!("{council}.checkpoints"));
-    Ok(made
+    Ok(crate::data_files::prepare_file(&file)
         .and_then(|()| checkpoint.append_to(&file))
         .map_err(|fault| StoreError::from(fault).in_path(&file))?)
 }

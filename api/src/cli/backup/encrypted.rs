@@ -128,7 +128,7 @@ impl PlainCopy {
     }
 
     fn create_in(scratch: &Path) -> io::Result<Self> {
-        private::create_folder(scratch)?;
+        permanence_service::data_files::create_folder(scratch)?;
         for entry in scratch.read_dir()?.flatten() {
             if entry.file_name().to_string_lossy().starts_with(PLAIN)
                 && File::open(entry.path()).is_ok_and(|folder| folder.try_lock().is_ok())

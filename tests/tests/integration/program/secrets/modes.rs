@@ -85,7 +85,8 @@ fn a_restored_database_belongs_to_the_owner_of_its_folder() {
         chown(&folder, Some(4242), None).unwrap();
     }
     succeeds(home, &["restore", "monday"], &[("PERMANENCE__DATABASE__URL", "service/a.db")]);
-    for name in ["a.db", "a.db.reads"] {
+    succeeds(home, &["config", "check"], &[("PERMANENCE__DATABASE__READS", "service/new/reads")]);
+    for name in ["a.db", "a.db.reads", "new", "new/reads"] {
         assert_eq!(owner(&folder.join(name)), owner(&folder), "{name}");
     }
 }

@@ -1,5 +1,7 @@
 //! A restore brings removed data back, and the destruction log removes it again.
 
+use std::os::unix::fs::{MetadataExt as _, chown};
+
 use super::*;
 
 #[tokio::test]
@@ -61,6 +63,21 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     assert!(is_done && said.matches("already applied").count() == 4, "{said}");
     let (is_intact, said) = run(&["verify"]);
     assert!(is_intact, "{said}");
+
+    // Only root can work in another user's folder.
+    let owner = |name: &str| home.path().join(name).metadata().expect("it exists").uid();
+    if owner(".") == 0 {
+        chown(home.path(), Some(4242), None).expect("root may do that");
+    }
+    std::fs::remove_dir_all(home.path().join("elsewhere")).expect("the folder is lost");
+    let (is_done, said) = run(&["jobs", "run"]);
+    assert!(is_done, "{said}");
+    assert_eq!([owner("elsewhere"), owner(log)], [owner("."); 2]);
+
+    std::fs::remove_file(home.path().join(log)).expect("the log");
+    std::fs::create_dir(home.path().join(log)).expect("a log that cannot be read");
+    let (is_done, said) = run(&["serve"]);
+    assert!(!is_done && said.contains(log) && !said.contains("--repair"), "{said}");
 }
 
 #[tokio::test]
