@@ -176,9 +176,10 @@ pub fn restore(
     }
     private::give_to_owner_of(&database, &reads)?;
     writeln!(out, "Restored {} from {}.", database.display(), given.display())?;
+    let log = if config.database.checkpoints_folder().is_some() { "" } else { " SAVED_LOG" };
     writeln!(
         out,
-        "If data was removed, restricted or put on hold after the backup, run `permanence redactions apply` now."
+        "If data was removed, restricted or put on hold after the backup, run `permanence redactions apply{log}` now."
     )?;
     verify::restored(backup, config, out)
 }

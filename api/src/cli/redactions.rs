@@ -1,8 +1,8 @@
 //! `permanence redactions`: writes the destruction log, and applies it again after a restore. Other commands check it here.
 
 use std::collections::BTreeSet;
-use std::io::Write;
-use std::path::PathBuf;
+use std::io::{self, ErrorKind, Write};
+use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
 use permanence_case_file::redactions::log::{self, Line};
@@ -36,8 +36,8 @@ enum Command {
     Export,
     /// Repeat the redactions, restrictions and holds of these logs that the database lacks; run it after a restore
     Apply {
-        /// Output of `export`, or a file `COUNCIL.destruction.jsonl` from the folder of checkpoints
-        #[arg(required = true, value_name = "FILE")]
+        /// Output of `export`, a file `COUNCIL.destruction.jsonl`, or a folder of such files. Default: `database.checkpoints`
+        #[arg(value_name = "PATH")]
         files: Vec<PathBuf>,
         /// Count this redaction as applied although its data is not found; can be repeated
         #[arg(long, value_name = "ID")]
@@ -59,7 +59,7 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
         };
         let (mut lines, mut outcomes) = (Vec::new(), Vec::new());
         let failure = |name: String, why: &str| (name, Outcome::Failed(why.to_owned()));
-        for file in files {
+        for file in &logs(files, config, out)? {
             let bytes = std::fs::read(file).map_err(|fault| format!("{}: {fault}", file.display()))?;
             let (read, damaged) = log::parse(file, &String::from_utf8_lossy(&bytes));
             lines.extend(read);
@@ -89,6 +89,41 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
             _ => Err(format!("{failed} entries were not applied; remove the causes and run the command again").into()),
         }
     })
+}
+
+/// The given files and the logs in the given folders. Without any, the server's own logs.
+fn logs(given: &[PathBuf], config: &Config, out: &mut impl Write) -> Result<Vec<PathBuf>, Failure> {
+    let list = |folder: &Path| logs_in(folder).map_err(|it| format!("{}: {it}", folder.display()));
+    let mut files = Vec::new();
+    for path in given {
+        let found = if path.is_dir() { list(path)? } else { vec![path.clone()] };
+        if found.is_empty() {
+            return Err(format!("{} has no destruction log", path.display()).into());
+        }
+        files.extend(found);
+    }
+    if given.is_empty() {
+        let unset = "`database.checkpoints` is not set, so name the log's file or folder";
+        let folder = config.database.checkpoints_folder().ok_or(unset)?;
+        files = list(&folder)?;
+        if files.is_empty() {
+            let advice = "If data was removed, restricted or put on hold, put the log back.";
+            writeln!(out, "Warning: {} has no destruction log. {advice}", folder.display())?;
+        }
+    }
+    Ok(files)
+}
+
+fn logs_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let entries = match folder.read_dir() {
+        Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
+        entries => entries?,
+    };
+    let mut files =
+        entries.map(|entry| entry.map(|it| it.path())).collect::<io::Result<Vec<_>>>()?;
+    files.retain(|file| file.to_string_lossy().ends_with(".destruction.jsonl"));
+    files.sort();
+    Ok(files)
 }
 
 /// Applies the server's own log before the first request. With `repair`, an entry that fails does not stop the start.
@@ -152,6 +187,6 @@ pub(super) async fn compare(
     if missing.is_empty() {
         return Ok(());
     }
-    let (folder, missing) = (folder.display(), missing.join("\n"));
-    Err(format!("the database lacks these entries of the destruction log; run `permanence redactions apply {folder}/*.destruction.jsonl`:\n{missing}").into())
+    let missing = missing.join("\n");
+    Err(format!("the database lacks these entries of the destruction log; run `permanence redactions apply`:\n{missing}").into())
 }

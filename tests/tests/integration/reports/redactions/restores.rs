@@ -35,7 +35,7 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     server.kill();
     std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
     let (is_restored, said) = run(&["restore", "copy"]);
-    assert!(is_restored && said.contains("permanence redactions apply"), "{said}");
+    assert!(is_restored && said.contains("`permanence redactions apply`"), "{said}");
     assert!(bytes_in(&home.path().join("data")).contains("quibble"));
 
     std::fs::write(home.path().join(log), &kept[9..]).expect("a damaged first line");
@@ -59,8 +59,14 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
             && left.contains("her aunt [removed] spoke")
     );
 
-    let (is_done, said) = run(&["redactions", "apply", log]);
-    assert!(is_done && said.matches("already applied").count() == 4, "{said}");
+    for command in [
+        &["redactions", "apply", log][..],
+        &["redactions", "apply", "elsewhere"],
+        &["redactions", "apply"],
+    ] {
+        let (is_done, said) = run(command);
+        assert!(is_done && said.matches("already applied").count() == 4, "{said}");
+    }
     let (is_intact, said) = run(&["verify"]);
     assert!(is_intact, "{said}");
 
