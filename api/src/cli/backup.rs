@@ -79,23 +79,25 @@ pub fn back_up(
     let _unfinished = copies::Unfinished(unfinished.clone());
     let unwritable = |cause| explain(&format!("{} cannot be written", target.display()), &cause);
     private::create_folder(target.parent().unwrap_or(target)).map_err(unwritable)?;
+    let failed = |cause: Failure| explain(&target.display().to_string(), cause.as_ref());
     let form = if encryption.is_some() { "an encrypted file" } else { "a plain folder" };
     let is_misnamed = encryption.is_none()
         && target.extension().is_some_and(|end| end.eq_ignore_ascii_case("age"));
     let size = match encryption {
         None => {
-            write_folder(&database, config, &unfinished)?;
+            private::create_folder(&unfinished).map_err(unwritable)?;
+            write_folder(&database, config, &unfinished).map_err(failed)?;
             fs::metadata(unfinished.join(DATABASE))?.len()
         }
         // SQLite can only write a plain copy, which stays on the disk of the server.
         Some(encryptor) => {
             let plain = PlainCopy::create(config)?;
-            write_folder(&database, config, plain.path())?;
+            write_folder(&database, config, plain.path()).map_err(failed)?;
             encrypted::encrypt(plain.path(), encryptor, &unfinished).map_err(unwritable)?;
             fs::metadata(&unfinished)?.len()
         }
     };
-    fs::rename(&unfinished, target)?;
+    fs::rename(&unfinished, target).map_err(unwritable)?;
     let (database, target) = (database.display(), target.display());
     writeln!(out, "Backed up {database} to {target} ({size} bytes). It is {form}.")?;
     if is_misnamed {
@@ -142,16 +144,23 @@ pub fn restore(
     let plain = given.is_file().then(decrypt).transpose()?;
     let backup = plain.as_ref().map_or(given, PlainCopy::path);
     let copy = backup.join(DATABASE);
+    fs::metadata(given).map_err(at(given))?;
+    if let Err(cause) = File::open(&copy)
+        && cause.kind() != ErrorKind::NotFound
+    {
+        return Err(at(&copy)(cause).into());
+    }
     if !copy.is_file() {
         return Err(format!("{} is not a backup: it has no {DATABASE}", given.display()).into());
     }
     copies::check(&copy).map_err(|cause| explain("the backup cannot be used", &cause))?;
+    let saved_reads = journals(&backup.join(READS))?;
     if database.exists() && !options.replace {
         return Err(format!("{} exists; add --replace to replace it", database.display()).into());
     }
     let reads: PathBuf = config.database.reads_folder().components().collect();
     if let Some(folder) = database.parent() {
-        private::create_folder(folder)?;
+        permanence_service::data_files::create_folder(folder).map_err(at(folder))?;
     }
     let [database_aside, reads_aside] = aside([&database, &reads], Clock::System.now());
     let former = copies::put_back(&copy, &database, &database_aside)
@@ -167,8 +176,8 @@ pub fn restore(
         fs::rename(&reads, &reads_aside)?;
         make_private(&reads_aside, 0o700, out)?;
     }
-    private::create_folder(&reads)?;
-    for (name, mut journal) in journals(&backup.join(READS))? {
+    private::create_folder(&reads).map_err(at(&reads))?;
+    for (name, mut journal) in saved_reads {
         let mut file = private::create_file(&reads.join(&name))?;
         private::give_to_owner_of(&database, &reads.join(name))?;
         std::io::copy(&mut journal, &mut file)?;
@@ -199,7 +208,7 @@ fn file_of(config: &Config) -> Result<PathBuf, Failure> {
     match Location::parse(&config.database.url)? {
         Location::Sqlite(file) => Ok(copies::target(&file)),
         Location::Postgres(_) => Err(
-            "this command is for SQLite; for PostgreSQL use pg_dump and pg_restore, as docs/deployment.md describes".into(),
+            "this command is for SQLite; for PostgreSQL use pg_dump and pg_restore, as docs/operations.md describes".into(),
         ),
     }
 }
@@ -208,7 +217,7 @@ fn file_of(config: &Config) -> Result<PathBuf, Failure> {
 fn journals(folder: &Path) -> Result<Vec<(std::ffi::OsString, File)>, Failure> {
     let entries = match fs::read_dir(folder) {
         Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
-        entries => entries?,
+        entries => entries.map_err(at(folder))?,
     };
     let mut found = Vec::new();
     for entry in entries {
@@ -218,7 +227,7 @@ fn journals(folder: &Path) -> Result<Vec<(std::ffi::OsString, File)>, Failure> {
         }
         match File::open(entry.path()) {
             Err(missing) if missing.kind() == ErrorKind::NotFound => {}
-            file => found.push((entry.file_name(), file?)),
+            file => found.push((entry.file_name(), file.map_err(at(&entry.path()))?)),
         }
     }
     Ok(found)
@@ -240,6 +249,11 @@ fn aside(paths: [&Path; 2], mut time: DateTime<Utc>) -> [PathBuf; 2] {
 fn make_private(path: &Path, mode: u32, out: &mut impl Write) -> std::io::Result<()> {
     fs::set_permissions(path, Permissions::from_mode(mode))
         .or_else(|cause| writeln!(out, "Warning: {} keeps its mode: {cause}.", path.display()))
+}
+
+/// Adds the path to the error of a file.
+fn at(path: &Path) -> impl Fn(std::io::Error) -> String {
+    move |cause| format!("{}: {cause}", path.display())
 }
 
 pub(super) fn explain(what: &str, cause: &dyn std::error::Error) -> String {

@@ -40,6 +40,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         ("database", database(config, loaded.as_ref(), &mut warnings)),
         ("read journal", reads(config)),
     ];
+    warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
     let mut failed = 0;
     let mail = config.mail.is_on().then(|| ("mail", mail(config)));
     let has_database = parts.iter().any(|(part, outcome)| *part == "database" && outcome.is_ok());
@@ -100,6 +101,18 @@ fn councils(config: &Config, found: &mut Option<Councils>) -> Result<String, Fai
         true => Err("no council was loaded".into()),
         false => Ok(codes.join(", ")),
     }
+}
+
+/// A warning for each council that an issuer names and the server lacks.
+fn not_loaded(config: &Config, loaded: &Councils) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for (index, issuer) in config.auth.issuers.iter().enumerate() {
+        for code in issuer.councils.iter().filter(|code| loaded.get(code.as_str()).is_none()) {
+            let key = format!("auth.issuers[{index}].councils");
+            warnings.push(format!("`{key}` names {code}, but that council is not loaded"));
+        }
+    }
+    warnings
 }
 
 fn database(

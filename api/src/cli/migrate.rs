@@ -5,18 +5,26 @@ use std::io::Write;
 use permanence_panel::follow_ups::upgraded;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
-use permanence_store::{Moment, Store, StoreError, migrations};
+use permanence_store::{Location, Moment, Store, StoreError, migrations};
 
 use super::runtime;
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
+    let new = match Location::parse(database)? {
+        Location::Sqlite(file) if !file.exists() => Some(file),
+        _ => None,
+    };
     let applied = migrations::run(database)?;
     if applied.is_empty() {
         writeln!(out, "The database is up to date.")?;
     }
-    for version in applied {
+    for version in &applied {
         writeln!(out, "Applied {version}.")?;
+    }
+    // Another process may have been faster.
+    if let Some(file) = new.filter(|_| !applied.is_empty()) {
+        writeln!(out, "Created a new, empty database: {}", std::path::absolute(file)?.display())?;
     }
     match migrations::remove_old_traces(database) {
         Ok(false) => {}

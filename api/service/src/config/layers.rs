@@ -34,13 +34,23 @@ impl Config {
         let mut config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
                 // The whole error would quote the file.
-                bad(&error.path().to_string(), error.inner().message())
+                refused(&error.path().to_string(), error.inner().message())
             })?;
         if strict.as_bool().ok_or_else(|| bad("strict", "must be true or false"))? {
             config.make_strict();
         }
         config.check()?;
         Ok(config)
+    }
+}
+
+/// A top-level key at the end of a file belongs to the last section, which is easy to miss.
+fn refused(key: &str, cause: &str) -> ConfigError {
+    match key.rsplit_once('.') {
+        Some((_, name @ ("strict" | "mode"))) if key != "access.strict" => {
+            bad(key, format!("put `{name}` above all sections of the file ({})", cause.trim_end()))
+        }
+        _ => bad(key, cause),
     }
 }
 

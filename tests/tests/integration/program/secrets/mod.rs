@@ -2,6 +2,7 @@
 
 mod backups;
 mod keys;
+mod messages;
 mod modes;
 mod traces;
 
