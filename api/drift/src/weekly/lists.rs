@@ -75,6 +75,8 @@ pub(crate) struct Lists {
     overdue_in_law: usize,
     checked: usize,
     known_to: Option<NaiveDate>,
+    /// The number of children in care, by the last day of their oldest data.
+    last_days: BTreeMap<NaiveDate, usize>,
 }
 
 #[derive(Clone)]
@@ -208,6 +210,14 @@ impl Weekly {
         self.parts.iter().filter_map(|part| part.known_to).max()
     }
 
+    /// The number of children in care with data that is over `days` old, and the earliest day on which it ends.
+    pub(super) fn older_than(&self, days: i64) -> Option<(usize, NaiveDate)> {
+        let all = self.parts.iter().flat_map(|part| &part.last_days);
+        all.map(|(day, count)| (*count, *day))
+            .filter(|(_, day)| (self.window.as_of - *day).num_days() > days)
+            .reduce(|(sum, first), (count, day)| (sum + count, first.min(day)))
+    }
+
     fn of(&self, list: ListKind) -> impl Iterator<Item = &BTreeMap<(Rank, String), ListedChild>> {
         self.parts.iter().filter_map(move |part| part.rows.get(&list))
     }
@@ -249,6 +259,9 @@ impl Lists {
         self.missing.add(child);
         if let Some(progress) = &child.tracked.progress {
             *self.stages.entry(progress.stage).or_default() += 1;
+            if let Some(day) = child.tracked.all_known_to {
+                *self.last_days.entry(day).or_default() += 1;
+            }
         }
     }
 }

@@ -14,6 +14,7 @@ use permanence_service::calendar::Calendar;
 use permanence_service::fact_sheet::not_accepted;
 use permanence_service::{CouncilContext, ServiceError};
 
+use super::sources::all_known_to;
 use super::unchecked::{Reach, Unchecked};
 
 /// What the law, the policy and the warnings of drift say about a child.
@@ -23,6 +24,7 @@ pub(crate) struct Evaluated {
     pub warnings: Vec<Finding>,
     pub unchecked: Unchecked,
     pub timeline: Timeline,
+    pub all_known_to: Option<NaiveDate>,
 }
 
 /// The sittings that the questions of a day need.
@@ -64,6 +66,7 @@ pub(crate) fn evaluate(
             unchecked,
             outlook: Outlook { situation: child.situation, findings, ahead },
             timeline,
+            all_known_to: child.all_known_to,
         }
     });
     Ok(seen.collect())
@@ -80,6 +83,7 @@ pub(crate) struct ChildQuestions {
     pub ahead: Asked,
     timeline: Timeline,
     reach: Reach,
+    all_known_to: Option<NaiveDate>,
 }
 
 impl ChildQuestions {
@@ -114,6 +118,7 @@ pub(crate) fn questions(
         now,
         ahead,
         reach: Reach::of(&sheet),
+        all_known_to: all_known_to(&sheet),
         timeline: sheet.timeline,
     })
 }

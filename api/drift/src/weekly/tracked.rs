@@ -15,6 +15,8 @@ const PLAN: &str = "permanence_plan";
 pub struct Tracked {
     /// `None` unless the child is in care.
     pub progress: Option<Progress>,
+    /// The last day of the oldest data on which the child's results depend.
+    pub(crate) all_known_to: Option<NaiveDate>,
     /// The stage as a reason.
     pub(crate) stage: Option<Reason>,
     /// The warnings, the most telling first.
@@ -45,6 +47,7 @@ impl Tracked {
         let mut tracked = Self {
             stage: seen.progress.as_ref().and_then(|progress| progress.reason(pressing)),
             progress: seen.progress.clone(),
+            all_known_to: seen.all_known_to,
             waiting_since: open.filter_map(|it| it.since).min(),
             waiting,
             accepted,

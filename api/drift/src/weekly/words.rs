@@ -1,5 +1,6 @@
 //! The words that the page, the workbook and the API use for a list and its rows.
 
+use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::ClauseId;
@@ -78,12 +79,22 @@ impl Weekly {
         }
     }
 
+    /// The warning that even the newest data is old, or that some of the data about children in care is.
+    fn old_data(&self) -> Option<String> {
+        let age = |day: NaiveDate| (self.window.as_of - day).num_days();
+        let all = self.known_to().map(age).filter(|days| *days > STALE_AFTER);
+        let all = all.map(|days| format!("The data is {days} days old."));
+        let some = self.older_than(STALE_AFTER).map(|(count, day)| {
+            let (children, days, day) = (children(count), age(day), long_date(day));
+            format!("The list uses old data for {children} in care. The oldest ends on {day} ({days} days old).")
+        });
+        let ages = all.into_iter().chain(some).join(" ");
+        let effect = "Some matters may have been resolved since, and later delays are not known.";
+        (!ages.is_empty()).then(|| format!("{ages} {effect}"))
+    }
+
     /// What a reader must know before trusting the list.
     pub fn cautions(&self) -> Vec<String> {
-        let age = self.known_to().map(|day| (self.window.as_of - day).num_days());
-        let stale = age.filter(|days| *days > STALE_AFTER).map(|days| {
-            format!("The data is {days} days old. Some matters may have been resolved since, and later delays are not known.")
-        });
         let absent = Some(self.count(ListKind::NotInFiles)).filter(|it| *it > 0).map(|count| {
             let children = children(count);
             format!("No longer in the files, and in no figure: {children}. Check that they have left care.")
@@ -91,7 +102,7 @@ impl Weekly {
         let hidden =
             "This list is incomplete: it leaves out children whose cases are hidden from you.";
         let incomplete = (!self.is_complete).then(|| hidden.to_owned());
-        [stale, absent, incomplete].into_iter().flatten().collect()
+        [self.old_data(), absent, incomplete].into_iter().flatten().collect()
     }
 
     /// One sentence on what no source can show.

@@ -309,6 +309,39 @@ fn a_step_that_no_file_shows_is_one_sentence_and_old_data_is_named_under_a_polic
 }
 
 #[test]
+fn a_fresh_file_does_not_hide_old_data() {
+    let (old, fresh) = ("2025-12-31", "2026-02-27");
+    let episodes = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n\
+        1,10/04/2025,S,C2,N1,U6,PR1,,\n2,10/04/2025,S,C2,N1,U6,PR1,,\n";
+    let list_8 = "Child Unique ID,Date of Birth,Date Started to be Looked After,Child's Legal Status,\
+        Date of Latest Statutory Review,What is the permanence plan for this child?,Placement Type,\
+        Date Ceased to be Looked After\n\
+        1,04/05/2020,10/04/2025,C2,20/12/2025,Adoption,U6,\n2,04/05/2020,10/04/2025,C2,20/12/2025,Adoption,U6,\n";
+    let list_10 = "Child Unique ID,Date of Birth,Date the Child Entered Care,\
+        Date of Decision that Child Should be Placed for Adoption,Date of Placement Order,\
+        Date of Matching Child and Prospective Adopters,\
+        Date of Decision that Child Should No Longer be Placed for Adoption\n1,04/05/2020,10/04/2025,20/12/2025,,,\n";
+    for (returned_on, list, listed_on, children) in [
+        (old, list_10, fresh, Some("2 children")),
+        (fresh, list_10, old, Some("1 child")),
+        (fresh, list_8, old, Some("2 children")),
+        (old, list_8, fresh, None),
+    ] {
+        let folder = tempfile::tempdir().unwrap();
+        let files = folder.path().join("in");
+        std::fs::create_dir(&files).unwrap();
+        std::fs::write(files.join(format!("episodes {returned_on}.csv")), episodes).unwrap();
+        std::fs::write(files.join(format!("list {listed_on}.csv")), list).unwrap();
+        let printed = report(&folder, "--as-of 2026-03-02 --out week.csv");
+        assert!(printed.contains("from data up to 27 February 2026"), "{printed}");
+        assert_eq!(printed.contains("days old"), children.is_some(), "{printed}");
+        let warning =
+            children.map(|it| format!("{it} in care. The oldest ends on 31 December 2025"));
+        assert!(warning.is_none_or(|it| printed.contains(&it)), "{printed}");
+    }
+}
+
+#[test]
 fn only_the_kinds_of_step_that_a_table_shows_are_judged() {
     let folder = folder();
     let mut new = Command::new(library("permanence"));
