@@ -61,7 +61,7 @@ pub struct Steps {
 
 impl Steps {
     fn of(sheet: &Sheet<'_>, until: NaiveDate) -> Self {
-        let on = |name: &str| day(sheet.value(name)?).filter(|on| *on <= until);
+        let on = |name: &str| exact_day(sheet, name).filter(|on| *on <= until);
         let orders =
             ORDERS.into_iter().filter_map(|(option, name)| Some((on(option.order_fact()?)?, name)));
         Self {
@@ -85,11 +85,14 @@ impl Steps {
         let Some(day) = time.ended_on.filter(|_| is_adopted).and_then(|on| on.pred_opt()) else {
             return Ok(self);
         };
-        let before = Self::of(&child.sheet(dictionary, day)?, day);
+        let sheet = child.sheet(dictionary, day)?;
+        let before = Self::of(&sheet, day);
+        // The match can be older than the first episode on record, but not than an earlier time in care.
+        let ends = sheet.timeline.times_in_care().iter().filter_map(|it| it.ended_on);
+        let left_on = ends.filter(|on| *on <= time.started_on).max();
         let adoptions = child.care_history()?.0.adoptions;
-        let adoption = adoptions
-            .iter()
-            .rfind(|it| it.matched_on.is_some_and(|on| (time.started_on..=day).contains(&on)));
+        let adoption =
+            adoptions.iter().rfind(|it| it.matched_on > left_on && it.matched_on <= Some(day));
         Ok(Self {
             decided_on: self
                 .decided_on
@@ -105,9 +108,29 @@ impl Steps {
         })
     }
 
+    /// Whether these steps have no decision or final order, and were all taken under the reversed decision.
+    fn belongs_to(&self, decision: &Self) -> bool {
+        let days = |it: &Self| [it.placement_order_on, it.matched_on, it.placed_on];
+        let stood = decision.decided_on..=decision.reversed.as_ref().map(|(on, _)| *on);
+        let mut pairs = days(self).into_iter().zip(days(decision));
+        self.decided_on.is_none()
+            && self.order.is_none()
+            && pairs.all(|(on, known)| on.is_none() || on == known || stood.contains(&on))
+    }
+
     pub(super) fn is_adoption(&self) -> bool {
         [self.decided_on, self.matched_on, self.placed_on].iter().any(Option::is_some)
     }
+}
+
+/// The day of a fact, unless the records show only that it was on that day or earlier.
+fn exact_day(sheet: &Sheet<'_>, name: &str) -> Option<NaiveDate> {
+    let value = sheet.value(name)?;
+    let mut given = sheet.accounts.iter().filter_map(|account| account.facts.get(name));
+    let is_exact = sheet.settled.get(name).is_none_or(|it| !it.told.may_be_earlier)
+        || sheet.said.iter().any(|it| it.name.as_str() == name && it.value == *value)
+        || given.any(|told| !told.may_be_earlier && told.value == *value);
+    day(value).filter(|_| is_exact)
 }
 
 /// Lists the steps of all children within the caller's scope. A decision that was reversed has an entry of its own.
@@ -189,12 +212,26 @@ fn of(
     }
     // If the sources differ on whether a decision was reversed, the facts that apply to the child decide.
     reversals.retain(|decided_on, _| taken.iter().all(|it| it.decided_on != Some(*decided_on)));
-    let reversed = reversals.into_iter().map(|(decided_on, reversal)| Steps {
-        decided_on: Some(decided_on),
-        reversed: Some(reversal),
-        ..Steps::default()
-    });
-    Ok(reversed.chain(taken).collect())
+    let mut all = Vec::new();
+    for (decided_on, (reversed_on, reason)) in reversals {
+        // A reversed decision keeps its steps, even if the placement order was revoked since.
+        let eve = reversed_on.pred_opt().unwrap_or(reversed_on);
+        let mut steps = Steps {
+            decided_on: Some(decided_on),
+            reversed: Some((reversed_on, reason)),
+            order: None,
+            ..Steps::of(&child.sheet(dictionary, eve)?, eve)
+        };
+        if let Some(at) = taken.iter().position(|it| it.belongs_to(&steps)) {
+            let rest = taken.remove(at);
+            steps.placement_order_on = rest.placement_order_on.or(steps.placement_order_on);
+            steps.matched_on = rest.matched_on.or(steps.matched_on);
+            steps.placed_on = rest.placed_on.or(steps.placed_on);
+        }
+        all.push(steps);
+    }
+    all.extend(taken);
+    Ok(all)
 }
 
 /// An entry for each withdrawn record of a child, with the day of its step.

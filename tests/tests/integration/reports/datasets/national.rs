@@ -123,6 +123,39 @@ on_both_servers!(
         assert_eq!(import(app, &[("ssd_permanence.csv", &table)]).await["rowsUsed"], 3);
     }
 
+    /// The records of child 1 begin with a move. The order of child 2 still applies, and that of child 3 was revoked.
+    async fn a_decision_has_one_row_with_the_dates_that_are_known(app: &TestApp) {
+        let returned = format!(
+            "{EPISODES}1,10/03/2025,P,E1,N1,A6,PR1,20/10/2025,E11\n\
+            2,10/04/2025,S,C1,N1,U6,PR1,10/06/2025,X1\n2,10/06/2025,L,E1,N1,U6,PR1,,\n\
+            3,10/04/2025,S,C1,N1,U6,PR1,10/06/2025,X1\n3,10/06/2025,L,E1,N1,U6,PR1,10/11/2025,X1\n\
+            3,10/11/2025,L,C2,N1,U6,PR1,,\n"
+        );
+        let reversed = "04/05/2020,21/05/2025,21/08/2025,RD2";
+        let decisions = format!("{DECISIONS}2,{reversed}\n3,{reversed}\n");
+        let adopted = "CHILD,DOB,DATE_INT,DATE_MATCH,FOSTER_CARE,NB_ADOPTR,SEX_ADOPTR,LS_ADOPTR\n\
+            1,04/05/2020,21/08/2024,14/02/2025,0,2,MF,L11\n";
+        let files =
+            [("episodes.csv", &*returned), ("decisions.csv", &*decisions), ("ad1.csv", adopted)];
+        import(app, &files).await;
+        let table = case_system(app).get("/exports/ssd-permanence").await.expect(200).text;
+        let mut rows = dataset_accepts(&table);
+        rows.sort_by(|one, other| one["perm_table_id"].cmp(&other["perm_table_id"]));
+        let columns = ["perm_table_id", "perm_placement_order_date", "perm_matched_date"];
+        let rows: Value = rows.iter().map(|row| json!(columns.map(|it| row.get(it)))).collect();
+        assert_eq!(
+            rows,
+            json!([
+                ["1-2024-08-21", null, "2025-02-14"],
+                ["2-2025-05-21", "2025-06-10", null],
+                ["3-2025-05-21", "2025-06-10", null],
+            ])
+        );
+        state(app, "1", "social_care_episode_id", "R1").await;
+        let export = adoptions(app).await;
+        assert_eq!(episodes(&export, "1")[0]["adoption"]["matched_date"], "2025-02-14");
+    }
+
     async fn a_withdrawn_decision_is_purged_unless_another_takes_its_place(app: &TestApp) {
         decided(app, "A1", &[], Some("R1")).await;
         decided(app, "B1", &[], None).await;
