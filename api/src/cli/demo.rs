@@ -43,7 +43,7 @@ pub struct Options {
     /// Port; 0 lets the operating system choose
     #[arg(long, default_value_t = 8080)]
     port: u16,
-    /// Number of looked-after children in each council [default: the council's usual number]
+    /// Number of looked-after children in each council, 24 to 20,000 [default: the council's usual number]
     #[arg(long, value_parser = clap::value_parser!(u32).range(24..=20_000))]
     children: Option<u32>,
     /// Seed of the random data; another number gives other children

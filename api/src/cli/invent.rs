@@ -36,8 +36,8 @@ pub struct Options {
     /// Seed of the random data; another number gives other children
     #[arg(long, default_value_t = 1)]
     seed: u64,
-    /// Write the returns and Annex A lists of one well-run council into this new or empty folder, and print its 25
-    /// overdue children as CSV
+    /// Write the returns and Annex A lists of one well-run council into this new or empty folder, and print as CSV
+    /// up to 25 children with a delay: some are overdue under the law, and the others only wait too long
     #[arg(long, value_name = "FOLDER", conflicts_with = "rulebook")]
     files: Option<PathBuf>,
     #[command(flatten)]

@@ -90,12 +90,11 @@ fn try_clauses(
         }
     }
     if !quiet {
-        let own = if with_returns.is_empty() {
-            "no clause of this rulebook".to_owned()
-        } else {
-            with_returns.join(", ")
-        };
-        writeln!(out, "\nA council with only returns can use the law and {own}.\n")?;
+        let own = if with_returns.is_empty() { "none".to_owned() } else { with_returns.join(", ") };
+        writeln!(
+            out,
+            "\nClauses that the weekly list can check from SSDA903 returns alone: {own}.\n"
+        )?;
     }
     Ok(warnings)
 }

@@ -184,7 +184,7 @@ fn a_trial_tells_clauses_that_cannot_act_from_those_for_rare_cases() {
     for words in [
         "of 100 invented children: fired for ",
         "for example, on ",
-        "only returns can use the law and TRY-RETURNS.",
+        "from SSDA903 returns alone: TRY-RETURNS.",
     ] {
         assert!(checked.contains(words), "{words} is not in {checked}");
     }
