@@ -54,6 +54,29 @@ fn what_documents_point_at_is_there() {
 }
 
 #[test]
+fn links_between_the_pages_of_the_manual_lead_to_a_heading() {
+    let pages = sources("docs", "md");
+    let anchor = |heading: &str| {
+        let words = heading.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-");
+        words.replace(|it: char| !it.is_alphanumeric() && !"-_".contains(it), "")
+    };
+    let (mut checked, mut dead) = (0, Vec::new());
+    for page in &pages {
+        let links = page.text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        for (file, wanted) in links.filter_map(|link| link.split_once('#')) {
+            let path = if file.is_empty() { page.path.clone() } else { format!("docs/{file}") };
+            let Some(target) = pages.iter().find(|it| it.path == path) else { continue };
+            checked += 1;
+            if !target.text.lines().any(|line| line.starts_with('#') && anchor(line) == wanted) {
+                dead.push(format!("{}: {file}#{wanted} is not there", page.path));
+            }
+        }
+    }
+    assert!(checked > 0, "the pages were not read");
+    assert_none(&dead);
+}
+
+#[test]
 fn a_dead_link_is_found() {
     let planted = Source::planted(
         "docs/a.md",
