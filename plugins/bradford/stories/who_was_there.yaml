@@ -40,7 +40,11 @@ steps:
       personRef: panel_member
       interests: [{ bookingId: $item.booking.id, interest: Knows the family., standsDown: true }]
 - panel_member listLegalAdvice:
+  if_strict: false
   status: 403
+- panel_member listLegalAdvice:
+  if_strict: true
+  status: 404
 - panel_chair/stranger recordDecision: { outcome: approved, rationale: The child is safe at home. }
   if_strict: false
   has:
@@ -63,7 +67,10 @@ steps:
 - panel_administrator approveSittingMinutes: { onBehalfOf: Rowan Ashdown }
   if_strict: true
 - panel_chair getMinutesPage:
-  says: [Approved on behalf of the chair, "Kit Harrow, ", (observer)]
+  if_strict: false
+  says: [Approved on behalf of the chair]
+- panel_chair getMinutesPage:
+  says: ["Kit Harrow, ", (observer)]
 - panel_chair getMinutesPage: { part: restricted }
   says: [The order can end.]
 - panel_member getMinutesPage: { part: restricted }

@@ -99,8 +99,7 @@ pub struct FormSubmissionUpdate {
     #[rule(len(1, 2000))]
     #[schema(example = "The name was spelt wrong.")]
     pub why: Option<String>,
-    /// Names of the members to clear, such as `bookingId` or `content/seenOn`. With this list, also an empty one, null keeps a
-    /// value, except within `content`.
+    /// Names of the members to clear, such as `bookingId` or `content/seenOn`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
