@@ -96,6 +96,10 @@ struct Selection {
 
 /// The filter, narrowed to the open tasks to give access; `None` if it excludes them.
 fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
+    // A request that names a hidden case or its record is logged as refused, so it must return nothing of that case.
+    if filter.case_id.is_some() || filter.booking_id.is_some() || filter.decision_id.is_some() {
+        return None;
+    }
     let code = Code::new(GIVE_ACCESS).ok()?;
     let mut status = filter.status.clone();
     status.retain(|it| matches!(it, FollowUpStanding::Open | FollowUpStanding::Overdue));
