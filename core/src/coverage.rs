@@ -60,7 +60,7 @@ pub enum By {
     Tracker,
     /// It is part of the definition of a report.
     Report,
-    /// It is a member of an operation's request.
+    /// It is a field of an operation's request.
     Operation,
     /// It is part of the edition itself.
     Edition,

@@ -104,7 +104,7 @@ pub struct CaseCreate {
     #[serde(default)]
     #[rule(items(0, 20), nested)]
     pub external_refs: Vec<ExternalRef>,
-    /// For `putExternalCase`: names of the members to clear, such as `socialWorker`.
+    /// For `putExternalCase`: names of the fields to clear, such as `socialWorker`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -168,11 +168,11 @@ pub struct CaseUpdate {
     /// Ids of the case in other systems; the list replaces the present one.
     #[rule(items(0, 20), nested)]
     pub external_refs: Option<Vec<ExternalRef>>,
-    /// Reason for the change, recorded in the history; not a member of the case.
+    /// Reason for the change, recorded in the history; not a field of the case.
     #[rule(len(1, 2000))]
     #[schema(example = "The family moved.")]
     pub why: Option<String>,
-    /// Names of the members to clear, such as `socialWorker`.
+    /// Names of the fields to clear, such as `socialWorker`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -289,7 +289,7 @@ async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>) -> Reply<T
 
 /// Update a case
 ///
-/// Applies a JSON merge patch: absent members keep their value, null clears a member. Callers limited to their own
+/// Applies a JSON merge patch: absent fields keep their value, null clears a field. Callers limited to their own
 /// cases cannot reassign a case if that would end their access to it.
 #[op(patch "/v1/councils/{council}/cases/{caseId}", tag = "Cases", also(409))]
 async fn update_case(

@@ -30,7 +30,7 @@ async fn get_external_case(
 ///
 /// Updates the case that has this id in `externalRefs`. Otherwise the case with this `reference` gets the id, also if the
 /// reference differs in leading zeros or letter case, and if there is none, it is created.
-/// Members that are absent or null keep their value, so the request can be repeated at any time. To end an allocation, name
+/// Fields that are absent or null keep their value, so the request can be repeated at any time. To end an allocation, name
 /// `socialWorker` and `team` in `clear`. The ids of systems that `externalRefs` does not name stay. A case
 /// with the same reference and another id in that system returns 409.
 #[op(put "/v1/councils/{council}/external/{system}/cases/{externalId}", tag = "Cases", also(409))]

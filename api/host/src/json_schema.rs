@@ -51,12 +51,12 @@ impl Schema {
         match error.kind() {
             Kind::Required { property } => {
                 let name = property.as_str().unwrap_or_default();
-                vec![one(below(name), "missing_member", "This member is required.".into())]
+                vec![one(below(name), "missing_member", "This field is required.".into())]
             }
             Kind::AdditionalProperties { unexpected }
             | Kind::UnevaluatedProperties { unexpected } => {
                 let unknown = |name: &String| {
-                    one(below(name), "unknown_member", "This member does not exist.".into())
+                    one(below(name), "unknown_member", "This field does not exist.".into())
                 };
                 unexpected.iter().map(unknown).collect()
             }
@@ -116,8 +116,8 @@ fn sentence(kind: &Kind) -> (&'static str, String) {
         Kind::MaxLength { limit } => ("length", format!("Must have at most {limit} characters.")),
         Kind::MinItems { limit } => ("length", format!("Must have at least {limit} entries.")),
         Kind::MaxItems { limit } => ("length", format!("Must have at most {limit} entries.")),
-        Kind::MinProperties { limit } => ("length", format!("Must have at least {limit} members.")),
-        Kind::MaxProperties { limit } => ("length", format!("Must have at most {limit} members.")),
+        Kind::MinProperties { limit } => ("length", format!("Must have at least {limit} fields.")),
+        Kind::MaxProperties { limit } => ("length", format!("Must have at most {limit} fields.")),
         Kind::Minimum { limit } => ("range", format!("Must be at least {limit}.")),
         Kind::Maximum { limit } => ("range", format!("Must be at most {limit}.")),
         Kind::ExclusiveMinimum { limit } => ("range", format!("Must be greater than {limit}.")),

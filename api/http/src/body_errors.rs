@@ -57,7 +57,7 @@ fn faults(schema: Option<&Schema>, body: &[u8], stopped_at: &Path) -> Vec<FieldE
     }
     let mut faults: Vec<FieldError> = duplicate_members(body)
         .into_iter()
-        .map(|pointer| FieldError::body(pointer, "duplicate_member", "This member is duplicated."))
+        .map(|pointer| FieldError::body(pointer, "duplicate_member", "This field is duplicated."))
         .chain(schema.and_then(|schema| schema_faults(schema, body)).unwrap_or_default())
         .collect();
     let explained = |fault: &FieldError| {

@@ -59,7 +59,7 @@ function textsOf(part, schemas, seen) {
  * @returns {(phrase: string) => Group[]}
  */
 function searchOf(spec, groups) {
-  const names = ["Found in the name or summary", "Found in the description", "Found in parameters and members"];
+  const names = ["Found in the name or summary", "Found in the description", "Found in parameters and fields"];
   const texts = new Map(operationsOf(spec).map(({ path, operation }) => {
     const { operationId, summary, description, parameters, requestBody, responses } = operation;
     const name = `${operationId} ${summary} ${path}`;
@@ -104,7 +104,7 @@ function grouping(groups, search) {
       React.createElement("div", { className: "filter wrapper" }, React.createElement("input", {
         type: "search",
         className: "operation-filter-input",
-        placeholder: "Search operations, descriptions, parameters and members",
+        placeholder: "Search operations, descriptions, parameters and fields",
         "aria-label": "Search",
         onChange: (/** @type {any} */ event) => layoutActions.updateFilter(event.target.value),
       }));

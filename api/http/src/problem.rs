@@ -243,7 +243,7 @@ impl Problem {
     pub fn invalid(errors: Vec<FieldError>) -> Self {
         let detail = match errors.as_slice() {
             [only] => only.message.clone(),
-            more => format!("{} members are invalid.", more.len()),
+            more => format!("{} fields are invalid.", more.len()),
         };
         Self::new(ProblemCode::Invalid, detail).with(errors)
     }

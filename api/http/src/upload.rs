@@ -151,7 +151,7 @@ fn parse_small<T: DeserializeOwned + Validate + ToSchema>(
 ) -> Result<T, Problem> {
     if !Outline::of(body).is_small() {
         let detail = format!(
-            "A body with files must not have more than {MAX_VALUES} values, or member names of more than {MAX_PATH_BYTES} bytes."
+            "A body with files must not have more than {MAX_VALUES} values, or field names of more than {MAX_PATH_BYTES} bytes."
         );
         return Err(Problem::new(ProblemCode::PayloadTooLarge, detail));
     }

@@ -55,7 +55,7 @@ pub fn kept<T>(pointer: &str, patch: Patch<T>) -> Reply<Option<T>> {
         Patch::Absent => Ok(None),
         Patch::Value(value) => Ok(Some(value)),
         Patch::Null => {
-            Err(invalid(pointer, "required", "This member is required and cannot be set to null."))
+            Err(invalid(pointer, "required", "This field is required and cannot be set to null."))
         }
     }
 }

@@ -29,7 +29,7 @@ pub struct ImportIssueView {
     #[schema(example = 17)]
     #[value(issue.line)]
     pub row: Option<i64>,
-    /// Column name. If the issue is not about a file: the table, or the member that a user corrected.
+    /// Column name. If the issue is not about a file: the table, or the field that a user corrected.
     #[rule(len(1, 200))]
     #[schema(example = "DECOM")]
     #[value(issue.field.clone())]

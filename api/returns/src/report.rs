@@ -167,8 +167,8 @@ macro_rules! rules {
 }
 
 rules! {
-    FileUnknown = "file_not_recognised", Warning, "No row contains the column headings of a known table. For other headings or a table of your own, send a mapping that names the columns (member mapping, option --mapping).";
-    SheetUnknown = "sheet_not_recognised", Notice, "No row of this sheet contains the column headings of a known table. To import it, send a mapping that names the sheet and its columns (member mapping, option --mapping).";
+    FileUnknown = "file_not_recognised", Warning, "No row contains the column headings of a known table. For other headings or a table of your own, send a mapping that names the columns (field mapping, option --mapping).";
+    SheetUnknown = "sheet_not_recognised", Notice, "No row of this sheet contains the column headings of a known table. To import it, send a mapping that names the sheet and its columns (field mapping, option --mapping).";
     FileEmpty = "file_empty", Warning, "The file is empty.";
     FileIgnored = "file_ignored", Notice, "This is a lock file of a spreadsheet, or a file of the operating system.";
     FileUnreadable = "file_not_readable", Error, "The file is incomplete or damaged.";
@@ -196,7 +196,7 @@ rules! {
     YearNameDiffers = "year_name_differs", Warning, "The file name refers to a different year than the dates in the file; the dates were used.";
     TableNotKept = "table_not_kept", Notice, "The table has nothing to do with permanence; its rows are not stored.";
     ColumnUnknown = "column_unknown", Notice, "The table has no such column.";
-    ColumnRequired = "column_required", Error, "The column is missing, and the rows would be misread without it. If it has another heading, name that in a mapping (member mapping, option --mapping).";
+    ColumnRequired = "column_required", Error, "The column is missing, and the rows would be misread without it. If it has another heading, name that in a mapping (field mapping, option --mapping).";
     ColumnMissing = "column_missing", Warning, "The column is missing; its values count as unknown.";
     ColumnEmpty = "column_empty", Warning, "The column is empty for every child, so it counts as missing. Values of an earlier list stay.";
     ColumnTwice = "column_twice", Warning, "The column appears twice; the first one was used.";
@@ -322,7 +322,7 @@ rules! {
     ListRowOlder = "list_row_older", Notice, "A later row describes the current situation of this child.";
     ListsDiffer = "lists_differ", Warning, "Another list of the same source has a different value; the other list was used.";
     ChildNotInCare = "child_not_in_care", Notice, "The files contain no time in care of this child.";
-    RowsUnknown = "rows_not_recognised", Notice, "The members of these rows do not match a known table.";
+    RowsUnknown = "rows_not_recognised", Notice, "The fields of these rows do not match a known table.";
     RowStartInvalid = "row_start_invalid", Error, "The first day is missing or not a date.";
     RowEndInvalid = "row_end_invalid", Error, "The last day is not a date, or is before the first day.";
     StatusNotOfCare = "legal_status_not_of_care", Notice, "The legal status is not one under which a child is looked after.";

@@ -57,7 +57,7 @@ fn check(fact: &str, stated: Stated, policy: &Policy) -> Result<(), String> {
     let known = dictionary.by_wire_name(fact).or_else(|| dictionary.by_wire_name(&camel(fact)));
     let Some((name, _)) = known else { return Ok(()) };
     if is_of_case(name) {
-        return Err(format!("`{fact}` is a member of the case: use createCase or updateCase"));
+        return Err(format!("`{fact}` is a field of the case: use createCase or updateCase"));
     }
     let kinds = records_giving(policy, name);
     let is_held = match stated {

@@ -146,7 +146,7 @@ impl Records {
         let found: Option<Value> = member.cloned().or(own.map(|it| it.id.as_str().into()));
         found.ok_or_else(|| {
             let known = members(Some(record.map_or(value, |it| &it.value)));
-            unknown(&format!("member of ${name}"), rest, known.map(|(name, _)| name.as_str()))
+            unknown(&format!("field of ${name}"), rest, known.map(|(name, _)| name.as_str()))
         })
     }
 

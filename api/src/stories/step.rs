@@ -112,11 +112,11 @@ fn given_members(operation: &Operation, given: &Value) -> Result<Map<String, Val
     let given = match given {
         Value::Null => Map::new(),
         Value::Object(given) => given.clone(),
-        _ => return Err(format!("{} takes members in braces: {{ name: value }}", operation.id)),
+        _ => return Err(format!("{} takes fields in braces: {{ name: value }}", operation.id)),
     };
     if let Some(name) = given.keys().find(|name| operation.members().all(|it| it != name.as_str()))
     {
-        let mistake = unknown(&format!("member of {}", operation.id), name, operation.members());
+        let mistake = unknown(&format!("field of {}", operation.id), name, operation.members());
         return Err(match KEYS.contains(&name.as_str()) {
             true => format!("{mistake} (as a key of the step, `{name}` stands below the role)"),
             false => mistake,
@@ -130,14 +130,14 @@ fn claims(keys: &Map<String, Value>, key: &str, policy: &Policy) -> Result<Vec<C
     let mut claims = Vec::new();
     if keys.get(key).is_some_and(|by_clause| !by_clause.is_object()) {
         return Err(format!(
-            "`{key}` takes clauses, each with a code or members: {{ CLAUSE: code }}"
+            "`{key}` takes clauses, each with a code or fields: {{ CLAUSE: code }}"
         ));
     }
     for (id, wanted) in members(keys.get(key)) {
         let clause = clause(id, policy)?;
         let all = several(Some(wanted));
         if all.is_empty() {
-            return Err(format!("`{key}` needs a code or members for {id}"));
+            return Err(format!("`{key}` needs a code or fields for {id}"));
         }
         for one in all {
             let wanted = if one.is_object() { one } else { json!({ "code": one }) };
@@ -173,7 +173,7 @@ fn part(
 ) -> Result<Option<Value>, String> {
     let Some(part) = keys.get(key) else { return Ok(None) };
     if !part.is_object() {
-        return Err(format!("`{key}` takes members of the response: {{ name: value }}"));
+        return Err(format!("`{key}` takes fields of the response: {{ name: value }}"));
     }
     if operation.returns.is_empty() {
         return Err(format!("{} returns no JSON: use `says` or `omits`", operation.id));
@@ -197,7 +197,7 @@ fn described(part: &Value, schema: &Value) -> Result<(), String> {
             None if known.is_empty() => {}
             None => {
                 let known = known.keys().map(String::as_str);
-                return Err(unknown("member of the response", name, known));
+                return Err(unknown("field of the response", name, known));
             }
         }
     }

@@ -299,7 +299,7 @@ impl<'a> Reader<'a> {
         let members = Members { named: members, key: Some((key, &kind)) };
         let record = self.record(at, value, members)?;
         if !record.contains_key(key) {
-            self.refuse(at, "wrong_type", format!("the member {} is missing", key.camel()));
+            self.refuse(at, "wrong_type", format!("the field {} is missing", key.camel()));
             return None;
         }
         Some(FactValue::Record(record))
@@ -329,7 +329,7 @@ impl<'a> Reader<'a> {
                     day_of_moment(value, kind).or_else(|| self.member(&at, value, name, kind));
                 by_older_names.extend(value.map(|value| (place, name, value)));
             } else {
-                self.unknown(&at, "this object has no such member", || {
+                self.unknown(&at, "this object has no such field", || {
                     closest(wire, members.names().map(|name| (name, name)))
                 });
             }

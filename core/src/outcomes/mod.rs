@@ -52,7 +52,7 @@ pub struct AllowedOutcome {
     /// Clauses that allow it or say what it needs; empty if the policy lists no outcomes.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, max_items = 200, example = json!(["ANY-DECISION-01"])))]
     pub clauses: Vec<ClauseId>,
-    /// JSON Schema (2020-12) of the body of `recordDecision` with this outcome. Members have a `title`, and codes are a `oneOf`
+    /// JSON Schema (2020-12) of the body of `recordDecision` with this outcome. Fields have a `title`, and codes are a `oneOf`
     /// of `const` and `title`. It asks for no fact that the child's records already give.
     #[cfg_attr(feature = "openapi", schema(value_type = Object, example = json!({
         "type": "object",

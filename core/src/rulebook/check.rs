@@ -253,7 +253,7 @@ fn schemas(found: &mut Checker<'_>) {
             found.say("its schema must list its properties");
         }
         if schema.get("additionalProperties") != Some(&serde_json::Value::Bool(false)) {
-            found.say("its schema must reject unknown members (additionalProperties: false)");
+            found.say("its schema must reject unknown fields (additionalProperties: false)");
         }
     }
 }

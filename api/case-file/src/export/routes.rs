@@ -49,7 +49,7 @@ pub struct CaseExportView {
     #[rule(items(0, 10000))]
     pub letters: Vec<ExportedRecordView>,
     /// Changes that replaced a value or have a reason, oldest first, each with the kind and id of its record. Its document has
-    /// the replaced members in `before`, their new values in `after`, and `reason`, `operation` and the user's `role`.
+    /// the replaced fields in `before`, their new values in `after`, and `reason`, `operation` and the user's `role`.
     #[rule(items(0, 100000))]
     pub changes: Vec<ExportedRecordView>,
     /// What `leaveOut` and `omit` took out of this copy.

@@ -78,23 +78,23 @@ pub struct CaseChangeView {
     #[rule(len(1, 64))]
     #[schema(example = "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11")]
     pub request_id: Option<String>,
-    /// Members that changed. Empty if the caller lacks the permission for this kind of record.
+    /// Fields that changed. Empty if the caller lacks the permission for this kind of record.
     #[rule(items(0, 10000))]
     #[value(differences.into_iter().map(DifferenceView::from).collect())]
     pub differences: Vec<DifferenceView>,
 }
 
-/// A member that changed.
+/// A field that changed.
 #[dto]
 pub struct DifferenceView {
-    /// Position of the member in the record, as a JSON Pointer.
+    /// Position of the field in the record, as a JSON Pointer.
     #[rule(len(0, 1000))]
     #[schema(example = "/team")]
     pub pointer: String,
     /// Value before the change; null if there was none.
     #[schema(value_type = Value, example = "north")]
     pub before: Value,
-    /// Value after the change; null if the member was removed.
+    /// Value after the change; null if the field was removed.
     #[schema(value_type = Value, example = "south")]
     pub after: Value,
 }
@@ -166,7 +166,7 @@ impl From<StandingRecord> for StandingRecordView {
 
 /// List the changes of a case
 ///
-/// Returns every change to the case and its records, newest first, with the time, the user, the reason and the members
+/// Returns every change to the case and its records, newest first, with the time, the user, the reason and the fields
 /// that changed.
 #[op(get "/v1/councils/{council}/cases/{caseId}/history", tag = "Cases")]
 async fn get_case_history(

@@ -67,7 +67,7 @@ pub struct CaseMergeView {
     /// The records that stayed with the duplicate, because the remaining case has the same, and those that belong to them.
     #[rule(items(0, 100000))]
     pub not_moved: Vec<UnmovedRecord>,
-    /// The members of the remaining case that were empty and got the duplicate's value.
+    /// The fields of the remaining case that were empty and got the duplicate's value.
     #[rule(items(0, 20))]
     #[schema(example = json!(["team"]))]
     pub filled: Vec<String>,

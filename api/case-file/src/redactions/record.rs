@@ -204,7 +204,7 @@ pub struct RedactedRecord {
     pub effect: RedactionEffect,
 }
 
-/// A member of a record, or of its history, that a redaction leaves.
+/// A field of a record, or of its history, that a redaction leaves.
 #[dto]
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub struct RemainingText {
@@ -216,7 +216,7 @@ pub struct RemainingText {
     pub id: Uuid,
     /// The case, if it is another one.
     pub case_id: Option<Uuid>,
-    /// The member, with dots between the names.
+    /// The field, with dots between the names.
     #[rule(len(0, 2000))]
     #[schema(example = "rationale")]
     pub member: String,

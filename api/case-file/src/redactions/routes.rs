@@ -94,7 +94,7 @@ fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {
             return Err(invalid(
                 pointer,
                 "not_allowed",
-                "It does not go with the scope and the other members.",
+                "It does not go with the scope and the other fields.",
             ));
         }
     }

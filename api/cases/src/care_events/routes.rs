@@ -60,7 +60,7 @@ pub struct CareEventCreate {
     pub started_on: Option<NaiveDate>,
     /// Last day. Absent while the event is ongoing.
     pub ended_on: Option<NaiveDate>,
-    /// Further members, depending on the kind.
+    /// Further fields, depending on the kind.
     #[rule(nested)]
     #[serde(default)]
     pub details: CareEventDetails,
@@ -85,14 +85,14 @@ pub struct CareEventUpdate {
     /// Date on which the event was found to be incorrect. A withdrawn event stays in the history but no longer counts.
     /// Null reverses the withdrawal.
     pub withdrawn_on: Patch<NaiveDate>,
-    /// Changes to the details: absent members keep their value, null clears a member.
+    /// Changes to the details: absent fields keep their value, null clears a field.
     #[schema(value_type = Option<CareEventDetails>, required = false)]
     pub details: Option<Map<String, Value>>,
     /// Reason for the change, recorded in the history.
     #[rule(len(1, 2000))]
     #[schema(example = "Entered for the wrong child.")]
     pub why: Option<String>,
-    /// Names of the members to clear, such as `endedOn` or `details/note`; a boolean becomes false.
+    /// Names of the fields to clear, such as `endedOn` or `details/note`; a boolean becomes false.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -146,7 +146,7 @@ impl Scope for RecordsEvents {
 
 /// Record a care event
 ///
-/// The kind determines which dates and which members of `details` are required or allowed. All errors are returned
+/// The kind determines which dates and which fields of `details` are required or allowed. All errors are returned
 /// together. Two reviews, meetings or episodes of one day count once. To send whole histories, use `syncCases`.
 /// An independent reviewing officer can record a `review` without the permission.
 #[op(post "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history", also(409))]

@@ -29,7 +29,7 @@ pub struct CareEventView {
     pub started_on: Option<NaiveDate>,
     /// Last day.
     pub ended_on: Option<NaiveDate>,
-    /// Further members, depending on the kind.
+    /// Further fields, depending on the kind.
     pub details: CareEventDetails,
     /// Source of the event: `api`, the name given by the caller, or the kind of import.
     #[rule(len(1, 50))]

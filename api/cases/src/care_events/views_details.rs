@@ -32,7 +32,7 @@ pub struct PartialDate {
     pub day: Option<u32>,
 }
 
-/// Details of a care event. The kind of event determines which members are allowed; any other member is rejected,
+/// Details of a care event. The kind of event determines which fields are allowed; any other field is rejected,
 /// unless it is null or false.
 #[dto(both)]
 #[derive(Default)]
@@ -186,7 +186,7 @@ pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(),
     };
     for (name, value) in changes {
         if !CareEventKind::is_member(&name) {
-            let message = "This member is unknown.";
+            let message = "This field is unknown.";
             return Err(ServiceError::invalid(member_pointer(&name), "unknown_member", message));
         }
         match value {

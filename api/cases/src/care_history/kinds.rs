@@ -148,12 +148,12 @@ pub fn faults(
     let (may, must) = kind.members();
     for name in must.iter().filter(|name| !details.contains_key(**name)) {
         let pointer = member_pointer(name);
-        add(&pointer, "required", "This member is required for this kind of event.");
+        add(&pointer, "required", "This field is required for this kind of event.");
     }
     for (name, value) in details.iter().filter(|(name, value)| !kind.is_unset(name, value)) {
         let pointer = member_pointer(name);
         if name != "note" && name != SOURCE && !may.contains(&name.as_str()) {
-            add(&pointer, "not_of_this_kind", "This member is not allowed for this kind of event.");
+            add(&pointer, "not_of_this_kind", "This field is not allowed for this kind of event.");
         } else if !is_of_its_set(name, value) {
             add(&pointer, "unknown_code", "This is not a code of the statutory return (SSDA903).");
         }

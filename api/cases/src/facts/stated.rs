@@ -35,7 +35,7 @@ pub struct Named {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Completed {
     pub at: DateTime<Utc>,
-    /// Content, with the member names of the form's schema.
+    /// Content, with the field names of the form's schema.
     pub content: Map<String, Value>,
 }
 

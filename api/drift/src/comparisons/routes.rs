@@ -84,7 +84,7 @@ pub struct ComparisonAgainst {
 /// A caseload is compared page by page (`cursor`, `limit`) and requires the permission `exceptions.read`; without it the response
 /// is 403.
 ///
-/// With `against.draft`, the member `draft` of the response shows what a changed rulebook would do to the weekly list: the
+/// With `against.draft`, the field `draft` of the response shows what a changed rulebook would do to the weekly list: the
 /// children who join or leave it, moved dates, missing facts, and clauses that apply to no child. It has no pages.
 /// A draft can read any record of a child, so it covers only the cases for which the caller also has `cases.read`, `panel.read`
 /// and `forms.read`, and a read of each is recorded. A draft that is faulty, too large or too slow returns 422.

@@ -147,14 +147,14 @@ pub struct TrackerEntryRecord {
 #[dto(input)]
 #[schema(example = json!({"content": {"nextStep": "The match goes to panel."}, "why": "After the tracker meeting."}))]
 pub struct TrackerEntryUpdate {
-    /// Changes to the content: absent members keep their value, null clears a member.
+    /// Changes to the content: absent fields keep their value, null clears a field.
     #[schema(value_type = Option<Object>, required = false)]
     pub content: Option<Map<String, Value>>,
     /// Reason for the change, recorded in the history.
     #[rule(len(1, 2000))]
     #[schema(example = "After the tracker meeting.")]
     pub why: Option<String>,
-    /// Members of the content to clear, such as `content/nextStep`, for a client that cannot send null.
+    /// Fields of the content to clear, such as `content/nextStep`, for a client that cannot send null.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

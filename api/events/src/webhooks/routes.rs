@@ -84,7 +84,7 @@ pub struct WebhookUpdate {
     pub record_kinds: Option<Vec<String>>,
     /// Status. A webhook that is active again goes on where it stopped.
     pub status: Option<WebhookStatus>,
-    /// Names of the members to clear: `description`.
+    /// Names of the fields to clear: `description`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -249,7 +249,7 @@ async fn get_webhook(
 
 /// Update a webhook
 ///
-/// Applies a JSON merge patch: absent members keep their value, null clears a member. While a webhook is disabled, changes are
+/// Applies a JSON merge patch: absent fields keep their value, null clears a field. While a webhook is disabled, changes are
 /// kept for it.
 #[op(patch "/v1/councils/{council}/webhooks/{webhookId}", tag = "Integration")]
 async fn update_webhook(

@@ -27,15 +27,14 @@ pub(super) fn child(line: &str) -> Result<Child, String> {
 fn fault(line: &str) -> Option<String> {
     let members: Map<String, Value> = serde_json::from_str(line).ok()?;
     if !members.contains_key("council") {
-        return Some("The member `council` is missing.".to_owned());
+        return Some("The field `council` is missing.".to_owned());
     }
     let error = serde_path_to_error::deserialize::<_, Child>(Value::Object(members)).err()?;
     let path = error.path().to_string();
     Some(match MEMBERS.iter().find(|(name, _)| *name == path) {
-        Some((name, value)) => format!("The member `{name}` must be {value}."),
-        None => format!(
-            "The line has a member other than {}.",
-            MEMBERS.map(|(name, _)| name).join(", ")
-        ),
+        Some((name, value)) => format!("The field `{name}` must be {value}."),
+        None => {
+            format!("The line has a field other than {}.", MEMBERS.map(|(name, _)| name).join(", "))
+        }
     })
 }

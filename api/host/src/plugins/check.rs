@@ -99,7 +99,7 @@ impl Check {
             Self::CodedRules => {
                 "its coded rules answer questions without facts, and cite only their own clauses"
             }
-            Self::UnknownMember => "it ignores unknown members of a question",
+            Self::UnknownMember => "it ignores unknown fields of a question",
             Self::ManyThreads => "it returns the same answer when called from many threads at once",
             Self::BatchAsSingles => "it answers a batch exactly like the individual questions",
             Self::FullBatch => "it answers a thousand questions in time",
@@ -218,7 +218,7 @@ fn unknown_member(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
         let extended = call(instance, &coded, &serde_json::to_vec(&document).unwrap_or_default())?;
         if plain != extended {
             return Err(misbehaves(format!(
-                "an unknown member changed the answer of the rule {}",
+                "an unknown field changed the answer of the rule {}",
                 coded.name
             )));
         }

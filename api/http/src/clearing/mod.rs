@@ -130,12 +130,12 @@ pub fn cleared(names: Option<&[String]>, members: &[(&str, bool)]) -> Reply<Vec<
 
 fn not_clearable<'a>(index: usize, known: impl Iterator<Item = &'a &'a str>) -> Problem {
     let known: Vec<&str> = known.map(|name| name.trim_start_matches('/')).collect();
-    let message = format!("Only these members can be cleared: {}.", known.join(", "));
+    let message = format!("Only these fields can be cleared: {}.", known.join(", "));
     refusal(index, "invalid_value", &message)
 }
 
 fn has_value(index: usize) -> Problem {
-    refusal(index, "contradiction", "The request also has a value for this member.")
+    refusal(index, "contradiction", "The request also has a value for this field.")
 }
 
 fn refusal(index: usize, code: &str, message: &str) -> Problem {

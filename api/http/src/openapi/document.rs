@@ -22,12 +22,12 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - A change requires `If-Match` with the `ETag` that you have read: 428 without it, 412 if the record was changed in the meantime.\n\
      - A POST that creates something accepts an `Idempotency-Key`: repeating the request with the same key returns the first response, and nothing is created twice.\n\
      - Lists are paginated: `limit` and `cursor`, with `nextCursor` in the body and `Link` in the header.\n\
-     - New members and codes can be added to responses at any time; requests with unknown members are rejected.\n\
+     - New fields and codes can be added to responses at any time; requests with unknown fields are rejected.\n\
      - `PATCH` takes a JSON merge patch, as `application/merge-patch+json` or `application/json`. Null clears a field, and so does naming it under `clear`. The generated C# client must send `clear`. On a server without strict mode, null keeps a value if the patch has `clear`.\n\
      - Every request accepts the header `X-Request-ID`, your id for it. The response returns it if it has at most 64 letters, digits, `.`, `-` or `_`.\n\
      - The `x-status` of an operation is `stable` or `deprecated`. A deprecated operation keeps working; its description and the header `Successor-Operation` name the one to use instead.\n\
      - Begin with the core operations, which have `x-core`. `/openapi-core.json` describes only these.\n\n\
-     Some things have more than one name:\n\n\
+     Some records have more than one name:\n\n\
      - A *follow-up* is an action, a letter, a record, a distribution or a notice. A *task* is a follow-up with its child, under the same id. `listTasks` and `completeTask` work for every kind.\n\
      - *Paperwork* and *papers* are the same. `submitPaperwork` submits one paper.\n\
      - An *exception* is a finding that a child is overdue, which is *drift*. Begin with `listOverdueChildren`, which has one row for each child.\n\

@@ -200,7 +200,7 @@ impl Sketch {
                 .to_owned();
         if !columns.open().is_empty() {
             about += &format!(
-                " An object in `{}` is written as JSON. Its members also follow as further columns, unless you send `Accept: text/csv; columns=fixed`.",
+                " An object in `{}` is written as JSON. Its fields also follow as further columns, unless you send `Accept: text/csv; columns=fixed`.",
                 columns.open().join("` or `")
             );
         }
@@ -327,7 +327,7 @@ pub(crate) fn header(name: &str) -> utoipa::openapi::header::Header {
             "true",
         ),
         "Ignored-Nulls" => (
-            "Only without strict mode: the fields that kept their value although the patch has null for them; absent if there are none. A patch that names every member, or has the `User-Agent` of the generated C# client, may need `clear`.",
+            "Only without strict mode: the fields that kept their value although the patch has null for them; absent if there are none. A patch that names every field, or has the `User-Agent` of the generated C# client, may need `clear`.",
             "/socialWorker, /team",
         ),
         "Unprintable-Characters" => (

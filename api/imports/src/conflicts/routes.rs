@@ -28,9 +28,9 @@ pub struct ConflictView {
     #[rule(len(1, 100))]
     #[schema(example = "CH-20417")]
     pub reference: String,
-    /// Id of the care event; null for a member of the case.
+    /// Id of the care event; null for a field of the case.
     pub care_event_id: Option<Uuid>,
-    /// The member of the case, `facts.` with the name of a fact, or the kind of care event with its member. A kind alone means that only one side has the event.
+    /// The field of the case, `facts.` with the name of a fact, or the kind of care event with its field. A kind alone means that only one side has the event.
     #[rule(len(1, 200))]
     #[schema(example = "review.startedOn")]
     pub member: String,

@@ -57,7 +57,7 @@ pub struct CasesSync {
     pub cases: Vec<CaseSync>,
 }
 
-/// All that your system holds on one child. A member that you sent before and that is now absent, null or empty is cleared.
+/// All that your system holds on one child. A field that you sent before and that is now absent, null or empty is cleared.
 #[dto(both)]
 pub struct CaseSync {
     /// Your id of the child. It must never change.
@@ -141,7 +141,7 @@ pub struct CareEventSync {
     pub started_on: Option<NaiveDate>,
     /// Last day. Absent while the event is ongoing.
     pub ended_on: Option<NaiveDate>,
-    /// Further members, depending on the kind.
+    /// Further fields, depending on the kind.
     #[rule(nested)]
     pub details: Option<CareEventDetails>,
 }

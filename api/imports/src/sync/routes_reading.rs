@@ -88,7 +88,7 @@ fn stand_in(case: &mut Value) -> (Vec<SyncIssue>, bool) {
     };
     if !has_reference {
         members.insert("reference".to_owned(), "-".into());
-        missing("reference", "This member is required.");
+        missing("reference", "This field is required.");
     }
     if !members.get("careEvents").is_some_and(Value::is_array) {
         members.insert("careEvents".to_owned(), Value::Array(Vec::new()));

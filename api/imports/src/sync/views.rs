@@ -56,7 +56,7 @@ pub struct SyncIssueView {
     #[rule(len(1, 50))]
     #[schema(example = "value_not_used")]
     pub action: String,
-    /// The member of the case, or the kind of care event with its member.
+    /// The field of the case, or the kind of care event with its field.
     #[rule(len(1, 200))]
     #[schema(example = "review.startedOn")]
     pub member: Option<String>,

@@ -104,7 +104,7 @@ impl Reader {
     fn entry(&mut self, at: &str, entry: &Value) -> Option<Entry> {
         let members = self.object(at, entry)?;
         for name in members.keys().filter(|name| !MEMBERS.contains(&name.as_str())) {
-            let message = format!("An entry has no such member. {}", advice(name, &MEMBERS));
+            let message = format!("An entry has no such field. {}", advice(name, &MEMBERS));
             self.fault(&below(at, name), "unknown_member", &message);
         }
         let given = |name: &str| members.get(name).filter(|value| !value.is_null());

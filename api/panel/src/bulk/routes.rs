@@ -114,7 +114,7 @@ pub struct ActionsComplete {
 pub struct CompletedAction {
     /// Id of the action.
     pub action_id: Uuid,
-    /// Version of the action, as in its member `etag`.
+    /// Version of the action, as in its field `etag`.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
     pub etag: String,

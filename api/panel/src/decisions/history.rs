@@ -78,7 +78,7 @@ pub(super) fn corrected(
         ("/forSiblings", new.for_siblings),
     ];
     if let Some((pointer, _)) = of_sitting.into_iter().find(|(_, is_given)| *is_given) {
-        let message = "A decision that is history cannot have this member.";
+        let message = "A decision that is history cannot have this field.";
         return Err(ServiceError::invalid(pointer, "not_allowed", message));
     }
     let today = context.services.today();

@@ -82,7 +82,7 @@ pub struct FollowUpUpdate {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "team_manager")]
     pub responsible_role: Option<String>,
-    /// Names of the members to clear, such as `assigneeId`.
+    /// Names of the fields to clear, such as `assigneeId`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

@@ -16,7 +16,7 @@ pub struct FormSubmission {
     /// The related case; `None` for a form about the council.
     pub case_id: Option<CaseId>,
     pub booking_id: Option<BookingId>,
-    /// Content, with the member names of the form's schema.
+    /// Content, with the field names of the form's schema.
     pub content: Map<String, Value>,
     /// The caller who submitted it.
     pub submitted_by: String,

@@ -89,7 +89,7 @@ pub struct CouncilFormSubmit {
 #[dto(input)]
 #[schema(example = json!({"content": {"childName": "Wren A. Finch", "seenOn": null}, "why": "The name was spelt wrong."}))]
 pub struct FormSubmissionUpdate {
-    /// Changes to the content: absent members are kept, null members are cleared.
+    /// Changes to the content: absent fields are kept, null fields are cleared.
     #[schema(value_type = Option<Object>, required = false)]
     pub content: Option<Map<String, Value>>,
     /// The related booking.
@@ -99,7 +99,7 @@ pub struct FormSubmissionUpdate {
     #[rule(len(1, 2000))]
     #[schema(example = "The name was spelt wrong.")]
     pub why: Option<String>,
-    /// Names of the members to clear, such as `bookingId` or `content/seenOn`.
+    /// Names of the fields to clear, such as `bookingId` or `content/seenOn`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

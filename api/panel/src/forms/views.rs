@@ -25,7 +25,7 @@ pub struct FormSubmissionView {
     pub case_id: Option<Uuid>,
     /// The related booking.
     pub booking_id: Option<Uuid>,
-    /// Content, with the member names of the form's schema.
+    /// Content, with the field names of the form's schema.
     #[schema(value_type = Object, example = json!({"childName": "Wren Finch"}))]
     pub content: Value,
     /// The caller who submitted it.

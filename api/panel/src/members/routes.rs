@@ -113,7 +113,7 @@ pub struct MemberUpdate {
     /// Day on which the person qualified, for a quorum that asks for years of experience. Give a later day to leave out a career break.
     #[schema(example = "2015-07-01")]
     pub qualified_on: Patch<NaiveDate>,
-    /// Names of the members to clear, such as `toOn`; `independent` becomes false.
+    /// Names of the fields to clear, such as `toOn`; `independent` becomes false.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

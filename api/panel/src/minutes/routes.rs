@@ -94,7 +94,7 @@ pub struct MinutesUpdate {
     /// Whether to copy attendance, decisions and actions from the records again. Typed text is kept.
     #[schema(example = false)]
     pub refresh: Option<bool>,
-    /// Names of the members to clear, such as `closing`, or `entries/0/discussion` for the first entry of this request.
+    /// Names of the fields to clear, such as `closing`, or `entries/0/discussion` for the first entry of this request.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -193,7 +193,7 @@ async fn get_minutes(
 
 /// Update minutes
 ///
-/// Changes the typed text of a draft. Absent members keep their value, null removes it.
+/// Changes the typed text of a draft. Absent fields keep their value, null removes it.
 #[op(patch "/v1/councils/{council}/minutes/{minutesId}", tag = "Panel", also(409, 503))]
 async fn update_minutes(
     who: Authz<scope::PanelRecord>,

@@ -91,7 +91,7 @@ pub struct PersonCreate {
     /// Last day in the role.
     #[schema(example = json!(null))]
     pub left_on: Option<NaiveDate>,
-    /// For `putExternalPerson`: names of the members to clear, such as `leftOn`.
+    /// For `putExternalPerson`: names of the fields to clear, such as `leftOn`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -152,7 +152,7 @@ pub struct PersonUpdate {
     /// Whether the person gets one email a day instead of each by itself. Calendar invitations are always sent at once.
     #[schema(example = true)]
     pub daily_summary: Option<bool>,
-    /// Names of the members to clear, such as `leftOn`.
+    /// Names of the fields to clear, such as `leftOn`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
@@ -330,7 +330,7 @@ pub(super) fn shown(context: &CouncilContext, person: &Person) -> Tagged<PersonV
 
 /// Update a person
 ///
-/// Applies a JSON merge patch: absent members keep their value, null clears a member. A person who has left keeps their
+/// Applies a JSON merge patch: absent fields keep their value, null clears a field. A person who has left keeps their
 /// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record.
 #[op(patch "/v1/councils/{council}/people/{personId}", tag = "People", also(409))]
 async fn update_person(

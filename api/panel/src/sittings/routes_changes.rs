@@ -60,7 +60,7 @@ pub struct SittingUpdate {
     #[rule(len(1, 2000))]
     #[schema(example = "The room is flooded.")]
     pub reason: Option<String>,
-    /// Names of the members to clear, such as `capacity`.
+    /// Names of the fields to clear, such as `capacity`.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,

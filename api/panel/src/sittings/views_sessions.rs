@@ -46,7 +46,7 @@ pub struct SessionView {
     pub capacity: Option<u16>,
 }
 
-/// Settings of a session. An absent member has the value of the council's policy, or none.
+/// Settings of a session. An absent field has the value of the council's policy, or none.
 #[dto(both)]
 pub struct SessionInput {
     /// Code of the session.

@@ -26,7 +26,7 @@ pub(super) fn configure(routes: &mut Routes) {
     routes.add(complete_task);
 }
 
-/// Completion of a task. Its `schema` in `listTasks` says which members it needs.
+/// Completion of a task. Its `schema` in `listTasks` says which fields it needs.
 #[dto(input)]
 pub struct TaskCompletion {
     /// Date of completion, not in the future. Default: today.
@@ -136,7 +136,7 @@ impl TaskCompletion {
             Some((member, ..)) => Err(ServiceError::invalid(
                 *member,
                 "not_of_this_kind",
-                "This member is not allowed for this kind of task.",
+                "This field is not allowed for this kind of task.",
             )),
             None => Ok(()),
         }

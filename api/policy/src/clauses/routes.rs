@@ -97,7 +97,7 @@ pub struct ClauseView {
     /// The capability that evaluates it.
     #[value(clause.capability())]
     pub capability: Option<Capability>,
-    /// Numbers, names and codes of the clause, with member names in camel case.
+    /// Numbers, names and codes of the clause, with field names in camel case.
     #[schema(value_type = Object)]
     #[value(values_of(clause))]
     pub values: Map<String, Value>,
@@ -119,7 +119,7 @@ pub struct ClauseDetail {
     pub facts: Value,
     /// A request for `evaluateClause` that returns a result or a finding; null for a clause that cannot be evaluated.
     pub example: Option<ClauseExample>,
-    /// Member names that `results` can contain.
+    /// Field names that `results` can contain.
     #[rule(items(0, 200))]
     #[schema(example = json!(["planDueOn"]))]
     pub returns: Vec<String>,

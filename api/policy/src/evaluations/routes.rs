@@ -43,7 +43,7 @@ pub struct EvaluationRequest {
     /// Facts, by the names of the council's fact dictionary (`listFacts`). `getClause` lists those that a clause reads.
     ///
     /// An absent fact is unknown; null means that there is known to be none.
-    /// A period has the members `from` and `to`; `to` defaults to `asOf` and can be at most 40 years (14,610 days) after `from`.
+    /// A period has the fields `from` and `to`; `to` defaults to `asOf` and can be at most 40 years (14,610 days) after `from`.
     #[schema(value_type = Object)]
     pub facts: Map<String, Value>,
 }

@@ -78,7 +78,7 @@ pub struct GuidanceView {
     #[rule(len(1, 8000))]
     #[schema(example = "Two names of one panel.")]
     pub reading: Option<String>,
-    /// Structured content: the two sides of an option, the rows and columns of a table, or terms with their meanings. Member
+    /// Structured content: the two sides of an option, the rows and columns of a table, or terms with their meanings. Field
     /// names are in camel case.
     #[schema(value_type = Object, example = json!({"option": "adoption", "advantages": ["a family for life"], "disadvantages": []}))]
     #[value(values_of(clause))]

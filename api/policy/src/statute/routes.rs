@@ -45,7 +45,7 @@ pub struct StatutoryRule {
     #[rule(len(1, 8000))]
     #[schema(example = "Calendar months; the last day is in time.")]
     pub reading: Option<String>,
-    /// Numbers of the rule, with member names in camel case.
+    /// Numbers of the rule, with field names in camel case.
     #[schema(value_type = Object, example = json!({"within": "3 calendar_months"}))]
     pub values: Map<String, Value>,
     /// The capabilities whose answers include it.

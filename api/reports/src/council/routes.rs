@@ -86,7 +86,7 @@ pub struct ReportClause {
     #[rule(len(1, 8000))]
     #[schema(example = "Once a year a report counts the plans that the panel agreed.")]
     pub says: String,
-    /// Numbers, names and codes of the clause, with member names in camel case.
+    /// Numbers, names and codes of the clause, with field names in camel case.
     #[schema(value_type = Object, example = json!({"frequency": "annual"}))]
     #[value(values_of(clause))]
     pub values: Map<String, Value>,

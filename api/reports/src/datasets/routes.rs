@@ -21,7 +21,7 @@ pub fn configure(routes: &mut Routes) {
 /// Children with their steps to adoption, in the format of the department's API for children's social care.
 #[dto]
 pub struct AdoptionExport {
-    /// One object for each child who can be sent, with the members `la_child_id` and `social_care_episodes`.
+    /// One object for each child who can be sent, with the fields `la_child_id` and `social_care_episodes`.
     #[rule(items(0, 100000))]
     #[schema(
         value_type = Vec<Object>,

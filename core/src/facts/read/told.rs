@@ -28,7 +28,7 @@ impl Reader<'_> {
         for (wire, value) in value.as_object().into_iter().flatten() {
             let at = At::Member(at, wire);
             match fact(wire) {
-                None => self.unknown(&at, "this object has no such member", || {
+                None => self.unknown(&at, "this object has no such field", || {
                     let members = kind.tells().into_iter().flat_map(BTreeMap::keys);
                     closest(wire, members.map(|name| (name, name)))
                 }),

@@ -55,7 +55,7 @@ fn every_check_finds_its_fault() {
             ("coded_rules", "the rule uncited cites ANY-GOOD-01, which is not one of its clauses"),
         ),
         ("wrong_count", ("coded_rules", "the rule wrong_count returned 0 answers to 3 questions")),
-        ("counts", ("unknown_member", "an unknown member changed the answer of the rule counts")),
+        ("counts", ("unknown_member", "an unknown field changed the answer of the rule counts")),
         (
             "unknown_status",
             ("coded_rules", "the rule unknown_status: it returned no answer (status -99)"),

@@ -92,7 +92,7 @@ fn blank_lines_are_skipped_and_an_invalid_member_is_named() {
     assert_eq!(answers[0]["line"], 2);
     assert_eq!(
         answers[0]["problem"]["detail"],
-        "The member `asOf` must be a date in the form YYYY-MM-DD."
+        "The field `asOf` must be a date in the form YYYY-MM-DD."
     );
 }
 
