@@ -57,6 +57,9 @@ pub use row::Row;
 pub use scope::CaseScope;
 pub use types::{Document, Moment};
 
+/// The limit of a list that is read without pages. Any lower limit would drop rows without a warning.
+pub const ALL_ROWS: i64 = i64::MAX;
+
 use postgres::PgPool;
 use sqlite::{Size, SqlitePool};
 use work::{Movable, Outcome, Work, typed};

@@ -4,11 +4,11 @@ use permanence_cases::merged::{merged_into, with_duplicates};
 use permanence_cases::store::case_get;
 use permanence_panel::papers::store::paper_get;
 use permanence_service::{ServiceError, Unit};
-use permanence_store::CaseScope;
 use permanence_store::audit::redaction::audit_lock_in_txn;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::CaseId;
 use permanence_store::keyed::{Create as _, Update as _};
+use permanence_store::{ALL_ROWS, CaseScope};
 
 use super::apply;
 use super::gather::gather;
@@ -114,7 +114,7 @@ async fn reject_others(
     cases: Vec<CaseId>,
 ) -> Result<(), ServiceError> {
     let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
-    let pending = redaction_list(unit.tx, unit.council, &pending, None, i64::MAX).await?;
+    let pending = redaction_list(unit.tx, unit.council, &pending, None, ALL_ROWS).await?;
     for mut other in pending.into_iter().filter(|other| other.id != approved.id) {
         other.decide(RedactionStatus::Rejected, &unit.caller.actor.id, unit.now);
         unit.update(other, None).await?;

@@ -9,7 +9,7 @@ use permanence_core::CouncilCode;
 use permanence_service::audit::checkpoint::write_checkpoint;
 use permanence_service::destruction_log::LogFile;
 use permanence_service::{ServiceError, Services};
-use permanence_store::{Conn, Store, StoreError};
+use permanence_store::{ALL_ROWS, Conn, Store, StoreError};
 use serde::{Deserialize, Serialize};
 
 use super::overwrite;
@@ -89,7 +89,7 @@ pub(super) async fn entries(
     let (of, status) = (council.clone(), Some(RedactionStatus::Approved));
     let filter = RedactionFilter { status, ..RedactionFilter::default() };
     let read =
-        async move |conn: &mut Conn| redaction_list(conn, &of, &filter, None, i64::MAX).await;
+        async move |conn: &mut Conn| redaction_list(conn, &of, &filter, None, ALL_ROWS).await;
     let mut approved = store.list(read).await?;
     approved.sort_by_key(|redaction| redaction.decided_at);
     let entry = |mut redaction: Redaction| Entry {

@@ -12,7 +12,7 @@ use permanence_service::ServiceError;
 use permanence_service::audit::kinds::{PERSON, REDACTION};
 use permanence_store::audit::redaction::audit_changes_to_redact;
 use permanence_store::ids::AnyId;
-use permanence_store::{Conn, StoreError};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::json;
 
 use super::gather::{Gathered, with_responses};
@@ -52,7 +52,7 @@ impl Gathered {
         let [mut names, mut references] =
             ["name", "reference"].map(|it| self.of_person(it).collect::<BTreeSet<_>>());
         // Otherwise a person who was entered twice could never be erased.
-        let everyone = person_list(conn, council, &PersonFilter::default(), None, i64::MAX).await?;
+        let everyone = person_list(conn, council, &PersonFilter::default(), None, ALL_ROWS).await?;
         for other in everyone.iter().filter(|it| it.id.untyped() != id) {
             names.remove(other.name.as_str());
             references.remove(other.reference.as_deref().unwrap_or_default());

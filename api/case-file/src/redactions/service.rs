@@ -9,11 +9,11 @@ use permanence_core::FactName;
 use permanence_core::case::CaseStatus;
 use permanence_service::records::Case;
 use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, Unit};
-use permanence_store::Conn;
 use permanence_store::audit::redaction::{Changes, audit_lock_in_txn};
 use permanence_store::ids::{AnyId, CaseId, RedactionId};
 use permanence_store::keyed::Update as _;
 use permanence_store::of_cases::distinct;
+use permanence_store::{ALL_ROWS, Conn};
 use serde_json::Value;
 
 use super::gather::{Gathered, gather};
@@ -240,7 +240,7 @@ async fn refuse(
     // A pending request has a copy of its text, which another redaction would miss. It can be from before an undone merge.
     let cases = distinct(owners.versions.iter().filter_map(|it| it.event.case_id).chain(cases));
     let pending = RedactionFilter { status: Some(RedactionStatus::Pending), cases, hidden: vec![] };
-    let pending = redaction_list(conn, council, &pending, None, i64::MAX).await?;
+    let pending = redaction_list(conn, council, &pending, None, ALL_ROWS).await?;
     let mut pending = pending.iter().filter(|it| it.target.person() == redaction.target.person());
     if let Some(other) = pending.find(|other| other.id != redaction.id) {
         let message = format!("Approve or reject the redaction {} first.", other.id);

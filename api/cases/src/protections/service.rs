@@ -7,7 +7,7 @@ use permanence_service::Services;
 use permanence_service::case_people::other_staff;
 use permanence_service::destruction_log::LogFile;
 use permanence_service::fact_sheet::local_day;
-use permanence_store::{CaseScope, Conn, Store, StoreError};
+use permanence_store::{ALL_ROWS, CaseScope, Conn, Store, StoreError};
 
 use super::record::{Positions, Protected, Protections, latest};
 use super::store::protection_positions;
@@ -83,7 +83,7 @@ pub(super) async fn stored(
         let own = case_get(conn, council, &CaseScope::all(), id).await?;
         let Some(case) = case_remaining(conn, council, own).await? else { return Ok(None) };
         let filter = AccessFilter { case_id: Some(case.id), ..AccessFilter::default() };
-        access = case_access_list(conn, council, &filter, None, i64::MAX).await?;
+        access = case_access_list(conn, council, &filter, None, ALL_ROWS).await?;
         protects = with_duplicates(&case).into_iter().map(Some).collect();
         restricted = case.restricted;
         named.extend(other_staff(&case.details, local_day(case.updated_at)));
@@ -91,7 +91,7 @@ pub(super) async fn stored(
     }
     let cases = Some(protects.iter().flatten().copied().collect());
     let filter = HoldFilter { cases, in_force_on: None };
-    let mut holds = hold_list(conn, council, &[], &filter, None, i64::MAX).await?;
+    let mut holds = hold_list(conn, council, &[], &filter, None, ALL_ROWS).await?;
     holds.retain(|it| it.released_at.is_none() && protects.contains(&it.case_id));
     let position = protects.iter().filter_map(|it| positions.get(it)).copied().max().unwrap_or(0);
     Ok(Some(Protections {

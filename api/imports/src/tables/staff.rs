@@ -16,7 +16,7 @@ use permanence_service::{ServiceError, Services};
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::PersonId;
-use permanence_store::{Conn, StoreError};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::json;
 
 use super::Run;
@@ -112,7 +112,7 @@ pub(super) async fn everyone(
     let kind = vec![PersonKind::Staff, PersonKind::Other];
     let filter = PersonFilter { kind, ..PersonFilter::default() };
     let read =
-        async move |conn: &mut Conn| person_list(conn, &council, &filter, None, i64::MAX).await;
+        async move |conn: &mut Conn| person_list(conn, &council, &filter, None, ALL_ROWS).await;
     services.store.list(read).await
 }
 

@@ -5,7 +5,7 @@ use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::{Answer, Code};
 use permanence_service::codes::postpones;
 use permanence_service::{CouncilContext, ServiceError, Unit};
-use permanence_store::{CaseScope, StoreError};
+use permanence_store::{ALL_ROWS, CaseScope, StoreError};
 use serde_json::Map;
 
 use super::quorum::quorum;
@@ -21,9 +21,6 @@ use crate::sittings::record::Sitting;
 
 /// Code of the action to confirm or withdraw a decision that was made without a quorum.
 const CONFIRM: &str = "confirm_decision";
-
-/// Number of decisions at one sitting that are checked.
-const MAX_DECISIONS: i64 = 1_000;
 
 /// A decision with the corrected answer on its quorum.
 #[derive(Debug, Clone)]
@@ -45,7 +42,7 @@ pub(super) async fn corrected(
         .work()
         .list(async move |conn, caller| {
             let filter = DecisionFilter { sitting_id: Some(id), ..DecisionFilter::default() };
-            let page = DecisionPage { descending: false, after: None, limit: MAX_DECISIONS };
+            let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
             let decisions =
                 decision_list(conn, &caller.council, &CaseScope::all(), &filter, page).await?;
             let bookings = booking_list_of_sitting(conn, &caller.council, id).await?;

@@ -7,8 +7,8 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Code, Effect, FactName, Facts, Finding};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::Conn;
 use permanence_store::ids::BookingId;
+use permanence_store::{ALL_ROWS, Conn};
 use serde_json::{Map, json};
 
 use super::quorum::quorum_facts;
@@ -17,9 +17,6 @@ use crate::bookings::item::present;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::sittings::record::Sitting;
-
-/// Number of the council's appointments that are read, past ones included.
-const MAX_TERMS: i64 = 10_000;
 
 /// Code of the finding on such a member.
 const NOT_IN_OFFICE: &str = "not_in_office";
@@ -120,7 +117,7 @@ impl InOffice {
 pub(crate) async fn all_terms(context: &CouncilContext) -> Result<Vec<PanelMember>, ServiceError> {
     let (council, filter) = (&context.caller.council, MemberFilter::default());
     let read =
-        async |conn: &mut Conn| panel_member_list(conn, council, &filter, None, MAX_TERMS).await;
+        async |conn: &mut Conn| panel_member_list(conn, council, &filter, None, ALL_ROWS).await;
     Ok(context.services.store.read(read).await?)
 }
 

@@ -11,7 +11,7 @@ use permanence_service::case_people;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, PersonId, SittingId};
-use permanence_store::{CaseScope, Conn, StoreError};
+use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::entries::{of_booking, of_sitting, text, with_deadlines};
 use super::entry::{Entry, calendar};
@@ -27,9 +27,6 @@ use crate::people::record::Person;
 use crate::people::store::person_get;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage};
 use crate::sittings::store::sitting_list;
-
-/// A calendar has no pages, so a limit would drop its latest entries without a warning.
-const ALL: i64 = i64::MAX;
 
 /// Writes a calendar.
 pub(super) async fn write(
@@ -58,7 +55,7 @@ async fn sittings(
     let filter = SittingFilter { from, panel, ..SittingFilter::default() };
     let work = context.work();
     work.list(async move |conn, caller| {
-        let page = SittingPage { descending: false, after: None, limit: ALL };
+        let page = SittingPage { descending: false, after: None, limit: ALL_ROWS };
         sitting_list(conn, &caller.council, &filter, page).await
     })
     .await
@@ -151,7 +148,7 @@ async fn gather(
     let mut terms = Vec::new();
     let mut bookings = Vec::new();
     if let Some(reference) = &person.reference {
-        terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL).await?;
+        terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS).await?;
         terms.retain(|term| term.person_ref.as_ref() == Some(reference));
         let own = CaseScope {
             worker: Some(reference.clone()),
@@ -159,7 +156,7 @@ async fn gather(
             ..CaseScope::default()
         };
         let all = BookingFilter::default();
-        bookings = booking_list(conn, council, &own, &all, None, ALL).await?;
+        bookings = booking_list(conn, council, &own, &all, None, ALL_ROWS).await?;
     }
     let filter = FollowUpFilter {
         assignee: Some(person.id),
@@ -169,7 +166,7 @@ async fn gather(
     };
     let mut tasks = Vec::new();
     for kind in TASKS {
-        tasks.extend(follow_up_list(conn, council, scope, kind, &filter, (None, ALL)).await?);
+        tasks.extend(follow_up_list(conn, council, scope, kind, &filter, (None, ALL_ROWS)).await?);
     }
     Ok((terms, bookings, tasks))
 }

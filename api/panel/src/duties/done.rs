@@ -7,7 +7,7 @@ use permanence_core::rulebook::{Duty, Policy, Recorded};
 use permanence_core::{Code, CouncilCode, FactName};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, JOBS_ACTOR, ServiceError};
-use permanence_store::{Conn, StoreError};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::store::{activation_day, duty_action_list, first_record_day};
@@ -19,9 +19,6 @@ use crate::sittings::store::sitting_list;
 
 /// Number of forms read at a time.
 const PAGE: i64 = 1_000;
-
-/// More than the sittings of the longest period.
-const MAX_SITTINGS: i64 = 50_000;
 
 /// The records that show whether duties were done.
 #[derive(Debug)]
@@ -112,7 +109,7 @@ impl Evidence {
             if of_sittings {
                 let status = vec![SittingStatus::Scheduled, SittingStatus::Held];
                 let filter = SittingFilter { from: Some(since), to: None, panel: None, status };
-                let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
+                let page = SittingPage { descending: false, after: None, limit: ALL_ROWS };
                 sittings = sitting_list(conn, council, &filter, page).await?;
             }
             if of_trackers {

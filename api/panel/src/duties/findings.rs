@@ -14,15 +14,13 @@ use permanence_core::rulebook::{About, Form, Policy};
 use permanence_core::{Answer, Capability, ClauseId, FactName, Facts, Finding};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ALL_ROWS;
 use serde_json::{Map, Value, json};
 
 use super::done::council_forms;
 use crate::forms::record::FormSubmission;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
-
-/// More than the appointments that a council has ever made.
-const MAX_MEMBERS: i64 = 10_000;
 
 /// The findings on each of these appointments. `members` take the place of their stored versions.
 pub(crate) async fn on_members(
@@ -105,7 +103,7 @@ async fn about_members(
 async fn stored_members(context: &CouncilContext) -> Result<Vec<PanelMember>, ServiceError> {
     let work = context.work();
     work.list(async move |conn, caller| {
-        panel_member_list(conn, &caller.council, &MemberFilter::default(), None, MAX_MEMBERS).await
+        panel_member_list(conn, &caller.council, &MemberFilter::default(), None, ALL_ROWS).await
     })
     .await
 }

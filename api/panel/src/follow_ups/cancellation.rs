@@ -3,7 +3,7 @@
 use permanence_core::Code;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::{ServiceError, Unit};
-use permanence_store::CaseScope;
+use permanence_store::{ALL_ROWS, CaseScope};
 
 use super::record::{ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use super::store::{follow_up_list, follow_up_list_of_booking};
@@ -55,8 +55,7 @@ pub(crate) async fn cancel_overdue_in_txn(
         code: ABOUT_TASKS.into_iter().filter_map(|code| Code::new(code).ok()).collect(),
         ..FollowUpFilter::default()
     };
-    // Each follow-up has one for each of its due dates, so a decision has no more than this.
-    let (all, page) = (CaseScope::all(), (None, 500));
+    let (all, page) = (CaseScope::all(), (None, ALL_ROWS));
     let open =
         follow_up_list(unit.tx, unit.council, &all, FollowUpKind::Notice, &filter, page).await?;
     let own = open.into_iter().filter(|one| one.details().follow_up_id == Some(late.id));

@@ -10,7 +10,7 @@ use permanence_service::access::readers::{Guards, Ways, all_guards};
 use permanence_service::case_people::staff_in_role;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::StoreError;
+use permanence_store::{ALL_ROWS, StoreError};
 
 use super::own::is_own;
 use super::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
@@ -34,7 +34,7 @@ impl Staff {
         let read = context.work().list(async move |conn, caller| {
             let kind = vec![PersonKind::Staff, PersonKind::Other];
             let filter = PersonFilter { kind, ..PersonFilter::default() };
-            let people = person_list(conn, &caller.council, &filter, None, i64::MAX).await?;
+            let people = person_list(conn, &caller.council, &filter, None, ALL_ROWS).await?;
             let guards = match guards {
                 Some(guards) => guards,
                 None => all_guards(conn, &caller.council, now).await?,

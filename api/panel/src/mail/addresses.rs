@@ -5,12 +5,12 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::CaseScope;
+use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::{Value, json};
 
 use super::ignoring_collision;
 use super::recipients::Recipient;
-use super::state::{ALL, State};
+use super::state::State;
 use super::unsent::cancel_unneeded;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpState};
@@ -43,7 +43,7 @@ impl Tasks {
         let filter = FollowUpFilter { code, ..FollowUpFilter::default() };
         let list = context.work().list(async move |conn, caller| {
             let (scope, kind) = (CaseScope::all(), FollowUpKind::Action);
-            follow_up_list(conn, &caller.council, &scope, kind, &filter, (None, ALL)).await
+            follow_up_list(conn, &caller.council, &scope, kind, &filter, (None, ALL_ROWS)).await
         });
         let (mut all, today) = (list.await?, context.services.today());
         let server = Some(context.caller.actor.id.as_str());

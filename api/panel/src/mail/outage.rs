@@ -5,10 +5,9 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError, Unit};
-use permanence_store::{CaseScope, StoreError};
+use permanence_store::{ALL_ROWS, CaseScope, StoreError};
 use serde_json::json;
 
-use super::state::ALL;
 use super::store::{job_run_details, job_runs_delete_in_txn};
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, JobRun};
@@ -66,7 +65,7 @@ async fn end_wait_in_txn(unit: &mut Unit<'_>) -> Result<Vec<FollowUp>, StoreErro
         (Code::new(RESTORE_MAIL).into_iter().collect(), vec![FollowUpStanding::Open]);
     let open = FollowUpFilter { code, status, ..FollowUpFilter::default() };
     let (scope, kind) = (CaseScope::all(), FollowUpKind::Action);
-    follow_up_list(unit.tx, unit.council, &scope, kind, &open, (None, ALL)).await
+    follow_up_list(unit.tx, unit.council, &scope, kind, &open, (None, ALL_ROWS)).await
 }
 
 fn draft(since: NaiveDate, today: NaiveDate) -> Option<Draft> {

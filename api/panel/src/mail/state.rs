@@ -14,7 +14,7 @@ use permanence_service::access::store_readers::guards;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, CaseId, SittingId};
-use permanence_store::{CaseScope, Conn, StoreError};
+use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::news::INVITE_TO_PANEL;
 use super::recipients::Recipient;
@@ -34,9 +34,6 @@ use crate::people::record::PersonFilter;
 use crate::people::store::person_list;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
-
-/// As the limit of a list: all of it.
-pub(super) const ALL: i64 = i64::MAX;
 
 /// There are no messages about the minutes of older sittings.
 const LOOK_BACK: Days = Days::new(90);
@@ -130,7 +127,7 @@ async fn read(
         FollowUpFilter { code: Code::new(INVITE_TO_PANEL).into_iter().collect(), ..open.clone() };
     let (all, mut to_send) = (CaseScope::all(), Vec::new());
     for (kind, filter) in [(FollowUpKind::Notice, open), (FollowUpKind::Action, invitations)] {
-        to_send.extend(follow_up_list(conn, council, &all, kind, &filter, (None, ALL)).await?);
+        to_send.extend(follow_up_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?);
     }
     let cases_of = |day: &Day| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
     let booked = distinct(days.iter().filter(|day| day.is_upcoming).flat_map(cases_of));
@@ -148,8 +145,8 @@ async fn read(
         cases.extend(found.into_iter().map(|case| (case.id, case)));
     }
     let guards = guards(conn, council, &distinct(cases.keys().copied()), now).await?;
-    let terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL).await?;
-    let known = person_list(conn, council, &PersonFilter::default(), None, ALL).await?;
+    let terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS).await?;
+    let known = person_list(conn, council, &PersonFilter::default(), None, ALL_ROWS).await?;
     let attending = days.iter().flat_map(|day| &day.attendance).map(|it| &it.person_ref);
     let of_cases: Vec<CasePerson> = cases.values().flat_map(case_people::of).collect();
     let named = attending.flatten().chain(of_cases.iter().filter_map(CasePerson::staff));
@@ -165,7 +162,7 @@ async fn days(
 ) -> Result<Vec<Day>, StoreError> {
     let from = now.date().checked_sub_days(LOOK_BACK);
     let filter = SittingFilter { from, ..SittingFilter::default() };
-    let page = SittingPage { descending: false, after: None, limit: ALL };
+    let page = SittingPage { descending: false, after: None, limit: ALL_ROWS };
     let mut days = Vec::new();
     for sitting in sitting_list(conn, council, &filter, page).await? {
         let id = sitting.id;

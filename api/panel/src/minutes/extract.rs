@@ -4,14 +4,11 @@ use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
 use permanence_service::{Caller, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
-use permanence_store::{Conn, StoreError};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
 
 use super::service::Shown;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::follow_ups::store::follow_up_list;
-
-/// Maximum number of follow-ups of one kind on the minutes of one sitting.
-const MAX_FOLLOW_UPS: i64 = 1_000;
 
 /// The follow-ups on minutes that the decisions of a sitting have, within the caller's scope.
 pub(super) async fn minutes_follow_ups(
@@ -27,7 +24,7 @@ pub(super) async fn minutes_follow_ups(
         status,
         ..FollowUpFilter::default()
     };
-    let page = (None, MAX_FOLLOW_UPS);
+    let page = (None, ALL_ROWS);
     follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await
 }
 

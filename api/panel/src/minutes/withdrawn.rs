@@ -1,16 +1,13 @@
 //! Marks the decisions in minutes that were withdrawn after the minutes copied them.
 
 use permanence_service::Caller;
-use permanence_store::{Conn, StoreError};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
 
 use super::record::{Minutes, MinutesDecision};
 use crate::decisions::record::{
     Decision, DecisionFilter, DecisionKind, DecisionPage, DecisionStatus,
 };
 use crate::decisions::store_list::decision_list;
-
-/// Maximum number of withdrawn decisions of one sitting.
-const MAX_WITHDRAWN: i64 = 1_000;
 
 pub(super) async fn mark(
     conn: &mut Conn,
@@ -23,7 +20,7 @@ pub(super) async fn mark(
         status: vec![DecisionStatus::Withdrawn],
         ..DecisionFilter::default()
     };
-    let page = DecisionPage { descending: false, after: None, limit: MAX_WITHDRAWN };
+    let page = DecisionPage { descending: false, after: None, limit: ALL_ROWS };
     let withdrawn = decision_list(conn, &caller.council, &caller.scope, &filter, page).await?;
     let drafted_at = minutes.created_at;
     // Minutes of earlier versions do not name the decision that they copied.

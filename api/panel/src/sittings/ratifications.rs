@@ -5,7 +5,7 @@ use permanence_core::Code;
 use permanence_core::calendar::Pattern;
 use permanence_core::contract::code::RATIFY;
 use permanence_service::{ServiceError, Unit};
-use permanence_store::CaseScope;
+use permanence_store::{ALL_ROWS, CaseScope};
 
 use super::calendar::known_days;
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
@@ -14,9 +14,6 @@ use crate::decisions::record::{Decision, Ratification};
 use crate::decisions::store::decision_get;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::follow_ups::store::follow_up_list;
-
-/// Maximum number of urgent decisions that await their ratification.
-const MAX_DECISIONS: i64 = 500;
 
 /// Sittings of one panel that were created, moved, cancelled or reinstated.
 pub(crate) struct Changed<'a> {
@@ -41,8 +38,7 @@ pub(crate) async fn follow_calendar_in_txn(
         ..FollowUpFilter::default()
     };
     let (kind, all) = (FollowUpKind::Action, CaseScope::all());
-    let open =
-        follow_up_list(unit.tx, unit.council, &all, kind, &filter, (None, MAX_DECISIONS)).await?;
+    let open = follow_up_list(unit.tx, unit.council, &all, kind, &filter, (None, ALL_ROWS)).await?;
     for mut action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(unit.tx, unit.council, id).await? else { continue };

@@ -14,13 +14,10 @@ use permanence_panel::forms::record::FormSubmission;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::CaseScope;
+use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::{Map, Value};
 
 use super::figures::{Figure, Group, Note};
-
-/// More than the entries that a council's trackers have ever had.
-const MAX_ENTRIES: i64 = 100_000;
 
 /// The submitted forms of a report, each with its day, up to the end of a period.
 pub(super) async fn forms(
@@ -92,7 +89,7 @@ pub(super) async fn feedback(
         .list(async move |conn, caller| {
             let (all, filter) =
                 (CaseScope::all(), EntryFilter { left: true, ..EntryFilter::default() });
-            tracker_entry_list(conn, &caller.council, &all, &filter, None, MAX_ENTRIES).await
+            tracker_entry_list(conn, &caller.council, &all, &filter, None, ALL_ROWS).await
         })
         .await?;
     let (mut with, mut without, mut notes) = (Vec::new(), Vec::new(), Vec::new());
