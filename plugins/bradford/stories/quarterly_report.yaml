@@ -75,4 +75,12 @@ steps:
   if_strict: true
   status: 409
 - panel_administrator signOffExceptionReport: { role: team_manager }
+  if_strict: true
+  status: 422
+  has: { errors: [{ pointer: /name, code: required }] }
+- panel_administrator signOffExceptionReport: { role: team_manager, name: Kit Harrow }
+  if_strict: true
+  has: { status: signed_off }
+- panel_administrator signOffExceptionReport: { role: team_manager }
+  if_strict: false
   has: { status: signed_off }

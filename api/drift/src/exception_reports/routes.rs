@@ -82,7 +82,7 @@ pub struct ExceptionReportSign {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "social_worker")]
     pub role: String,
-    /// Name of the person.
+    /// Name of the person. In strict mode it is required if you record the signature for them.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub name: Option<String>,

@@ -67,6 +67,11 @@ pub async fn sign(
         recorded_by: context.caller.actor.id.clone(),
     };
     OnBehalf::check(context, signature.on_behalf.as_slice(), "/role")?;
+    let is_unnamed = signature.name.as_deref().is_none_or(|name| name.trim().is_empty());
+    if context.services.is_strict() && signature.on_behalf.is_some() && is_unnamed {
+        let message = "Name the person whose signature you are recording.";
+        return Err(ServiceError::invalid("/name", "required", message));
+    }
     let mut people: Vec<String> =
         report.signatures.iter().map(|one| one.recorded_by.clone()).collect();
     people.push(signature.recorded_by.clone());
