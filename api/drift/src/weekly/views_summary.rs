@@ -6,6 +6,7 @@ use permanence_core::weekly::{Rank, Stage};
 use permanence_http::values::number;
 
 use super::lists::{ListKind, MissingFact, Weekly};
+use super::words::STALE_AFTER;
 
 /// Number of children on each list, within the caller's scope; identifies no child.
 #[dto]
@@ -67,6 +68,9 @@ pub struct OverdueSummary {
         example = "Not checked, because no file shows it: the planning meetings (ANY-MEETING-01)."
     )]
     pub not_checked: Option<String>,
+    /// If any data about a child in care is over 14 days old, the last day of the oldest; otherwise null. Warn the reader then,
+    /// because later delays are not known.
+    pub old_data_ends_on: Option<NaiveDate>,
 }
 
 /// A stage of the tracker.
@@ -164,6 +168,7 @@ impl From<&Weekly> for OverdueSummary {
             questions: count(ListKind::Questions),
             stages: lists.stages().map(stage).collect(),
             not_checked: lists.not_checked(),
+            old_data_ends_on: lists.older_than(STALE_AFTER).map(|(_, day)| day),
             missing_facts: lists.missing.iter().map(fact).collect(),
         }
     }

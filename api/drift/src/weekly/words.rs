@@ -10,7 +10,7 @@ use permanence_core::weekly::{self, Practice, Progress, Reason, long_date};
 use super::lists::{ListKind, Row, Weekly};
 
 /// Age of the data in days from which readers are warned.
-const STALE_AFTER: i64 = 14;
+pub(super) const STALE_AFTER: i64 = 14;
 
 pub const ORDER_OF_WAITING: &str = "These are warnings of good practice, not breaches of the law. The child who has waited for the largest part of their life comes first.";
 

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::{CHILDREN, PLAN, first_week, import, on, page, references};
 use crate::on_both_databases;
-use crate::support::Callers;
+use crate::support::{Callers, Day};
 
 on_both_databases!(
     async fn new_and_resolved_compare_with_the_list_that_people_saw(database: &TestDatabase) {
@@ -27,6 +27,17 @@ on_both_databases!(
         let resolved = page(&day, Role::HeadOfService, "list=resolved").await;
         assert_eq!(references(&resolved), ["0073", "0071", "0072"]);
         assert_eq!(references(&page(&day, Role::SocialWorker, "list=resolved").await), ["0071"]);
+    }
+
+    async fn the_summary_has_the_last_day_of_old_data_until_a_refresh(database: &TestDatabase) {
+        drop(first_week(database).await);
+        let summary = async |day: &Day| page(day, Role::HeadOfService, "").await["summary"].clone();
+        let day = on(database, "2026-03-13").await;
+        assert_eq!(summary(&day).await["oldDataEndsOn"], json!(null));
+        let day = on(database, "2026-03-14").await;
+        assert_eq!(summary(&day).await["oldDataEndsOn"], "2026-02-27");
+        import(&day, "2026-03-13", &CHILDREN).await;
+        assert_eq!(summary(&day).await["oldDataEndsOn"], json!(null));
     }
 
     async fn before_the_first_import_the_dates_in_the_files_say_what_is_new(
