@@ -1,7 +1,7 @@
 //! Measures the evaluation of rules: a quorum, the drift of ten thousand children, and a coded rule called through the
 //! plugin interface.
 //!
-//! `cargo build --release --workspace --features measure --lib --bins --examples --bench rules` builds the libraries; then run `cargo
+//! `cargo build --release --workspace --features measure --lib --example one_coded_rule` builds the libraries; then run `cargo
 //! bench --workspace --features measure --bench rules`.
 //! The benchmark includes every council whose library is in the same build folder.
 #![allow(missing_docs, clippy::unwrap_used, clippy::expect_used)]
@@ -138,7 +138,7 @@ fn beside(name: &str) -> PathBuf {
     let file = program.ancestors().nth(2).map(|folder| folder.join(Path::new(name))).unwrap();
     assert!(
         file.exists(),
-        "{} is not there: cargo build --release --workspace --features measure --examples builds it",
+        "{} is not there: cargo build --release --workspace --features measure --lib --example one_coded_rule builds it",
         file.display()
     );
     file
