@@ -13,7 +13,7 @@ use super::format::Role;
 pub(super) const DAYS_PER_REVIEW: i64 = 183;
 /// With dates on fewer days in that time, a list shows no steady work.
 const MIN_BUSY_DAYS: i64 = 20;
-/// A pause in steady work is no chance if it is longer than this, and would usually have dates on five days.
+/// A gap between dates suggests missing data if it is longer than this, and would usually have dates on five days.
 const MAX_PAUSE_DAYS: i64 = 28;
 
 #[derive(Debug, Clone, Default)]

@@ -73,7 +73,7 @@ impl Work {
         store.list(async move |conn: &mut Conn| work(conn, &caller).await).await.map_err(E::into)
     }
 
-    /// Reads a page of a list; `rows` is told how many rows to query. Also returns the key of the last row, if another page follows.
+    /// Reads a page of a list; `rows` receives the number of rows to query. Also returns the key of the last row, if another page follows.
     pub async fn page<R: Send + 'static, K>(
         self,
         limit: u16,

@@ -1,6 +1,6 @@
-//! What the rules said about one result.
+//! The rules' answer for one result.
 
-/// What the rules said about one result. Only [`Reading::Known`] can be consent.
+/// The rules' answer for one result. Only [`Reading::Known`] can be consent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reading<T> {
     /// The rules agree on this value.

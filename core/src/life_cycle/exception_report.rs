@@ -16,7 +16,7 @@ pub enum ExceptionReportState {
 /// What can happen to an exception report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum ExceptionReportMove {
-    /// Somebody signs, and others still have to.
+    /// One person signs, and others still have to.
     Sign,
     /// The last person signs who has to.
     SignOff,

@@ -44,7 +44,7 @@ pub struct AllowedOutcome {
     pub favourable: bool,
     /// Whether it only postpones the case. Such an outcome needs no quorum.
     pub postpones: bool,
-    /// Who may decide so: codes of the list `roles`, and `panel` if the decision needs to name nobody.
+    /// Who may decide so: codes of the list `roles`, and `panel` if the decision need not name a decision maker.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, max_items = 200, example = json!(["panel"])))]
     pub decided_by: Vec<Code>,
     /// Whether the panel still has to recommend this outcome, with `recordRecommendation`, before it can be decided.
@@ -105,7 +105,7 @@ pub fn add_to(answer: &mut Answer, policy: &Policy, question: &Question) {
 }
 
 impl AllowedOutcome {
-    /// `None` if the rules allow the outcome to nobody.
+    /// `None` if the rules let no one decide with this outcome.
     fn of(policy: &Policy, mut question: Question, code: Code) -> Option<Self> {
         set(&mut question.facts, fact::OUTCOME, &code);
         let heard_by = question.facts.code(fact::PANEL).cloned();

@@ -37,7 +37,7 @@ pub struct DecisionDetails<I: Ids> {
     /// Unknown for the earliest decisions.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recorded_by: Option<Recorder>,
-    /// Name of the person who decided, if somebody else recorded the decision.
+    /// Name of the person who decided, if another user recorded the decision.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub on_behalf_of: Option<Option<String>>,
     /// Date on which the decision is reviewed.

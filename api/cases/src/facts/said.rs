@@ -75,7 +75,7 @@ impl Sheet<'_> {
             }
             on => on.unwrap_or(entered_on),
         };
-        // What was said about the child's state before an admission is out of date, and what was said since the end of care is not.
+        // A fact about the child's state is out of date if it was set before an admission, but not if it was set since the end of care.
         let is_state =
             GROUPS.iter().any(|group| group.contains(&name)) && day(&said.value).is_none();
         let is_order = PermanenceOption::order_facts().contains(&name);

@@ -1,6 +1,6 @@
 //! A list of libraries in a file of its own, which `plugins.list` names.
 //!
-//! Whoever installs the libraries writes it, so an upgrade replaces both together and the configuration stays as it is.
+//! It is written when the libraries are installed, so an upgrade replaces both together and the configuration stays as it is.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

@@ -27,7 +27,7 @@ pub(crate) async fn case_ids_by_external_ids(
     Ok(rows.into_iter().collect())
 }
 
-/// Those of some workers that are the id of a person in the system, and nobody's user id.
+/// The given workers that match a person's id in the system, but no user id.
 pub(super) async fn ids_of_people(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -71,7 +71,7 @@ impl RecommendationRecord {
 
 /// Record a recommendation
 ///
-/// For councils where the panel recommends and somebody else decides. The panel must be quorate. The recommendation is a
+/// For councils where the panel recommends and another person decides. The panel must be quorate. The recommendation is a
 /// record of its own of the kind `recommendation`; the booking stays `listed`, and `recordDecision` records the decision
 /// that follows, which refers to it.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/recommendation", tag = "Panel", also(409, 503))]

@@ -232,7 +232,7 @@ pub struct DecisionView {
     pub review_on: Option<NaiveDate>,
     /// The user who recorded it; null for an imported decision, and one recorded before the service kept this.
     pub recorded_by: Option<RecorderView>,
-    /// Name of the person who decided, if somebody else recorded the decision for them.
+    /// Name of the person who decided, if another user recorded the decision for them.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub on_behalf_of: Option<String>,

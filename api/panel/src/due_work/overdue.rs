@@ -1,4 +1,4 @@
-//! Notices about follow-ups that are overdue or of which somebody is to be reminded: one for each date.
+//! Notices about follow-ups that are overdue or have a reminder: one for each date.
 
 use std::collections::BTreeSet;
 

@@ -23,7 +23,7 @@ const JOB: &str = "duty";
 const PERIOD_FROM: &str = "periodFrom";
 const PERIOD_TO: &str = "periodTo";
 
-/// Periods that ended longer ago get no action: nobody can make up for them.
+/// Periods that ended longer ago get no action: it is too late to do their duties.
 const LOOK_BACK: Months = Months::new(12);
 
 /// The most periods of one duty that get an action at once, such as after a long pause.

@@ -19,7 +19,7 @@ use super::service::{Draft, Origin};
 use super::store::follow_up_create_in_txn;
 use crate::people::record::Person;
 
-/// The member of an imported action's details with what its row said. Views leave it out.
+/// The member of an imported action's details with the values of its row. Views leave it out.
 pub const IMPORTED_ROW: &str = "importedRow";
 
 #[derive(Debug, Clone, PartialEq)]

@@ -19,7 +19,7 @@ pub(crate) const TASKS: [FollowUpKind; 4] =
 /// The code of the notices that a follow-up is overdue, and the name of their claims.
 pub(crate) const OVERDUE: &str = "overdue";
 
-/// The same for a reminder on a date that somebody has set.
+/// The same for a reminder on a date that a user has set.
 pub(crate) const REMINDER: &str = "follow_up_reminder";
 
 /// Code of the notice about an escalated follow-up.
@@ -46,7 +46,7 @@ pub enum FollowUpStanding {
     Cancelled,
 }
 
-/// Follow-ups for a person: those assigned to them, and those that are assigned to nobody and for one of their roles.
+/// Follow-ups for a person: those assigned to them, and unassigned ones for one of their roles.
 /// The panel administrator also has the notices to send, and the tasks whose role no user can have.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Whose {

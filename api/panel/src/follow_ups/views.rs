@@ -66,7 +66,7 @@ pub struct FollowUpView {
     #[rule(items(0, 50))]
     #[schema(example = json!(["ANY-ACTION-01"]))]
     pub clauses: Vec<String>,
-    /// Id of the person who does it; null if it is assigned to nobody.
+    /// Id of the person who does it; null if it is unassigned.
     pub assignee_id: Option<Uuid>,
     /// Name of that person; null if the follow-up is part of a booking or decision.
     #[rule(len(1, 200))]

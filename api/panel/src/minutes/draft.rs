@@ -93,7 +93,7 @@ fn had_left(heard: &Heard, case: &Case, sitting: &Sitting) -> bool {
         && (was_closed || is_deferred_by_closure(&heard.booking))
 }
 
-/// Loads the bookings that the panel heard or postponed, whoever may see them.
+/// Loads the bookings that the panel heard or postponed, including those outside the caller's scope.
 async fn heard(
     context: &CouncilContext,
     sitting: Sitting,

@@ -88,7 +88,7 @@ impl Names {
     }
 }
 
-/// Whether two names differ at most in spaces and case. A blank name is nobody's.
+/// Whether two names differ at most in spaces and case. A blank name matches none.
 #[must_use]
 pub fn is_same_name(one: &str, other: &str) -> bool {
     let plain = |name: &str| name.split_whitespace().collect::<String>().to_lowercase();

@@ -61,7 +61,7 @@ impl OnBehalf {
         details
     }
 
-    /// The warning, unless it is the user's job to record for others and they name nobody unfit.
+    /// The warning, unless it is the user's job to record for others and they do not name the child's social worker.
     #[must_use]
     pub fn finding(&self) -> Option<Finding> {
         let code = Code::new(NOT_HELD).ok().filter(|_| !self.permitted || self.names_worker)?;

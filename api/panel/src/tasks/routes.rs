@@ -100,7 +100,7 @@ pub struct TaskView {
 /// List tasks
 ///
 /// Returns the open actions, letters, records, distributions and notices within the caller's scope, earliest due date
-/// first. Each names its child and the operation that completes it. The server adds a task for whatever waits for a next
+/// first. Each names its child and the operation that completes it. The server adds a task for each record that waits for a next
 /// step, such as an item that was not reached, and clears it when that step is taken. Callers with `access.manage` also get
 /// the task `give_case_access` of a case that is hidden from them, with only its reference.
 ///

@@ -102,7 +102,7 @@ impl Figure {
     }
 }
 
-/// The counts of a group as somebody may see them: small numbers of children are hidden from those who may not see the
+/// The counts of a group as a caller may see them: small numbers of children are hidden from those who may not see the
 /// children. If that hides one count only, the next smallest is hidden too, because the total would give the first one away.
 #[must_use]
 pub fn shown(group: &Group, sees: impl Fn(&Figure) -> bool) -> Vec<Option<u64>> {

@@ -45,7 +45,7 @@ pub(crate) struct Connector {
 pub(crate) struct NotConnected {
     /// The reason with a hint, without the URL.
     pub(crate) why: String,
-    /// Whether the server said so. Otherwise it did not answer.
+    /// Whether the server returned this error. Otherwise it did not answer.
     pub(crate) is_answer: bool,
 }
 
