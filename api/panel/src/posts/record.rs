@@ -1,5 +1,6 @@
 //! Marks a record that a user entered on behalf of a post that they do not hold.
 
+use permanence_core::contract::code::PANEL;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Effect, Finding};
@@ -85,6 +86,10 @@ impl OnBehalf {
             None => Ok(()),
             Some(note) if note.names_worker => {
                 Err(ServiceError::invalid("/onBehalfOf", NOT_HELD, NAMES_WORKER))
+            }
+            Some(Self { post, .. }) if post.as_str() == PANEL => {
+                let message = "Only the chair of this sitting or the panel administrator can record this for the panel. If you chaired it, correct the attendance list.";
+                Err(ServiceError::invalid(pointer, NOT_HELD, message))
             }
             Some(Self { post, .. }) => {
                 let message = format!(
