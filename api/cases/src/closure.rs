@@ -5,10 +5,14 @@
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_core::case::Reopening;
-use permanence_service::{Admits, Caller, ServiceError, Services};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{Admits, Caller, ServiceError, Services, Unit};
 use permanence_store::Tx;
 use permanence_store::ids::CaseId;
 
+use crate::care_history::history::EPISODE;
+use crate::care_history::record::CareEvent;
+use crate::care_history::store::care_event_list_for_cases;
 use crate::imported::details_of;
 use crate::merged::refuse_merged;
 use crate::record::{Case, CaseStatus};
@@ -66,15 +70,40 @@ pub async fn reopen(
         if case.status == CaseStatus::Open {
             return Err(ServiceError::Conflict("The case is already open.".to_owned()));
         }
-        let mut details = details_of(case)?;
-        details.reopened = Some(Reopening { on: today, closed_on: case.closed_on });
-        details.write(&mut case.details);
-        case.status = CaseStatus::Open;
-        case.closed_on = None;
-        case.closed_reason = None;
-        Ok(())
+        set_open(case, today)
     })
     .await
+}
+
+/// Reopens a closed case if its latest episode has ended and `event`, which is not stored yet, is an episode without an end.
+pub(crate) async fn reopen_for_return(
+    unit: &mut Unit<'_>,
+    mut case: Case,
+    event: &CareEvent,
+) -> Result<(), ServiceError> {
+    let goes_on = event.kind == EPISODE && event.ended_on.is_none() && event.withdrawn_on.is_none();
+    if case.status == CaseStatus::Open || !goes_on {
+        return Ok(());
+    }
+    let mut episodes = care_event_list_for_cases(unit.tx, unit.council, &[case.id]).await?;
+    episodes.retain(|it| it.kind == EPISODE);
+    let was_open = episodes.iter().any(|it| it.id == event.id && it.ended_on.is_none());
+    let latest = episodes.iter().max_by_key(|it| (it.started_on, it.ended_on));
+    if !was_open && latest.is_some_and(|it| it.ended_on.is_some()) {
+        set_open(&mut case, local_day(unit.now))?;
+        unit.update(case, Some("An episode shows the child in care again.".to_owned())).await?;
+    }
+    Ok(())
+}
+
+fn set_open(case: &mut Case, today: NaiveDate) -> Result<(), ServiceError> {
+    let mut details = details_of(case)?;
+    details.reopened = Some(Reopening { on: today, closed_on: case.closed_on });
+    details.write(&mut case.details);
+    case.status = CaseStatus::Open;
+    case.closed_on = None;
+    case.closed_reason = None;
+    Ok(())
 }
 
 /// Whether a user reopened the case after it was closed on this day or later. The next import then does not close it again

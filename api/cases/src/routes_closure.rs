@@ -40,7 +40,8 @@ pub struct CaseReopen {
 /// The case and its history are kept, and records of the time before the closure can still be corrected. New work on the
 /// child returns 409 with the code `case_closed`: bookings, tracker entries, exception reports, urgent decisions, and care
 /// events after the closure. Its bookings on sittings that have not taken place are deferred, and the lists of overdue
-/// children leave it out. Closing a case that is already closed returns 409; `reopenCase` opens it again.
+/// children leave it out. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
+/// episode without an end, if the latest one had ended.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
     who: Authz<scope::CasesWrite>,

@@ -18,7 +18,7 @@ use super::store::{
     care_event_create_in_txn, care_event_find, care_event_get, care_event_list,
     care_event_list_for_cases,
 };
-use crate::closure::refuse_after_closure;
+use crate::closure::{refuse_after_closure, reopen_for_return};
 use crate::facts::child::child_load;
 use crate::merged::unmerged_in_txn;
 use crate::owners::Foreign;
@@ -82,6 +82,7 @@ pub async fn add_event(
         let case = unmerged_in_txn(unit, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
         refuse_used_id(unit, &event).await?;
+        reopen_for_return(unit, case, &event).await?;
         care_event_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&event)).await?;
         unit.audit(&event, None)?;
         Ok(event)
@@ -182,7 +183,7 @@ pub async fn update_event(
     change: CareEventChange,
 ) -> Result<CareEvent, ServiceError> {
     let changed = services.work(caller).write(async move |unit| {
-        unmerged_in_txn(unit, case_id).await?;
+        let case = unmerged_in_txn(unit, case_id).await?;
         let before = current(care_event_get(unit.tx, unit.council, case_id, id).await?, &admits)?;
         let mut event = before.clone();
         (change.edit)(&mut event)?;
@@ -197,6 +198,7 @@ pub async fn update_event(
             return Err(ServiceError::Invalid(faults));
         }
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
+        reopen_for_return(unit, case, &event).await?;
         unit.update(event, change.why).await
     });
     changed.await

@@ -3,6 +3,7 @@
 pub(crate) mod accounts;
 pub mod child;
 pub mod complete;
+pub mod contradictions;
 mod corrected;
 mod coverage;
 mod found;

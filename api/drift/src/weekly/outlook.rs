@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
+use permanence_cases::facts::contradictions::Contradiction;
 use permanence_core::care::Timeline;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::Policy;
@@ -25,6 +26,7 @@ pub(crate) struct Evaluated {
     pub unchecked: Unchecked,
     pub timeline: Timeline,
     pub all_known_to: Option<NaiveDate>,
+    pub contradiction: Option<Contradiction>,
 }
 
 /// The sittings that the questions of a day need.
@@ -67,6 +69,7 @@ pub(crate) fn evaluate(
             outlook: Outlook { situation: child.situation, findings, ahead },
             timeline,
             all_known_to: child.all_known_to,
+            contradiction: child.contradiction,
         }
     });
     Ok(seen.collect())
@@ -84,6 +87,7 @@ pub(crate) struct ChildQuestions {
     timeline: Timeline,
     reach: Reach,
     all_known_to: Option<NaiveDate>,
+    contradiction: Option<Contradiction>,
 }
 
 impl ChildQuestions {
@@ -119,6 +123,7 @@ pub(crate) fn questions(
         ahead,
         reach: Reach::of(&sheet),
         all_known_to: all_known_to(&sheet),
+        contradiction: sheet.contradiction(),
         timeline: sheet.timeline,
     })
 }

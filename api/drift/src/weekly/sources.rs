@@ -1,7 +1,8 @@
-//! Reasons for listing a child that come from the state of their imported data, not from a rule.
+//! Reasons for listing a child that come from the state of their records, not from a rule.
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
+use permanence_cases::facts::contradictions::Contradiction;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::imported::details_of;
 use permanence_core::contract::fact;
@@ -53,16 +54,33 @@ pub(crate) fn not_in_files(
     )
 }
 
-/// That the case was reopened, and no record shows the child in care.
-pub(crate) fn reopened(child: &Child, situation: &Situation) -> Option<Reason> {
-    let gap = situation.gap(
-        "reopened_without_care",
-        "lookedAfter",
-        "The case was reopened, but its source says that the child has left care.",
-        "Record the new episode in the case system, or close the case.",
-    );
-    let has_left = details_of(&child.case).ok()?.imported.open_in_source == Some(false);
-    gap.filter(|_| has_left && situation.is_involved == Some(false))
+/// That the records disagree on whether the child is in care.
+pub(crate) fn contradicted(found: Option<Contradiction>, situation: &Situation) -> Option<Reason> {
+    let (code, message, next_step) = match found? {
+        Contradiction::StartsInFuture => (
+            "care_starts_in_future",
+            "The child's care is recorded as starting in the future.",
+            "If the child is already in care, correct the date.",
+        ),
+        Contradiction::DeniedByFact => (
+            "care_denied_by_fact",
+            "The records show the child in care, but the fact `lookedAfter` overrides them.",
+            "Record the end of care, or withdraw the fact.",
+        ),
+        Contradiction::NeverEnded => (
+            "episode_never_ended",
+            "The last episode ends the child's care, but an earlier one has no end.",
+            "Correct the dates of the episodes.",
+        ),
+        // Short breaks or another legal status explain the reopening.
+        Contradiction::Reopened if situation.is_involved != Some(false) => return None,
+        Contradiction::Reopened => (
+            "reopened_without_care",
+            "The case was reopened, but the records say that the child has left care.",
+            "Record the new episode, or close the case.",
+        ),
+    };
+    situation.gap(code, "lookedAfter", message, next_step)
 }
 
 /// That the last sync sent values which could not be used.

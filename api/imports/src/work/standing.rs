@@ -13,7 +13,7 @@ use permanence_core::care::{ADULT_AGE, EndReason, Episode, EpisodeStart, LegalSt
 use permanence_core::contract::fact;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
-use permanence_returns::{Behind, left_care_on};
+use permanence_returns::{Behind, left_care_on, never_ended};
 
 use super::changes::Update;
 
@@ -25,6 +25,8 @@ const CARE_LEAVER: &str = "care_leaver";
 pub(super) struct Standing {
     /// The first day of the time in care, if the records show it.
     since: Option<NaiveDate>,
+    /// The first day of the latest episode.
+    changed_on: Option<NaiveDate>,
     left_on: Option<NaiveDate>,
     known_on: NaiveDate,
     /// Whether a refused row may say otherwise.
@@ -34,7 +36,8 @@ pub(super) struct Standing {
 impl Standing {
     /// A time in care that goes on, and of which nothing else could be read.
     pub(super) const fn unread(today: NaiveDate) -> Self {
-        Self { since: Some(NaiveDate::MAX), left_on: None, known_on: today, is_in_doubt: true }
+        let since = Some(NaiveDate::MAX);
+        Self { since, changed_on: None, left_on: None, known_on: today, is_in_doubt: true }
     }
 }
 
@@ -46,6 +49,8 @@ impl Update<'_> {
         episodes: &[Episode],
         behind: &Behind,
     ) -> Option<Standing> {
+        let open = never_ended(episodes).filter(|_| !self.is_adult());
+        let episodes = open.and_then(|at| episodes.get(..=at)).unwrap_or(episodes);
         let last = episodes.last()?;
         let goes_on = |one: &Episode, next: &Episode| match one.end {
             Some(end) => !end.ends_care(),
@@ -71,6 +76,7 @@ impl Update<'_> {
         let is_in_doubt = self.child.may_have_episode_after(table, Some(last));
         Some(Standing {
             since: first.map(|it| it.started_on),
+            changed_on: Some(last.started_on),
             left_on,
             known_on: known_on.max(last.started_on),
             is_in_doubt,
@@ -87,6 +93,7 @@ impl Update<'_> {
             && fact(fact::SHORT_BREAKS_STARTED_ON).is_none_or(|it| it.value.is_null());
         Some(Standing {
             since: Some(since),
+            changed_on: None,
             left_on: has_left.then_some(since),
             known_on: behind.known_on(&list.list, list.known_on, &self.context.refresh.after),
             is_in_doubt: self.child.may_have_episode_after(Table::AnnexAList8, None),
@@ -94,7 +101,7 @@ impl Update<'_> {
     }
 
     /// Whether the sources have news of a child in care whose case is closed: a time in care that began after the closure or was
-    /// not known, or that they take back an end.
+    /// not known, a new episode after the closure, or that they take back an end.
     pub(super) fn is_back(&self, standings: &[Standing], imported: &Imported) -> bool {
         let episodes = self.stored.events.iter().filter(|it| it.kind == EPISODE);
         let episodes =
@@ -106,6 +113,7 @@ impl Update<'_> {
         let closed_on = self.case.closed_on;
         let is_news = |it: &Standing| {
             it.since > closed_on
+                || it.changed_on > closed_on.max(known)
                 || (it.since > known && (known.is_some() || Some(it.known_on) >= closed_on))
                 || imported.open_in_source == Some(false)
         };
@@ -160,7 +168,6 @@ impl Update<'_> {
 
     /// Closes the case that a header alone opened for an adult, when the episodes turn out to have none of theirs.
     pub(super) fn settle_care_leaver(&mut self) {
-        let today = self.context.today;
         if self.case.status == CaseStatus::Open
             && Teller::of(&self.case.source) == Teller::Ssda903
             && self.context.refresh.has_episodes()
@@ -168,10 +175,15 @@ impl Update<'_> {
             && !self.child.may_have_episode_after(Table::Episodes, None)
             && self.stored.events.is_empty()
             && self.stored.corrections.is_untouched()
-            && self.case.date_of_birth.and_then(|born| today.years_since(born)) >= Some(ADULT_AGE)
+            && self.is_adult()
         {
-            self.close(today, CARE_LEAVER, Rule::CareLeaver);
+            self.close(self.context.today, CARE_LEAVER, Rule::CareLeaver);
         }
+    }
+
+    fn is_adult(&self) -> bool {
+        let age = self.case.date_of_birth.and_then(|born| self.context.today.years_since(born));
+        age >= Some(ADULT_AGE)
     }
 
     fn close(&mut self, day: NaiveDate, reason: &str, rule: Rule) {

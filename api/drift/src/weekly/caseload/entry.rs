@@ -60,7 +60,9 @@ pub(super) async fn entries(
             if is_open && absent.is_none() {
                 now = assess(&seen.outlook, window, &reports);
                 now.unknown.extend(sources::not_used(&child, situation));
-                now.unknown.extend(sources::reopened(&child, situation));
+                // On the list of an earlier day, later records are no mistake.
+                let found = seen.contradiction.filter(|_| window.as_of >= context.services.today());
+                now.unknown.extend(sources::contradicted(found, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }
             let (mut outlook, unchecked) = (seen.outlook, seen.unchecked);

@@ -1,4 +1,4 @@
-//! A closure or a reopening by a user ends when the source has news.
+//! No closure, reopening or wrong date takes a child in care off every list.
 
 use super::*;
 use crate::on_both_servers;
@@ -30,7 +30,89 @@ async fn is_under_missing_data(app: &TestApp, code: &str) -> bool {
     json!(head(app).all("/overdue-children?list=missing_data").await).to_string().contains(code)
 }
 
+async fn enter(app: &TestApp, case: &str, mut event: Value) {
+    event.as_object_mut().unwrap().remove("id");
+    let path = format!("{case}/care-events");
+    app.client("derby", Role::PanelAdministrator).post(&path, event).created().await;
+}
+
+async fn is_on_tracker(app: &TestApp) -> bool {
+    !head(app).all("/overdue-children?list=tracker").await.is_empty()
+}
+
 on_both_servers!(
+    async fn care_that_starts_in_the_future_is_missing_data(app: &TestApp) {
+        let mistyped = episode("2", "2026-12-06");
+        for events in [vec![mistyped.clone()], vec![went_home(), mistyped.clone()]] {
+            sync(app, &with_events(&events)).await;
+            assert!(is_under_missing_data(app, "care_starts_in_future").await, "{events:?}");
+        }
+        let until_then = ended(episode("1", "2025-10-01"), "2026-12-06", "X1");
+        sync(app, &with_events(&[until_then, mistyped])).await;
+        assert!(!is_under_missing_data(app, "care_starts_in_future").await, "a planned move");
+        let before = head(app).all("/overdue-children?list=missing_data&asOf=2025-09-01").await;
+        assert_eq!(json!(before), json!([]));
+    }
+
+    async fn a_fact_that_contradicts_an_open_episode_is_missing_data(app: &TestApp) {
+        for (number, name, value, code) in [
+            (1, "lookedAfter", json!(false), "care_denied_by_fact"),
+            (2, "becameLookedAfterOn", json!("2062-01-06"), "care_starts_in_future"),
+        ] {
+            let case = case_path(&sync(app, &child(number)).await);
+            assert!(!is_under_missing_data(app, code).await);
+            head(app).put(&format!("{case}/facts/{name}"), json!({ "value": value })).ok().await;
+            assert!(is_under_missing_data(app, code).await, "{name}");
+        }
+    }
+
+    async fn an_episode_that_never_ended_keeps_the_case_open(app: &TestApp) {
+        let (mut short_break, mut moved) = (went_home(), went_home());
+        short_break["details"]["legalStatus"] = "V4".into();
+        moved["details"]["start"] = "P".into();
+        for (last, is_open) in [(short_break, true), (moved, false), (went_home(), true)] {
+            let child = with_events(&[episode("2", "2025-01-06"), last]);
+            for _ in 0..2 {
+                let case = case_path(&sync(app, &child).await);
+                assert_eq!(status(app, &case).await == "open", is_open, "{child}");
+                assert_eq!(is_on_tracker(app).await, is_open);
+                assert_eq!(is_under_missing_data(app, "episode_never_ended").await, is_open);
+            }
+        }
+    }
+
+    async fn a_return_that_a_user_enters_late_opens_the_case(app: &TestApp) {
+        let case = format!("/cases/{}", head(app).case("CH-1").id().await);
+        enter(app, &case, went_home()).await;
+        change(app, &case, "closure").await;
+        enter(app, &case, ended(episode("0", "2024-01-08"), "2024-02-05", "E4A")).await;
+        assert_eq!(status(app, &case).await, "closed");
+        enter(app, &case, episode("2", "2026-01-05")).await;
+        assert!(is_on_tracker(app).await);
+    }
+
+    async fn a_user_who_takes_back_the_end_of_care_opens_the_case(app: &TestApp) {
+        let made = sync(app, &with_events(&[went_home()])).await;
+        let id = events(app, &made).await[0]["id"].take();
+        let path = format!("{}/care-events/{}", case_path(&made), id.as_str().unwrap());
+        correct(app, &path, json!({ "clear": ["endedOn", "details/end"] })).await;
+        assert!(is_on_tracker(app).await);
+        sync(app, &with_events(&[went_home()])).await;
+        assert!(is_on_tracker(app).await);
+    }
+
+    async fn a_closure_ends_when_the_source_has_a_later_move(app: &TestApp) {
+        let case = case_path(&sync(app, &child(1)).await);
+        let closure = json!({ "closedOn": "2026-01-05", "reason": "Moved team." });
+        head(app).put(&format!("{case}/closure"), closure).if_match("*").ok().await;
+        for (day, wanted) in [("2025-12-01", "closed"), ("2026-02-02", "open")] {
+            let mut moved = episode("2", day);
+            moved["details"]["start"] = "P".into();
+            sync(app, &with_events(&[ended(episode("1", "2025-10-01"), day, "X1"), moved])).await;
+            assert_eq!(status(app, &case).await, wanted);
+        }
+    }
+
     async fn a_return_to_care_with_a_bad_value_opens_the_case(app: &TestApp) {
         let case = case_path(&sync(app, &child(1)).await);
         for (pointer, value) in
@@ -66,6 +148,7 @@ on_both_servers!(
     async fn a_reopened_leaver_is_under_missing_data(app: &TestApp) {
         let case = case_path(&sync(app, &with_events(&[went_home()])).await);
         change(app, &case, "reopening").await;
+        assert!(is_under_missing_data(app, "reopened_without_care").await);
         sync(app, &with_events(&[went_home()])).await;
         assert!(is_under_missing_data(app, "reopened_without_care").await);
     }
