@@ -96,6 +96,8 @@ const CORRECTED: &[(&str, &str)] = &[
         "law",
         "Use(A, Sync); Life(A, Enters); CloseEarly(A); Pause(Sync); Life(A, Enters); Life(A, Breakdown); Resume(Sync)",
     ),
+    // A start of care in the future is missing data.
+    ("law", "Life(A, Enters); Mistype(A); Life(A, GoesHome); Life(A, Enters); Mistype(A)"),
     // A sync is known up to its day, and the newest source wins.
     ("law", "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(100)"),
     ("law", "Use(A, Sync); Life(A, Enters); AddFiles(A); Pause(Sync); Reallocate(A)"),

@@ -98,6 +98,7 @@ impl Driver {
             self.server.get(Person::Officer, "/exceptions?limit=1").send().await?;
         }
         match step {
+            Step::Mistype(child) => self.mistype(child).await?,
             Step::EnterTwice(child) => self.enter_twice(child).await?,
             Step::CloseEarly(child) => self.close(child, self.world.today).await?,
             Step::Remark(child) => self.remark(child).await?,

@@ -68,6 +68,10 @@ impl World {
                     && self.can_take(child, turn)
                     && !(self.uses(child, Route::Files) && self.stored.cases.iter().any(left_files))
             }
+            Mistype(child) => {
+                is_open(child)
+                    && has(child, |case| case.sources.iter().all(|it| *it == Route::Hand))
+            }
             UndoImport(child) => {
                 self.uses(child, Route::Files)
                     && self.is_current(child)

@@ -48,6 +48,8 @@ pub enum Step {
     Repeat,
     /// `Review`, `GoesHome` or `Moves(Relative)` is delivered although it did not happen, and is corrected the day after.
     Mistake(Child, Turn),
+    /// A user moves the start of the open episode into next year, and back. The child stays on a list meanwhile.
+    Mistype(Child),
     /// Files with a move that did not happen are imported, and the import is undone.
     UndoImport(Child),
     /// A second case is opened for the child, and is merged into the first.
@@ -99,7 +101,7 @@ impl Step {
         let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
-        let of_records = [Application, EndPlan, AddFiles, UndoImport, EnterTwice];
+        let of_records = [Application, EndPlan, AddFiles, Mistype, UndoImport, EnterTwice];
         let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
         let of_privacy = [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
@@ -122,9 +124,9 @@ impl Step {
             Wait(_) | Life(..) | SiblingsEnter | Application(_) | EndPlan(_) | Use(..)
             | AddFiles(_) | Resume(_) | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_)
             | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
-            Pause(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | UseOffers(_)
-            | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_) | Merge(..)
-            | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp => false,
+            Pause(_) | Mistype(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_)
+            | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
+            | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp => false,
         }
     }
 }
