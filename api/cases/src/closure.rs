@@ -4,13 +4,15 @@
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
+use permanence_core::care::{Coverage, EndReason};
 use permanence_core::case::Reopening;
+use permanence_returns::never_ended;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, Caller, ServiceError, Services, Unit};
 use permanence_store::Tx;
 use permanence_store::ids::CaseId;
 
-use crate::care_history::history::EPISODE;
+use crate::care_history::history::{EPISODE, history};
 use crate::care_history::record::CareEvent;
 use crate::care_history::store::care_event_list_for_cases;
 use crate::imported::details_of;
@@ -75,25 +77,33 @@ pub async fn reopen(
     .await
 }
 
-/// Reopens a closed case if its latest episode has ended and `event`, which is not stored yet, is an episode without an end.
+/// Reopens the closed case of a child who had left care, if `event` puts them back. The event is not stored yet.
 pub(crate) async fn reopen_for_return(
     unit: &mut Unit<'_>,
     mut case: Case,
     event: &CareEvent,
 ) -> Result<(), ServiceError> {
-    let goes_on = event.kind == EPISODE && event.ended_on.is_none() && event.withdrawn_on.is_none();
-    if case.status == CaseStatus::Open || !goes_on {
+    if case.status == CaseStatus::Open || event.kind != EPISODE {
         return Ok(());
     }
-    let mut episodes = care_event_list_for_cases(unit.tx, unit.council, &[case.id]).await?;
-    episodes.retain(|it| it.kind == EPISODE);
-    let was_open = episodes.iter().any(|it| it.id == event.id && it.ended_on.is_none());
-    let latest = episodes.iter().max_by_key(|it| (it.started_on, it.ended_on));
-    if !was_open && latest.is_some_and(|it| it.ended_on.is_some()) {
-        set_open(&mut case, local_day(unit.now))?;
+    let today = local_day(unit.now);
+    let mut events = care_event_list_for_cases(unit.tx, unit.council, &[case.id]).await?;
+    let had_left = has_left_care(&events, today);
+    events.retain(|it| it.id != event.id);
+    events.push(event.clone());
+    if had_left == Some(true) && has_left_care(&events, today) == Some(false) {
+        set_open(&mut case, today)?;
         unit.update(case, Some("An episode shows the child in care again.".to_owned())).await?;
     }
     Ok(())
+}
+
+/// `None` if there is no episode.
+fn has_left_care(events: &[CareEvent], today: NaiveDate) -> Option<bool> {
+    let episodes = history(None, events, Coverage::default()).0.episodes;
+    let last = episodes.last()?;
+    let has_ended = last.ended_on.is_some_and(|on| on <= today);
+    Some(has_ended && last.end.is_none_or(EndReason::ends_care) && never_ended(&episodes).is_none())
 }
 
 fn set_open(case: &mut Case, today: NaiveDate) -> Result<(), ServiceError> {

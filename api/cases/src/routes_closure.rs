@@ -41,7 +41,7 @@ pub struct CaseReopen {
 /// child returns 409 with the code `case_closed`: bookings, tracker entries, exception reports, urgent decisions, and care
 /// events after the closure. Its bookings on sittings that have not taken place are deferred, and the lists of overdue
 /// children leave it out. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
-/// episode without an end, if the latest one had ended.
+/// episode, new or changed, that puts a child who had left back in care.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
     who: Authz<scope::CasesWrite>,

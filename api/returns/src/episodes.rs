@@ -13,7 +13,9 @@ pub fn left_care_on(episode: &Episode) -> Option<NaiveDate> {
 /// move or change of status follows from it. The episodes are in the order of their first days.
 #[must_use]
 pub fn never_ended(episodes: &[Episode]) -> Option<usize> {
-    let last = episodes.last().filter(|it| left_care_on(it).is_some())?;
+    let last = episodes
+        .last()
+        .filter(|it| left_care_on(it).is_some() && it.end != Some(EndReason::Died))?;
     let last_seen = |it: &Episode| (it.source.years.last().copied(), it.source.known_on);
     let is_break = |it: &Episode| it.legal_status.is_some_and(LegalStatus::is_short_breaks);
     episodes.iter().zip(episodes.iter().skip(1)).rposition(|(open, next)| {

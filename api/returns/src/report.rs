@@ -224,7 +224,7 @@ rules! {
     HistoryBeginsEarlier = "history_begins_earlier", Notice, "The child's first episode here does not start the time in care; time limits may have started earlier.";
     EpisodeNotContinued = "episode_not_continued", Warning, "The episode has no end, but later returns do not contain it; the child's current situation is unknown.";
     LeftCare = "left_care", Notice, "The child's time in care ended; the case is closed, and nothing of it counts as drift.";
-    InCareAgain = "in_care_again", Notice, "A new time in care began for a child whose case had been closed; the case is open again.";
+    InCareAgain = "in_care_again", Notice, "The child is in care again, or may be, so the closed case was reopened.";
     CameIntoCare = "came_into_care", Notice, "The child is in care and had no case; one was created.";
     Moved = "placement_changed", Notice, "The child has a new placement.";
     CareLeaver = "care_leaver", Notice, "The return has this adult in its header, without an episode; the case is closed.";

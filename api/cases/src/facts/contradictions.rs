@@ -1,17 +1,18 @@
 //! Finds records that disagree on whether a child is in care. No rule checks a child who seems to have left, so one wrong
 //! date or fact would otherwise take them off every list.
 
+use chrono::NaiveDate;
 use permanence_core::care::LegalStatus;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
-use permanence_returns::never_ended;
+use permanence_returns::left_care_on;
 use serde::Deserialize as _;
 use serde_json::Value;
 
 use super::sheet::Sheet;
 use crate::care_history::history::EPISODE;
 use crate::care_history::record::CareEvent;
-use crate::imported::details_of;
+use crate::imported::{STATUS, details_of, is_imported};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Contradiction {
@@ -21,8 +22,8 @@ pub enum Contradiction {
     DeniedByFact,
     /// The last episode ends the child's care, and an earlier one has no end.
     NeverEnded,
-    /// The case was reopened after the last end of care.
-    Reopened,
+    /// The child has left care, but a user or a source has the case open on purpose.
+    KeptOpen,
 }
 
 impl Sheet<'_> {
@@ -35,11 +36,11 @@ impl Sheet<'_> {
         if since > Some(self.as_of) || (!is_in_care && self.has_later_start()) {
             Some(Contradiction::StartsInFuture)
         } else if is_in_care {
-            never_ended(&self.history.episodes).map(|_| Contradiction::NeverEnded)
+            self.has_unended_episode(since).then_some(Contradiction::NeverEnded)
         } else if recorded == Some(true) {
             Some(Contradiction::DeniedByFact)
         } else {
-            self.is_reopened_since_care().then_some(Contradiction::Reopened)
+            self.is_kept_open().then_some(Contradiction::KeptOpen)
         }
     }
 
@@ -56,10 +57,25 @@ impl Sheet<'_> {
         starts.any(|on| on > Some(self.as_of))
     }
 
-    fn is_reopened_since_care(&self) -> bool {
-        let details = details_of(&self.child.case).unwrap_or_default();
+    /// Whether the present time in care, which began on `since`, has both an end and an episode without one.
+    fn has_unended_episode(&self, since: Option<NaiveDate>) -> bool {
+        let episodes = &self.history.episodes;
+        let left_on = episodes.last().and_then(left_care_on).filter(|on| *on <= self.as_of);
+        since < left_on && episodes.iter().any(|it| it.ended_on.is_none())
+    }
+
+    fn is_kept_open(&self) -> bool {
+        let Some(left) = self.settled.get(fact::LOOKED_AFTER) else { return false };
+        let case = &self.child.case;
+        let details = details_of(case).unwrap_or_default();
+        // These sources close the case of a leaver, unless they have a doubt.
+        if details.imported.is_synced(STATUS) || (is_imported(case) && left.by.is_import()) {
+            return true;
+        }
         let left_on = self.timeline.times_in_care().last().and_then(|time| time.ended_on);
-        details.imported.open_in_source == Some(false)
-            || details.reopened.zip(left_on).is_some_and(|(it, left_on)| left_on <= it.on)
+        let told = self.accounts.iter().filter_map(|it| it.facts.get(fact::LOOKED_AFTER));
+        let seen_in_care = told.filter(|it| it.value == true).map(|it| it.known_on).max();
+        let reopened_on = details.reopened.map(|it| it.on);
+        left_on.is_some() && (reopened_on >= left_on || seen_in_care > left_on)
     }
 }

@@ -72,12 +72,12 @@ pub(crate) fn contradicted(found: Option<Contradiction>, situation: &Situation) 
             "The last episode ends the child's care, but an earlier one has no end.",
             "Correct the dates of the episodes.",
         ),
-        // Short breaks or another legal status explain the reopening.
-        Contradiction::Reopened if situation.is_involved != Some(false) => return None,
-        Contradiction::Reopened => (
+        // Short breaks or another legal status explain the open case.
+        Contradiction::KeptOpen if situation.is_involved != Some(false) => return None,
+        Contradiction::KeptOpen => (
             "reopened_without_care",
-            "The case was reopened, but the records say that the child has left care.",
-            "Record the new episode, or close the case.",
+            "The case was reopened or kept open, but the records say that the child has left care.",
+            "Record or correct the current episode, or close the case.",
         ),
     };
     situation.gap(code, "lookedAfter", message, next_step)

@@ -101,7 +101,7 @@ impl Update<'_> {
     }
 
     /// Whether the sources have news of a child in care whose case is closed: a time in care that began after the closure or was
-    /// not known, a new episode after the closure, or that they take back an end.
+    /// not known, a new episode since the closure, or that they take back an end.
     pub(super) fn is_back(&self, standings: &[Standing], imported: &Imported) -> bool {
         let episodes = self.stored.events.iter().filter(|it| it.kind == EPISODE);
         let episodes =
@@ -112,8 +112,8 @@ impl Update<'_> {
         let known = episodes.chain(listed).max().flatten();
         let closed_on = self.case.closed_on;
         let is_news = |it: &Standing| {
-            it.since > closed_on
-                || it.changed_on > closed_on.max(known)
+            (it.since > closed_on && it.since <= Some(self.context.today))
+                || (it.changed_on >= closed_on && it.changed_on > known)
                 || (it.since > known && (known.is_some() || Some(it.known_on) >= closed_on))
                 || imported.open_in_source == Some(false)
         };
@@ -139,6 +139,10 @@ impl Update<'_> {
             (CaseStatus::Open, None) if was_in_care => imported.open_in_source = Some(true),
             (CaseStatus::Closed, Some(_)) if by_user => imported.open_in_source = Some(false),
             (CaseStatus::Open, None | Some((_, true))) => {}
+            // The refused row may be a return to care.
+            (CaseStatus::Closed, Some((_, true))) if reason == LEFT_CARE && !self.is_adult() => {
+                self.reopen()
+            }
             (CaseStatus::Closed, Some((day, _))) if reason == LEFT_CARE => {
                 self.case.closed_on = Some(day)
             }
@@ -149,13 +153,7 @@ impl Update<'_> {
                 self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
             }
             (CaseStatus::Closed, None) if standings.is_empty() && !self.child.opens_case => {}
-            (CaseStatus::Closed, None) => {
-                self.case.status = CaseStatus::Open;
-                self.case.closed_on = None;
-                self.case.closed_reason = None;
-                self.changes.counts.cases_reopened += 1;
-                self.line(Rule::InCareAgain, Action::CaseReopened, None);
-            }
+            (CaseStatus::Closed, None) => self.reopen(),
         }
     }
 
@@ -184,6 +182,14 @@ impl Update<'_> {
     fn is_adult(&self) -> bool {
         let age = self.case.date_of_birth.and_then(|born| self.context.today.years_since(born));
         age >= Some(ADULT_AGE)
+    }
+
+    fn reopen(&mut self) {
+        self.case.status = CaseStatus::Open;
+        self.case.closed_on = None;
+        self.case.closed_reason = None;
+        self.changes.counts.cases_reopened += 1;
+        self.line(Rule::InCareAgain, Action::CaseReopened, None);
     }
 
     fn close(&mut self, day: NaiveDate, reason: &str, rule: Rule) {

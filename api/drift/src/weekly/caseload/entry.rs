@@ -60,8 +60,8 @@ pub(super) async fn entries(
             if is_open && absent.is_none() {
                 now = assess(&seen.outlook, window, &reports);
                 now.unknown.extend(sources::not_used(&child, situation));
-                // On the list of an earlier day, later records are no mistake.
-                let found = seen.contradiction.filter(|_| window.as_of >= context.services.today());
+                // Only today can the records be compared with the status of the case and with the date.
+                let found = seen.contradiction.filter(|_| window.as_of == context.services.today());
                 now.unknown.extend(sources::contradicted(found, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }

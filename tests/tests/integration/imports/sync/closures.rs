@@ -70,7 +70,10 @@ on_both_servers!(
         let (mut short_break, mut moved) = (went_home(), went_home());
         short_break["details"]["legalStatus"] = "V4".into();
         moved["details"]["start"] = "P".into();
-        for (last, is_open) in [(short_break, true), (moved, false), (went_home(), true)] {
+        let died = ended(went_home(), "2025-12-01", "E2");
+        for (last, is_open) in
+            [(short_break, true), (moved, false), (went_home(), true), (died, false)]
+        {
             let child = with_events(&[episode("2", "2025-01-06"), last]);
             for _ in 0..2 {
                 let case = case_path(&sync(app, &child).await);
@@ -92,20 +95,49 @@ on_both_servers!(
     }
 
     async fn a_user_who_takes_back_the_end_of_care_opens_the_case(app: &TestApp) {
-        let made = sync(app, &with_events(&[went_home()])).await;
-        let id = events(app, &made).await[0]["id"].take();
-        let path = format!("{}/care-events/{}", case_path(&made), id.as_str().unwrap());
-        correct(app, &path, json!({ "clear": ["endedOn", "details/end"] })).await;
-        assert!(is_on_tracker(app).await);
-        sync(app, &with_events(&[went_home()])).await;
-        assert!(is_on_tracker(app).await);
+        for (number, edit) in [
+            (1, json!({ "clear": ["endedOn", "details/end"] })),
+            (2, json!({ "details": { "end": "X1" } })),
+            (3, json!({ "endedOn": "2027-02-15" })),
+        ] {
+            let mut leaver = child(number);
+            leaver["careEvents"] = json!([went_home()]);
+            let made = sync(app, &leaver).await;
+            let (case, id) = (case_path(&made), events(app, &made).await[0]["id"].take());
+            correct(app, &format!("{case}/care-events/{}", id.as_str().unwrap()), edit).await;
+            assert_eq!(status(app, &case).await, "open", "{number}");
+            sync(app, &leaver).await;
+            assert_eq!(head(app).all("/overdue-children?list=tracker").await.len(), number);
+        }
+    }
+
+    async fn a_return_with_the_first_day_of_the_earlier_time_is_missing_data(app: &TestApp) {
+        sync(app, &with_events(&[went_home(), episode("2", "2025-10-01")])).await;
+        assert!(is_under_missing_data(app, "reopened_without_care").await);
+    }
+
+    async fn a_leaver_with_a_refused_row_is_missing_data(app: &TestApp) {
+        let left = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n7,06/05/2025,S,C2,N1,U6,PR1,04/08/2025,E4A\n";
+        for more in ["", "7,14/10/2025,S,C2,N1,U6,PR1,04/08/2025,E4A\n"] {
+            let file = json!({ "name": "episodes.csv", "content": format!("{left}{more}"), "collectionYear": "2025-26" });
+            system(app).import_files([file]).await;
+            assert_eq!(is_under_missing_data(app, "reopened_without_care").await, !more.is_empty());
+        }
+    }
+
+    async fn the_case_of_a_child_who_never_came_stays_closed(app: &TestApp) {
+        let planned = with_events(&[episode("1", "2026-12-06")]);
+        let case = case_path(&sync(app, &planned).await);
+        change(app, &case, "closure").await;
+        sync(app, &planned).await;
+        assert_eq!(status(app, &case).await, "closed");
     }
 
     async fn a_closure_ends_when_the_source_has_a_later_move(app: &TestApp) {
         let case = case_path(&sync(app, &child(1)).await);
         let closure = json!({ "closedOn": "2026-01-05", "reason": "Moved team." });
         head(app).put(&format!("{case}/closure"), closure).if_match("*").ok().await;
-        for (day, wanted) in [("2025-12-01", "closed"), ("2026-02-02", "open")] {
+        for (day, wanted) in [("2025-12-01", "closed"), ("2026-01-05", "open")] {
             let mut moved = episode("2", day);
             moved["details"]["start"] = "P".into();
             sync(app, &with_events(&[ended(episode("1", "2025-10-01"), day, "X1"), moved])).await;
