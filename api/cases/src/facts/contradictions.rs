@@ -68,8 +68,11 @@ impl Sheet<'_> {
         let Some(left) = self.settled.get(fact::LOOKED_AFTER) else { return false };
         let case = &self.child.case;
         let details = details_of(case).unwrap_or_default();
-        // These sources close the case of a leaver, unless they have a doubt.
-        if details.imported.is_synced(STATUS) || (is_imported(case) && left.by.is_import()) {
+        // These sources close the case of a leaver, unless they have a doubt or short breaks may follow.
+        let follows_source =
+            details.imported.is_synced(STATUS) || (is_imported(case) && left.by.is_import());
+        let last_status = self.history.episodes.last().and_then(|it| it.legal_status);
+        if follows_source && !last_status.is_some_and(LegalStatus::is_short_breaks) {
             return true;
         }
         let left_on = self.timeline.times_in_care().last().and_then(|time| time.ended_on);

@@ -73,7 +73,8 @@ impl Update<'_> {
                 council,
             ),
         };
-        let is_in_doubt = self.child.may_have_episode_after(table, Some(last));
+        let is_in_doubt = self.child.may_have_episode_after(table, Some(last))
+            || self.child.may_have_episode_after(Table::AnnexAList8, None);
         Some(Standing {
             since: first.map(|it| it.started_on),
             changed_on: Some(last.started_on),

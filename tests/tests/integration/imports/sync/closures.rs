@@ -125,6 +125,13 @@ on_both_servers!(
         }
     }
 
+    async fn a_short_break_that_is_booked_for_a_leaver_is_no_question(app: &TestApp) {
+        let mut booked = episode("2", "2026-12-06");
+        booked["details"]["legalStatus"] = "V3".into();
+        sync(app, &with_events(&[went_home(), booked])).await;
+        assert_eq!(json!(head(app).all("/overdue-children?list=questions").await), json!([]));
+    }
+
     async fn the_case_of_a_child_who_never_came_stays_closed(app: &TestApp) {
         let planned = with_events(&[episode("1", "2026-12-06")]);
         let case = case_path(&sync(app, &planned).await);
