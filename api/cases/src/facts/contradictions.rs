@@ -57,7 +57,8 @@ impl Sheet<'_> {
         starts.any(|on| on > Some(self.as_of))
     }
 
-    /// Whether the present time in care, which began on `since`, has both an end and an episode without one.
+    /// Whether the present time in care, which began on `since`, has both an end and an episode without one. This is wider than
+    /// `never_ended`, because a case that users keep stays open even if a move follows that episode.
     fn has_unended_episode(&self, since: Option<NaiveDate>) -> bool {
         let episodes = &self.history.episodes;
         let left_on = episodes.last().and_then(left_care_on).filter(|on| *on <= self.as_of);
@@ -76,8 +77,8 @@ impl Sheet<'_> {
             return true;
         }
         let left_on = self.timeline.times_in_care().last().and_then(|time| time.ended_on);
-        let told = self.accounts.iter().filter_map(|it| it.facts.get(fact::LOOKED_AFTER));
-        let seen_in_care = told.filter(|it| it.value == true).map(|it| it.known_on).max();
+        let values = self.accounts.iter().filter_map(|it| it.facts.get(fact::LOOKED_AFTER));
+        let seen_in_care = values.filter(|it| it.value == true).map(|it| it.known_on).max();
         let reopened_on = details.reopened.map(|it| it.on);
         left_on.is_some() && (reopened_on >= left_on || seen_in_care > left_on)
     }

@@ -1,4 +1,4 @@
-//! No closure, reopening or wrong date takes a child in care off every list.
+//! When a case closes and reopens, and how records that disagree on a child's care are listed.
 
 use super::*;
 use crate::on_both_servers;
