@@ -12,5 +12,5 @@ pub mod overview;
 pub mod pack;
 pub mod redactions;
 mod released;
-mod tables;
+pub mod tables;
 pub mod verification;

@@ -9,18 +9,18 @@ use crate::record::ImportIssue;
 
 /// An issue without a position.
 #[derive(Debug, Clone)]
-pub(crate) struct Line {
+pub struct Line {
     /// Reference of the child that it is about.
     child: Option<String>,
     /// Position of its table, for files with several tables.
     table: i64,
     /// The issue; its case and position are not known yet.
-    text: ImportIssue,
+    pub text: ImportIssue,
 }
 
 /// Assigns positions to issues, so that the report is sorted by file and row, independent of the order in which issues are written.
 #[derive(Debug, Clone)]
-pub(crate) struct Places {
+pub struct Places {
     files: Vec<String>,
     /// Positions of names that were looked up before: sheets of a workbook and files of an archive have names of their own.
     known: HashMap<String, i64>,
@@ -36,7 +36,7 @@ const NO_FILE: i64 = 511;
 
 impl Places {
     /// Positions in a report on these files.
-    pub(crate) fn of<'a>(names: impl Iterator<Item = &'a str>) -> Self {
+    pub fn of<'a>(names: impl Iterator<Item = &'a str>) -> Self {
         Self { files: names.map(str::to_owned).collect(), known: HashMap::new() }
     }
 
@@ -56,7 +56,7 @@ impl Places {
     ///
     /// `number` counts all issues in the order in which they are written, so that two issues about the same row have different
     /// positions.
-    pub(crate) fn put(
+    pub fn put(
         &mut self,
         line: Line,
         number: i64,
@@ -76,7 +76,7 @@ impl Places {
 
 impl Line {
     /// An issue about a whole case, defined by this service.
-    pub(crate) fn of_case(
+    pub fn of_case(
         reference: &str,
         rule: &str,
         severity: &str,
@@ -167,41 +167,4 @@ pub(crate) fn several_cases(reference: &str) -> Line {
         "child_not_used",
         "Several cases match this child: their references differ only in leading zeros or capital letters. None of them was changed.",
     )
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-
-    fn at(file: &str, row: Option<i64>) -> Line {
-        let mut line = Line::of_case("7", "141", "error", "row_not_used", "No date.");
-        line.text.file = (!file.is_empty()).then(|| file.to_owned());
-        line.text.line = row;
-        line
-    }
-
-    #[test]
-    fn issues_are_sorted_by_file_and_row_regardless_of_write_order() {
-        let mut places = Places::of(["b.csv", "a.csv"].into_iter());
-        let lines = [
-            at("", None),
-            at("a.csv", Some(2)),
-            at("b.csv", Some(1_000_000)),
-            at("b.csv", Some(9)),
-            at("b.csv", None),
-            at("b.csv", Some(9)),
-        ];
-        let mut placed: Vec<(i64, usize)> = lines
-            .into_iter()
-            .enumerate()
-            .map(|(at, line)| {
-                (places.put(line, i64::try_from(at).unwrap(), &HashMap::new()).seq, at)
-            })
-            .collect();
-        placed.sort_unstable();
-        let order: Vec<usize> = placed.iter().map(|(_, at)| *at).collect();
-        assert_eq!(order, [4, 3, 5, 2, 1, 0]);
-        assert!(placed.iter().all(|(seq, _)| *seq >= 0));
-    }
 }

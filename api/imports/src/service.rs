@@ -246,7 +246,7 @@ pub async fn list_issues(
     Ok(page(issues.await?, limit, |issue| issue.seq))
 }
 
-fn one_name_each<'a>(names: impl Iterator<Item = &'a str>) -> Result<(), ServiceError> {
+pub fn one_name_each<'a>(names: impl Iterator<Item = &'a str>) -> Result<(), ServiceError> {
     let mut seen = HashSet::new();
     let faults: Vec<Fault> = names
         .enumerate()
@@ -265,16 +265,3 @@ pub(crate) fn without_content(mut import: Import) -> Import {
 }
 
 audited!(Import as IMPORT);
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn duplicate_file_names_are_rejected_with_their_position() {
-        let refused = one_name_each(["a.csv", "b.csv", "a.csv"].into_iter());
-        let Err(ServiceError::Invalid(faults)) = refused else { unreachable!("it was accepted") };
-        let pointers: Vec<_> = faults.iter().map(|fault| fault.pointer.as_str()).collect();
-        assert_eq!(pointers, ["/files/2/name"]);
-    }
-}

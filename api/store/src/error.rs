@@ -154,15 +154,3 @@ pub(super) fn is_storage_failure(message: &str) -> bool {
 pub(super) fn is_access_failure(message: &str) -> bool {
     ["attempt to write a readonly database", "unable to open database file"].contains(&message)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_error_of_a_document_repeats_none_of_its_values() {
-        let fault = serde_json::from_value::<u8>("Invented Name".into()).map_err(StoreError::from);
-        let said = fault.map_err(|fault| with_causes(&fault));
-        assert_eq!(said, Err("a stored document has the wrong format: expected u8".to_owned()));
-    }
-}

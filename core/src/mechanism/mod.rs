@@ -1,5 +1,5 @@
 //! The mechanisms with which rules work: one file each, with its parameters. Most of their tests are in
-//! `core/tests/mechanisms/`.
+//! `core/tests/all/mechanisms/`.
 //!
 //! Mechanisms do not depend on any council: numbers, names and citations come from the rulebook. A rule that no
 //! mechanism can express is a [`Mechanism::Coded`] rule, which the council's own library evaluates.

@@ -64,7 +64,7 @@ pub(super) fn changes(kind: &str, versions: &[Version]) -> Vec<StandingRecord> {
 }
 
 /// The parts of `before` that `after` no longer has, and what it has in their place.
-fn replaced(before: &Value, after: &Value) -> (Value, Value) {
+pub fn replaced(before: &Value, after: &Value) -> (Value, Value) {
     match (before, after) {
         (Value::Object(members), _) => {
             let (mut old, mut new) = (Map::new(), Map::new());
@@ -95,19 +95,4 @@ fn only_in(entries: &[Value], others: &[Value]) -> Value {
     };
     let is_lost = |it: &&Value| !is_day_of_list(it) && !others.iter().any(|one| is_same(it, one));
     entries.iter().filter(is_lost).cloned().collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_what_was_replaced_is_an_earlier_value() {
-        let before = json!({ "name": "A", "note": null, "status": "open", "version": 1, "list": [1, 2], "grown": [1] });
-        let after = json!({ "name": "B", "note": "New.", "status": "closed", "version": 2, "list": [2, 3], "grown": [1, 2] });
-        assert_eq!(
-            replaced(&before, &after),
-            (json!({ "name": "A", "list": [1] }), json!({ "name": "B", "list": [3] }))
-        );
-    }
 }

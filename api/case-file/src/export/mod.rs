@@ -1,7 +1,7 @@
 //! Everything that is held on one child, for a subject access request.
 
 mod archive;
-mod earlier;
+pub mod earlier;
 mod glossary;
 pub mod leaving_out;
 mod marks;

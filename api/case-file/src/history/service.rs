@@ -226,7 +226,7 @@ async fn compared(
 }
 
 /// The members that differ between two states of a record, except version and time of change, which always differ.
-fn differences(before: Option<Value>, after: Option<Value>) -> Vec<Difference> {
+pub fn differences(before: Option<Value>, after: Option<Value>) -> Vec<Difference> {
     let mut found = Vec::new();
     compare("", before.as_ref(), after.as_ref(), &mut found);
     found.retain(|difference| {
@@ -261,29 +261,4 @@ fn compare(
 /// The JSON Pointer to a member of an object.
 pub(crate) fn pointer_to(object: &str, member: &str) -> String {
     format!("{object}/{}", member.replace('~', "~0").replace('/', "~1"))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_changed_members_are_returned() {
-        let before =
-            r#"{"team":"north","details":{"a":1,"b":[1]},"version":1,"updatedAt":"x","sex":null}"#;
-        let after =
-            r#"{"team":"south","details":{"a":1,"b":[2]},"version":2,"updatedAt":"y","sex":null}"#;
-        let told: Vec<String> = differences(before.parse().ok(), after.parse().ok())
-            .into_iter()
-            .map(|one| one.pointer)
-            .collect();
-        assert_eq!(told, ["/details/b", "/team"]);
-    }
-
-    #[test]
-    fn every_member_of_the_first_state_is_new_unless_null() {
-        let first = differences(None, r#"{"team":"north","sex":null}"#.parse().ok());
-        assert_eq!(first.len(), 1);
-        assert!(first.iter().all(|one| one.before.is_none()));
-    }
 }

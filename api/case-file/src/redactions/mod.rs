@@ -24,6 +24,6 @@ pub mod service;
 mod store;
 mod store_people;
 mod store_records;
-pub(crate) mod text;
+pub mod text;
 mod unseen;
 mod views;

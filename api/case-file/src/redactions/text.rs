@@ -66,7 +66,7 @@ const CODED: &[&str] = &[
 ];
 
 /// Whether a text may be edited. `path` has the names of the members that lead to it.
-pub(super) fn is_free(path: &[String], text: &str) -> bool {
+pub fn is_free(path: &[String], text: &str) -> bool {
     let is_typed = is_among(path, TYPED)
         || is_name(path)
         || path.last().is_some_and(|name| name.ends_with("Reason"));
@@ -135,7 +135,7 @@ pub(super) fn has(text: &str, part: &str) -> bool {
 }
 
 /// Returns whether the text had the part.
-pub(super) fn remove(text: &mut String, part: &str) -> bool {
+pub fn remove(text: &mut String, part: &str) -> bool {
     let found: Vec<usize> = places(text, part).collect();
     for at in found.iter().rev() {
         text.replace_range(*at..at + part.len(), REMOVED);
@@ -144,68 +144,15 @@ pub(super) fn remove(text: &mut String, part: &str) -> bool {
 }
 
 /// The length and a digest of a text. Without the key, which is not in the destruction log, a guess cannot be checked.
-pub(super) fn fingerprint(key: &[u8], text: &str) -> String {
+pub fn fingerprint(key: &[u8], text: &str) -> String {
     let digest = Sha256::new().chain_update(key).chain_update(text).finalize();
     format!("{}:{}", text.len(), hex::encode(digest))
 }
 
 /// The part of a text that has this fingerprint.
-pub(super) fn part_with<'a>(text: &'a str, key: &[u8], wanted: &str) -> Option<&'a str> {
+pub fn part_with<'a>(text: &'a str, key: &[u8], wanted: &str) -> Option<&'a str> {
     let length: usize = wanted.split_once(':')?.0.parse().ok()?;
     let starts = (0..=text.len().checked_sub(length)?)
         .filter(|at| is_boundary(text, *at) && is_boundary(text, at + length));
     starts.filter_map(|at| text.get(at..at + length)).find(|part| fingerprint(key, part) == wanted)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_whole_words_are_removed() {
-        for (text, part, left) in [
-            (
-                "Ava is available, said Ava's aunt",
-                "Ava",
-                "[removed] is available, said [removed]'s aunt",
-            ),
-            ("Avalon", "Ava", "Avalon"),
-            ("Zoë, not Zoëy", "Zoë", "[removed], not Zoëy"),
-            ("Éno no no", "no no", "Éno [removed]"),
-            ("a(b)c", "(b)", "a[removed]c"),
-            ("anything", "", "anything"),
-        ] {
-            let mut edited = text.to_owned();
-            assert_eq!(remove(&mut edited, part), text != left);
-            assert_eq!(edited, left);
-        }
-    }
-
-    #[test]
-    fn codes_dates_and_the_ids_of_staff_are_not_free_text() {
-        let free = |path: &str, text| {
-            is_free(&path.split('/').map(String::from).collect::<Vec<_>>(), text)
-        };
-        assert!(free("details/note", "approved") && free("content/anything", "Seen at home"));
-        assert!(free("givenName", "JO") && free("details/person", "Her aunt"));
-        for (path, text) in [
-            ("outcome", "approved"),
-            ("details/end", "E11"),
-            ("dateOfBirth", "2017-05-04"),
-            ("createdAt", "2026-03-02T09:00:00Z"),
-            ("slotStartsAt", "09:30:00"),
-            ("person", "Sam Invented"),
-            ("bookedBy", "Sam Invented"),
-        ] {
-            assert!(!free(path, text), "{path}");
-        }
-    }
-
-    #[test]
-    fn a_fingerprint_finds_its_text_only_with_the_key() {
-        let (text, print) = ("Née Finch; her aunt spoke.", fingerprint(b"key", "her aunt"));
-        assert_eq!(part_with(text, b"key", &print), Some("her aunt"));
-        assert_eq!(part_with(text, b"other", &print), None);
-        assert_eq!(part_with("short", b"key", &print), None);
-    }
 }

@@ -57,7 +57,7 @@ macro_rules! tables {
             $($near,)+
         }
 
-        static READERS: &[Reader] = &[
+        pub static READERS: &[Reader] = &[
             $(reader!($own_row, $own_table $own_key, $own_kinds),)+
             $(reader!($near_row, $near_table(id), $near_kinds),)+
             $(reader!($row, $table(id), $kinds),)+
@@ -142,26 +142,12 @@ tables! {
 }
 
 /// The reader of the table that has the records of this kind.
-pub(crate) fn reader_of(kind: &str) -> Option<&'static Reader> {
+pub fn reader_of(kind: &str) -> Option<&'static Reader> {
     READERS.iter().find(|reader| reader.kinds.contains(&kind))
 }
 
 /// The readers of all tables, in the order of their kinds.
-pub(crate) fn readers() -> impl Iterator<Item = &'static Reader> {
+pub fn readers() -> impl Iterator<Item = &'static Reader> {
     let of_first = |kind| READERS.iter().find(|reader| reader.kinds.first() == Some(&kind));
     kinds::KINDS.iter().map(|kind| kind.name).filter_map(of_first)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_kind_with_records_has_a_table() {
-        let names = kinds::KINDS.iter().map(|kind| kind.name);
-        let others: Vec<&str> = names.filter(|kind| reader_of(kind).is_none()).collect();
-        // Verification has a comparison of its own for `attendance`.
-        assert_eq!(others, ["attendance", "sync_day", "rulebook", "recovery", "emergency_access"]);
-        assert_eq!(readers().count(), READERS.len());
-    }
 }

@@ -24,7 +24,7 @@ type Answer<'a, T> = std::pin::Pin<Box<dyn Future<Output = Result<Vec<T>, StoreE
 pub(crate) type Stored = (Subject, Value);
 
 /// Reads a whole table in pages.
-pub(crate) struct Reader {
+pub struct Reader {
     pub name: &'static str,
     /// The kinds of event that have its records.
     pub kinds: &'static [&'static str],

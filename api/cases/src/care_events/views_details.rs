@@ -177,7 +177,7 @@ pub fn members(details: &CareEventDetails) -> Result<Map<String, Value>, Problem
 }
 
 /// Applies a merge patch to an event; the details are validated as strictly as those of a new event.
-pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(), ServiceError> {
+pub fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(), ServiceError> {
     event.started_on = patch.started_on.apply(event.started_on);
     event.ended_on = patch.ended_on.apply(event.ended_on);
     event.withdrawn_on = patch.withdrawn_on.apply(event.withdrawn_on);
@@ -215,40 +215,4 @@ pub(crate) fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(),
         .into_iter()
         .map(|error| Fault::new(format!("/details{}", error.pointer), error.code, error.message));
     Err(ServiceError::Invalid(faults.collect()))
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use serde_json::json;
-
-    use super::*;
-    use permanence_store::ids::{CareEventId, CaseId};
-
-    #[test]
-    fn a_patch_of_the_details_rejects_a_list_in_place_of_an_object() {
-        let mut event = CareEvent {
-            id: CareEventId::generate(),
-            case_id: CaseId::generate(),
-            kind: "assessment".to_owned(),
-            started_on: None,
-            ended_on: None,
-            details: json!({}),
-            source: "api".to_owned(),
-            source_key: None,
-            withdrawn_on: None,
-            version: 1,
-            created_at: chrono::DateTime::default(),
-            updated_at: chrono::DateTime::default(),
-        };
-        let patch = json!({ "details": { "ordered": [2019, 3, 14] } });
-        let patch: CareEventUpdate = serde_json::from_value(patch).unwrap();
-        let refused = merge(&mut event, patch).unwrap_err();
-        let ServiceError::Invalid(faults) = refused else {
-            unreachable!("{refused:?}");
-        };
-        let places: Vec<_> =
-            faults.iter().map(|fault| (fault.pointer.as_str(), fault.code.as_str())).collect();
-        assert_eq!(places, [("/details/ordered", "wrong_type")]);
-    }
 }

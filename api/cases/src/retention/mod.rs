@@ -4,7 +4,7 @@
 //!
 //! Unfiltered lists leave retention out, because it would read every care event of a page.
 
-mod record;
+pub mod record;
 pub mod sealing;
 pub mod service;
 mod store;

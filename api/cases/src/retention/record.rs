@@ -54,7 +54,7 @@ pub(super) fn is_closed_as_adopted(case: &Case) -> bool {
 }
 
 /// Whether a reason for closure says that the child was adopted, and nothing else.
-fn names_adoption(reason: &str) -> bool {
+pub fn names_adoption(reason: &str) -> bool {
     let reason = reason.to_lowercase();
     let words = reason.split(|it: char| !it.is_alphanumeric());
     let words: Vec<&str> = words.filter(|it| !["", "the", "child", "was"].contains(it)).collect();
@@ -64,21 +64,4 @@ fn names_adoption(reason: &str) -> bool {
             | ["adoption", "order"]
             | ["adoption", "order", "made" | "granted"]
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_reason_names_an_adoption_only_if_it_says_nothing_else() {
-        for reason in ["Adopted.", "adoption", "adoption_order", "The child was adopted.", "E12"] {
-            assert!(names_adoption(reason), "{reason}");
-        }
-        for reason in
-            ["Not adopted.", "Adoption order refused", "Sister was adopted; he went home", ""]
-        {
-            assert!(!names_adoption(reason), "{reason}");
-        }
-    }
 }

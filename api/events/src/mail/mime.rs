@@ -18,7 +18,7 @@ pub(super) fn id_of(council: &CouncilCode, message: &Message) -> AuditEventId {
 }
 
 /// The typed text, if it is exactly one address. Other scripts would need a mail server with `SMTPUTF8`.
-pub(super) fn address(typed: &str) -> Option<Address> {
+pub fn address(typed: &str) -> Option<Address> {
     let typed = typed.trim();
     typed.bytes().all(|byte| byte.is_ascii_graphic()).then(|| typed.parse().ok())?
 }
@@ -58,32 +58,6 @@ pub(super) fn compose(
     Some((to, whole.ok()?.formatted()))
 }
 
-fn one_line(text: &str) -> String {
+pub fn one_line(text: &str) -> String {
     text.replace(char::is_control, " ")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn typed_text_is_one_address_or_none() {
-        assert!(address(" jo.o'test+panel@anytown.example ").is_some());
-        for typed in [
-            "",
-            "ask the team",
-            "a@anytown.example,b@anytown.example",
-            "Jo <jo@anytown.example>",
-            "a@anytown.example\r\nBcc: b@other.example",
-            "\"a\r\n\"@anytown.example",
-            "zoë@anytown.example",
-        ] {
-            assert_eq!(address(typed), None, "{typed}");
-        }
-    }
-
-    #[test]
-    fn typed_text_stays_on_its_line() {
-        assert_eq!(one_line("Room 1\r\nBcc: b@other.example"), "Room 1  Bcc: b@other.example");
-    }
 }

@@ -4,7 +4,7 @@
 //! same `Message-ID`.
 
 mod mailer;
-mod mime;
+pub mod mime;
 mod smtp;
 mod token;
 mod worker;

@@ -1,12 +1,12 @@
 //! Webhooks: addresses of other systems that receive each change, signed as in Standard Webhooks.
 
-mod addresses;
+pub mod addresses;
 pub(crate) mod failure;
-pub(crate) mod queue;
+pub mod queue;
 pub mod record;
 pub mod routes;
 pub mod routes_deliveries;
-pub(crate) mod sender;
+pub mod sender;
 pub mod service;
 mod signature;
 pub mod store;

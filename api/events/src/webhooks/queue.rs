@@ -33,14 +33,14 @@ pub(crate) async fn claim(
 }
 
 /// The pause after a number of failed attempts in a row.
-pub(crate) fn pause(failures: i64, retry_after: Option<u32>) -> Option<TimeDelta> {
+pub fn pause(failures: i64, retry_after: Option<u32>) -> Option<TimeDelta> {
     let doublings = u32::try_from(failures.checked_sub(1).filter(|count| *count >= 0)?).ok()?;
     let doubled = 1_i64.checked_shl(doublings.min(30)).unwrap_or(MAX_PAUSE).min(MAX_PAUSE);
     Some(TimeDelta::seconds(doubled.max(retry_after.map_or(0, i64::from))))
 }
 
 /// The delivery after an attempt.
-pub(crate) fn attempted(
+pub fn attempted(
     delivery: Delivery,
     outcome: &Outcome,
     schedule: &[u32],
@@ -66,54 +66,5 @@ pub(crate) fn attempted(
         next_at,
         updated_at: now,
         ..delivery
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use permanence_store::ids::WebhookDeliveryId;
-
-    use super::*;
-
-    #[test]
-    fn pauses_grow_and_respect_the_receiver() {
-        let seconds = |failures, wait| pause(failures, wait).map(|pause| pause.num_seconds());
-        assert_eq!(seconds(0, None), None);
-        let grown: Vec<_> = (1..=10).filter_map(|failures| seconds(failures, None)).collect();
-        assert_eq!(grown, [1, 2, 4, 8, 16, 32, 64, 128, 256, 300]);
-        assert_eq!(seconds(1, Some(600)), Some(600));
-    }
-
-    #[test]
-    fn a_delivery_is_tried_again_until_the_schedule_ends() {
-        let now = DateTime::<Utc>::default();
-        let mut delivery = Delivery {
-            id: WebhookDeliveryId::generate(),
-            webhook_id: WebhookId::generate(),
-            event_seq: 1,
-            event_id: permanence_store::ids::AuditEventId::generate(),
-            event_type: "permanence.case.created".to_owned(),
-            person_id: None,
-            status: DeliveryStatus::Retrying,
-            attempts: 0,
-            response_status: None,
-            problem: None,
-            next_at: None,
-            created_at: now,
-            updated_at: now,
-        };
-        let refused = Outcome { status: Some(500), problem: Some("refused"), retry_after: None };
-        for wanted in [5, 300] {
-            delivery = attempted(delivery, &refused, &[5, 300], now);
-            let wait = delivery.next_at.map(|next| (next - now).num_seconds()).unwrap_or_default();
-            assert!((wanted..=wanted + wanted / 10).contains(&wait), "{wait}");
-        }
-        delivery = attempted(delivery, &refused, &[5, 300], now);
-        assert_eq!(
-            (delivery.status, delivery.attempts, delivery.next_at),
-            (DeliveryStatus::Failed, 3, None)
-        );
-        let accepted = Outcome { status: Some(204), ..Outcome::default() };
-        assert_eq!(attempted(delivery, &accepted, &[], now).status, DeliveryStatus::Delivered);
     }
 }

@@ -22,14 +22,14 @@ const LOG_TARGET: &str = "permanence_api::events::webhooks::sender";
 pub(crate) const EVENT: &str = "application/cloudevents+json";
 
 /// Maximum value of `Retry-After` that is respected, in seconds.
-const MAX_PAUSE: u32 = 86_400;
+pub const MAX_PAUSE: u32 = 86_400;
 
 /// Maximum time to resolve a name that the proxy resolves too.
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What became of an attempt.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Outcome {
+pub struct Outcome {
     /// Status of the response.
     pub status: Option<u16>,
     /// Code of the problem; `None` if the receiver accepted the delivery.
@@ -155,26 +155,10 @@ impl Sender {
 }
 
 /// Reads `Retry-After`: a number of seconds, or a date.
-fn seconds(text: &str, now: DateTime<Utc>) -> Option<u32> {
+pub fn seconds(text: &str, now: DateTime<Utc>) -> Option<u32> {
     let from_date = || {
         let until = DateTime::parse_from_rfc2822(text).ok()?;
         u32::try_from((until.to_utc() - now).num_seconds().max(0)).ok()
     };
     text.parse().ok().or_else(from_date).map(|seconds: u32| seconds.min(MAX_PAUSE))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_receiver_can_ask_for_a_pause() {
-        let now = DateTime::parse_from_rfc3339("2026-03-02T09:00:00Z").map(|now| now.to_utc());
-        let now = now.unwrap_or_default();
-        assert_eq!(seconds("120", now), Some(120));
-        assert_eq!(seconds("Mon, 02 Mar 2026 09:01:00 GMT", now), Some(60));
-        assert_eq!(seconds("Mon, 02 Mar 2026 08:00:00 GMT", now), Some(0));
-        assert_eq!(seconds("9999999", now), Some(MAX_PAUSE));
-        assert_eq!(seconds("soon", now), None);
-    }
 }

@@ -24,9 +24,9 @@ pub(crate) mod records;
 pub(crate) mod row;
 pub(crate) mod staff;
 mod store;
-mod translation;
+pub mod translation;
 pub(crate) mod undo;
-pub(crate) mod views;
+pub mod views;
 
 use std::sync::OnceLock;
 

@@ -8,7 +8,7 @@ use super::mapping::{Entry, folded};
 use super::parts::places_of;
 
 /// The tables of returns and lists that come as sheets.
-pub(super) fn tables() -> impl Iterator<Item = Table> {
+pub fn tables() -> impl Iterator<Item = Table> {
     let tables = Table::ALL.iter().copied();
     tables.filter(|table| Format::get().is_kept(*table) && table.source() != Teller::CscApi)
 }
@@ -60,16 +60,4 @@ pub(super) fn of(
         let cells = given.chain(fixed.values().map(String::as_str)).chain(row.iter().copied());
         cells.map(str::to_owned).collect()
     }))
-}
-
-#[cfg(test)]
-mod tests {
-    use crate::tables::views::ImportTable;
-
-    #[test]
-    fn the_api_description_has_every_table() {
-        for table in super::tables() {
-            assert!(ImportTable::from_code(table.name()).is_some(), "{table:?}");
-        }
-    }
 }

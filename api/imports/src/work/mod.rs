@@ -16,7 +16,7 @@ mod disposed;
 mod ended;
 mod matching;
 pub(crate) mod outcome;
-pub(crate) mod pace;
+pub mod pace;
 mod particulars;
 mod plain;
 mod records;

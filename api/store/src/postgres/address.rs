@@ -10,7 +10,7 @@ use crate::StoreError;
 /// How a connection is encrypted, and what is checked; the names and their meaning are those of `libpq`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, strum::EnumString)]
 #[strum(serialize_all = "kebab-case")]
-pub(super) enum TlsMode {
+pub enum TlsMode {
     /// Never encrypted.
     Disable,
     /// Encrypted only if the server insists.
@@ -27,17 +27,17 @@ pub(super) enum TlsMode {
 
 /// The authorities that may sign the certificate of the server.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Roots {
+pub enum Roots {
     System,
     /// Those in a PEM file.
     File(PathBuf),
 }
 
 /// A parsed URL. It has no `Debug`, because it contains the password.
-pub(super) struct Address {
+pub struct Address {
     pub(super) config: Config,
-    pub(super) mode: TlsMode,
-    pub(super) roots: Option<Roots>,
+    pub mode: TlsMode,
+    pub roots: Option<Roots>,
     /// Whether the connection leaves this machine.
     pub(super) is_remote: bool,
 }
@@ -48,7 +48,7 @@ impl Address {
     /// # Errors
     ///
     /// If the URL or one of its options is invalid. The message never contains a part of the URL.
-    pub(super) fn parse(url: &str) -> Result<Self, StoreError> {
+    pub fn parse(url: &str) -> Result<Self, StoreError> {
         let (base, query) = url.split_once('?').unwrap_or((url, ""));
         let (mut mode, mut roots, mut others) = (None, None, Vec::new());
         for option in query.split('&').filter(|option| !option.is_empty()) {
@@ -140,68 +140,4 @@ fn explain(fault: &tokio_postgres::Error) -> String {
 
 fn invalid(why: &str) -> StoreError {
     StoreError::unavailable(format!("`database.url` is invalid: {why}"))
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used, clippy::panic, reason = "a test may fail")]
-    use super::*;
-
-    fn mode(url: &str) -> (TlsMode, Option<Roots>) {
-        let address = Address::parse(url).unwrap_or_else(|fault| panic!("{url}: {fault}"));
-        (address.mode, address.roots)
-    }
-
-    fn refusal(url: &str) -> String {
-        Address::parse(url).err().map(|fault| fault.to_string()).unwrap_or_default()
-    }
-
-    #[test]
-    fn every_mode_of_libpq_is_accepted_with_its_meaning() {
-        let host = "postgres://u:secret@db.example.org/p";
-        let file = Some(Roots::File(PathBuf::from("/etc/a+b c.pem")));
-        let at = "sslrootcert=/etc/a+b%20c.pem";
-        assert_eq!(mode(host), (TlsMode::Prefer, None));
-        assert_eq!(mode(&format!("{host}?sslmode=disable")), (TlsMode::Disable, None));
-        assert_eq!(mode(&format!("{host}?sslmode=require")), (TlsMode::Require, None));
-        assert_eq!(
-            mode(&format!("{host}?{at}&sslmode=require")),
-            (TlsMode::VerifyCa, file.clone())
-        );
-        assert_eq!(
-            mode(&format!("{host}?sslmode=verify-ca&{at}")),
-            (TlsMode::VerifyCa, file.clone())
-        );
-        assert_eq!(mode(&format!("{host}?sslmode=verify-full&{at}")), (TlsMode::VerifyFull, file));
-        let system = (TlsMode::VerifyFull, Some(Roots::System));
-        assert_eq!(mode(&format!("{host}?connect_timeout=3&sslrootcert=system")), system);
-    }
-
-    #[test]
-    fn a_server_on_this_machine_is_not_encrypted_unless_it_insists() {
-        for host in ["localhost", "127.0.0.1:5433", "[::1]"] {
-            assert_eq!(mode(&format!("postgres://u@{host}/p")).0, TlsMode::Allow, "{host}");
-        }
-        assert_eq!(mode("postgres://u@%2Frun%2Fpostgresql/p?sslmode=require").0, TlsMode::Disable);
-    }
-
-    #[test]
-    fn an_invalid_url_is_explained_without_a_part_of_it() {
-        let host = "postgres://u:secret@db.example.org/p";
-        for (url, why) in [
-            (format!("{host}?sslmode=secret"), "`sslmode` is one of"),
-            (format!("{host}?sslmode=verify-ca"), "needs `sslrootcert`"),
-            (format!("{host}?sslmode=require&sslrootcert=system"), "verify-full"),
-            (format!("{host}?sslcrl=secret"), "sslcrl"),
-            (format!("{host}?connect_timeout=secret"), "connect_timeout"),
-            ("postgres://u:sec@ret@db.example.org/p".to_owned(), "%40"),
-        ] {
-            let said = refusal(&url);
-            assert!(said.contains(why), "{said}");
-            assert!(
-                !said.contains("secret") && !said.contains("ret@") && !said.contains("example"),
-                "{said}"
-            );
-        }
-    }
 }

@@ -4,7 +4,7 @@
 //! database.
 //! The driver of a connection runs on the runtime that opened it, so each thread has its own.
 
-mod address;
+pub mod address;
 mod checks;
 mod connect;
 mod connection;

@@ -6,6 +6,7 @@ mod lifecycle;
 mod lists;
 mod records;
 mod retention;
+mod units;
 
 use serde_json::{Value, json};
 

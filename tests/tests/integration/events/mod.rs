@@ -4,4 +4,5 @@ mod feed;
 mod mail_sending;
 mod panel_changes;
 mod proxies;
+mod units;
 mod webhooks;

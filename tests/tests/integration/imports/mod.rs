@@ -15,6 +15,7 @@ mod spreadsheets;
 mod ssd_extracts;
 mod sync;
 mod undo;
+mod units;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;

@@ -9,4 +9,5 @@ mod merges;
 pub(crate) mod pack;
 pub(crate) mod redactions;
 mod subject_access;
+mod units;
 mod verification;

@@ -11,3 +11,4 @@ mod roles;
 mod schema;
 pub(crate) mod statement_counts;
 mod transactions;
+mod units;

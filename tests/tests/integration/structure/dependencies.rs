@@ -50,6 +50,10 @@ const LEVELS: [&[&str]; 7] = [
 /// The workspace crates that a crate may name in its manifest.
 fn allowed(name: &str) -> Option<Vec<String>> {
     let short = name.strip_prefix("permanence-")?;
+    if short == "tests" {
+        let all = BASE.iter().chain(LEVELS.into_iter().flatten()).chain(&["plugin", "plugin-abi"]);
+        return Some(all.map(|name| format!("permanence-{name}")).collect());
+    }
     let Some(level) = LEVELS.iter().position(|level| level.contains(&short)) else {
         return Some(allowed_outside_server(name)?.iter().map(ToString::to_string).collect());
     };
@@ -69,13 +73,6 @@ fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
         "permanence-returns" | "permanence-store" | "permanence-same-features" => {
             &["permanence-core"]
         }
-        "permanence-tests" => &[
-            "permanence-core",
-            "permanence-plugin-abi",
-            "permanence-plugin",
-            "permanence-pages",
-            "permanence-api",
-        ],
         council
             if council.starts_with("permanence-council-")
                 || council.starts_with("permanence-released-plugin") =>

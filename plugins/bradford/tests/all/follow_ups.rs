@@ -1,0 +1,57 @@
+//! The follow-ups that decisions create.
+
+use std::collections::BTreeSet;
+
+use permanence_core::Capability;
+use permanence_council_bradford::{Bradford, RULEBOOK};
+use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::proof::Proof;
+use serde_json::{Value, json};
+
+fn proof() -> Proof<Bradford> {
+    Proof::new(RULEBOOK, env!("CARGO_MANIFEST_DIR")).unwrap()
+}
+
+fn created(facts: Value) -> BTreeSet<String> {
+    let answer = proof().ask(Capability::FollowUp, "2025-09-24", facts.as_object().unwrap());
+    lines(&answer.unwrap())
+}
+
+fn expected(lines: &[&str]) -> BTreeSet<String> {
+    lines.iter().map(|line| (*line).to_owned()).collect()
+}
+
+#[test]
+fn a_decision_creates_its_records_and_the_distribution_of_the_minutes() {
+    let facts = json!({ "requestType": "permanent_fostering_match", "outcome": "approved",
+        "panelDate": "2025-09-24", "approvedByChairOn": null });
+    assert_eq!(
+        created(facts),
+        expected(&[
+            "distribution minutes, panel_administrator, by 2025-09-29 (BRA-DISTRIBUTION-01)",
+            "record minutes, panel_administrator, by 2025-09-29 (BRA-MINUTES-01)",
+            "record panel_decision_tracker, court_consultant (BRA-RECORD-02)",
+            "record summary, court_consultant, by 2025-09-24 (BRA-RECORD-01)",
+        ])
+    );
+}
+
+#[test]
+fn a_decision_outside_panel_creates_no_summary() {
+    let facts = json!({ "requestType": "permanent_fostering_match", "outcome": "approved" });
+    assert_eq!(
+        created(facts),
+        expected(&[
+            "distribution minutes, panel_administrator (BRA-DISTRIBUTION-01)",
+            "record minutes, panel_administrator (BRA-MINUTES-01)",
+            "record panel_decision_tracker, court_consultant (BRA-RECORD-02)",
+        ])
+    );
+}
+
+#[test]
+fn the_stated_follow_ups_are_the_inferred_ones() {
+    let facts = json!({ "panelDate": "2025-09-24", "actions": [{ "action": "visit_child" }], "children": ["child-1"] });
+    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
+    assert_eq!(changes, expected(&[]));
+}

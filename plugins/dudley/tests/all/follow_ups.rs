@@ -1,0 +1,42 @@
+//! The follow-ups that decisions create.
+
+use std::collections::BTreeSet;
+
+use permanence_core::Capability;
+use permanence_council_dudley::{Dudley, RULEBOOK};
+use permanence_plugin::follow_ups::{changes, lines};
+use permanence_plugin::proof::Proof;
+use serde_json::{Value, json};
+
+fn proof() -> Proof<Dudley> {
+    Proof::new(RULEBOOK, env!("CARGO_MANIFEST_DIR")).unwrap()
+}
+
+fn created(facts: Value) -> BTreeSet<String> {
+    let answer = proof().ask(Capability::FollowUp, "2025-09-24", facts.as_object().unwrap());
+    lines(&answer.unwrap())
+}
+
+fn expected(lines: &[&str]) -> BTreeSet<String> {
+    lines.iter().map(|line| (*line).to_owned()).collect()
+}
+
+#[test]
+fn a_plan_for_permanent_fostering_has_its_three_actions() {
+    let facts = json!({ "outcome": "approved", "option": "permanent_fostering", "planningMeetingOn": "2025-10-08" });
+    assert_eq!(
+        created(facts),
+        expected(&[
+            "action agree_planning_meeting (DUD-ACTION-01)",
+            "action allocate_family_finder, team_manager (DUD-ACTION-01)",
+            "action complete_initial_sections, social_worker, by 2025-10-07 (DUD-ACTION-01)",
+        ])
+    );
+}
+
+#[test]
+fn the_stated_follow_ups_are_the_inferred_ones() {
+    let facts = json!({ "option": "special_guardianship", "panelDate": "2025-09-24" });
+    let changes = changes(&proof(), "2025-09-24", facts.as_object().unwrap()).unwrap();
+    assert_eq!(changes, expected(&[]));
+}
