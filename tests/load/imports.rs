@@ -1,7 +1,7 @@
 //! Imports an invented return over HTTP. Prints how long it takes, the resources it uses, and the response times of
 //! another caller during the import.
 //!
-//! `.ci/bench` builds and runs it. With other options:
+//! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
 //! target/release/examples/imports --database "$(.ci/postgres start --durable)" [--children 15000] [--years 5] [--dry-run]

@@ -1,6 +1,6 @@
 //! Measures the running server from loopback and compares it with two reference programs in the same run.
 //!
-//! `.ci/bench` builds and runs it. With other options:
+//! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
 //! target/release/examples/load --database "$(.ci/postgres start --durable)" [--seconds 3] [--rounds 3] [--clients 16] [--only NAME]

@@ -1,6 +1,6 @@
 //! Builds the pack of a sitting with invented papers, in both forms. Prints the time, the size and the memory of the server.
 //!
-//! `.ci/bench` builds and runs it. With other options:
+//! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
 //! target/release/examples/pack --database "$(.ci/postgres start --durable)" [--children 12] [--megabytes 100]

@@ -1,6 +1,6 @@
 //! Measures the calls that a front end makes for its screens, with the caseload of a whole council.
 //!
-//! `.ci/bench` builds and runs it. With other options:
+//! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
 //! target/release/examples/screens --database "$(.ci/postgres start --durable)" [--children 1400]

@@ -310,6 +310,6 @@ fn with_history(number: usize) -> Value {
 fn built(name: &str) -> PathBuf {
     let program = std::env::current_exe().unwrap();
     let file = program.ancestors().nth(2).map(|folder| folder.join(Path::new(name))).unwrap();
-    assert!(file.exists(), "{} is not there: .ci/bench builds it", file.display());
+    assert!(file.exists(), "{} is not there: tests/bench/run builds it", file.display());
     file
 }

@@ -1,6 +1,6 @@
 //! Syncs invented children over HTTP, and then the same again. Prints the calls, the time and the events of each round.
 //!
-//! `.ci/bench` builds and runs it. With other options:
+//! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
 //! target/release/examples/sync --database "$(.ci/postgres start --durable)" [--children 1400] [--events 6]

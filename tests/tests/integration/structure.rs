@@ -14,6 +14,7 @@ mod loader;
 mod manifests;
 mod operations;
 mod released_paths;
+mod scripts;
 mod tables;
 mod unused;
 
