@@ -28,6 +28,8 @@ const FORMAT_16: Release = Release {
     roles: &[Role::DataProtectionOfficer],
     councils: &["derby", "somerset"],
 };
+/// It was dumped during two uploads. Its restricted cases have grants with and without the prefix `with-post:`.
+const FORMAT_19: Release = Release { commit: "9dffcb37", ..FORMAT_16 };
 
 fn data(name: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/data/released");
@@ -118,6 +120,11 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     let mut found = Vec::new();
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;
+        // The exceptions below are for older releases.
+        if version == FORMAT_19.commit {
+            lost(then, &now, path, &mut found);
+            continue;
+        }
         // The council's repeating duties are new actions beside those that were stored.
         if let ("/actions", Some(items)) =
             (path.as_str(), now.get_mut("items").and_then(Value::as_array_mut))
@@ -156,7 +163,9 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/checklist/3/receivedAt: null is now "2026-03-02T09:30:00Z""#,
         r#""agency_ssw_report"] is now ["updated_single_assessment","child_chronology","last_statutory_review_minutes"]"#,
     ];
-    found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
+    if version != FORMAT_19.commit {
+        found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
+    }
     assert!(found.is_empty(), "{}", found.join("\n"));
     for council in release.councils {
         let chain = get(&format!("/v1/councils/{council}/audit-chain?compareRecords=true")).await;
@@ -195,4 +204,15 @@ async fn a_database_of_format_16_opens_without_loss_on_sqlite() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_of_format_16_opens_without_loss_on_postgres() {
     opens_whole(TestDatabase::empty_postgres(), &FORMAT_16, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_database_of_format_19_opens_without_loss_on_sqlite() {
+    opens_whole(TestDatabase::empty_sqlite(), &FORMAT_19, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_database_of_format_19_opens_without_loss_on_postgres() {
+    opens_whole(TestDatabase::empty_postgres(), &FORMAT_19, "postgres").await;
 }
