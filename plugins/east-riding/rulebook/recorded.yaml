@@ -16,7 +16,9 @@ facts:
   first_endorsed_on: { type: date, means: "The day of the first review, from the second on, that endorsed the plan." }
   latest_record_on: { type: date, means: "The day of the latest review that has a record." }
   option_endorsed: { type: { code: options }, means: "The option that a statutory review endorsed last." }
-  adoption_counts_from: { type: date, means: "No rule reads this; it stays for clients that send it." }
+  adoption_counts_from:
+    type: date
+    means: The start of the time in care, or the latest review that endorsed an option other than adoption.
   option_written: { type: { code: options }, means: "The option of the latest plan that is a care event." }
   adoption_chosen_on: { type: date, scope: plan, means: "The day of the first record of the present plan for adoption." }
   adoption_endorsed_on: { type: date, scope: plan, means: "The day of the first review that endorsed it." }
@@ -100,6 +102,9 @@ recorded:
     since: latest_record_on }
 
 # Adoption
+# No rule reads adoption_counts_from; it stays for clients that read or send it.
+- { fact: adoption_counts_from, member: date, from: care_event, where: { kind: episode, start: S } }
+- { fact: adoption_counts_from, <<: *endorsing, unless: { endorsed_option: [adoption, early_permanence, null] } }
 - { fact: adoption_chosen_on, take: first, member: date, from: care_event, where: { kind: permanence_plan, option: adoption } }
 - { fact: adoption_endorsed_on, take: first, <<: *endorsing, where: { form: review_record, endorsed_option: adoption } }
 - { fact: adoption_being_considered, value: false, <<: *plan }

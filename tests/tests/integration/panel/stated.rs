@@ -165,6 +165,22 @@ on_both_databases!(
 );
 
 on_both_databases!(
+    async fn a_released_fact_that_no_rule_reads_follows_the_records(database: &TestDatabase) {
+        let day = Day::at(database, "east-riding", "2026-03-02T09:30:00Z").await;
+        let case = in_care(&day, "CH-1").await;
+        let name = "adoptionCountsFrom";
+        let listed = day.get(Role::HeadOfService, &format!("/cases/{case}/facts")).items().await;
+        assert!(listed.iter().any(|it| it["name"] == name && it["value"] == "2025-05-01"));
+        let content = json!({ "heldOn": "2025-08-12", "endorsedOption": "residential" });
+        let form = json!({ "form": "review_record", "content": content });
+        let path = format!("/cases/{case}/form-submissions");
+        day.post(Role::SocialWorker, &path, &form).await.expect(201);
+        assert_eq!(fact(&day, &case, name).await.0, "2025-08-12");
+        let path = format!("/cases/{case}/facts/{name}");
+        day.put(Role::SocialWorker, &path, json!({ "value": "2025-07-01" })).await.expect(200);
+        assert_eq!(fact(&day, &case, name).await.0, "2025-07-01");
+    }
+
     async fn a_booking_shows_what_its_request_still_lacks(database: &TestDatabase) {
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let sittings = day.make_sittings("2026-03-20", "2026-04-10").await;
