@@ -20,7 +20,7 @@ use permanence_store::clock::Clock;
 use permanence_store::{Location, Store, Tx, copies, private};
 
 use self::encrypted::PlainCopy;
-use super::{Failure, runtime, verify};
+use super::{Failure, hints, runtime, verify};
 
 pub(super) use self::encrypted::encryption;
 pub use super::verify::verify;
@@ -72,6 +72,9 @@ pub fn back_up(
     if target.exists() {
         let kind = if encryption.is_some() { "file" } else { "folder" };
         return Err(format!("{} exists; a backup needs a new {kind}", target.display()).into());
+    }
+    if matches!(database.try_exists(), Ok(false)) {
+        return Err(hints::no_database(&database).into());
     }
     // An interrupted backup does not get the name of a complete one.
     let unfinished = PathBuf::from(format!("{}.unfinished", target.display()));
@@ -144,7 +147,10 @@ pub fn restore(
     let plain = given.is_file().then(decrypt).transpose()?;
     let backup = plain.as_ref().map_or(given, PlainCopy::path);
     let copy = backup.join(DATABASE);
-    fs::metadata(given).map_err(at(given))?;
+    fs::metadata(given).map_err(|cause| {
+        let hint = "name a folder or file that `permanence backup` wrote";
+        format!("{}: {}", given.display(), hints::if_missing(&cause, hint))
+    })?;
     if let Err(cause) = File::open(&copy)
         && cause.kind() != ErrorKind::NotFound
     {

@@ -14,7 +14,7 @@ use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
 use permanence_store::{Store, StoreError};
 
-use super::{Failure, backup, redactions, rulebooks, runtime, secrets};
+use super::{Failure, backup, hints, redactions, rulebooks, runtime, secrets};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -96,9 +96,9 @@ fn councils(config: &Config, found: &mut Option<Councils>) -> Result<String, Fai
     config.apply_to(&loaded.councils)?;
     let codes: Vec<String> =
         loaded.councils.iter().map(|council| council.code().to_string()).collect();
-    *found = Some(loaded.councils);
+    let councils = found.insert(loaded.councils);
     match codes.is_empty() {
-        true => Err("no council was loaded".into()),
+        true => Err(hints::no_council(councils, &config.plugins, config.is_development()).into()),
         false => Ok(codes.join(", ")),
     }
 }

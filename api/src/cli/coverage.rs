@@ -14,8 +14,8 @@ use permanence_http::openapi::set;
 use permanence_service::config::Config;
 use serde_json::{Value, json};
 
-use super::Failure;
 use super::rulebooks::Rulebooks;
+use super::{Failure, hints};
 use crate::stories::{self, Book, Outcome, Report};
 
 /// Options of the command.
@@ -80,7 +80,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
 }
 
 fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> {
-    let councils = options.rulebooks.councils(config)?;
+    let councils = options.rulebooks.at_least_one(config)?;
     let mut books: Vec<Book> = Vec::new();
     for council in councils.iter() {
         if options.council.as_ref().is_none_or(|code| code == council.code()) {
@@ -93,7 +93,7 @@ fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> 
         }
     }
     if books.is_empty() {
-        return Err("no council with this code is loaded".into());
+        return Err(hints::unknown_council(&councils).into());
     }
     // The cause of a response with status 500 is only in the server's log. Setting this fails if a log is set up already.
     let log = tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(stderr);

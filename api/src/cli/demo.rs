@@ -11,7 +11,6 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use permanence_events::mail::{Mailer, send_due, send_forever};
-use permanence_host::plugins::export::NO_COUNCILS;
 use permanence_http::app::{AppState, StartError};
 use permanence_http::auth::{DevelopmentKey, Minted};
 use permanence_returns::invented::Wanted;
@@ -21,9 +20,9 @@ use permanence_store::clock::Clock;
 use permanence_store::{StoreError, migrations};
 
 use self::panel::Panel;
-use super::Failure;
 use super::remote::Remote;
 use super::rulebooks::{Rulebooks, compile};
+use super::{Failure, hints};
 use crate::server::build_server;
 
 /// Number of children for a council whose policy does not state its usual number.
@@ -91,10 +90,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
         let services = state.services.clone();
         let councils = councils(&state, options);
         if councils.is_empty() {
-            let refused: Vec<_> =
-                state.councils.missing().iter().map(ToString::to_string).collect();
-            let why = if refused.is_empty() { NO_COUNCILS.to_owned() } else { refused.join("\n") };
-            return Err(why.into());
+            return Err(hints::no_council(&state.councils, &state.config.plugins, true).into());
         }
         let token = token(&state.config.auth, &councils)?;
         let as_of = state.clock.today();

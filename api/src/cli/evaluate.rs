@@ -12,8 +12,8 @@ use clap::Args;
 use permanence_host::batch::{Settings, judge};
 use permanence_service::config::Config;
 
-use super::Failure;
 use super::rulebooks::Rulebooks;
+use super::{Failure, hints};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -55,10 +55,14 @@ pub fn run(
     let input: Box<dyn Read> = if options.file.as_os_str() == "-" {
         Box::new(stdin())
     } else {
-        Box::new(
-            File::open(&options.file)
-                .map_err(|cause| format!("{} cannot be read: {cause}", options.file.display()))?,
-        )
+        Box::new(File::open(&options.file).map_err(|cause| {
+            let hint = "for invented children, run `permanence invent | permanence evaluate`";
+            format!(
+                "{} cannot be read: {}",
+                options.file.display(),
+                hints::if_missing(&cause, hint)
+            )
+        })?)
     };
     let loaded = started.elapsed();
     let mut input = BufReader::with_capacity(1 << 16, input);
@@ -76,6 +80,9 @@ pub fn run(
         loaded.as_secs_f64(),
         councils.iter().len(),
     )?;
+    if totals.refused > 0 && councils.is_empty() {
+        return Err(hints::no_council(&councils, &config.plugins, true).into());
+    }
     if totals.refused > 0 {
         return Err(format!("{} lines could not be evaluated", totals.refused).into());
     }

@@ -48,7 +48,7 @@ pub struct Options {
     /// URL of the service
     #[arg(long, env = "PERMANENCE_URL", default_value = "http://127.0.0.1:8080")]
     url: String,
-    /// Access token with the permission imports.write
+    /// Access token with the permission imports.write; for a development server, `permanence token` creates one
     #[arg(long, env = "PERMANENCE_TOKEN", hide_env_values = true)]
     token: String,
     /// Create only the report and store nothing else
@@ -101,7 +101,7 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         file.year.clone_from(&options.year);
     }
     if files.is_empty() {
-        return Err("no CSV, XML, workbook or ZIP files found".into());
+        return Err("no CSV, XML, workbook or ZIP files found; name the files, or the folder that contains them".into());
     }
     let remote = Remote::new(&options.url, options.token.clone())?;
     actix_web::rt::System::new().block_on(async {

@@ -54,10 +54,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, as_of) };
         return write_council(&wanted, folder, out);
     }
-    let councils = options.rulebooks.councils(config)?;
-    if councils.is_empty() {
-        return Err("no council is loaded".into());
-    }
+    let councils = options.rulebooks.at_least_one(config)?;
     let mut out = BufWriter::new(out);
     let all: Vec<_> = councils.iter().collect();
     let mut of_council = all.iter().cycle();

@@ -10,9 +10,9 @@ use permanence_http::app::AppState;
 use permanence_service::Services;
 use permanence_service::config::Config;
 
-use super::Failure;
 use super::backup::explain;
 use super::rulebooks::compile;
+use super::{Failure, hints};
 use crate::jobs;
 
 /// Options of the command.
@@ -59,8 +59,11 @@ pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Re
             state.councils.missing().iter().map(ToString::to_string).collect();
         if !missing.is_empty() {
             failures.push(format!("councils were left out: {}", missing.join("; ")));
+        } else if state.councils.is_empty() {
+            let development = state.config.is_development();
+            failures.push(hints::no_council(&state.councils, &state.config.plugins, development));
         } else if codes.is_empty() {
-            failures.push("no council with this code is loaded".to_owned());
+            failures.push(hints::unknown_council(&state.councils));
         }
         if failures.is_empty() { Ok(()) } else { Err(failures.join("\n").into()) }
     })

@@ -5,6 +5,7 @@ pub mod config;
 pub mod coverage;
 pub mod demo;
 pub mod evaluate;
+mod hints;
 pub mod import;
 pub mod invent;
 mod isolated;
@@ -50,40 +51,13 @@ fn version() -> &'static str {
     format!("{} (database format {FORMAT})", env!("CARGO_PKG_VERSION")).leak()
 }
 
+// `--help` has this order: first steps, data and rules, then the care of a server.
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Add the PDF file on standard input to a pack; the program starts this itself
-    #[command(hide = true)]
-    AppendPaper { first: u32 },
-    /// Copy an SQLite database, also while the server works
-    Backup(backup::BackupOptions),
-    /// Print a checkpoint of each council's audit trail, to keep elsewhere
-    Checkpoint,
-    /// Check the configuration and everything that it names
-    Config(config::Options),
-    /// Read the workbook on standard input; the program starts this itself
-    #[command(hide = true)]
-    ConvertWorkbook,
-    /// Show how each clause of the loaded councils is implemented, and run the stories that prove it
-    Coverage(coverage::Options),
-    /// Evaluate exceptions and checkpoints for many children, one JSON document on each line
-    Evaluate(evaluate::Options),
-    /// Write invented children for `evaluate`, or the files of an invented council
-    Invent(invent::Options),
     /// Start a server with invented children
     Demo(demo::Options),
-    /// Import files into a running service
-    Import(import::Options),
-    /// Write the destruction log, or apply it again after a restore
-    Redactions(redactions::Options),
     /// Write the list of overdue children from a council's files, without a server
     Report(report::Options),
-    /// Put a backup of an SQLite database in its place
-    Restore(backup::RestoreOptions),
-    /// Work on a council's rulebook
-    Rulebook(rulebook::Options),
-    /// Work on the secrets that `secrets.key_file` protects
-    Secrets(secrets::Options),
     /// Start the server; SIGHUP reloads the councils' rules
     Serve {
         #[command(flatten)]
@@ -92,18 +66,46 @@ enum Command {
         #[arg(long)]
         repair: bool,
     },
-    /// Perform scheduled tasks
-    Jobs(jobs::Options),
     /// Update the database schema to this version
     Migrate,
-    /// Write the API description, or check that the committed file is up to date
-    Openapi(openapi::Options),
-    /// Check a council's plugin, or create a new one
-    Plugin(plugin::Options),
     /// Create an access token with the development key
     Token(token::Options),
+    /// Import files into a running service
+    Import(import::Options),
+    /// Work on a council's rulebook
+    Rulebook(rulebook::Options),
+    /// Check a council's plugin, or create a new one
+    Plugin(plugin::Options),
+    /// Show how each clause of the loaded councils is implemented, and run the stories that prove it
+    Coverage(coverage::Options),
+    /// Write invented children for `evaluate`, or the files of an invented council
+    Invent(invent::Options),
+    /// Evaluate exceptions and checkpoints for many children, one JSON document on each line
+    Evaluate(evaluate::Options),
+    /// Check the configuration and everything that it names
+    Config(config::Options),
+    /// Perform scheduled tasks
+    Jobs(jobs::Options),
+    /// Copy an SQLite database, also while the server works
+    Backup(backup::BackupOptions),
+    /// Put a backup of an SQLite database in its place
+    Restore(backup::RestoreOptions),
     /// Verify the audit trail and the records of every council in the database
     Verify(verify::Options),
+    /// Print a checkpoint of each council's audit trail, to keep elsewhere
+    Checkpoint,
+    /// Write the destruction log, or apply it again after a restore
+    Redactions(redactions::Options),
+    /// Work on the secrets that `secrets.key_file` protects
+    Secrets(secrets::Options),
+    /// Write the API description, or check that the committed file is up to date
+    Openapi(openapi::Options),
+    /// Add the PDF file on standard input to a pack; the program starts this itself
+    #[command(hide = true)]
+    AppendPaper { first: u32 },
+    /// Read the workbook on standard input; the program starts this itself
+    #[command(hide = true)]
+    ConvertWorkbook,
 }
 
 /// Loads the configuration and applies the settings of the whole process, such as bank holidays.

@@ -9,7 +9,7 @@ use permanence_http::openapi::postman::collection;
 use permanence_http::openapi::subset::core_only;
 use serde_json::Value;
 
-use super::Failure;
+use super::{Failure, hints};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -53,9 +53,11 @@ pub fn run(options: &Options) -> Result<(), Failure> {
         Format::Postman => converted(collection)?,
     };
     let file = options.file.display();
+    let hint = "name another with --file, such as `--file openapi.json`";
     if options.check {
-        let committed = std::fs::read_to_string(&options.file)
-            .map_err(|cause| format!("{file} cannot be read: {cause}"))?;
+        let committed = std::fs::read_to_string(&options.file).map_err(|cause| {
+            format!("{file} cannot be read: {}", hints::if_missing(&cause, hint))
+        })?;
         if committed != written {
             return Err(format!(
                 "{file} is not up to date: run `permanence openapi` and commit it"
@@ -64,8 +66,9 @@ pub fn run(options: &Options) -> Result<(), Failure> {
         }
         return Ok(());
     }
-    std::fs::write(&options.file, written)
-        .map_err(|cause| format!("{file} cannot be written: {cause}"))?;
+    std::fs::write(&options.file, written).map_err(|cause| {
+        format!("{file} cannot be written: {}", hints::if_missing(&cause, hint))
+    })?;
     Ok(())
 }
 

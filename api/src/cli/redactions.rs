@@ -103,7 +103,7 @@ fn logs(given: &[PathBuf], config: &Config, out: &mut impl Write) -> Result<Vec<
         files.extend(found);
     }
     if given.is_empty() {
-        let unset = "`database.checkpoints` is not set, so name the log's file or folder";
+        let unset = "`database.checkpoints` is not set, so name the log's file or folder: `permanence redactions apply PATH`";
         let folder = config.database.checkpoints_folder().ok_or(unset)?;
         files = list(&folder)?;
         if files.is_empty() {

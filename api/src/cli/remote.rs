@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use permanence_http::openapi::{list, text};
+use permanence_store::causes::with_causes;
 use reqwest::header::IF_MATCH;
 use reqwest::multipart::{Form, Part};
 use reqwest::{Client, Method, RequestBuilder, Response, StatusCode};
@@ -59,7 +60,7 @@ impl Remote {
 
     /// Sends a POST request and returns the JSON response.
     pub async fn post(&self, path: &str, body: &Value) -> Result<Value, Failure> {
-        answer(self.request(Method::POST, path).json(body).send().await?).await
+        answer(self.request(Method::POST, path).json(body).send().await.map_err(not_sent)?).await
     }
 
     /// Creates a resource with a PUT request, and returns whether it was created. Existing resources are kept, and names unknown
@@ -122,7 +123,8 @@ impl Remote {
         }
         let path = format!("/v1/councils/{council}/imports");
         let request = self.request(Method::POST, &path).multipart(form);
-        let mut import = answer(request.timeout(UPLOAD_TIMEOUT).send().await?).await?;
+        let mut import =
+            answer(request.timeout(UPLOAD_TIMEOUT).send().await.map_err(not_sent)?).await?;
         let id = text(&import, "id").ok_or("the response contains no import id")?.to_owned();
         loop {
             let count = |name: &str| {
@@ -166,6 +168,15 @@ impl Remote {
             }
         }
     }
+}
+
+/// Says what to type if no server accepts the connection.
+fn not_sent(cause: reqwest::Error) -> Failure {
+    if !cause.is_connect() {
+        return cause.into();
+    }
+    let hint = "name the server with --url or PERMANENCE_URL, or start one with `permanence serve`";
+    format!("{}; {hint}", with_causes(&cause)).into()
 }
 
 /// The body of a successful response; otherwise an error with the detail of the problem and its errors.

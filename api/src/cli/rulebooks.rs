@@ -9,7 +9,7 @@ use permanence_host::plugins::{
 };
 use permanence_service::config::Config;
 
-use super::Failure;
+use super::{Failure, hints};
 
 pub(super) const ONLY_IN_DEVELOPMENT: &str = "--rulebook: a server takes it only in development mode; set PERMANENCE__MODE=development to try it. \
     For real cases run `permanence rulebook build FILE`, and list the built file in `plugins.libraries`";
@@ -49,6 +49,15 @@ impl Rulebooks {
         let refused: Vec<String> = loaded.refused.iter().map(ToString::to_string).collect();
         Err(refused.join("\n").into())
     }
+
+    /// The same, for a command that cannot work without a council.
+    pub fn at_least_one(&self, config: &Config) -> Result<Councils, Failure> {
+        let councils = self.councils(config)?;
+        if councils.is_empty() {
+            return Err(hints::no_council(&councils, &config.plugins, true).into());
+        }
+        Ok(councils)
+    }
 }
 
 /// The settings for loading the councils of a configuration.
@@ -67,7 +76,9 @@ pub(crate) fn compile(path: &Path) -> Result<String, Vec<String>> {
 
 pub(super) fn rulebook(text: &str) -> Result<PathBuf, String> {
     let path = Path::new(text);
-    let real = path.canonicalize().map_err(|cause| format!("it cannot be read: {cause}"))?;
+    let real = path.canonicalize().map_err(|cause| {
+        format!("it cannot be read: {}", hints::if_missing(&cause, hints::NEW_RULEBOOK))
+    })?;
     match FileKind::of(path) {
         FileKind::Yaml => Ok(path.to_owned()),
         // The loader follows no symbolic links.

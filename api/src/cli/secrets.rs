@@ -34,7 +34,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     let keys = Arc::new(SecretKeys::load(&config.secrets)?);
     if keys.is_empty() {
         return Err("nothing was discarded, because `secrets.key_file` is not set. Set it to the file with the key or, \
-            if that is lost, to a file with a new key".into());
+            if that is lost, to a file with a new key from `openssl rand -hex 32`".into());
     }
     let now = Moment::new(config.clock()?.now()).utc();
     let discarded = with_store(config, async |store| {

@@ -10,7 +10,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 use super::rulebooks::compile;
-use super::{Failure, redactions, reload, secrets};
+use super::{Failure, hints, redactions, reload, secrets};
 use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
@@ -42,6 +42,10 @@ pub(super) fn run_with(
             tracing::warn!(
                 "development mode: tokens signed with the development key are accepted; do not use it for real cases"
             );
+            if state.councils.is_empty() {
+                let why = hints::no_council(&state.councils, &state.config.plugins, true);
+                tracing::warn!("{why}");
+            }
         }
         let services = state.services.clone();
         redactions::before_serving(&state.config, &services, repair).await?;

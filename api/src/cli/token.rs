@@ -10,6 +10,10 @@ use permanence_store::clock::Clock;
 
 use super::Failure;
 
+const ONLY_IN_DEVELOPMENT: &str = "configuration key `mode`: tokens can only be created in development mode.
+  For a development server, run `export PERMANENCE__MODE=development`, and then this command again in the server's folder.
+  `permanence demo` prints its own token. In production, tokens come from your identity provider; see docs/deployment.md";
+
 /// Options of the command.
 #[derive(Debug, Args)]
 pub struct Options {
@@ -37,9 +41,7 @@ pub struct Options {
 /// Outside development mode, for an unknown role, or if the key cannot be opened.
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     if !config.is_development() {
-        return Err(
-            "configuration key `mode`: tokens can only be created in development mode".into()
-        );
+        return Err(ONLY_IN_DEVELOPMENT.into());
     }
     let roles: Vec<Role> = options.roles.iter().map(|code| role(code)).collect::<Result<_, _>>()?;
     let key = DevelopmentKey::open(&config.auth.development_key)?;

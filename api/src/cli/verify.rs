@@ -16,7 +16,7 @@ use permanence_store::clock::Clock;
 use permanence_store::{Conn, Location, Store, StoreError, contents};
 
 use super::backup::explain;
-use super::{Failure, redactions, runtime};
+use super::{Failure, hints, redactions, runtime};
 
 /// The file in a backup with the checkpoints of that moment.
 const CHECKPOINTS: &str = "checkpoints.txt";
@@ -198,8 +198,10 @@ fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
 /// Reads a file of checkpoints, without its empty lines and comments, or the checkpoints in a log of the server.
 fn read(file: &Path) -> Result<Vec<Checkpoint>, String> {
     let name = file.display();
-    let text =
-        std::fs::read_to_string(file).map_err(|cause| format!("{name} cannot be read: {cause}"))?;
+    let text = std::fs::read_to_string(file).map_err(|cause| {
+        let hint = "name a file with the output of `permanence checkpoint`";
+        format!("{name} cannot be read: {}", hints::if_missing(&cause, hint))
+    })?;
     let lines = text.lines().map(str::trim).zip(1..);
     let lines = lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#'));
     // Only in a log is there text before a checkpoint. In any other file, a line without one is a mistake.
@@ -255,7 +257,7 @@ fn with_store<T>(
     if let Location::Sqlite(file) = Location::parse(&config.database.url)?
         && !file.exists()
     {
-        return Err(format!("there is no database at {}", file.display()).into());
+        return Err(hints::no_database(&file).into());
     }
     runtime()?.block_on(async {
         match Store::connect(&config.database.url).await {

@@ -325,7 +325,9 @@ impl Limits {
 /// An error in the configuration, with the key or file that caused it.
 #[derive(Debug, thiserror::Error)]
 pub enum ConfigError {
-    #[error("cannot read the configuration file {path}: {cause}")]
+    #[error(
+        "cannot read the configuration file {path}: {cause}; check --config or PERMANENCE_CONFIG"
+    )]
     Unreadable { path: PathBuf, cause: std::io::Error },
     #[error("{place} is not valid TOML: {cause}")]
     NotToml { place: String, cause: String },

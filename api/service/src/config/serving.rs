@@ -2,6 +2,16 @@
 
 use super::{Config, ConfigError, require};
 
+const NO_COUNCIL: &str = "no council's plugin is configured, so there is nothing to serve.
+  To see the API with invented children, run `permanence demo`.
+  For an empty development server, run `export PERMANENCE__MODE=development`, `permanence migrate` and `permanence serve`.
+  For real cases, run `permanence plugin export /usr/local/lib/permanence` as root, put the setting that it prints into a file,
+  and add `--config FILE`; see docs/deployment.md";
+
+const NO_ISSUER: &str = "no identity provider is configured, so no caller could be authenticated.
+  Add yours to the configuration file under `[[auth.issuers]]`; docs/deployment.md has examples to copy.
+  To see the API without one, run `permanence demo`";
+
 impl Config {
     /// Checks the settings for mail, and that a production server has councils, and an identity provider for its callers.
     ///
@@ -14,9 +24,7 @@ impl Config {
             return Ok(());
         }
         let has_list = !self.plugins.list.as_os_str().is_empty();
-        let cause = "no council's plugin is configured, so there is nothing to serve; see docs/deployment.md";
-        require(has_list || !self.plugins.libraries.is_empty(), "plugins.libraries", cause)?;
-        let cause = "no identity provider is configured, so no caller could be authenticated; see docs/deployment.md";
-        require(!self.auth.issuers.is_empty(), "auth.issuers", cause)
+        require(has_list || !self.plugins.libraries.is_empty(), "plugins.libraries", NO_COUNCIL)?;
+        require(!self.auth.issuers.is_empty(), "auth.issuers", NO_ISSUER)
     }
 }

@@ -8,11 +8,13 @@ use permanence_drift::weekly::page::Named;
 use permanence_pages::overview_data;
 
 use super::sheets::{ABOUT, AS_OF, NAMED};
-use crate::cli::Failure;
+use crate::cli::{Failure, hints};
 
 pub(super) fn read(path: &Path) -> Result<Named, Failure> {
-    let bytes = std::fs::read(path)
-        .map_err(|cause| format!("--since: {} cannot be read: {}", path.display(), cause.kind()))?;
+    let bytes = std::fs::read(path).map_err(|cause| {
+        let why = hints::if_missing(&cause, "leave out --since for a first report");
+        format!("--since: {} cannot be read: {why}", path.display())
+    })?;
     let named = of_page(&bytes).or_else(|| of_workbook(&bytes));
     Ok(named.ok_or("--since: the file is not a report as .html or .xlsx that has the children who wait longest")?)
 }

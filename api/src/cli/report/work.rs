@@ -31,10 +31,12 @@ use serde_json::Value;
 
 use super::{Options, Problem, Report, first_problems, steps};
 use crate::cli::remote::{Content, FileToSend};
-use crate::cli::{Failure, import};
+use crate::cli::{Failure, hints, import};
 
 /// Number of problems read at a time.
 const PAGE: u16 = 2_000;
+
+const SAMPLE: &str = "name your returns or, to try it, run `permanence invent --children 120 --files sample/` and name `sample/`";
 
 /// A council without rules of its own. The law applies to every council.
 const LAW_ALONE: &str = r#"{
@@ -108,7 +110,7 @@ fn council(options: &Options, config: &Config) -> Result<(Councils, Arc<Council>
             let law = from_document(LAW_ALONE).map_err(|_| "the law cannot be applied alone")?;
             std::iter::once(Arc::new(law)).collect()
         }
-        false => options.rulebooks.councils(config)?,
+        false => options.rulebooks.at_least_one(config)?,
     };
     let chosen = match &options.council {
         Some(code) => councils.get(code).ok_or("there is no such council"),
@@ -142,12 +144,17 @@ async fn read(
     year: Option<CollectionYear>,
     mapping: Option<&Path>,
 ) -> Result<(Vec<FileToSend>, ImportResult, Vec<Problem>), Failure> {
+    for path in paths {
+        path.metadata().map_err(|cause| {
+            format!("{} cannot be read: {}", path.display(), hints::if_missing(&cause, SAMPLE))
+        })?;
+    }
     let mut files = import::files(paths)?;
     let mapping = mapping.map(|path| import::take_mapping(path, &mut files)).transpose()?;
     let mapping: Value = serde_json::from_str(mapping.as_deref().unwrap_or("null"))
         .map_err(|cause| format!("--mapping: the file is not JSON: {cause}"))?;
     if files.is_empty() {
-        return Err("no CSV, XML, workbook or ZIP files found".into());
+        return Err(format!("no CSV, XML, workbook or ZIP files found; {SAMPLE}").into());
     }
     writeln!(stderr(), "Reading {} ...", counted(files.len(), "file", "files"))?;
     let import = import(context, upload(context, &files, year, &mapping).await?).await?;

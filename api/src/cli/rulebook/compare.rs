@@ -35,7 +35,7 @@ pub struct Options {
     /// URL of the service
     #[arg(long, env = "PERMANENCE_URL", default_value = "http://127.0.0.1:8080")]
     url: String,
-    /// Access token of a user who may read the cases and the weekly list
+    /// Access token of a user who may read the cases and the weekly list; for a development server, `permanence token` creates one
     #[arg(long, env = "PERMANENCE_TOKEN", hide_env_values = true)]
     #[arg(required_unless_present = "returns")]
     token: Option<String>,

@@ -20,7 +20,7 @@ use permanence_plugin::{RulebookOnly, page};
 use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
-use super::Failure;
+use super::{Failure, hints};
 
 const TEMPLATE: &str = include_str!("new.yaml");
 
@@ -92,6 +92,10 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
 }
 
 fn read(file: &Path) -> Result<Compiled, Failure> {
+    file.metadata().map_err(|cause| {
+        let why = hints::if_missing(&cause, hints::NEW_RULEBOOK);
+        format!("{}: cannot be read: {why}", file.display())
+    })?;
     if file.is_file() && FileKind::of(file) != FileKind::Yaml {
         let advice = "expected a file that ends in .yaml, or a folder; `permanence plugin check` checks a built file";
         return Err(format!("{}: {advice}", file.display()).into());

@@ -5,6 +5,7 @@ mod commands;
 mod coverage;
 mod evaluate;
 pub(crate) mod faults;
+mod first_use;
 mod installing;
 mod operating;
 mod plugin_authors;
