@@ -74,14 +74,14 @@ mod tests {
 
     #[test]
     fn codes_are_found_in_values_names_and_alternatives() {
-        let rulebook: Rulebook = serde_json::from_value(serde_json::json!({
+        let rulebook = serde_json::json!({
             "edition": { "id": "1", "title": "Policy" },
             "clauses": [{
                 "id": "ANY-QUORUM-01", "at": "1", "topic": "quorum", "kind": "text", "says": "The chair is present.",
                 "values": { "seats": { "head_of_service|chair": 1 }, "mode": "in_person" }
             }]
-        }))
-        .unwrap();
+        });
+        let rulebook: Rulebook = serde_json::from_str(&rulebook.to_string()).unwrap();
         let found = rulebook.mentioned_codes();
         for code in ["head_of_service", "chair", "in_person"] {
             assert!(found.contains(code), "{code}");

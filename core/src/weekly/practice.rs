@@ -169,7 +169,8 @@ fn rulebook<'a>(own_limit: impl Fn(&ClauseId) -> Option<&'a Value>) -> Option<Po
     let edition = json!({ "id": "practice", "title": file.council.name });
     let rulebook =
         json!({ "edition": edition, "facts": file.facts, "clauses": clauses, "rules": rules });
-    Policy::new(&file.council, serde_json::from_value(rulebook).ok()?).ok()
+    // With `from_value`, the large reader of rulebooks would be compiled a second time.
+    Policy::new(&file.council, serde_json::from_str(&rulebook.to_string()).ok()?).ok()
 }
 
 /// The facts of `practice.json`. A child without a date of birth counts as the youngest.
