@@ -1,4 +1,6 @@
 //! The public paths of the server and of `core` in version 0.2.0. The tests do not compile if one of them is lost.
+//!
+//! `.ci/public-api` reads the server's paths from this file, and compares the shapes of their items.
 #![allow(unused_imports)]
 
 use permanence_api::app::{AppState as _, StartError as _, State as _, build_server as _};
