@@ -1,11 +1,12 @@
 //! The public paths of this crate. They stay the same when code moves between the crates below it.
+//!
+//! A named item replaces the one of a glob. This puts the released form of a type or function at the path of the live one.
 
 pub use permanence_drift as drift;
 pub use permanence_events as events;
 pub use permanence_host::{batch, json_schema};
 pub use permanence_http::{auth, openapi, problem};
 pub use permanence_imports as imports;
-pub use permanence_panel as panel;
 pub use permanence_returns as returns;
 pub use permanence_returns::invented as demo;
 pub use permanence_service as service;
@@ -31,6 +32,30 @@ pub mod cases {
     pub use permanence_cases::*;
     pub use permanence_reports::datasets;
 
+    pub mod access {
+        pub use permanence_cases::access::*;
+
+        pub mod record {
+            pub use permanence_cases::access::record::*;
+            pub use permanence_cases::released::access::CaseAccess;
+        }
+
+        pub mod service {
+            pub use permanence_cases::access::service::*;
+            pub use permanence_cases::released::access::{
+                Restriction, get, grant, list, revoke, set, take,
+            };
+        }
+
+        pub mod store {
+            pub use permanence_cases::access::store::*;
+            pub use permanence_cases::released::access::{
+                case_access_create_in_txn, case_access_get, case_access_list,
+                case_access_update_in_txn,
+            };
+        }
+    }
+
     pub mod facts {
         pub use permanence_case_file::facts::known;
         pub use permanence_cases::facts::*;
@@ -48,6 +73,36 @@ pub mod http {
 pub mod metrics {
     pub use permanence_http::metrics::Metrics;
     pub use permanence_service::LastSuccess;
+}
+
+pub mod panel {
+    pub use permanence_panel::*;
+
+    pub mod minutes {
+        pub use permanence_panel::minutes::*;
+
+        pub mod record {
+            pub use permanence_panel::minutes::record::*;
+            pub use permanence_panel::released::minutes_record::{
+                Minutes, MinutesContent, MinutesItem,
+            };
+        }
+
+        pub mod service {
+            pub use permanence_panel::minutes::service::*;
+            pub use permanence_panel::released::minutes::{Shown, draft, get, list, update};
+        }
+
+        pub mod sign_off {
+            pub use permanence_panel::released::minutes::{approve, distribute};
+        }
+
+        pub mod store {
+            pub use permanence_panel::released::minutes::{
+                minutes_create_in_txn, minutes_get, minutes_list_of_sitting, minutes_update_in_txn,
+            };
+        }
+    }
 }
 
 pub mod plugins {

@@ -15,7 +15,7 @@ pub mod merged;
 pub mod owners;
 pub mod protections;
 pub mod record;
-mod released;
+pub mod released;
 pub mod retention;
 pub mod routes;
 pub mod routes_closure;

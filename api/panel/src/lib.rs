@@ -21,7 +21,7 @@ pub mod papers;
 pub mod people;
 pub mod posts;
 pub(crate) mod refusal;
-mod released;
+pub mod released;
 pub mod sittings;
 pub mod tasks;
 pub(crate) mod views;

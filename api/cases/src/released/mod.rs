@@ -1,5 +1,6 @@
-//! Functions that only the public paths of released versions need.
+//! Types and functions that only the public paths of released versions need.
 
+pub mod access;
 pub(crate) mod store;
 
 use std::collections::BTreeMap;

@@ -142,15 +142,15 @@ pub struct MinutesItem {
     pub privileged: Option<String>,
     /// The booking of the sibling for which the discussion was typed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) discussed_with: Option<BookingId>,
+    pub(crate) discussed_with: Option<BookingId>,
     /// The privileged texts that were replaced during a hold, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub(super) earlier_wordings: Vec<EarlierWording>,
+    pub(crate) earlier_wordings: Vec<EarlierWording>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(super) struct EarlierWording {
+pub(crate) struct EarlierWording {
     pub privileged: String,
     pub replaced_at: DateTime<Utc>,
 }

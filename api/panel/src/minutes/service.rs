@@ -24,7 +24,6 @@ use super::store::{
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding};
-pub use crate::released::minutes::{draft, get, update};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;

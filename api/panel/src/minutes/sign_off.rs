@@ -24,7 +24,6 @@ use crate::follow_ups::record::{
 };
 use crate::people::names::Names;
 use crate::posts::chair::for_chair;
-pub use crate::released::minutes::{approve, distribute};
 use crate::sittings::service::get as sitting;
 
 /// Records the chair's approval.

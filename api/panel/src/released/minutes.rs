@@ -1,18 +1,30 @@
-//! The released functions that return [`Shown`]. The server does not call them.
+//! The released functions on minutes. The server does not call them.
+
+use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_core::Code;
+use permanence_core::{Code, CouncilCode};
 use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceError};
-use permanence_store::CaseScope;
-use permanence_store::ids::{MinutesId, SittingId};
+use permanence_store::ids::{CaseId, MinutesId, SittingId};
+use permanence_store::{CaseScope, Conn, StoreError, Tx};
 
-use crate::follow_ups::record::Disclosure;
-use crate::minutes::service::{self, MinutesChanges, MinutesForCaller, Shown};
-use crate::minutes::sign_off;
+use super::minutes_record::Minutes;
+use crate::follow_ups::record::{Disclosure, FollowUp};
+use crate::minutes::service::{self, MinutesChanges, MinutesForCaller};
+use crate::minutes::{record as live, sign_off, store};
+
+/// The released form of [`service::Shown`].
+#[derive(Debug, Clone, PartialEq)]
+pub struct Shown {
+    pub minutes: Minutes,
+    pub restricted: BTreeSet<CaseId>,
+    pub unsent: Vec<FollowUp>,
+}
 
 impl From<MinutesForCaller> for Shown {
     fn from(found: MinutesForCaller) -> Self {
-        found.shown
+        let live = found.shown;
+        Self { minutes: live.minutes.into(), restricted: live.restricted, unsent: live.unsent }
     }
 }
 
@@ -32,7 +44,7 @@ pub async fn get(
     id: MinutesId,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
-    Ok(service::get_for_caller(context, id, privileged).await?.shown)
+    Ok(service::get_for_caller(context, id, privileged).await?.into())
 }
 
 /// Changes a draft.
@@ -43,7 +55,7 @@ pub async fn update(
     changes: MinutesChanges,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
-    Ok(service::update_for_caller(context, id, admits, changes, privileged).await?.shown)
+    Ok(service::update_for_caller(context, id, admits, changes, privileged).await?.into())
 }
 
 /// Records the chair's approval.
@@ -55,7 +67,9 @@ pub async fn approve(
     on_behalf_of: Option<String>,
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
-    Ok(sign_off::approve_for_caller(context, id, admits, on, on_behalf_of, privileged).await?.shown)
+    Ok(sign_off::approve_for_caller(context, id, admits, on, on_behalf_of, privileged)
+        .await?
+        .into())
 }
 
 /// Records to whom approved minutes were sent.
@@ -68,5 +82,54 @@ pub async fn distribute(
     privileged: Option<CaseScope>,
 ) -> Result<Shown, ServiceError> {
     let sent = (on, sent_to, Disclosure::default());
-    Ok(sign_off::distribute_for_caller(context, id, admits, sent, privileged).await?.shown)
+    Ok(sign_off::distribute_for_caller(context, id, admits, sent, privileged).await?.into())
+}
+
+/// Lists the revisions of a sitting's minutes, the first one first.
+pub async fn list(context: &CouncilContext, id: SittingId) -> Result<Vec<Minutes>, ServiceError> {
+    Ok(service::list(context, id).await?.into_iter().map(Into::into).collect())
+}
+
+pub async fn minutes_create_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    record: &Minutes,
+) -> Result<(), StoreError> {
+    store::minutes_create_in_txn(tx, council, &record.clone().into()).await
+}
+
+pub async fn minutes_get(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: MinutesId,
+) -> Result<Option<Minutes>, StoreError> {
+    Ok(store::minutes_get(conn, council, id).await?.map(Into::into))
+}
+
+pub async fn minutes_list_of_sitting(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sitting_id: SittingId,
+) -> Result<Vec<Minutes>, StoreError> {
+    let found = store::minutes_list_of_sitting(conn, council, sitting_id).await?;
+    Ok(found.into_iter().map(Into::into).collect())
+}
+
+/// Each entry keeps the stored values of the fields that the released form lacks.
+pub async fn minutes_update_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    record: Minutes,
+) -> Result<Option<Minutes>, StoreError> {
+    let Some(stored) = store::minutes_get(tx, council, record.id).await? else { return Ok(None) };
+    let mut changed = live::Minutes::from(record);
+    for old in stored.content.items {
+        if let Some(new) =
+            changed.content.items.iter_mut().find(|it| it.booking_id == old.booking_id)
+        {
+            new.discussed_with = old.discussed_with;
+            new.earlier_wordings = old.earlier_wordings;
+        }
+    }
+    Ok(store::minutes_update_in_txn(tx, council, changed).await?.map(Into::into))
 }

@@ -1,7 +1,8 @@
-//! Functions that the server no longer uses. Each is re-exported at its released path.
+//! Types and functions that the server no longer uses. Each is re-exported at its released path.
 
 pub mod days;
-pub(crate) mod minutes;
+pub mod minutes;
+pub mod minutes_record;
 pub(crate) mod store;
 
 use chrono::NaiveDate;

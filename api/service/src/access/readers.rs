@@ -75,7 +75,7 @@ impl Guard {
     /// The grants and exclusions that apply now, oldest first.
     pub fn current(&self) -> impl Iterator<Item = &CaseAccess> + Clone {
         self.grants.iter().filter(|it| {
-            it.is_current(self.now) && (!it.ends_with_post() || self.named.contains(&it.person))
+            it.is_current(self.now) && (!it.grant.ends_with_post || self.named.contains(&it.person))
         })
     }
 

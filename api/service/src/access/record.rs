@@ -4,9 +4,6 @@ use chrono::{DateTime, Utc};
 use permanence_store::ids::{CaseAccessId, CaseId};
 use serde::{Deserialize, Serialize};
 
-/// Precedes the caller in `granted_by` if the access ends with the person's post. The released type cannot get a field for this.
-pub const WITH_POST: &str = "with-post:";
-
 /// Access of a person to a restricted case, or their exclusion from a case. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -21,8 +18,8 @@ pub struct CaseAccess {
     /// Whether it excludes the person from the case, even if they have access.
     #[serde(default)]
     pub excluded: bool,
-    /// The caller who gave it.
-    pub granted_by: String,
+    #[serde(rename = "grantedBy")]
+    pub grant: Grant,
     /// End of the access; `None` if it is open-ended.
     pub until_at: Option<DateTime<Utc>>,
     /// Time at which it was taken back.
@@ -32,16 +29,38 @@ pub struct CaseAccess {
     pub updated_at: DateTime<Utc>,
 }
 
+/// How an access was given. Rows and audit events store it as one text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "String", into = "String")]
+pub struct Grant {
+    /// The caller who gave it.
+    pub by: String,
+    /// Whether it counts only while the case names the person.
+    pub ends_with_post: bool,
+}
+
 impl CaseAccess {
     #[must_use]
     pub fn is_current(&self, now: DateTime<Utc>) -> bool {
         self.revoked_at.is_none() && self.until_at.is_none_or(|until| until > now)
     }
+}
 
-    /// Whether it counts only while the case names the person.
-    #[must_use]
-    pub fn ends_with_post(&self) -> bool {
-        self.granted_by.starts_with(WITH_POST)
+/// Precedes the caller in the stored form of a grant that ends with the post.
+const WITH_POST: &str = "with-post:";
+
+impl From<String> for Grant {
+    fn from(stored: String) -> Self {
+        match stored.strip_prefix(WITH_POST) {
+            Some(by) => Self { by: by.to_owned(), ends_with_post: true },
+            None => Self { by: stored, ends_with_post: false },
+        }
+    }
+}
+
+impl From<Grant> for String {
+    fn from(grant: Grant) -> Self {
+        if grant.ends_with_post { format!("{WITH_POST}{}", grant.by) } else { grant.by }
     }
 }
 

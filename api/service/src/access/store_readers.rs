@@ -26,9 +26,11 @@ row! {
     CaseAccess in case_access {
         key { id }
         fields {
-            case_id, person, reason, emergency, excluded, granted_by, until_at, revoked_at, version,
-            created_at, updated_at,
+            case_id, person, reason, emergency, excluded, until_at, revoked_at, version, created_at,
+            updated_at,
         }
+        write |access| { granted_by: access.grant.clone().into() }
+        read { grant: granted_by.into() }
     }
     create case_access_create_in_txn;
     get case_access_get(CaseAccessId);

@@ -1,6 +1,6 @@
 //! A person's access to a restricted case.
 
-pub use permanence_service::access::record::CaseAccess;
+pub use permanence_service::access::record::{CaseAccess, Grant};
 use permanence_store::ids::CaseId;
 
 /// Filter for a list of accesses; an empty member does not restrict the list.

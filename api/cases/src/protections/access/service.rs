@@ -3,7 +3,6 @@
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_service::access::readers::Guard;
-use permanence_service::access::record::WITH_POST;
 use permanence_service::access::store_readers::guards;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
@@ -12,14 +11,12 @@ use permanence_service::{
 use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
 
-use super::record::{AccessFilter, CaseAccess};
+use super::record::{AccessFilter, CaseAccess, Grant};
 use super::store::{case_access_get, case_access_list};
 use crate::merged::unmerged_in_txn;
 use crate::protections::service::logged;
 use crate::record::Case;
 use crate::store::case_of;
-
-pub use super::emergency::take;
 
 /// The operation in the audit log that sets or lifts a restriction.
 pub const RESTRICT: &str = "setCaseRestriction";
@@ -112,8 +109,9 @@ pub async fn set(
         } else if let Some(worker) =
             case.social_worker.as_ref().filter(|it| guard.named.contains(*it))
         {
-            let granted_by = format!("{WITH_POST}{}", unit.caller.actor.id);
-            wanted.push(CaseAccess { granted_by, ..given(worker) });
+            let mut with_post = given(worker);
+            with_post.grant.ends_with_post = true;
+            wanted.push(with_post);
         }
         for new in wanted.into_iter().filter(|_| restricted) {
             if access.iter().all(|one| one.person != new.person) {
@@ -202,7 +200,7 @@ pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseA
         reason: new.reason,
         emergency: false,
         excluded: new.excluded,
-        granted_by: unit.caller.actor.id.clone(),
+        grant: Grant { by: unit.caller.actor.id.clone(), ends_with_post: false },
         until_at: new.until_at,
         revoked_at: None,
         version: 1,

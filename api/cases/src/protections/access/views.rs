@@ -3,7 +3,6 @@
 use chrono::{DateTime, Utc};
 use permanence_api_macros::dto;
 use permanence_http::{ETag, Operations, Tagged};
-use permanence_service::access::record::WITH_POST;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
@@ -32,7 +31,7 @@ pub struct CaseAccessView {
     /// The caller who gave it, by the `sub` claim of their token.
     #[rule(len(1, 500))]
     #[schema(example = "head-2")]
-    #[value(access.granted_by.trim_start_matches(WITH_POST).to_owned())]
+    #[value(access.grant.by.clone())]
     pub granted_by: String,
     /// End of the access; null if it is open-ended.
     pub until_at: Option<DateTime<Utc>>,
@@ -51,7 +50,7 @@ pub struct CaseAccessView {
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Whether it counts only while the case names the person.
-    #[value(access.ends_with_post())]
+    #[value(access.grant.ends_with_post)]
     pub ends_with_post: bool,
 }
 
