@@ -54,15 +54,17 @@ fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
         println!("cargo::rerun-if-changed={}", root.join(part).display());
     }
     let (profile, folder) = match env::var("PROFILE")?.as_str() {
-        "release" => ("release", "release"),
+        "release" => ("councils", "councils"),
         _ => ("dev", "debug"),
     };
-    let target = env::var("TARGET")?;
+    // With `--target`, Cargo shares no library with the build scripts. So it is passed only if the program's build has it.
+    let target = Some(env::var("TARGET")?).filter(|it| out.iter().any(|part| part == it.as_str()));
     // The build of this program holds the lock of its own target folder, so the libraries need another one.
     let built = out.join("councils");
     let status = Command::new(env::var("CARGO")?)
         .args(["build", "--locked", "--package", "permanence-council-*", "--profile", profile])
-        .args(["--target", &target, "--target-dir"])
+        .args(target.iter().flat_map(|target| ["--target", target]))
+        .arg("--target-dir")
         .arg(&built)
         .arg("--manifest-path")
         .arg(root.join("Cargo.toml"))
@@ -70,7 +72,7 @@ fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
     if !status.success() {
         return Err(format!("the councils' libraries could not be built ({status})").into());
     }
-    Ok(built.join(target).join(folder))
+    Ok(built.join(target.unwrap_or_default()).join(folder))
 }
 
 /// The councils' libraries in a folder, sorted by name.
