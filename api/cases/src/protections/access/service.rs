@@ -200,7 +200,8 @@ pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseA
         reason: new.reason,
         emergency: false,
         excluded: new.excluded,
-        grant: Grant { by: unit.caller.actor.id.clone(), ends_with_post: false },
+        // Through the stored form, so that the response equals later reads for every id.
+        grant: Grant::from(unit.caller.actor.id.clone()),
         until_at: new.until_at,
         revoked_at: None,
         version: 1,

@@ -61,6 +61,18 @@ on_both_databases!(
         assert_eq!(database.lines(ROWS).await, stored);
     }
 
+    async fn a_grant_is_read_as_it_was_returned_for_any_caller(database: &TestDatabase) {
+        let day = Day::at(database, "derby", NOW).await;
+        let case = day.by(ADMINISTRATOR).case("CH-1").id().await;
+        let head = day.app.user("derby", "with-post:head-1", HEAD, &[]);
+        let grant = json!({ "person": "sw-2", "reason": "Covers a leave." });
+        let given = head.post(&format!("/cases/{case}/access"), grant).created().await;
+        let read = &head.all("/case-access").await[0];
+        for field in ["grantedBy", "endsWithPost"] {
+            assert_eq!(given[field], read[field], "{field}");
+        }
+    }
+
     async fn a_change_of_released_minutes_keeps_the_wordings_of_a_hold(database: &TestDatabase) {
         let sitting = Sitting::held(database).await;
         let hold = json!({ "caseId": sitting.cases[1], "reason": "The Quibble inquiry." });
