@@ -3,6 +3,7 @@
 use std::io::{self, ErrorKind};
 use std::path::Path;
 
+use clap::error::{ContextKind, ContextValue};
 use itertools::Itertools as _;
 use permanence_host::plugins::export::NO_COUNCILS;
 use permanence_host::plugins::{Councils, PluginsConfig};
@@ -18,6 +19,17 @@ pub(super) fn if_missing(cause: &io::Error, hint: &str) -> String {
         ErrorKind::NotFound => format!("{cause}; {hint}"),
         _ => cause.to_string(),
     }
+}
+
+/// Adds a tip to the error for a missing `--token`.
+pub(super) fn with_token_tip(mut error: clap::Error) -> clap::Error {
+    const TIP: &str = "give a token with --token or PERMANENCE_TOKEN; for a development server, `permanence token` creates one";
+    if let Some(ContextValue::Strings(missing)) = error.get(ContextKind::InvalidArg)
+        && missing.iter().any(|argument| argument.starts_with("--token"))
+    {
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![TIP.into()]));
+    }
+    error
 }
 
 pub(super) fn no_database(file: &Path) -> String {

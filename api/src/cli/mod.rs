@@ -141,7 +141,7 @@ fn stop_signal(runtime: &tokio::runtime::Runtime) -> std::io::Result<impl Future
 }
 
 pub fn main() -> ExitCode {
-    let cli = Cli::parse();
+    let cli = Cli::try_parse().unwrap_or_else(|error| hints::with_token_tip(error).exit());
     permanence_returns::isolate_workbooks(isolated::convert_in_child);
     permanence_pages::isolate_papers(isolated::append_in_child);
     match run(&cli) {

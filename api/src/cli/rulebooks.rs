@@ -11,7 +11,7 @@ use permanence_service::config::Config;
 
 use super::{Failure, hints};
 
-pub(super) const ONLY_IN_DEVELOPMENT: &str = "--rulebook: a server takes it only in development mode; set PERMANENCE__MODE=development to try it. \
+pub(super) const ONLY_IN_DEVELOPMENT: &str = "--rulebook: a server takes it only in development mode; run `export PERMANENCE__MODE=development` to try it. \
     For real cases run `permanence rulebook build FILE`, and list the built file in `plugins.libraries`";
 
 #[derive(Debug, Clone, Default, Args)]

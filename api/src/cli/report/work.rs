@@ -118,7 +118,9 @@ fn council(options: &Options, config: &Config) -> Result<(Councils, Arc<Council>
     };
     let council = chosen.map(Arc::clone).map_err(|why| {
         let codes = councils.iter().map(|council| council.code().as_str()).join(", ");
-        format!("--council: {why}; choose one of: {codes}")
+        format!(
+            "--council: {why}; choose one of: {codes}, or give your own rules with --rulebook FILE"
+        )
     })?;
     Ok((councils, council))
 }

@@ -44,6 +44,16 @@ fn the_help_begins_with_demo_report_and_serve() {
 }
 
 #[test]
+fn a_command_that_lacks_a_token_says_how_to_get_one() {
+    for line in ["import returns --council derby", "rulebook compare anytown.yaml"] {
+        let output = run(&library("permanence"), Path::new("."), line, &[]);
+        let text = printed(&output);
+        assert_eq!(output.status.code(), Some(2), "{line}: {text}");
+        assert!(text.contains("`permanence token`"), "{line}: {text}");
+    }
+}
+
+#[test]
 fn a_command_that_lacks_a_setting_or_a_file_says_what_to_type() {
     let home = tempfile::tempdir().expect("a folder");
     for (line, hint) in [

@@ -123,7 +123,7 @@ fn the_commands_take_a_rulebook_without_a_configuration() {
     assert!(covered.contains("ANY-VISIT-01"), "{covered}");
     let demo = home.succeeds("demo --rulebook anytown.json --once --port 0 --children 24", &[]);
     assert!(demo.contains("of 1 council(s)") && demo.contains("Anytown Council: "), "{demo}");
-    home.fails("serve --rulebook anytown.json", &[], "set PERMANENCE__MODE=development");
+    home.fails("serve --rulebook anytown.json", &[], "export PERMANENCE__MODE=development");
     home.fails("evaluate --rulebook missing.yaml", &[], "it cannot be read");
     home.fails("evaluate --rulebook children", &[], "ends in .yaml or .json");
 }
