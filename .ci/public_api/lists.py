@@ -27,8 +27,16 @@ def breaking_changes(released: Api, workspace: Workspace) -> Iterator[str]:
         now = current.get((path, property))
         if now is not None:
             lost = [] if property in MAY_SHRINK else sorted(before - now)
+            if property == "implemented as":
+                # A trait lists only the impls in its own crate. One that has moved to another crate is listed by its type.
+                lost = [one for one in lost if not has_impl(current, one)]
             gained = [] if property in MAY_GROW or UNNAMED in path else sorted(now - before)
             if lost or gained:
                 yield words(f"{path}: {property}:", listed("lost `{}`", lost), listed("gained `{}`", gained))
         elif path in paths:
             yield f"{path}: lost the property `{property}`"
+
+
+def has_impl(api: Api, header: str) -> bool:
+    trait, _, target = header.partition(" for ")
+    return trait in api.get((target, "implements"), set())
