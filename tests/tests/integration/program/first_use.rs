@@ -45,8 +45,10 @@ fn the_help_begins_with_demo_report_and_serve() {
 
 #[test]
 fn a_command_that_lacks_a_token_says_how_to_get_one() {
+    let home = tempfile::tempdir().expect("a folder");
+    succeeds(home.path(), "rulebook new anytown", &[]);
     for line in ["import returns --council derby", "rulebook compare anytown.yaml"] {
-        let output = run(&library("permanence"), Path::new("."), line, &[]);
+        let output = run(&library("permanence"), home.path(), line, &[]);
         let text = printed(&output);
         assert_eq!(output.status.code(), Some(2), "{line}: {text}");
         assert!(text.contains("`permanence token`"), "{line}: {text}");
