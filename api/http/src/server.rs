@@ -18,6 +18,10 @@ use crate::{
     BodyLimit, Configure, FormLimit, RequestId, Routes, UploadLimit, UploadRoom, docs, middleware,
 };
 
+/// Time in which a new connection must send its first request. The framework counts it from a clock that stands still while a thread
+/// works, so with its default of five seconds a busy server answers prompt requests with 408.
+const FIRST_REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+
 /// Builds a server with these routes, ready to be awaited. It stops on SIGTERM and lets open requests finish.
 pub fn build_server_with(
     state: AppState,
@@ -57,6 +61,7 @@ pub fn build_server_with(
     let server = HttpServer::new(application)
         .workers(settings.workers)
         .keep_alive(Duration::from_secs(settings.keep_alive_seconds))
+        .client_request_timeout(FIRST_REQUEST_TIMEOUT)
         .shutdown_timeout(settings.shutdown_seconds);
     Ok(server.listen(listener)?.run())
 }

@@ -32,7 +32,8 @@ async fn an_idle_connection_is_closed_after_the_configured_time() {
         let address = app.address().trim_start_matches("http://");
         TcpStream::connect(address).await.expect("a connection")
     };
-    let (mut closing, mut lasting) = tokio::join!(connect(&short), connect(&long));
+    let (mut closing, mut lasting, mut unused) =
+        tokio::join!(connect(&short), connect(&long), connect(&long));
     let begun = Instant::now();
     tokio::join!(ask(&mut closing), ask(&mut lasting));
     let idle = Instant::now();
@@ -45,4 +46,6 @@ async fn an_idle_connection_is_closed_after_the_configured_time() {
     let closed = timeout(rest, lasting.read(&mut [0; 1])).await;
     assert!(closed.is_err(), "the connection was closed after {:?}", idle.elapsed());
     ask(&mut lasting).await;
+    // It waits no longer for a first request.
+    ask(&mut unused).await;
 }
