@@ -6,7 +6,6 @@ pub use permanence_drift as drift;
 pub use permanence_events as events;
 pub use permanence_host::{batch, json_schema};
 pub use permanence_http::{auth, openapi, problem};
-pub use permanence_imports as imports;
 pub use permanence_returns as returns;
 pub use permanence_returns::invented as demo;
 pub use permanence_service as service;
@@ -116,4 +115,25 @@ pub mod policy {
     pub use permanence_policy::*;
     pub use permanence_reports::council as reports;
     pub use permanence_service::{ask, codes, fact_sheet, judged_by, schema_check};
+}
+
+pub mod imports {
+    pub use permanence_imports::*;
+
+    pub mod record {
+        pub use permanence_imports::record::*;
+        pub use permanence_imports::released::issues::ImportIssue;
+    }
+
+    pub mod service {
+        pub use permanence_imports::released::issues::list_issues;
+        pub use permanence_imports::service::*;
+    }
+
+    pub mod store_issues {
+        pub use permanence_imports::released::issues::{
+            import_issue_list, import_issues_add_in_txn,
+        };
+        pub use permanence_imports::store_issues::*;
+    }
 }

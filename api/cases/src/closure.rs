@@ -4,9 +4,8 @@
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
-use permanence_core::care::{Coverage, EndReason};
+use permanence_core::care::{CareState, Coverage, SourceState};
 use permanence_core::case::Reopening;
-use permanence_returns::never_ended;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, Caller, ServiceError, Services, Unit};
 use permanence_store::Tx;
@@ -86,24 +85,40 @@ pub(crate) async fn reopen_for_return(
     if case.status == CaseStatus::Open || event.kind != EPISODE {
         return Ok(());
     }
-    let today = local_day(unit.now);
     let mut events = care_event_list_for_cases(unit.tx, unit.council, &[case.id]).await?;
-    let had_left = has_left_care(&events, today);
-    events.retain(|it| it.id != event.id);
-    events.push(event.clone());
-    if had_left == Some(true) && has_left_care(&events, today) == Some(false) {
-        set_open(&mut case, today)?;
+    if put_event(&mut case, &mut events, event, local_day(unit.now))? {
         unit.update(case, Some("An episode shows the child in care again.".to_owned())).await?;
     }
     Ok(())
 }
 
-/// `None` if there is no episode.
-fn has_left_care(events: &[CareEvent], today: NaiveDate) -> Option<bool> {
-    let episodes = history(None, events, Coverage::default()).0.episodes;
-    let last = episodes.last()?;
-    let has_ended = last.ended_on.is_some_and(|on| on <= today);
-    Some(has_ended && last.end.is_none_or(EndReason::ends_care) && never_ended(&episodes).is_none())
+/// Adds an event to the others of a case, or replaces it there. Returns whether that has reopened the case.
+pub(crate) fn put_event(
+    case: &mut Case,
+    events: &mut Vec<CareEvent>,
+    event: &CareEvent,
+    today: NaiveDate,
+) -> Result<bool, ServiceError> {
+    let state = |events: &[CareEvent]| {
+        let episodes = events.iter().filter(|it| it.kind == EPISODE);
+        let history = history(case.date_of_birth, episodes, Coverage::default()).0;
+        let last_start = history.episodes.last().map(|it| it.started_on);
+        SourceState::of_history(&history, last_start.unwrap_or(today).max(today), today).state
+    };
+    let before = state(events);
+    events.retain(|it| it.id != event.id);
+    events.push(event.clone());
+    let is_back = case.status == CaseStatus::Closed
+        && match (before, state(events)) {
+            (CareState::Left(_), CareState::ShortBreaks) => event.ended_on.is_none(),
+            (CareState::Left(_) | CareState::ShortBreaks, after) => after.may_be_in_care(),
+            (CareState::InDoubt(_), after) => after == CareState::InCare,
+            _ => false,
+        };
+    if is_back {
+        set_open(case, today)?;
+    }
+    Ok(is_back)
 }
 
 fn set_open(case: &mut Case, today: NaiveDate) -> Result<(), ServiceError> {

@@ -112,7 +112,13 @@ pub struct Synced {
     /// The members of the case or of its events whose values could not be used.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub unread: BTreeSet<String>,
-    /// Whether files have gone on without it.
+    /// The first day of a time in care that its last extract lacked, if that had no day and may be an old one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub takes_back_care: Option<NaiveDate>,
+    /// Whether it last sent the case as restricted.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub restricts: bool,
+    /// Whether files or another system have gone on without it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_stopped: bool,
 }

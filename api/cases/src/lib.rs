@@ -27,6 +27,8 @@ pub mod store;
 pub mod store_synced;
 pub mod views;
 pub mod views_people;
+pub mod views_warnings;
+pub mod warnings;
 
 pub use facts::child;
 pub use protections::{access, holds};

@@ -39,8 +39,8 @@ pub struct CaseReopen {
 ///
 /// The case and its history are kept, and records of the time before the closure can still be corrected. New work on the
 /// child returns 409 with the code `case_closed`: bookings, tracker entries, exception reports, urgent decisions, and care
-/// events after the closure. Its bookings on sittings that have not taken place are deferred, and the lists of overdue
-/// children leave it out. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
+/// events after the closure. Its bookings on sittings that have not taken place are deferred. If current records have the
+/// child in care, the response has `warnings`, and the child stays on the weekly list, also under `questions`. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
 /// episode, new or changed, that puts a child who had left back in care.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
@@ -53,7 +53,7 @@ async fn close_case(
     let admits = admits(version);
     let id = path.case_id.into();
     let case = closure::close(who.services(), &who.caller(), id, admits, closed_on, reason).await?;
-    CaseView::tagged(who.services(), &who.caller(), &case).await
+    CaseView::warned(&who.context()?, &case).await
 }
 
 /// Reopen a case
@@ -69,5 +69,5 @@ async fn reopen_case(
 ) -> Reply<Tagged<CaseView>> {
     let (id, reason) = (path.case_id.into(), body.0.reason);
     let case = closure::reopen(who.services(), &who.caller(), id, admits(version), reason).await?;
-    CaseView::tagged(who.services(), &who.caller(), &case).await
+    CaseView::warned(&who.context()?, &case).await
 }

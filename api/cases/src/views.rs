@@ -5,7 +5,7 @@ use permanence_api_macros::dto;
 use permanence_http::{ETag, Operations, Reply, Tagged};
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
-use permanence_service::{Caller, Services, case_people};
+use permanence_service::{Caller, CouncilContext, Services, case_people};
 use uuid::Uuid;
 
 use crate::merged::{duplicates, merged_into};
@@ -13,6 +13,8 @@ use crate::record::{Case, CaseStatus};
 use crate::retention::views::{CaseRetention, tag};
 use crate::retention::{self, Retention};
 use crate::views_people::CasePersonEntry;
+use crate::views_warnings::RecordWarning;
+use crate::warnings;
 
 /// The child whom a record is about.
 #[dto(from(case: &Case))]
@@ -115,6 +117,11 @@ pub struct CaseView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(case.version).as_str().to_owned())]
     pub etag: String,
+    /// In the response to `closeCase` and `reopenCase`: the contradictions in the child's records. Otherwise null.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(null))]
+    #[value(None)]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 impl CaseView {
@@ -126,6 +133,16 @@ impl CaseView {
     pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
         let retention = retention::service::get(services, caller, case).await?;
         Ok(Tagged::with_tag(Self::new(case, &retention), tag(case, &retention)))
+    }
+
+    /// The same with the warnings about the child's records.
+    pub(crate) async fn warned(context: &CouncilContext, case: &Case) -> Reply<Tagged<Self>> {
+        let retention = retention::service::get(&context.services, &context.caller, case).await?;
+        let warnings = RecordWarning::list(warnings::of_case(context, case.id).await);
+        Ok(Tagged::with_tag(
+            Self { warnings, ..Self::new(case, &retention) },
+            tag(case, &retention),
+        ))
     }
 }
 

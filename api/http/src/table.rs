@@ -14,10 +14,13 @@ const LEFT_OUT: [&str; 2] = ["etag", "operations"];
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 4] = [
+const APPENDED: [(&str, &str); 7] = [
     ("BookingSummary", "heldOn"),
     ("CareEventView", "counts"),
+    ("CareEventView", "warnings"),
+    ("CaseFactView", "warnings"),
     ("CaseView", "people"),
+    ("CaseView", "warnings"),
     ("TaskView", "schema"),
 ];
 

@@ -73,6 +73,16 @@ pub struct ImportIssue {
     pub action: String,
     pub message: String,
     pub case_id: Option<CaseId>,
+    /// The reference of a child who was refused and has no case.
+    pub reference: Option<String>,
+}
+
+impl ImportIssue {
+    /// Whether a row or a child was not used because of an error.
+    pub(crate) fn is_refusal(&self) -> bool {
+        self.severity == "error"
+            && ["row_not_used", "child_not_used"].contains(&self.action.as_str())
+    }
 }
 
 /// Filters for issues; an empty filter matches all.

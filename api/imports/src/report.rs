@@ -2,7 +2,8 @@
 
 use std::collections::HashMap;
 
-use permanence_returns::report::{Action, Issue, Rule};
+use permanence_core::care::Doubt;
+use permanence_returns::report::{Action, Issue, Rule, Severity};
 use permanence_store::ids::CaseId;
 
 use crate::record::ImportIssue;
@@ -66,9 +67,12 @@ impl Places {
         let row = line.text.line.unwrap_or_default();
         let parts = [(file.unwrap_or(NO_FILE), TABLE), (line.table, ROW), (row, NUMBER)];
         let seq = parts.into_iter().fold(0, |seq, (part, next)| (seq | part) << next);
+        let case_id = line.text.case_id.or_else(|| case_of.get(line.child.as_ref()?).copied());
+        let is_lost = case_id.is_none() && line.text.is_refusal();
         ImportIssue {
             seq: seq | (number & ((1 << NUMBER) - 1)),
-            case_id: line.text.case_id.or_else(|| case_of.get(&line.child?).copied()),
+            case_id,
+            reference: line.child.filter(|_| is_lost),
             ..line.text
         }
     }
@@ -145,6 +149,7 @@ impl From<Issue> for Line {
                 action: issue.action.as_str().to_owned(),
                 message,
                 case_id: None,
+                reference: None,
             },
         }
     }
@@ -167,4 +172,20 @@ pub(crate) fn several_cases(reference: &str) -> Line {
         "child_not_used",
         "Several cases match this child: their references differ only in leading zeros or capital letters. None of them was changed.",
     )
+}
+
+/// A contradiction in the records of a child, which the weekly list has under questions.
+pub(crate) fn of_doubt(reference: &str, doubt: Doubt) -> Line {
+    let message = format!("{} {}", doubt.message(), doubt.next_step());
+    let (severity, action) = (Severity::Warning.as_str(), Action::KeptAsItStands.as_str());
+    Line::of_case(reference, doubt.code(), severity, action, &message)
+}
+
+/// A file names a worker who is not among the council's people.
+pub(crate) fn unknown_worker(reference: &str) -> Line {
+    let message = "No person has the name or registration number of this child's worker, so it replaces no known worker. Add it to the staff.";
+    let (severity, action) = (Severity::Warning.as_str(), Action::ValueNotUsed.as_str());
+    let mut line = Line::of_case(reference, "person_unknown", severity, action, message);
+    line.text.field = Some("socialWorker".to_owned());
+    line
 }

@@ -6,10 +6,12 @@
 
 use std::collections::HashSet;
 
+use permanence_cases::store::{case_list_by_index_keys, index_key};
 use permanence_core::care::Coverage;
 use permanence_returns::format::Table;
 use permanence_returns::report::Section;
 use permanence_service::pages::{one_more, page};
+use permanence_service::rights::Right;
 use permanence_service::{Caller, Creation, Fault, Idempotent, ServiceError, Services, audited};
 use permanence_store::Conn;
 use permanence_store::ids::ImportId;
@@ -241,7 +243,21 @@ pub async fn list_issues(
     let issues = services.work(caller).list(async move |conn, caller| {
         import_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
         let found = import_issue_list(conn, &caller.council, id, &filter, after, one_more(limit));
-        Ok::<_, ServiceError>(found.await?)
+        let mut found = found.await?;
+        // The case may be hidden from the caller.
+        let keys: Vec<String> =
+            found.iter().filter_map(|it| it.reference.as_deref()).map(index_key).collect();
+        let cases = match keys.is_empty() {
+            true => Vec::new(),
+            false => case_list_by_index_keys(conn, &caller.council, &keys).await?,
+        };
+        let known: HashSet<String> = cases.iter().map(|it| index_key(&it.reference)).collect();
+        for issue in &mut found {
+            issue.reference.take_if(|it| {
+                !caller.rights.has(Right::ImportsWrite) || known.contains(&index_key(it))
+            });
+        }
+        Ok::<_, ServiceError>(found)
     });
     Ok(page(issues.await?, limit, |issue| issue.seq))
 }

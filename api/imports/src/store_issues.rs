@@ -19,7 +19,7 @@ use crate::record::{ImportIssue, IssueFilter};
 row! {
     ImportIssue in import_issues {
         key { seq }
-        fields { file, line, field, rule, severity, action, message, case_id }
+        fields { file, line, field, rule, severity, action, message, case_id, reference }
     }
 }
 
@@ -90,6 +90,7 @@ columns! {
         action: Text => String,
         message: Text => String,
         case_id: Nullable<Uid> => Option<CaseId>,
+        reference: Nullable<Text> => Option<String>,
     }
 }
 

@@ -16,7 +16,7 @@ pub enum IssueSeverity {
     Notice,
 }
 
-/// An issue in the report: what was wrong and what was done. It never contains a value from the files.
+/// An issue in the report: what was wrong and what was done. Apart from `reference`, it never contains a value from the files.
 #[dto(from(issue: &ImportIssue))]
 pub struct ImportIssueView {
     /// File name; null if the issue is not about a file.
@@ -51,4 +51,9 @@ pub struct ImportIssueView {
     pub message: String,
     /// The related case.
     pub case_id: Option<Uuid>,
+    /// The reference of a child whose row was refused, as long as the child has no case. Null without the permission
+    /// `imports.write`.
+    #[rule(len(1, 100))]
+    #[schema(example = json!(null))]
+    pub reference: Option<String>,
 }

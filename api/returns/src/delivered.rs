@@ -119,6 +119,12 @@ impl Behind {
         self.0.is_empty()
     }
 
+    /// Whether the child is behind in this table.
+    #[must_use]
+    pub fn has(&self, table: &str) -> bool {
+        self.0.contains_key(table)
+    }
+
     /// The day of the last list or extract that contained a record. `stored` is the day with which it was written.
     #[must_use]
     pub fn known_on(&self, table: &str, stored: NaiveDate, council: &Coverage) -> NaiveDate {

@@ -62,7 +62,6 @@ pub use allocation::Allocation;
 pub use cells::reference_key;
 pub use checks::check as check_history;
 pub use delivered::Behind;
-pub use episodes::{left_care_on, never_ended};
 pub use files::{Content, Conversion, Isolation, SourceFile, convert_workbook, isolate_workbooks};
 pub use identity::Identity;
 pub use merge::Child;

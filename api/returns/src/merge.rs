@@ -239,6 +239,12 @@ pub(super) fn merged<T: Repeated>(rows: Vec<(RowAt, T)>, ledger: &mut Ledger) ->
                 Rule::RowContradicted
             };
             ledger.take_back(&at, rule);
+            // The row may be the child's return to care.
+            let has_other_end = ledger
+                .table(&at)
+                .is_some_and(|it| Table::Episodes.in_source(it.source()) == Some(it))
+                && differs.contains(&"DEC");
+            ledger.refused.extend(has_other_end.then_some(at));
             continue;
         }
         for column in differs {

@@ -86,6 +86,9 @@ pub enum NoDay {
 }
 
 impl Dates {
+    /// For dates that come one by one. One that can be two days is not read.
+    pub const UNKNOWN_ORDER: Self = Self(None);
+
     /// People type these tables, so one or two dates with the month first do not show the order of the others.
     pub fn of<'c>(cells: impl Iterator<Item = &'c str>) -> Self {
         let (mut day, mut month) = (0_usize, 0_usize);
@@ -116,6 +119,18 @@ impl Dates {
             (_, order) => written.day(order.unwrap_or(Order::DayFirst)).ok_or(NoDay::Invalid),
         }
     }
+}
+
+/// The text of a cell without what programs add around it; empty if it is only a placeholder, such as `NULL`.
+#[must_use]
+pub fn cell(text: &str) -> Cow<'_, str> {
+    cells::clean(text)
+}
+
+/// A cell with a code of the return.
+#[must_use]
+pub fn cell_code(text: &str) -> String {
+    cells::code(&cells::clean(text))
 }
 
 #[cfg(test)]

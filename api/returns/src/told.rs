@@ -42,7 +42,8 @@ pub struct SourceFact {
     /// The first day on which the fact applies; `None` if it always applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub holds_from: Option<NaiveDate>,
-    /// The day of the earlier list that the fact is from, if the cell of this list could not be read.
+    /// The day of the earlier list that the fact is from, if the cell of this list could not be read. For a row whose end of care does
+    /// not fit its legal status, the day of that end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub known_on: Option<NaiveDate>,
 }

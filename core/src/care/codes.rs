@@ -148,6 +148,15 @@ impl LegalStatus {
         matches!(self, Self::ShortBreaksEach | Self::ShortBreaksAgreement)
     }
 
+    /// Whether it is a care order, or an order that stands in for one.
+    #[must_use]
+    pub const fn is_order(self) -> bool {
+        matches!(
+            self,
+            Self::InterimCareOrder | Self::CareOrder | Self::FreeingOrder | Self::PlacementOrder
+        )
+    }
+
     /// The legal status as policies name it.
     #[must_use]
     pub const fn fact(self) -> &'static str {
@@ -245,6 +254,13 @@ impl EndReason {
     #[must_use]
     pub const fn ends_care(self) -> bool {
         !matches!(self, Self::NextEpisode)
+    }
+
+    /// Whether a care order can end for this reason. A sentence and the end of a remand are not among the events in sections 39
+    /// and 91 of the Children Act 1989. With any other reason, the order may have been discharged.
+    #[must_use]
+    pub const fn can_end_order(self) -> bool {
+        !matches!(self, Self::Custody | Self::RemandEnded)
     }
 
     /// Whether it records an adoption order.

@@ -134,7 +134,7 @@ impl Coverage {
     }
 
     /// The last day for which the return of a year is complete.
-    pub(super) fn known_to(&self, year: CollectionYear) -> NaiveDate {
+    pub fn known_to(&self, year: CollectionYear) -> NaiveDate {
         let last = year.last_day();
         self.known_to.get(&year).map_or(last, |to| last.min(*to))
     }

@@ -122,9 +122,7 @@ pub fn provider_type(group: PlacementGroup, provider: Option<Provider>) -> Optio
 
 fn out_of_care(facts: &mut CareFacts, standing: &Standing<'_>) {
     let Some(latest) = standing.latest() else { return };
-    // After any other end, the next episode is missing from the sources: whether the child is still in care is not known.
-    let end = latest.end.filter(|end| end.ends_care());
-    let Some((ended_on, end)) = latest.ended_on.zip(end) else { return };
+    let Some((ended_on, end)) = latest.ended_on.zip(latest.end) else { return };
     let source = Some(&latest.source);
     facts.set("looked_after", CareValue::Answer(false), source);
     facts.none("legal_status");

@@ -6,11 +6,14 @@
 //!   continues even in another home, as when carers move house or become long-term carers.
 //! - After a temporary stay the code refers to the temporary carer, so the homes are compared. Different marks mean
 //!   different homes. Equal marks mean the same home, unless the provider or the provision differs.
-//! - If a mark is missing, the provision decides. Children placed with their parents return to them.
+//! - If a mark is missing, the provision decides. If nothing shows another home or a breakdown, the child came back.
 //! - A placement of another group, such as an adoptive one, is a new placement, even with the same carer.
 
 use super::Episode;
 use super::codes::{EpisodeStart, Placement, PlacementGroup};
+
+/// The reasons for a change of placement that show a breakdown.
+const BREAKDOWNS: [&str; 7] = ["ALLEG", "APPRR", "CHILD", "CREQB", "CREQO", "LAREQ", "STAND"];
 
 /// Whether a placement continues.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -23,6 +26,10 @@ pub(super) enum GoesOn {
 
 pub(super) fn group(episode: &Episode) -> Option<PlacementGroup> {
     episode.placement.map(Placement::group)
+}
+
+pub(super) fn has_broken_down(episode: &Episode) -> bool {
+    episode.placement_change.as_deref().is_some_and(|reason| BREAKDOWNS.contains(&reason))
 }
 
 /// Whether the placement of `earlier` continues in `later`, the next episode that is not temporary.
@@ -38,11 +45,12 @@ pub(super) fn goes_on(earlier: &Episode, later: &Episode, temporary_between: boo
         (Some(false), false) => GoesOn::No,
         (None, false) => same_home(earlier, later),
         // The carer of the temporary stay may have kept the child.
-        (Some(true), true) => match same_home(earlier, later) {
-            GoesOn::No => GoesOn::Unknown,
-            other => other,
+        (Some(true), true) if same_home(earlier, later) == GoesOn::No => GoesOn::Unknown,
+        (_, true) => match same_home(earlier, later) {
+            GoesOn::Unknown if has_broken_down(earlier) => GoesOn::No,
+            GoesOn::Unknown => GoesOn::Yes,
+            known => known,
         },
-        (_, true) => same_home(earlier, later),
     }
 }
 
@@ -142,16 +150,16 @@ mod tests {
             |line: &str| began(&["2023-07-10 S U6 PR1 - SC900001", "2025-12-01 P T4 - - -", line]);
         assert_eq!(back("2025-12-05 P U6 PR1 - SC900002"), "2025-12-05");
         assert_eq!(back("2025-12-05 P U6 PR4 - -"), "2025-12-05");
-        assert_eq!(back("2025-12-05 P U6 PR1 - -"), "2025-12-05 or earlier");
+        assert_eq!(back("2025-12-05 P U6 PR1 - -"), "2023-07-10");
     }
 
     #[test]
-    fn equal_marks_are_one_home_unless_something_else_differs() {
+    fn equal_marks_are_one_home_unless_its_kind_differs() {
         let back =
             |line: &str| began(&["2023-07-10 S U6 PR1 1a SC900001", "2025-12-01 P T4 - - -", line]);
         // The carers were approved as long-term carers meanwhile.
         assert_eq!(back("2025-12-05 P U4 PR1 1a SC900001"), "2023-07-10");
-        assert_eq!(back("2025-12-05 P U6 PR4 1a SC900002"), "2025-12-05 or earlier");
+        assert_eq!(back("2025-12-05 P U6 PR4 1a SC900002"), "2023-07-10");
         assert_eq!(back("2025-12-05 P K2 PR4 1a SC900002"), "2025-12-05");
     }
 

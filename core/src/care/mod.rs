@@ -15,6 +15,7 @@ mod homes;
 mod measures;
 mod placements;
 mod spells;
+mod state;
 mod timeline;
 
 use chrono::NaiveDate;
@@ -29,6 +30,7 @@ pub use coverage::{Coverage, Delivery, Run};
 pub use facts::{CareFact, CareFacts, CareValue, ReviewOn, facts, provider_type};
 pub use measures::{FromAdmission, Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
+pub use state::{CareState, Doubt, Evidence, SourceState};
 pub(crate) use timeline::is_adoption_option;
 pub use timeline::{
     EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, Status, TimeInCare, Timeline,
@@ -304,8 +306,24 @@ impl Episode {
         self.start == Some(EpisodeStart::StartedCare)
     }
 
-    fn is_short_break(&self) -> bool {
+    /// Whether it is a short break, which is not part of a time in care.
+    pub fn is_short_break(&self) -> bool {
         self.legal_status.is_some_and(LegalStatus::is_short_breaks)
+    }
+
+    fn ends_care(&self) -> bool {
+        self.ended_on.is_some() && self.end.is_some_and(EndReason::ends_care)
+    }
+
+    const fn is_from_file(&self) -> bool {
+        self.source.is_file()
+    }
+}
+
+impl Source {
+    /// Whether a record was read from a file, and not made through the API.
+    const fn is_file(&self) -> bool {
+        self.file.is_some() || !self.years.is_empty() || self.known_on.is_some()
     }
 }
 

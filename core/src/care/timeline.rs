@@ -24,7 +24,8 @@ pub use plans::{Plan, PlanEntry, PlanSource};
 pub use seen::EarlierSpan;
 
 use super::spells::{is_admission, starts_time_in_care};
-use super::{ADULT_AGE, CareHistory, EndReason, Episode, LegalStatus};
+use super::state::Reading;
+use super::{ADULT_AGE, CareHistory, Doubt, EndReason, Episode, LegalStatus};
 use crate::scope::Scope;
 
 /// A plan or a match that is older than this at an admission was not made for it.
@@ -41,6 +42,10 @@ pub struct Timeline {
     ends: Vec<End>,
     date_of_birth: Option<NaiveDate>,
     as_of: NaiveDate,
+    /// Contradictions in the records, each with the day of its record.
+    doubts: Vec<(NaiveDate, Doubt)>,
+    /// The days on which short breaks began.
+    breaks: Vec<NaiveDate>,
 }
 
 /// An unbroken time in care. Short breaks are none.
@@ -99,7 +104,13 @@ impl Timeline {
     /// The times in care of a history. `others` are the histories of further sources: they add earlier episodes, and reviews.
     pub fn of(history: &CareHistory, others: &[CareHistory], as_of: NaiveDate) -> Self {
         let mut timeline = Self { date_of_birth: history.date_of_birth, as_of, ..Self::default() };
-        let sources = || std::iter::once(history).chain(others);
+        let all = std::iter::once(history).chain(others);
+        let readings: Vec<Reading<'_>> = all.map(|it| Reading::of(it, as_of)).collect();
+        let sources = || readings.iter().map(|it| it.history.as_ref());
+        // The other sources only fill gaps, so their mistakes do not matter.
+        timeline.doubts.extend(readings.iter().take(1).flat_map(|it| &it.doubts));
+        let breaks = sources().flat_map(|it| &it.episodes).filter(|it| it.is_short_break());
+        timeline.breaks.extend(breaks.map(|it| it.started_on));
         let mut episodes: Vec<&Episode> = Vec::new();
         for source in sources() {
             let first = episodes.iter().map(|it| it.started_on).min();
@@ -111,7 +122,7 @@ impl Timeline {
         episodes.retain(|episode| episode.started_on <= as_of);
         episodes.sort_by_key(|it| (it.started_on, it.ended_on.unwrap_or(NaiveDate::MAX)));
         for time in episodes.chunk_by(|earlier, later| !starts_time_in_care(earlier, later)) {
-            timeline.add_time(time, history);
+            timeline.add_time(time, sources().next().unwrap_or(history));
         }
         for source in sources() {
             timeline.add_reviews(source.reviews.iter().map(|review| review.held_on));
@@ -127,6 +138,25 @@ impl Timeline {
     /// The time in care that has not ended.
     pub fn in_care(&self) -> Option<&TimeInCare> {
         self.times.last().filter(|time| time.ended_on.is_none())
+    }
+
+    /// The contradictions in the episodes and reviews of the present time in care.
+    pub fn doubts(&self) -> impl Iterator<Item = Doubt> {
+        let since = self.in_care().map_or(NaiveDate::MAX, |time| time.started_on);
+        self.doubts.iter().filter(move |(day, _)| *day >= since).map(|(_, doubt)| *doubt)
+    }
+
+    /// Whether a day up to that of the timeline is known to be outside every time in care, and after no short break. With
+    /// `may_prepare`, the months before an admission belong to it.
+    pub fn is_outside_care(&self, day: NaiveDate, may_prepare: bool) -> bool {
+        let may_have = |time: &TimeInCare| {
+            let from = if may_prepare { time.prepared_from } else { time.started_on };
+            (time.may_be_earlier || from <= day) && time.ended_on.is_none_or(|end| day <= end)
+        };
+        day <= self.as_of
+            && !self.times.is_empty()
+            && !self.times.iter().any(may_have)
+            && self.breaks.iter().all(|start| *start > day)
     }
 
     /// Ends the spans of a child who has left care. Without this the child stays as on the last day in care, so that a panel
@@ -221,18 +251,18 @@ impl Timeline {
         self.ends.extend(scopes.iter().map(|scope| End { of, on, scope: *scope, keeps_from: on }));
     }
 
-    /// Adds the reviews of one source, unless another source has them.
+    /// Adds reviews, apart from those within a week of one that it has.
     pub fn add_reviews(&mut self, days: impl Iterator<Item = NaiveDate> + Clone) {
         for time in &mut self.times {
             let within = time.started_on..=time.ended_on.unwrap_or(self.as_of);
-            let is_new = |day: &NaiveDate| {
-                time.reviews.iter().all(|it| is_well_after(*day.max(it), *day.min(it)))
-            };
-            let new: Vec<NaiveDate> =
-                days.clone().filter(|day| within.contains(day)).filter(is_new).collect();
-            time.reviews.extend(new);
+            let mut new: Vec<NaiveDate> = days.clone().filter(|day| within.contains(day)).collect();
+            new.sort_unstable();
+            for day in new {
+                if time.reviews.iter().all(|it| is_well_after(day.max(*it), day.min(*it))) {
+                    time.reviews.push(day);
+                }
+            }
             time.reviews.sort_unstable();
-            time.reviews.dedup();
         }
     }
 }
@@ -245,6 +275,6 @@ impl TimeInCare {
     }
 }
 
-fn is_well_after(later: NaiveDate, earlier: NaiveDate) -> bool {
+pub(super) fn is_well_after(later: NaiveDate, earlier: NaiveDate) -> bool {
     (later - earlier).num_days() > SAME_WITHIN_DAYS
 }

@@ -5,8 +5,7 @@ use chrono::NaiveDate;
 use super::timescale;
 use crate::Facts;
 use crate::care::{
-    Episode, LegalStatus, Placement, PlacementGroup, PlanEntry, PlanSource, Timeline,
-    is_adoption_option,
+    LegalStatus, Placement, PlacementGroup, PlanEntry, PlanSource, Timeline, is_adoption_option,
 };
 use crate::contract::fact;
 
@@ -70,20 +69,6 @@ impl Course<'_> {
     pub(super) fn in_care_since(&self) -> Option<NaiveDate> {
         let on_record = self.timeline.in_care().map(|time| time.started_on);
         self.facts.date(fact::BECAME_LOOKED_AFTER_ON).or(on_record)
-    }
-
-    /// The first day of the placement that a fact gives. A return from a temporary stay begins none.
-    pub(super) fn placed_on(&self, name: &str) -> Option<NaiveDate> {
-        let day = self.facts.date(name)?;
-        let group = |episode: &Episode| episode.placement.map(Placement::group);
-        let earlier = self.timeline.in_care().and_then(|time| {
-            let (home, mut episodes) = (time.placements.last()?, time.episodes.iter());
-            let before = episodes.clone().rfind(|it| it.started_on < day)?;
-            let first =
-                episodes.find(|it| it.started_on >= home.started_on && group(it) == home.group);
-            first.filter(|_| group(before) == Some(PlacementGroup::Temporary))
-        });
-        Some(earlier.map_or(day, |it| it.started_on.min(day)))
     }
 
     /// Whether only lists show the child. They have no earlier placements, so a wait may be shorter than it seems.

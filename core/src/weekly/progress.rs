@@ -173,11 +173,11 @@ impl Progress {
 
 /// Where the child lives and what a court has ordered decide before the plan does.
 fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
-    let (facts, placed_on) = (child.facts, child.placed_on(fact::PLACEMENT_STARTED_ON));
+    let (facts, placed_on) = (child.facts, child.facts.date(fact::PLACEMENT_STARTED_ON));
     if child.lives_in(&["adoptive_placement"]) {
         return (
             Stage::WaitingForOrder,
-            child.placed_on(fact::PLACED_FOR_ADOPTION_ON).or(placed_on),
+            child.facts.date(fact::PLACED_FOR_ADOPTION_ON).or(placed_on),
         );
     }
     if child.has_status(&BEFORE_COURT) {

@@ -6,7 +6,10 @@ use permanence_api_macros::{dto, op};
 use permanence_cases::facts::service;
 use permanence_cases::facts::service::NewFact;
 use permanence_cases::routes::CasePath;
+use permanence_cases::views_warnings::RecordWarning;
+use permanence_cases::warnings;
 use permanence_core::FactName;
+use permanence_core::contract::fact::{BECAME_LOOKED_AFTER_ON, LOOKED_AFTER};
 use permanence_core::facts::Dictionary;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::outcome::admits;
@@ -97,6 +100,12 @@ pub struct CaseFactView {
     /// to a time in care, a plan or a placement that has ended, or a later record replaces it.
     #[value(true)]
     pub applies: bool,
+    /// In the response to a change of `lookedAfter` or `becameLookedAfterOn`: the contradictions in the child's records. Otherwise
+    /// null.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(null))]
+    #[value(None)]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 /// A value of the fact in another source; it does not apply.
@@ -180,7 +189,11 @@ async fn put_case_fact(
         }
         Err(other) => return Err(other.into()),
     };
-    Ok(Tagged::new(view, fact.version))
+    let doubts = match [LOOKED_AFTER, BECAME_LOOKED_AFTER_ON].contains(&fact.name.as_str()) {
+        true => warnings::of_case(&who.context()?, case_id).await,
+        false => None,
+    };
+    Ok(Tagged::new(CaseFactView { warnings: RecordWarning::list(doubts), ..view }, fact.version))
 }
 
 /// Withdraw a fact of a case

@@ -159,6 +159,8 @@ fn is_same_event(new: &CareEvent, known: &CareEvent) -> bool {
     let is_alike = (&new.kind, new.started_on) == (&known.kind, known.started_on)
         && new.withdrawn_on.or(known.withdrawn_on).is_none()
         && Teller::of(&new.source) == Teller::of(&known.source)
+        // An open episode may show that the end of the other is wrong.
+        && (new.ended_on.is_some() || known.ended_on.is_none())
         && ([EPISODE, REVIEW].contains(&new.kind.as_str()) || content(new) == content(known));
     is_alike
         || (new.source_key.is_some() && new.source_key == known.source_key)

@@ -1,11 +1,12 @@
 //! Stores redactions, and reaches the copies that are not records: stored responses, ids of other systems and import issues.
 
 use chrono::{DateTime, Utc};
+use diesel::BoolExpressionMethods as _;
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{AnyId, CaseId, RedactionId, SittingId};
 use permanence_store::schema::{
-    audit_events, external_refs, idempotency_keys, import_chunks, import_issues, redactions,
+    audit_events, cases, external_refs, idempotency_keys, import_chunks, import_issues, redactions,
 };
 use permanence_store::{
     Conn, Filters as _, Moment, StoreError, Tx, code_fields, load, on, page_by_id, row,
@@ -164,9 +165,12 @@ pub(super) async fn links_delete_in_txn(
     if cases.is_empty() {
         return Ok(());
     }
-    let issues = import_issues::table
-        .filter(import_issues::council.eq(council))
-        .filter(import_issues::case_id.eq_any(cases));
+    // A row of the child may have been refused before they had a case.
+    let of_cases = cases::table.filter(cases::council.eq(council)).filter(cases::id.eq_any(cases));
+    let references: Vec<String> = on!(tx, load(of_cases.select(cases::reference)))?;
+    let issues = import_issues::table.filter(import_issues::council.eq(council)).filter(
+        import_issues::case_id.eq_any(cases).or(import_issues::reference.eq_any(&references)),
+    );
     on!(tx, execute(diesel::delete(issues)))?;
     let earlier = redactions::table
         .filter(redactions::council.eq(council))

@@ -25,6 +25,8 @@ use super::views::CareEventView;
 use super::views_details::{CareEventDetails, members, merge};
 use super::{check, service};
 use crate::routes_path::CasePath;
+use crate::views_warnings::RecordWarning;
+use crate::warnings;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_care_events).add(create_care_event).add(get_care_event).add(update_care_event);
@@ -147,7 +149,8 @@ impl Scope for RecordsEvents {
 /// Record a care event
 ///
 /// The kind determines which dates and which fields of `details` are required or allowed. All errors are returned
-/// together. Two reviews, meetings or episodes of one day count once. To send whole histories, use `syncCases`.
+/// together. Two reviews within a week, or two meetings or episodes of one day, count once. An event that does not fit the others
+/// is stored, with `warnings`. To send whole histories, use `syncCases`.
 /// An independent reviewing officer can record a `review` without the permission.
 #[op(post "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history", also(409))]
 async fn create_care_event(
@@ -171,12 +174,15 @@ async fn create_care_event(
         details,
         source: body.source.clone(),
     };
-    let findings = check::findings(&context, &new.clone().event(case_id, services.now())).await;
+    let draft = new.clone().event(case_id, services.now());
+    let findings = check::findings(&context, &draft).await;
+    let doubts = warnings::with_event(&context, &draft).await;
     let council = caller.council.clone();
     let answer = move |event: &CareEvent| {
         let location =
             format!("/v1/councils/{council}/cases/{}/care-events/{}", event.case_id, event.id);
-        let view = CareEventView { findings: findings.clone(), ..CareEventView::of(event)? };
+        let (findings, warnings) = (findings.clone(), RecordWarning::list(doubts.clone()));
+        let view = CareEventView { findings, warnings, ..CareEventView::of(event)? };
         Ok(Created::new(view, location, event.version))
     };
     let once = once(&key, caller, answer.clone());
@@ -216,6 +222,11 @@ async fn update_care_event(
     let event =
         service::update_event(who.services(), &who.caller(), case_id, id, admits(version), change)
             .await?;
-    let findings = check::findings(&who.context()?, &event).await;
-    Ok(Tagged::new(CareEventView { findings, ..CareEventView::of(&event)? }, event.version))
+    let context = who.context()?;
+    let findings = check::findings(&context, &event).await;
+    let warnings = RecordWarning::list(warnings::with_event(&context, &event).await);
+    Ok(Tagged::new(
+        CareEventView { findings, warnings, ..CareEventView::of(&event)? },
+        event.version,
+    ))
 }

@@ -15,6 +15,7 @@ use super::kinds::CareEventKind;
 use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::views_details::CareEventDetails;
+use crate::views_warnings::RecordWarning;
 
 /// An event in a child's care history.
 #[dto]
@@ -56,6 +57,10 @@ pub struct CareEventView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// In the response to a change of an episode, a review, a plan or a decision for adoption: the contradictions in the child's records. Otherwise null.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(null))]
+    pub warnings: Option<Vec<RecordWarning>>,
 }
 
 impl CareEventView {
@@ -86,6 +91,7 @@ impl CareEventView {
             withdrawn_on: event.withdrawn_on,
             counts: None,
             findings: None,
+            warnings: None,
             operations: Operations::of([("updateCareEvent", Right::CasesWrite, true)]),
             created_at: event.created_at,
             updated_at: event.updated_at,

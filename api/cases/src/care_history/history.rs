@@ -5,7 +5,8 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Adoption, AdoptionDecision, CareHistory, Coverage, Episode, PreviousPermanence, Review, Stretch,
+    Adoption, AdoptionDecision, CareHistory, Coverage, Episode, PreviousPermanence, Review,
+    Stretch, Teller,
 };
 use permanence_service::signs;
 use serde::Serialize;
@@ -135,7 +136,15 @@ pub fn history<'a>(
 
 fn add_event(history: &mut CareHistory, event: &CareEvent) -> bool {
     match event.kind.as_str() {
-        EPISODE => push(&mut history.episodes, event, "startedOn", "endedOn"),
+        EPISODE => {
+            let is_read = push(&mut history.episodes, event, "startedOn", "endedOn");
+            // A sync's key is the id of the episode in its source. It tells the episode from those that users entered.
+            let is_synced = is_read && Teller::of(&event.source) == Teller::Api;
+            if let Some(episode) = history.episodes.last_mut().filter(|_| is_synced) {
+                episode.source.id.clone_from(&event.source_key);
+            }
+            is_read
+        }
         REVIEW => push(&mut history.reviews, event, "heldOn", ""),
         PLACED_FOR_ADOPTION => {
             push(&mut history.adoption_decisions, event, "decidedOn", "reversedOn")

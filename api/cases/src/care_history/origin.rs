@@ -4,6 +4,7 @@
 //! Imports and lists need it for every event, so it is read without copying.
 
 use chrono::NaiveDate;
+use permanence_core::care::CollectionYear;
 use permanence_core::case::EXTERNAL_REFS;
 use permanence_service::external::record::{ExternalRef, refs_in};
 use serde::{Deserialize, Serialize};
@@ -79,6 +80,11 @@ impl CareEvent {
     /// Date of the extract that contained the record.
     pub(crate) fn known_on(&self) -> Option<NaiveDate> {
         self.of_source(KNOWN_ON)?.as_str()?.parse().ok()
+    }
+
+    /// Whether the return of this year has the record.
+    pub(crate) fn is_in_return_of(&self, year: CollectionYear) -> bool {
+        self.of_source(YEARS).and_then(Value::as_array).is_some_and(|it| it.contains(&json!(year)))
     }
 
     /// Replaces that date, if the event has one.

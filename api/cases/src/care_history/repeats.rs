@@ -5,7 +5,7 @@ use std::collections::HashSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::care::{CodedValue as _, EpisodeStart, Teller};
+use permanence_core::care::{CodedValue as _, EndReason, EpisodeStart, Teller};
 use serde_json::Value;
 
 use super::history::{EPISODE, KINDS, PLACED_FOR_ADOPTION, REVIEW};
@@ -40,12 +40,32 @@ pub fn is_outdated(event: &CareEvent, all: &[CareEvent]) -> bool {
             && other.withdrawn_on.is_none()
             && other.started_on <= event.started_on
             && other.ended_on > event.started_on
+            && !takes_back_end(event, other)
     };
     event.kind == EPISODE
         && event.source_key.is_none()
         && event.ended_on.is_none()
         && !is_admission(event)
         && all.iter().any(has_ended_it)
+}
+
+/// Whether an open episode says that the end of care in another is wrong. It does not if a source has sent that end since.
+fn takes_back_end(open: &CareEvent, ended: &CareEvent) -> bool {
+    let is_change = ended.details.get("end").is_some_and(|it| it == EndReason::NextEpisode.code());
+    let is_entered_later = open.created_at > ended.updated_at
+        || (open.created_at == ended.updated_at && ended.version == 1 && open.id > ended.id);
+    let is_same_source =
+        origin(open) == origin(ended) || (open.source_key.is_none() && ended.source_key.is_none());
+    open.kind == EPISODE
+        && open.ended_on.is_none()
+        && ended.ended_on.is_some()
+        && !is_change
+        && (is_same_source || (open.source_key.is_none() && is_entered_later))
+}
+
+/// Whether a source sent an event, and its name.
+fn origin(event: &CareEvent) -> (bool, &str) {
+    (event.source_key.is_some(), &event.source)
 }
 
 /// Whether an episode had ended when another began, as before a return to care within days.
@@ -64,7 +84,7 @@ pub(crate) fn synced_from(events: &[CareEvent], imported: &Imported) -> Option<N
 }
 
 /// Keeps one event of each kind and day among those of the return and the API, which form one history. Where a system syncs
-/// the history, the return is an older copy of it and counts only for the time before.
+/// the history, the return and a sync that has stopped are older copies of it, and count only for the time before.
 pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
     if events.iter().all(|event| Teller::of(&event.source) != Teller::Api) {
         return;
@@ -75,7 +95,9 @@ pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
                 EPISODE => event.ended_on.is_none_or(|end| end > from),
                 kind => event.started_on >= Some(from) && imported.is_complete(kind),
             };
-            !is_replaced || Teller::of(&event.source) != Teller::Ssda903
+            let is_older = Teller::of(&event.source) == Teller::Ssda903
+                || (imported.has_stopped(event) && !is_synced(event, imported));
+            !(is_replaced && is_older)
         });
     }
     let is_compared = |event: &&CareEvent| {
@@ -93,8 +115,10 @@ pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
         // An episode that ends on its first day can be followed by another one of that day.
         let day = |it: &CareEvent| (it.started_on, it.started_on == it.ended_on);
         let is_repeated = |first: &&CareEvent| {
-            let is_other_source = (first.source_key.is_some(), &first.source)
-                != (event.source_key.is_some(), &event.source);
+            if takes_back_end(event, first) {
+                return false;
+            }
+            let is_other_source = origin(first) != origin(event);
             let is_next = first.kind == EPISODE && (is_over(first, event) || is_over(event, first));
             day(first) == day(event)
                 || (is_other_source
@@ -142,12 +166,14 @@ fn is_synced(event: &CareEvent, imported: &Imported) -> bool {
 }
 
 impl Imported {
-    /// Whether an event is from a sync that has stopped, and of a kind that the newer files have.
-    pub(crate) fn is_overtaken(&self, event: &CareEvent) -> bool {
+    /// Whether an event is from a sync that has stopped, and of a kind that its successor has.
+    pub fn is_overtaken(&self, event: &CareEvent) -> bool {
         [EPISODE, REVIEW].contains(&event.kind.as_str())
-            && self
-                .synced
-                .iter()
-                .any(|(system, it)| it.has_stopped && event.id_in(system).is_some())
+            && self.has_stopped(event)
+            && !is_synced(event, self)
+    }
+
+    fn has_stopped(&self, event: &CareEvent) -> bool {
+        self.synced.iter().any(|(system, it)| it.has_stopped && event.id_in(system).is_some())
     }
 }

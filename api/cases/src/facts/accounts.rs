@@ -9,8 +9,8 @@ use std::iter::successors;
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_core::care::{
-    Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, GROUPS, Teller,
-    Timeline, Told, facts as care_facts,
+    Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, GROUPS, SourceState,
+    Teller, Timeline, Told, facts as care_facts,
 };
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
@@ -42,6 +42,8 @@ pub(super) struct Sources {
     /// The last day of its data, if it is an import.
     pub episodes_to: Option<NaiveDate>,
     pub others: Vec<CareHistory>,
+    /// Whether each has the child in care, in the order of [`Teller`].
+    pub states: Vec<SourceState>,
 }
 
 impl Child {
@@ -183,7 +185,8 @@ impl Child {
         if events.clone().any(|event| event.uncorrected().is_some()) {
             let given = |event: &CareEvent| event.uncorrected().unwrap_or_else(|| event.clone());
             let before = Self { events: events.map(given).collect(), ..self.clone() };
-            let mut wrong = before.histories(as_of, timeline)?.accounts;
+            let Sources { accounts: mut wrong, states, .. } = before.histories(as_of, timeline)?;
+            self.with_corrections(&mut sources.states, &states);
             wrong.retain(|it| !sources.accounts.contains(it));
             wrong.iter().for_each(|wrong| corrected::overrule(&mut sources.accounts, wrong));
         }
@@ -201,6 +204,7 @@ impl Child {
         let returned = care_facts(&furthest, as_of);
         let known_on = known_to(&returned).unwrap_or(as_of);
         let mut accounts = Account::of_history(self.kept_by(), &returned, known_on);
+        let mut states = vec![self.state_of(Teller::Ssda903, &furthest, (as_of, known_on))];
         let last = furthest.episodes.last().filter(|_| self.synced().is_none());
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
         for by in SEPARATE_SOURCES {
@@ -217,12 +221,13 @@ impl Child {
                     self.events.iter().filter(|it| is_only && is_other_review(it, events.clone()));
                 let mut history = self.history(events.clone().chain(recorded), coverage)?;
                 let facts = care_facts(&history, as_of);
+                let known_on = known_to(&facts).unwrap_or(known_on);
+                states.push(self.state_of(by, &history, (as_of, known_on)));
                 if further == Some(by) {
                     std::mem::swap(&mut history, &mut furthest);
                 }
                 others.push(history);
-                let mut told =
-                    Account::of_history(by, &facts, known_to(&facts).unwrap_or(known_on));
+                let mut told = Account::of_history(by, &facts, known_on);
                 let drawn_on = last_known_on(events.filter(|event| event.kind == REVIEW));
                 if let Some(drawn_on) = self.complete_to(by, Table::Reviews).or(drawn_on) {
                     told.iter_mut().for_each(|it| it.knows_reviews_to(drawn_on));
@@ -230,11 +235,12 @@ impl Child {
                 accounts.extend(told);
             }
             accounts.extend(self.listed_by(by, as_of, timeline));
+            states.extend(self.states_listed_by(by, as_of));
         }
         if let Some(ended) = ended {
             end_own_account(&mut accounts, ended);
         }
-        Ok(Sources { accounts, furthest, episodes_to, others })
+        Ok(Sources { accounts, furthest, episodes_to, others, states })
     }
 
     pub(super) fn earlier_spans(&self) -> Vec<EarlierSpan> {

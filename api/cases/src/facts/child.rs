@@ -45,11 +45,21 @@ pub async fn child_load(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<Option<Child>, StoreError> {
+    Ok(child_as_stored(conn, council, scope, id).await?.map(Child::dated))
+}
+
+/// The same without [`Child::dated`].
+pub(crate) async fn child_as_stored(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    id: CaseId,
+) -> Result<Option<Child>, StoreError> {
     let case = async |conn: &mut Conn| case_get(conn, council, scope, id).await;
     // An error in its records must not tell that a hidden case exists.
     let records = async |conn: &mut Conn| Ok(child_records(conn, council, &[id]).await);
     let (Some(case), records) = conn.both(case, records).await? else { return Ok(None) };
-    Ok(with_records(vec![case], records?).pop().map(Child::dated))
+    Ok(with_records(vec![case], records?).pop())
 }
 
 /// Loads the child of a case within the caller's scope.

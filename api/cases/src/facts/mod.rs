@@ -1,9 +1,9 @@
 //! Facts about a case, named as in the council's dictionary.
 
 pub(crate) mod accounts;
+pub mod care;
 pub mod child;
 pub mod complete;
-pub mod contradictions;
 mod corrected;
 mod coverage;
 mod found;

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Account, CareHistory, Settled, Teller, Timeline, Told, members, settle,
+    Account, CareHistory, Settled, SourceState, Teller, Timeline, Told, members, settle,
 };
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -40,6 +40,8 @@ pub struct Sheet<'a> {
     pub as_of: NaiveDate,
     /// The history of the source whose episodes reach furthest.
     pub(super) history: CareHistory,
+    /// Whether each source has the child in care.
+    pub(super) states: Vec<SourceState>,
     /// The facts of which a value was left out, because the dictionary does not accept it.
     pub(super) rejected: BTreeSet<FactName>,
 }
@@ -122,6 +124,7 @@ impl<'a> Sheet<'a> {
             dictionary,
             as_of,
             history: sources.furthest,
+            states: sources.states,
             rejected: BTreeSet::new(),
         })
     }

@@ -131,7 +131,13 @@ impl Editions {
             Ok::<_, EvaluateError>(ChildResult { lists, has_missing_data, findings, applying })
         };
         let (council, window) = (&*self.council, self.window);
-        let active = questions(council, &self.active.policy, &self.active.calendar, child, window)?;
+        let active = questions(
+            council,
+            &self.active.policy,
+            &self.active.calendar,
+            child,
+            (window, window.as_of),
+        )?;
         if not_in_files(child, &active.situation, window.as_of).is_some() {
             return Ok(Duration::ZERO);
         }
@@ -141,7 +147,13 @@ impl Editions {
         let before = judge(&self.active, &active, now, ahead)?;
 
         let started = Instant::now();
-        let draft = questions(council, &self.draft.policy, &self.draft.calendar, child, window)?;
+        let draft = questions(
+            council,
+            &self.draft.policy,
+            &self.draft.calendar,
+            child,
+            (window, window.as_of),
+        )?;
         check_readable(&active, &draft)?;
         let [of_active, of_draft] =
             [&active, &draft].map(|it| [&it.now.question, &it.ahead.question]);

@@ -140,7 +140,8 @@ pub async fn count_exceptions(
 
 fn count(group: &Group) -> ExceptionCounts {
     let mut counts = ExceptionCounts::default();
-    for findings in group.entries().map(|entry| &entry.judged.findings) {
+    let entries = group.entries().filter(|entry| entry.is_in_caseload);
+    for findings in entries.map(|entry| &entry.judged.findings) {
         counts.cases += 1;
         let known = findings.iter().any(|finding| finding.certainty != Certainty::CannotBeKnown);
         counts.cases_with_findings += usize::from(known);
@@ -155,7 +156,7 @@ fn count(group: &Group) -> ExceptionCounts {
     counts
 }
 
-/// The case that a filter names, or else the open cases that it admits.
+/// The case that a filter names, or else the cases that it admits.
 pub(super) async fn select<'a>(
     context: &'a CouncilContext,
     as_of: NaiveDate,

@@ -22,8 +22,7 @@ use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
 use super::lists::Compared;
-use super::outlook::{Evaluated, calendar, evaluate};
-use super::service::assess;
+use super::outlook::{Evaluated, Whom, calendar, evaluate};
 use super::store::{Past, past_at};
 use super::tracked::Tracked;
 use crate::weekly::caseload::entry::Entry;
@@ -54,20 +53,24 @@ pub(crate) async fn compare(
     let (children, is_rewound) = load.await?;
     let calendar = calendar(context, day).await?;
     let compute = context.off_the_async_threads(move |context| {
-        let mut children: Vec<Child> = children.into_iter().map(Child::dated).collect();
-        children.retain(|child| was_open(&child.case, day));
+        let children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         let window = Window { as_of: day, weeks: 0 };
-        let seen = evaluate(context, &calendar, &children, window)?;
+        let today = if is_rewound { day } else { context.services.today() };
+        let seen = evaluate(context, &calendar, &children, (window, today), Whom::Listed)?;
         let before: HashMap<CaseId, Evaluated> =
             children.iter().map(|child| child.case.id).zip(seen).collect();
         let compared = |entry: &Arc<Entry>| {
-            let seen = before.get(&entry.case.id).filter(|_| entry.not_in_files.is_empty());
-            let then =
-                seen.map(|it| assess(&it.outlook, window, &entry.reports)).unwrap_or_default();
+            let seen = before
+                .get(&entry.case.id)
+                .filter(|it| it.is_listed && entry.not_in_files.is_empty());
+            let then = seen.map(|it| it.assess(window, &entry.reports)).unwrap_or_default();
             let tracked = seen.map(|it| Tracked::of(it, &then, window, &entry.reports));
             let compared = Compared {
                 new: entry.now.new_since(&then),
-                resolved: entry.now.resolved_since(&then, day),
+                resolved: match entry.is_accounted_for {
+                    true => entry.now.resolved_since(&then, day),
+                    false => Vec::new(),
+                },
                 was_named: is_rewound.then(|| tracked.is_some_and(|it| it.is_named(&then))),
             };
             (entry.case.id, Arc::new(compared))

@@ -59,6 +59,8 @@ pub struct Weekly {
     pub missing: Vec<MissingFact>,
     /// Whether no open case in the scope is hidden from the caller.
     pub is_complete: bool,
+    /// Number of rows that the newest files and syncs could not use. Their children may be on no list.
+    pub refused_rows: usize,
     parts: Vec<Arc<Lists>>,
 }
 
@@ -114,7 +116,7 @@ impl Weekly {
     ) -> Self {
         let missing =
             missing_facts(parts.iter().map(|it| &it.missing), dictionary, is_untracked_step);
-        Self { window, since, is_complete: true, missing, parts }
+        Self { window, since, is_complete: true, refused_rows: 0, missing, parts }
     }
 
     /// The rows of a list, in its order.
@@ -200,7 +202,7 @@ impl Weekly {
         self.parts.iter().map(|part| part.overdue_in_law).sum()
     }
 
-    /// Number of open cases, without the children who are known not to be in care and are on no list.
+    /// Number of listed cases, without the children who are known not to be in care and are on no list.
     pub fn checked(&self) -> usize {
         self.parts.iter().map(|part| part.checked).sum()
     }
@@ -252,10 +254,10 @@ impl Lists {
         let is_involved =
             child.situation.is_involved != Some(false) && child.not_in_files.is_empty();
         self.checked +=
-            usize::from(child.is_open && (is_involved || child.now != Assessment::default()));
+            usize::from(child.is_listed && (is_involved || child.now != Assessment::default()));
         self.overdue_in_law +=
             usize::from(child.now.overdue.iter().any(|it| it.basis == Basis::Law));
-        self.known_to = self.known_to.max(child.situation.known_to);
+        self.known_to = self.known_to.max(child.situation.known_to.filter(|_| child.is_listed));
         self.missing.add(child);
         if let Some(progress) = &child.tracked.progress {
             *self.stages.entry(progress.stage).or_default() += 1;

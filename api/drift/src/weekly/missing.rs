@@ -9,7 +9,7 @@ use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use permanence_core::{ClauseId, Finding};
 
-use super::sources::VALID_DATA;
+use super::sources::{CONSISTENT_RECORDS, VALID_DATA};
 use crate::weekly::caseload::entry::Entry;
 
 /// A fact that the records of some children lack.
@@ -98,6 +98,10 @@ impl MissingFact {
             _ if name == VALID_DATA => (
                 Some("Values of the last sync that cannot be used."),
                 "Correct them in the case system.",
+            ),
+            _ if name == CONSISTENT_RECORDS => (
+                Some("The right dates of reviews and plans that do not fit the other records."),
+                "Correct or withdraw these records.",
             ),
             fact::LOOKED_AFTER => (
                 Some("Whether the child is still in care."),

@@ -4,18 +4,21 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
-use permanence_cases::facts::contradictions::Contradiction;
-use permanence_core::care::Timeline;
+use permanence_core::care::{CareState, Doubt, Timeline};
+use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Outlook, Practice, Progress, Situation, Window};
+use permanence_core::weekly::{Assessment, Outlook, Practice, Progress, Situation, Window};
 use permanence_core::{Answer, Capability, FactName, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
 use permanence_service::calendar::Calendar;
 use permanence_service::fact_sheet::not_accepted;
 use permanence_service::{CouncilContext, ServiceError};
 
-use super::sources::all_known_to;
+use super::earlier::was_open;
+use super::service::assess;
+use super::sources::{all_known_to, question};
+use super::store::ReportOn;
 use super::unchecked::{Reach, Unchecked};
 
 /// What the law, the policy and the warnings of drift say about a child.
@@ -26,7 +29,20 @@ pub(crate) struct Evaluated {
     pub unchecked: Unchecked,
     pub timeline: Timeline,
     pub all_known_to: Option<NaiveDate>,
-    pub contradiction: Option<Contradiction>,
+    pub care: CareState,
+    doubts: Vec<Doubt>,
+    /// Whether the case was open, or is closed and in doubt.
+    pub is_listed: bool,
+}
+
+impl Evaluated {
+    /// The findings as reasons, with the doubts about the records.
+    pub(crate) fn assess(&self, window: Window, reports: &[ReportOn]) -> Assessment {
+        let mut assessment = assess(&self.outlook, window, reports);
+        let situation = &self.outlook.situation;
+        assessment.unknown.extend(self.doubts.iter().filter_map(|it| question(*it, situation)));
+        assessment
+    }
 }
 
 /// The sittings that the questions of a day need.
@@ -37,26 +53,41 @@ pub(crate) async fn calendar(
     Calendar::of(context, context.policy(as_of)?, &[Capability::Exceptions], as_of).await
 }
 
-/// One for each child, in the same order. It is computed on the current thread.
+/// Whom the rules are asked about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Whom {
+    All,
+    /// The others get no findings. Most closed cases are among them.
+    Listed,
+}
+
+/// One for each child, in the same order, as it is seen on the day `today`. It is computed on the current thread.
 pub(crate) fn evaluate(
     context: &CouncilContext,
     calendar: &Calendar,
     children: &[Child],
-    window: Window,
+    (window, today): (Window, NaiveDate),
+    whom: Whom,
 ) -> Result<Vec<Evaluated>, ServiceError> {
     let (council, policy) = (&context.council, context.policy(window.as_of)?);
     let practice = Practice::of(policy).ok_or(EvaluateError::ServerFault)?;
-    let asked = children.iter().map(|child| questions(council, policy, calendar, child, window));
+    let asked =
+        children.iter().map(|child| questions(council, policy, calendar, child, (window, today)));
     let asked: Vec<ChildQuestions> = asked.collect::<Result<_, _>>()?;
-    let now: Vec<&Asked> = asked.iter().map(|it| &it.now).collect();
-    let ahead: Vec<&Asked> =
-        asked.iter().map(|it| &it.ahead).filter(|_| window.weeks > 0).collect();
+    let is_asked = |child: &ChildQuestions| child.is_listed || whom == Whom::All;
+    let listed = asked.iter().filter(|it| is_asked(it));
+    let now: Vec<&Asked> = listed.clone().map(|it| &it.now).collect();
+    let ahead: Vec<&Asked> = listed.map(|it| &it.ahead).filter(|_| window.weeks > 0).collect();
     let wanted = [(Capability::Exceptions, Extent::Findings)];
-    let now = council.evaluate_several_here(wanted, &now)?;
+    let mut now = council.evaluate_several_here(wanted, &now)?.into_iter();
     let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
-    let seen = asked.into_iter().zip(now).map(|(child, [Answer { mut findings, .. }])| {
+    let seen = asked.into_iter().map(|child| {
+        let of = |answer: Option<[Answer; 1]>| answer.map(|[it]| it.findings).unwrap_or_default();
+        let (mut findings, ahead) = match is_asked(&child) {
+            true => (of(now.next()), of(ahead.next())),
+            false => (Vec::new(), Vec::new()),
+        };
         findings.extend(not_accepted(policy, Capability::Exceptions, &child.rejected));
-        let ahead = ahead.next().map(|[answer]| answer.findings).unwrap_or_default();
         let unchecked = child.unchecked(&findings, policy);
         let (facts, timeline) = (&child.now.question.facts, child.timeline);
         let progress = Progress::of(facts, &timeline, window.as_of);
@@ -69,7 +100,9 @@ pub(crate) fn evaluate(
             outlook: Outlook { situation: child.situation, findings, ahead },
             timeline,
             all_known_to: child.all_known_to,
-            contradiction: child.contradiction,
+            care: child.care,
+            doubts: child.doubts,
+            is_listed: child.is_listed,
         }
     });
     Ok(seen.collect())
@@ -87,7 +120,9 @@ pub(crate) struct ChildQuestions {
     timeline: Timeline,
     reach: Reach,
     all_known_to: Option<NaiveDate>,
-    contradiction: Option<Contradiction>,
+    care: CareState,
+    doubts: Vec<Doubt>,
+    is_listed: bool,
 }
 
 impl ChildQuestions {
@@ -102,7 +137,7 @@ pub(crate) fn questions(
     policy: &Policy,
     calendar: &Calendar,
     child: &Child,
-    window: Window,
+    (window, today): (Window, NaiveDate),
 ) -> Result<ChildQuestions, ServiceError> {
     let sheet = child.open_work(policy.dictionary(), window.as_of)?;
     let (mut facts, rejected) = sheet.facts_and_rejected();
@@ -116,6 +151,7 @@ pub(crate) fn questions(
     let now = Asked { edition, ..council.ask(window.as_of, facts) };
     let mut ahead = now.clone();
     ahead.question.as_of = window.day_ahead(&situation);
+    let care = sheet.care(today);
     Ok(ChildQuestions {
         situation,
         rejected,
@@ -123,14 +159,20 @@ pub(crate) fn questions(
         ahead,
         reach: Reach::of(&sheet),
         all_known_to: all_known_to(&sheet),
-        contradiction: sheet.contradiction(),
+        care,
+        doubts: sheet.doubts(care),
+        is_listed: was_open(&child.case, window.as_of) || care.doubt().is_some(),
         timeline: sheet.timeline,
     })
 }
 
 /// Whether all records of the child's care are later than a day.
 fn begins_after(child: &Child, day: NaiveDate) -> bool {
-    let listed = child.listed.iter().flat_map(|list| &list.facts).filter_map(|it| it.holds_from);
+    let facts = child.listed.iter().flat_map(|list| &list.facts);
+    // The row of a short break that is booked has only the date of birth from an earlier day.
+    let has_breaks = facts.clone().any(|it| it.name == fact::SHORT_BREAKS_STARTED_ON);
+    let listed = facts.filter(|it| !has_breaks || it.name != fact::DATE_OF_BIRTH);
+    let listed = listed.filter_map(|it| it.holds_from);
     let days = child.events.iter().filter_map(|event| event.started_on).chain(listed);
     days.min().is_some_and(|first| first > day)
 }

@@ -9,6 +9,7 @@ use permanence_http::{Listing, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
 
 use super::lists::{ListKind, Row};
+use super::refused::refused_rows;
 use super::service::{WeeklyQuestion, has_open, weekly};
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
@@ -111,6 +112,7 @@ async fn list_overdue_children(
         return Ok(WeeklyAnswer::fill_in(&lists, query.fact.as_deref()));
     }
     if query.page_one {
+        lists.refused_rows = refused_rows(&context).await?;
         return Ok(WeeklyAnswer::page_one(&lists, context.policy(as_of)?));
     }
     let limit = usize::from(query.limit);

@@ -2,15 +2,17 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
-use permanence_cases::facts::contradictions::Contradiction;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::imported::details_of;
+use permanence_core::care::Doubt;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_core::weekly::{Reason, Situation, long_date};
 
 /// The name under which the missing facts have the values that a sync could not use.
 pub(super) const VALID_DATA: &str = "validData";
+/// The same for reviews and plans that do not fit the other records.
+pub(super) const CONSISTENT_RECORDS: &str = "consistentRecords";
 
 /// The last day up to which the child's care, reviews, plan and match are all known; `None` if users keep the records.
 /// For each of these the newest source counts, so an old file does not matter once another has replaced it.
@@ -54,33 +56,10 @@ pub(crate) fn not_in_files(
     )
 }
 
-/// That the records disagree on whether the child is in care.
-pub(crate) fn contradicted(found: Option<Contradiction>, situation: &Situation) -> Option<Reason> {
-    let (code, message, next_step) = match found? {
-        Contradiction::StartsInFuture => (
-            "care_starts_in_future",
-            "The child's care is recorded as starting in the future.",
-            "If the child is already in care, correct the date.",
-        ),
-        Contradiction::DeniedByFact => (
-            "care_denied_by_fact",
-            "The records show the child in care, but the fact `lookedAfter` overrides them.",
-            "Record the end of care, or withdraw the fact.",
-        ),
-        Contradiction::NeverEnded => (
-            "episode_never_ended",
-            "The last episode ends the child's care, but an earlier one has no end.",
-            "Correct the dates of the episodes.",
-        ),
-        // Short breaks or another legal status explain the open case.
-        Contradiction::KeptOpen if situation.is_involved != Some(false) => return None,
-        Contradiction::KeptOpen => (
-            "reopened_without_care",
-            "The case was reopened or kept open, but the records say that the child has left care.",
-            "Record or correct the current episode, or close the case.",
-        ),
-    };
-    situation.gap(code, "lookedAfter", message, next_step)
+/// A doubt about the child's records as a question.
+pub(crate) fn question(doubt: Doubt, situation: &Situation) -> Option<Reason> {
+    let fact = if doubt.is_about_care() { "lookedAfter" } else { CONSISTENT_RECORDS };
+    situation.gap(doubt.code(), fact, doubt.message(), doubt.next_step())
 }
 
 /// That the last sync sent values which could not be used.

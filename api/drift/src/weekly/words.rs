@@ -102,7 +102,10 @@ impl Weekly {
         let hidden =
             "This list is incomplete: it leaves out children whose cases are hidden from you.";
         let incomplete = (!self.is_complete).then(|| hidden.to_owned());
-        [self.old_data(), absent, incomplete].into_iter().flatten().collect()
+        let refused = Some(self.refused_rows).filter(|it| *it > 0).map(|count| {
+            format!("Rows that were refused in the newest files and syncs: {count}. Their children may be missing here. Those who import can see their references in the issues of the import.")
+        });
+        [self.old_data(), absent, refused, incomplete].into_iter().flatten().collect()
     }
 
     /// One sentence on what no source can show.

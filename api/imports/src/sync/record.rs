@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::service::NewCareEvent;
@@ -12,6 +13,7 @@ use permanence_store::ids::CaseId;
 
 use crate::record::ImportIssue;
 use crate::report::Line;
+use crate::staff::Staff;
 use crate::work::counts::Counts;
 
 /// The kind of the import that records a sync.
@@ -20,6 +22,8 @@ pub(crate) const SYNC: &str = "sync";
 /// The member of an event with its last day, and the name for all events in place of a member.
 pub(super) const ENDED: &str = "endedOn";
 pub(super) const ALL: &str = "all";
+/// The member of an event with its further fields.
+pub(crate) const DETAILS: &str = "details";
 
 /// What a child can lose in a sync.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,6 +38,10 @@ pub(crate) enum Loss {
 #[derive(Debug, Clone)]
 pub(crate) struct Sent {
     pub(crate) system: String,
+    /// The day of the extract, if the request names it.
+    pub(crate) extracted_on: Option<NaiveDate>,
+    /// That day, or else today.
+    pub(crate) day: NaiveDate,
     pub(crate) dry_run: bool,
     pub(crate) confirm: bool,
     pub(crate) complete_kinds: BTreeSet<String>,
@@ -53,12 +61,17 @@ pub(crate) struct SentChild {
     pub(crate) social_worker: Option<String>,
     pub(crate) team: Option<String>,
     pub(crate) service: Option<String>,
+    pub(crate) restricted: Option<bool>,
     /// The other people, by the members that name them.
     pub(crate) people: Vec<(&'static str, String)>,
     /// The events with their ids in the system.
     pub(crate) events: Vec<(String, NewCareEvent)>,
     /// The errors in values and events. What is stored for these stays.
     pub(crate) unread: Vec<SyncIssue>,
+    /// The members that name a person who is not among the staff.
+    pub(crate) unknown_people: Vec<&'static str>,
+    /// Whether the council has any staff on record.
+    pub(crate) has_staff: bool,
     /// Whether an episode without an end was left out.
     pub(crate) lacks_open_episode: bool,
     /// The errors for which the child cannot be identified.
@@ -68,6 +81,19 @@ pub(crate) struct SentChild {
 }
 
 impl SentChild {
+    /// Replaces any id of a member of staff with their user id.
+    pub(super) fn name_users(&mut self, staff: &Staff, system: &str) {
+        self.has_staff = !staff.is_empty();
+        let worker = self.social_worker.iter_mut().map(|it| ("socialWorker", it));
+        let people = self.people.iter_mut().map(|(name, text)| (*name, text));
+        for (member, text) in worker.chain(people).filter(|(name, _)| *name != "carers") {
+            let ids: Vec<_> =
+                text.split(SEPARATOR).map(|id| staff.user_id(system, id).ok_or(id)).collect();
+            self.unknown_people.extend(ids.iter().any(Result::is_err).then_some(member));
+            *text = ids.into_iter().map(|id| id.unwrap_or_else(|sent| sent)).join(SEPARATOR);
+        }
+    }
+
     /// Does not use the members that would give the case to its sender.
     pub(super) fn leave_out(&mut self, sender: &str) {
         let worker = self.social_worker.iter().map(|it| ("socialWorker", it));

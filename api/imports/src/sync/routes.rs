@@ -9,6 +9,7 @@ use permanence_cases::care_events::views_details::CareEventDetails;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::external::system_of;
 use permanence_http::{Json, Partial, Path, Reply, Routes, off_worker};
+use permanence_service::ServiceError;
 
 use super::record::Sent;
 use super::routes_reading::read;
@@ -55,6 +56,10 @@ pub struct CasesSync {
     /// The children. Those who are not listed stay as they are.
     #[rule(items(0, 500), nested)]
     pub cases: Vec<CaseSync>,
+    /// The day on which the data was taken from your system, not in the future. A child whose last sync had a later day stays as
+    /// they are. Default: today, but then the loss of a whole time in care waits for `confirm`.
+    #[schema(example = json!(null))]
+    pub extracted_on: Option<NaiveDate>,
 }
 
 /// All that your system holds on one child. A field that you sent before and that is now absent, null or empty is cleared.
@@ -83,7 +88,7 @@ pub struct CaseSync {
     #[rule(len(0, 50))]
     #[schema(example = "female")]
     pub sex: Option<String>,
-    /// Social worker, by the id in the `sub` claim of their tokens.
+    /// Social worker, by the `sub` claim of their tokens or another id of their person record.
     #[rule(len(0, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Option<String>,
@@ -102,23 +107,23 @@ pub struct CaseSync {
     #[rule(items(0, 20))]
     #[schema(example = json!([]))]
     pub former_ids: Option<Vec<String>>,
-    /// Team manager, by the id in the `sub` claim of their tokens.
+    /// Team manager, by the `sub` claim of their tokens or another id of their person record.
     #[rule(len(0, 200))]
     #[schema(example = json!(null))]
     pub team_manager: Option<String>,
-    /// Independent reviewing officer, by the id in the `sub` claim of their tokens.
+    /// Independent reviewing officer, by the `sub` claim of their tokens or another id of their person record.
     #[rule(len(0, 200))]
     #[schema(example = json!(null))]
     pub reviewing_officer: Option<String>,
-    /// Lawyer, by the id in the `sub` claim of their tokens.
+    /// Lawyer, by the `sub` claim of their tokens or another id of their person record.
     #[rule(len(0, 200))]
     #[schema(example = json!(null))]
     pub lawyer: Option<String>,
-    /// Family finder, by the id in the `sub` claim of their tokens.
+    /// Family finder, by the `sub` claim of their tokens or another id of their person record.
     #[rule(len(0, 200))]
     #[schema(example = json!(null))]
     pub family_finder: Option<String>,
-    /// The carers' supervising social worker, by the id in the `sub` claim of their tokens.
+    /// The carers' supervising social worker, by the `sub` claim of their tokens or another id of their person record.
     #[rule(len(0, 200))]
     #[schema(example = json!(null))]
     pub supervising_social_worker: Option<String>,
@@ -126,6 +131,9 @@ pub struct CaseSync {
     #[rule(len(0, 1000))]
     #[schema(example = json!(null))]
     pub carers: Option<String>,
+    /// Whether your system restricts the record. True restricts the case; only a person can lift that.
+    #[schema(example = json!(null))]
+    pub restricted: Option<bool>,
 }
 
 /// A care event with your id.
@@ -151,7 +159,7 @@ pub struct CareEventSync {
 /// Says "this is all that my system holds on these children": details, allocation, and care events such as episodes and
 /// reviews. The server finds each case by your id, or else by its reference as an import does. It creates, corrects and withdraws
 /// records, and closes or reopens the case when the last episode says so. An edit by a user stays until you send another value.
-/// Each child's records count as complete up to the day of their last sync, so send all children every night.
+/// Each child's records count as complete up to the day of their last extract, so send all children every night.
 ///
 /// An invalid value loses only itself, or its event: read `notUsed` and each result. A loss of records or an end of care that an
 /// unusual share of the children would have waits for `confirm`.
@@ -161,14 +169,22 @@ async fn sync_cases(
     path: Path<SystemPath>,
     body: Partial<CasesSync>,
 ) -> Reply<Json<SyncResults>> {
-    let (CasesSync { dry_run, confirm, complete_kinds, .. }, mut children) =
+    let (CasesSync { dry_run, confirm, complete_kinds, extracted_on, .. }, mut children) =
         off_worker(move || read(body)).await??;
+    let (system, today) = (system_of(&path.system)?, who.services().today());
+    if extracted_on.is_some_and(|day| day > today) {
+        let message = "The day of the extract must not be in the future.";
+        return Err(ServiceError::invalid("/extractedOn", "in_the_future", message).into());
+    }
+    service::name_users(who.services(), &who.caller(), &system, &mut children).await?;
     if !who.scope_of(Right::CasesWrite).all {
         children.iter_mut().for_each(|child| child.leave_out(&who.principal().subject));
     }
     let complete_kinds = complete_kinds.unwrap_or_else(|| vec![CareEventKind::Review]);
     let sent = Arc::new(Sent {
-        system: system_of(&path.system)?,
+        system,
+        extracted_on,
+        day: extracted_on.unwrap_or(today),
         dry_run,
         confirm,
         complete_kinds: complete_kinds.iter().map(|kind| kind.as_str().to_owned()).collect(),

@@ -1,15 +1,12 @@
 //! Reads the children of a sync, and leaves out the smallest part that has an error: a value, or else its event.
 
-use std::iter::empty;
-
-use chrono::{Datelike as _, NaiveDate};
+use chrono::Datelike as _;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::kinds::{CareEventKind, faults};
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_cases::care_events::views_details::members;
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::{PartReader, Partial, Reply};
-use permanence_returns::plain::Dates;
 use permanence_returns::report::Action;
 use permanence_service::Fault;
 use permanence_service::case_people;
@@ -18,7 +15,8 @@ use serde_json::Value;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::record::{ALL, ENDED, SentChild, SyncIssue};
+use super::cells;
+use super::record::{ALL, DETAILS, ENDED, SentChild, SyncIssue};
 use super::routes::{CareEventSync, CaseSync, CasesSync};
 
 const MAX_CHILDREN: usize = 500;
@@ -41,7 +39,7 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
     let [of_request, of_case, of_event] = <[PartReader; 3]>::default();
     let (options, mut children) = (of_request.read(&body)?, Vec::new());
     for (index, mut case) in cases.into_iter().enumerate() {
-        tidy(&mut case);
+        cells::read_fields(&mut case);
         let (mut unread, has_reference) = stand_in(&mut case);
         let (place, events) =
             (format!("/cases/{index}"), take_list(&mut case, "careEvents", MAX_EVENTS));
@@ -55,7 +53,7 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
         unread.extend(issues.map(|it| it.with(Action::ValueNotUsed)));
         let mut lacks_open_episode = false;
         for (index, mut event) in events.into_iter().enumerate() {
-            tidy(&mut event);
+            cells::read_fields(&mut event);
             let is_open = event.get(ENDED).is_none_or(Value::is_null);
             let (id, kind) = (id_of(&event), event.get("kind").and_then(Value::as_str));
             let kind = kind.and_then(CareEventKind::parse).map_or("careEvents", |it| it.as_str());
@@ -143,30 +141,6 @@ fn without_errors<T: DeserializeOwned + Validate + ToSchema>(
     }
 }
 
-/// Reads an empty text as no value, a whole number as an id, and a date with a time as its day in England.
-fn tidy(part: &mut Value) {
-    let Value::Object(members) = part else { return };
-    members.retain(|_, value| value.as_str().is_none_or(|text| !text.trim().is_empty()));
-    for (name, value) in members {
-        tidy(value);
-        if value.is_u64() && is_id(name) {
-            *value = value.to_string().into();
-        }
-        let text = value.as_str().filter(|_| name.ends_with("On") || name == "dateOfBirth");
-        let has_time = |text: &&str| {
-            text.split_once(['T', ' ']).is_some_and(|(day, _)| day.parse::<NaiveDate>().is_ok())
-        };
-        if let Some(Ok(day)) = text.filter(has_time).map(|it| Dates::of(empty()).day(it)) {
-            *value = day.to_string().into();
-        }
-    }
-}
-
-fn is_id(member: &str) -> bool {
-    ["id", "reference", "socialWorker"].contains(&member)
-        || case_people::COLUMNS.iter().any(|(own, _)| *own == member)
-}
-
 /// The member of a case, of an event or of its details that has an error.
 fn member(error: &FieldError) -> &str {
     let within = error.pointer.strip_prefix("/details/").or(error.pointer.strip_prefix('/'));
@@ -185,8 +159,13 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
         let started_on = started_on.filter(|day| day.year() >= FIRST_YEAR);
         let mut details = members(&details.unwrap_or_default())?;
         kind.drop_unset(&mut details);
+        cells::read_codes(&mut details);
+        let ended_on = ended_on.and_then(cells::day);
         let mut new = NewCareEvent { kind, started_on, ended_on, details, source: None };
         let mut is_used = true;
+        let whole = Some(format!("{}.{DETAILS}", kind.as_str()));
+        let has_no_details =
+            unread.iter().any(|it| it.member == whole && it.event.as_ref() == Some(&id));
         let mut faults = faults(kind, started_on, ended_on, &new.details);
         if kind == CareEventKind::Episode && ended_on.is_none() && new.details.contains_key("end") {
             faults.push(Fault::new(
@@ -208,6 +187,8 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
                 .find(|it| (&it.member, &it.event) == (&issue.member, &issue.event))
             {
                 Some(cause) => cause.action = issue.action,
+                // The cause is that the details as a whole cannot be read.
+                None if has_no_details => {}
                 None => unread.push(issue),
             }
         }
@@ -244,10 +225,11 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
         reference: case.reference,
         given_name: text(case.given_name),
         family_name: text(case.family_name),
-        date_of_birth: case.date_of_birth,
+        date_of_birth: case.date_of_birth.and_then(cells::day),
+        restricted: case.restricted,
         sex: text(case.sex),
-        social_worker: text(case.social_worker).map(|it| it.trim().to_owned()),
-        team: text(case.team).map(|it| it.trim().to_owned()),
+        social_worker: case.social_worker.as_deref().and_then(cells::id),
+        team: case.team.as_deref().and_then(cells::id),
         service: text(case.service),
         events,
         unread,

@@ -6,7 +6,7 @@ use permanence_service::Caller;
 use permanence_store::ids::ImportId;
 use serde_json::json;
 
-use super::record::SYNC;
+use super::record::{SYNC, Sent};
 use crate::progress::Progress;
 use crate::record::{Import, ImportIssue, ImportStatus};
 use crate::work::outcome::result_of;
@@ -15,11 +15,12 @@ use crate::work::synced::Compared;
 /// The `row` of an issue is the position of its child in the request.
 pub(super) fn import_of(
     children: &[Option<Compared>],
+    sent: &Sent,
     caller: &Caller,
     now: DateTime<Utc>,
 ) -> (Import, Vec<ImportIssue>) {
     let (mut progress, mut issues) = (Progress::default(), Vec::new());
-    for (child, row) in children.iter().zip(1..) {
+    for ((child, given), row) in children.iter().zip(&sent.children).zip(1..) {
         let Some(Compared { result, case_id, .. }) = child else { continue };
         progress.children += 1;
         progress.checkpoint.counts.add(&result.counts);
@@ -33,6 +34,8 @@ pub(super) fn import_of(
             action: issue.action,
             message: issue.message,
             case_id: *case_id,
+            reference:
+                Some(given.reference.clone()).filter(|it| !it.is_empty() && case_id.is_none()),
         }));
     }
     let import = Import {

@@ -3,18 +3,23 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
+use chrono::{DateTime, Utc};
 use permanence_cases::care_events::history::EPISODE;
+use permanence_cases::protections::access::service::RESTRICT;
+use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::store::external_ref_create_in_txn;
 use permanence_service::{Audited as _, Caller, ServiceError, Services, Subject};
-use permanence_store::{Conn, Tx};
+use permanence_store::Tx;
+use permanence_store::ids::CaseId;
 use serde_json::json;
 
 use super::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 use super::run::import_of;
-use super::store::{ids_of_people, sync_note_in_txn};
+use super::store::sync_note_in_txn;
+use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
 use crate::work::changes::Changes;
@@ -23,6 +28,20 @@ use crate::work::synced::{Compared, compare};
 /// How often the children are compared, because another request may change one of them at the same time.
 const MAX_TRIES: usize = 4;
 const WORKER: &str = "socialWorker";
+
+/// Replaces any id of a member of staff with their user id.
+pub(super) async fn name_users(
+    services: &Services,
+    caller: &Caller,
+    system: &str,
+    children: &mut [SentChild],
+) -> Result<(), ServiceError> {
+    if children.iter().any(|it| it.social_worker.is_some() || !it.people.is_empty()) {
+        let staff = Staff::load(services, &caller.council).await?;
+        children.iter_mut().for_each(|child| child.name_users(&staff, system));
+    }
+    Ok(())
+}
 
 /// Returns the result for each child, in the order of the request.
 ///
@@ -55,7 +74,6 @@ async fn once_for_each_case(
         if let Some(without_losses) = hold_back(sent, &children) {
             children = compare(services, caller, &Arc::new(without_losses)).await?;
         }
-        warn_of_workers(services, caller, sent, &mut children).await?;
         let mut cases = HashSet::new();
         let first =
             |it: Compared| it.result.case_id.is_none_or(|id| cases.insert(id)).then_some(it);
@@ -99,26 +117,6 @@ fn hold_back(sent: &Sent, children: &[Compared]) -> Option<Sent> {
     Some(sent)
 }
 
-async fn warn_of_workers(
-    services: &Services,
-    caller: &Caller,
-    sent: &Sent,
-    children: &mut [Compared],
-) -> Result<(), ServiceError> {
-    let workers: Vec<&str> =
-        sent.children.iter().filter_map(|it| it.social_worker.as_deref()).collect();
-    let read =
-        async |conn: &mut Conn| ids_of_people(conn, &caller.council, &sent.system, &workers).await;
-    let ids = services.store.read(read).await?;
-    for (child, given) in children.iter_mut().zip(&sent.children) {
-        if given.social_worker.as_ref().is_some_and(|it| ids.contains(it)) {
-            let message = "This is a person's id in your system. Send their `reference`: only a token with that subject shows the case.";
-            child.result.issues.push(SyncIssue::warning("person_unknown", WORKER, message));
-        }
-    }
-    Ok(())
-}
-
 async fn write(
     services: &Services,
     caller: &Caller,
@@ -128,8 +126,10 @@ async fn write(
     if sent.dry_run {
         return Ok(());
     }
-    let (now, today) = (services.now(), services.today());
-    let (import, issues) = import_of(children, caller, now);
+    let (now, day) = (services.now(), sent.day);
+    let (import, issues) = import_of(children, sent, caller, now);
+    let restricted: Vec<CaseId> =
+        children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id).collect();
     let (mut all, mut ids, mut current) = (Changes::default(), Vec::new(), Vec::new());
     for (child, given) in children.iter_mut().zip(&sent.children) {
         let Some(child) = child else { continue };
@@ -150,16 +150,37 @@ async fn write(
                 .await?;
         }
         all.write_in_txn(tx, &council).await?;
+        restrict_in_txn(tx, &caller, &restricted, now).await?;
         import_create_in_txn(tx, &council, &import).await?;
         import_issues_add_in_txn(tx, &council, import.id, issues).await?;
         // Findings depend on the day, and their caches follow the audit log.
-        if sync_note_in_txn(tx, &council, (import.id, &system), &current, today).await? {
+        if sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await? {
             let subject = Subject { kind: SYNC_DAY.name, ..import.subject() };
-            caller.record_as(tx, now, subject, &json!({ "system": system, "on": today }), None)?;
+            caller.record_as(tx, now, subject, &json!({ "system": system, "on": day }), None)?;
         }
         caller.record(tx, now, &import, None)
     });
     written.await
+}
+
+/// Restricts cases. The log names the usual operation, so that followers of the feed hide their copies.
+async fn restrict_in_txn(
+    tx: &mut Tx,
+    caller: &Caller,
+    ids: &[CaseId],
+    now: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    if ids.is_empty() {
+        return Ok(());
+    }
+    let caller = Caller { operation: RESTRICT, ..caller.clone() };
+    for mut case in case_list_by_ids(tx, &caller.council, ids).await? {
+        (case.restricted, case.updated_at) = (true, now);
+        let case =
+            case_update_in_txn(tx, &caller.council, case).await?.ok_or(ServiceError::Stale)?;
+        caller.record(tx, now, &case, Some("The case system restricts this record.".to_owned()))?;
+    }
+    Ok(())
 }
 
 /// The result without anything about a case that the caller may not see.

@@ -1,4 +1,4 @@
-//! Finds cases and people by their ids in another system, and notes the day of a sync.
+//! Finds cases by their ids in another system, and notes the day of a sync.
 
 use std::collections::HashMap;
 
@@ -7,7 +7,7 @@ use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::{CaseId, ImportId};
-use permanence_store::schema::{external_refs, imports, people};
+use permanence_store::schema::{external_refs, imports};
 use permanence_store::{Conn, StoreError, Tx, load, on};
 
 /// The cases that have these ids, by id.
@@ -25,26 +25,6 @@ pub(crate) async fn case_ids_by_external_ids(
         .select((external_refs::external_id, external_refs::record_id));
     let rows: Vec<(String, CaseId)> = load!(conn, of_cases)?;
     Ok(rows.into_iter().collect())
-}
-
-/// The given workers that match a person's id in the system, but no user id.
-pub(super) async fn ids_of_people(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    system: &str,
-    workers: &[&str],
-) -> Result<Vec<String>, StoreError> {
-    let ids = external_refs::table
-        .filter(external_refs::council.eq(council.as_str()))
-        .filter(external_refs::kind.eq(ReferredKind::Person.as_str()))
-        .filter(external_refs::system.eq(system))
-        .filter(external_refs::external_id.eq_any(workers));
-    let ids: Vec<String> = load!(conn, ids.select(external_refs::external_id))?;
-    let users = people::table
-        .filter(people::council.eq(council.as_str()))
-        .filter(people::reference.eq_any(&ids));
-    let users: Vec<Option<String>> = load!(conn, users.select(people::reference))?;
-    Ok(ids.into_iter().filter(|id| !users.iter().flatten().any(|it| it == id)).collect())
 }
 
 /// Marks an import as the sync of the cases with these ids. Returns whether the day of any has moved.

@@ -8,9 +8,9 @@ use permanence_service::ServiceError;
 
 use super::kinds::{Kind, REFERENCE};
 use super::row::Row;
-use super::staff::UNKNOWN;
 use super::{Plan, Run};
 use crate::edits::keeps_allocation;
+use crate::staff::UNKNOWN;
 
 const WORKER: &str = "socialWorker";
 const TEAM: &str = "team";

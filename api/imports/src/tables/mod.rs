@@ -40,7 +40,7 @@ use serde::{Deserialize, Serialize};
 use self::history::History;
 use self::mapping::Mapping;
 use self::records::Record;
-use self::staff::Staff;
+use crate::staff::Staff;
 
 /// What the tables of an import need from its request. It is stored with the progress until the import ends.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

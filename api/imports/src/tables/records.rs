@@ -12,6 +12,8 @@ use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
 use permanence_panel::follow_ups::store::{follow_up_create_in_txn, follow_up_update_in_txn};
 use permanence_panel::people::record::Person;
 use permanence_panel::people::store::{person_create_in_txn, person_update_in_txn};
+use permanence_service::external::record::ReferredKind;
+use permanence_service::external::service::claim_in_txn;
 use permanence_service::{Audited, Caller, ServiceError};
 use permanence_store::audit::record::{AuditEvent, ChangedRecord};
 use permanence_store::ids::ImportId;
@@ -140,6 +142,10 @@ impl Writes {
         let Some((people, caller, why)) = self.people else { return Ok(()) };
         for person in people {
             caller.record(tx, person.updated_at, &person, Some(why.clone()))?;
+            if person.version > 1 || !person.external_refs.is_empty() {
+                let of = (ReferredKind::Person, person.id.untyped());
+                claim_in_txn(tx, &caller, of, &person.external_refs).await?;
+            }
             if person.version == 1 {
                 person_create_in_txn(tx, council, &person).await?;
             } else {

@@ -13,8 +13,8 @@ use permanence_returns::report::{Action, Issue, Rule, Severity};
 
 use super::mapping::key;
 use super::parts::Part;
-use super::staff::Staff;
 use crate::report::Line;
+use crate::staff::Staff;
 
 pub(super) const INVALID: &str = "value_invalid";
 

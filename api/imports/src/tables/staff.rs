@@ -1,22 +1,19 @@
-//! The table of staff, and how other tables name a person.
+//! The table of staff.
 //!
 //! Posts, and so rights, follow from a person's user id, roles and team. So a table never changes a user id, and
 //! does not change the roles or the team of its own sender.
 
-use std::collections::HashMap;
-
-use chrono::NaiveDate;
 use permanence_core::{Code, CouncilCode};
-use permanence_panel::people::record::{Person, PersonFilter, PersonKind};
-use permanence_panel::people::store::{person_list, person_list_known};
+use permanence_panel::people::record::{Person, PersonKind};
+use permanence_panel::people::store::person_list_known;
 use permanence_returns::format::Table;
-use permanence_returns::reference_key;
 use permanence_returns::report::Rule;
+use permanence_service::external::record::ExternalRef;
 use permanence_service::{ServiceError, Services};
 use permanence_store::audit::record::AuditEvent;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::PersonId;
-use permanence_store::{ALL_ROWS, Conn, StoreError};
+use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
 use super::Run;
@@ -24,97 +21,22 @@ use super::history::History;
 use super::kinds::Kind;
 use super::mapping::folded;
 use super::row::{INVALID, Row};
+use crate::staff::name_key;
 
 pub(crate) const USER: &str = "userId";
 const LEFT: &str = "leftOn";
 const ROLES: &str = "roles";
+const REGISTRATION: &str = "registrationNumber";
+/// The system under which a person's `externalRefs` have that number.
+const REGISTER: &str = "social_work_england";
 
 pub(super) const KIND: Kind = Kind {
     table: Table::Staff,
     required: &[USER, "name"],
-    optional: &["email", "phone", "team", LEFT, ROLES],
+    optional: &["email", "phone", "team", LEFT, ROLES, REGISTRATION],
     content: &["name", "email", LEFT],
     ignored: &[],
 };
-
-pub(super) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
-
-/// The people whom a table can name. Carers are not among them.
-#[derive(Debug)]
-pub(crate) struct Staff {
-    today: NaiveDate,
-    people: HashMap<PersonId, Person>,
-    /// Everyone who has had a user id, an email address or a name.
-    named: HashMap<String, Vec<PersonId>>,
-}
-
-/// The words of a name in any order, so that `Ashdown, Rowan` is Rowan Ashdown.
-fn name_key(name: &str) -> String {
-    let name = folded(&name.replace(',', " ").replace('’', "'"));
-    let mut words: Vec<&str> = name.split(' ').collect();
-    words.sort_unstable();
-    reference_key(&words.join(" "))
-}
-
-fn keys(person: &Person) -> impl Iterator<Item = String> {
-    person.reference.iter().chain(&person.email).chain([&person.name]).map(|it| name_key(it))
-}
-
-impl Staff {
-    pub(crate) async fn load(
-        services: &Services,
-        council: &CouncilCode,
-    ) -> Result<Self, StoreError> {
-        let mut staff =
-            Self { today: services.today(), people: HashMap::new(), named: HashMap::new() };
-        everyone(services, council).await?.into_iter().for_each(|person| staff.put(person));
-        Ok(staff)
-    }
-
-    pub(crate) fn put(&mut self, person: Person) {
-        for key in keys(&person) {
-            let ids = self.named.entry(key).or_default();
-            ids.extend((!ids.contains(&person.id)).then_some(person.id));
-        }
-        self.people.insert(person.id, person);
-    }
-
-    pub(super) fn has_left(&self, person: &Person) -> bool {
-        person.left_on.is_some_and(|last| last < self.today)
-    }
-
-    /// The person with this user id, email address or name. Of several, one who has not left takes precedence.
-    pub(crate) fn find(&self, text: &str) -> Result<&Person, &'static str> {
-        let wanted = name_key(text);
-        let known = self.named.get(&wanted).into_iter().flatten();
-        let mut found: Vec<&Person> = known.filter_map(|id| self.people.get(id)).collect();
-        found.retain(|person| keys(person).any(|key| key == wanted));
-        if let Some(exact) = found.iter().find(|it| it.reference.as_deref() == Some(text)) {
-            return Ok(exact);
-        }
-        if found.iter().any(|person| !self.has_left(person)) {
-            found.retain(|person| !self.has_left(person));
-        }
-        match found.as_slice() {
-            [person] => Ok(person),
-            [] => Err(UNKNOWN),
-            _ => Err("Several people have this name. Write the user id or the email address."),
-        }
-    }
-}
-
-/// The council's people, except carers.
-pub(super) async fn everyone(
-    services: &Services,
-    council: &CouncilCode,
-) -> Result<Vec<Person>, StoreError> {
-    let council = council.clone();
-    let kind = vec![PersonKind::Staff, PersonKind::Other];
-    let filter = PersonFilter { kind, ..PersonFilter::default() };
-    let read =
-        async move |conn: &mut Conn| person_list(conn, &council, &filter, None, ALL_ROWS).await;
-    services.store.list(read).await
-}
 
 /// Every change of a person, oldest first.
 pub(super) async fn changes_of(
@@ -208,6 +130,14 @@ pub(crate) async fn plan(
     if takes(ROLES, !given.roles.is_empty() && given.roles != person.roles, json!(given.roles)) {
         person.roles = given.roles;
     }
+    if let Some(number) = given.external_refs.pop() {
+        let mut refs = person.external_refs.clone();
+        refs.retain(|it| it.system != REGISTER);
+        refs.push(number.clone());
+        if takes("externalRefs", !person.external_refs.contains(&number), json!(refs)) {
+            person.external_refs = refs;
+        }
+    }
     if takes(LEFT, tells_end && given.left_on != person.left_on, json!(given.left_on)) {
         person.left_on = given.left_on;
     }
@@ -248,6 +178,15 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
     if phone.as_ref().is_some_and(|it| it.chars().count() < 3) {
         row.refuse("phone", INVALID, "This is not a phone number.");
     }
+    let mut number = row.text(REGISTRATION, 200);
+    let is_of_other = |it: &Person| it.reference.as_deref() != Some(user);
+    if number.take_if(|it| run.staff.find(it).is_ok_and(is_of_other)).is_some() {
+        row.warn(
+            REGISTRATION,
+            "already_used",
+            "Another person has this number, so it was not used.",
+        );
+    }
     Person {
         id: PersonId::generate(),
         reference: Some(user.to_owned()),
@@ -262,7 +201,9 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
         version: 1,
         created_at: run.now,
         updated_at: run.now,
-        external_refs: Vec::new(),
+        external_refs: Vec::from_iter(
+            number.map(|id| ExternalRef { system: REGISTER.to_owned(), id }),
+        ),
         daily_summary: false,
     }
 }

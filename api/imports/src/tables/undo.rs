@@ -10,7 +10,8 @@ use serde_json::Value;
 
 use super::history::{UNDONE, document, is_of_user};
 use super::records::{Writes, reason};
-use super::staff::{changes_of, everyone};
+use super::staff::changes_of;
+use crate::staff::everyone;
 
 /// Returns the number of new people who now count as having left, and of those who were restored.
 pub(crate) async fn people(

@@ -5,6 +5,7 @@
 //! An interrupted import can therefore safely be restarted.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::care_events::record::CareEvent;
@@ -39,9 +40,10 @@ use super::particulars::deleted_involvement;
 use super::standing::{is_in_care, known_to};
 use super::stored::{SOURCES, Stored};
 use crate::report::{Line, of_rule};
+use crate::staff::Staff;
 
-/// The days by which files may be newer than a sync that still runs, as after a weekend.
-const SYNC_PAUSE: i64 = 3;
+/// The days by which files or another system may be newer than a sync that still runs, as after a weekend.
+pub(super) const SYNC_PAUSE: i64 = 3;
 
 /// Context shared by all children of an import.
 #[derive(Debug, Clone)]
@@ -54,6 +56,7 @@ pub(crate) struct Context {
     pub(crate) refresh: Refresh,
     pub(crate) dry_run: bool,
     pub(crate) disposed: Disposed,
+    pub(crate) staff: Arc<Staff>,
 }
 
 #[derive(Debug, Default)]
@@ -255,6 +258,9 @@ impl Update<'_> {
             if imported.is_synced(STATUS) && closed_on > self.case.closed_on {
                 details.reopened = Some(Reopening { on: self.context.today, closed_on });
             }
+        }
+        if is_named && !imported.is_synced(STATUS) {
+            self.report_doubt(&standings);
         }
         imported.absence = self.absence(imported.absence, &standings);
         let accepted = self.context.refresh.earlier.tables.get(IN_CARE);

@@ -52,6 +52,7 @@ use crate::progress::Stage;
 use crate::queue::release;
 use crate::record::{Import, ImportStatus};
 use crate::service::without_content;
+use crate::staff::Staff;
 use crate::tables::parts::claims;
 
 const LOG_TARGET: &str = "permanence_api::imports::work";
@@ -159,6 +160,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         refresh: reader.refresh(&earlier, confirmed),
         dry_run: writer.import.dry_run,
         disposed: Disposed::load(&writer.services.store, &writer.council).await?,
+        staff: Arc::new(Staff::load(writer.services, &writer.council).await?),
     };
     let done = writer.progress.checkpoint.clone();
     let mut children = Children::new(matcher, context.clone(), reader, done);

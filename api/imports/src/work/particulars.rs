@@ -4,6 +4,7 @@
 use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::imported::{Allocated, Imported, details_of, is_imported};
+use permanence_cases::record::CaseStatus;
 use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
@@ -13,6 +14,9 @@ use serde_json::{Value, json};
 
 use super::changes::Update;
 use crate::edits::{keeps_allocation, overrides};
+use crate::report::unknown_worker;
+
+const WORKER: &str = "socialWorker";
 
 impl Update<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
@@ -138,25 +142,39 @@ impl Update<'_> {
         imported: &mut Imported,
     ) {
         let (mut team, mut worker) = (imported.team.clone(), imported.social_worker.clone());
-        let (mut names_team, mut names_worker) = (false, false);
+        let (mut names_team, mut names_worker, mut is_unknown) = (false, false, false);
         for allocation in allocations {
             let Allocation { table, on, .. } = *allocation;
             let is_current = allocation.year.is_none() || allocation.year >= latest;
             let offer = |known: &mut Option<Allocated>, value| {
                 self.offer(known, Allocated { value, table, on }, is_current, &imported.known_to);
             };
-            if allocation.team.is_some() {
+            // List 8 is new each week, and names teams in its own words.
+            let is_of_table = team.as_ref().is_some_and(|it| it.table == Table::Allocations);
+            if allocation.team.is_some() && is_of_table && table == Table::AnnexAList8 {
+                names_team = true;
+            } else if allocation.team.is_some() {
                 offer(&mut team, allocation.team.clone());
                 names_team = true;
             }
-            if allocation.worker.is_some() {
-                offer(&mut worker, allocation.worker.clone().filter(|_| !allocation.has_ended));
+            let Some(text) = &allocation.worker else { continue };
+            let user_id = self.context.staff.find(text).ok().and_then(|it| it.reference.clone());
+            let is_kept = user_id.is_none() && self.keeps_worker(text, table, worker.as_ref());
+            is_unknown |= is_kept
+                || (user_id.is_none()
+                    && !is_user_id(text)
+                    && !allocation.has_ended
+                    && !self.context.staff.is_empty());
+            if !is_kept {
+                let id = user_id.unwrap_or_else(|| text.clone());
+                offer(&mut worker, Some(id).filter(|_| !allocation.has_ended));
                 names_worker = true;
             }
         }
-        for (name, new, is_named) in
-            [("team", team, names_team), ("socialWorker", worker, names_worker)]
-        {
+        if is_unknown && self.case.status == CaseStatus::Open && !imported.is_synced(WORKER) {
+            self.changes.lines.push(unknown_worker(&self.child.reference));
+        }
+        for (name, new, is_named) in [("team", team, names_team), (WORKER, worker, names_worker)] {
             if !is_named || imported.is_synced(name) {
                 continue;
             }
@@ -177,6 +195,17 @@ impl Update<'_> {
         }
     }
 
+    /// Whether the case keeps its worker against a text that matches no person. No token would show the case under a name or a
+    /// registration number.
+    fn keeps_worker(&self, text: &str, table: Table, last: Option<&Allocated>) -> bool {
+        let Some(worker) = self.case.social_worker.as_deref().filter(|it| *it != text) else {
+            return false;
+        };
+        let is_of_table = last.is_some_and(|it| it.table == Table::Allocations);
+        let is_known = is_of_table || is_user_id(worker) || self.context.staff.find(worker).is_ok();
+        is_known && (!is_user_id(text) || (is_of_table && table == Table::AnnexAList8))
+    }
+
     fn offer(
         &self,
         known: &mut Option<Allocated>,
@@ -194,14 +223,18 @@ impl Update<'_> {
         };
         let is_news = known.as_ref().is_none_or(|known| match known.table == new.table {
             true => known.value != new.value && (is_current || new.on >= known.on),
-            // List 8 is new each week, and often has a name in place of the user id.
-            false if (known.table, new.table) == (Table::Allocations, Table::AnnexAList8) => false,
             false => rank(&new) > rank(known),
         });
         if is_news {
             *known = Some(new);
         }
     }
+}
+
+/// Whether a text can be a user id: it is not a name, and not a registration number as the return has it.
+fn is_user_id(text: &str) -> bool {
+    let number = text.strip_prefix("SW").or(text.strip_prefix("XX"));
+    !text.contains([' ', ',']) && !number.is_some_and(|it| it.chars().all(char::is_alphanumeric))
 }
 
 /// The end of the worker's allocation, if it came from `ssd_involvements` and the table no longer has any for the child.

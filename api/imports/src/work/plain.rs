@@ -26,13 +26,14 @@ use super::changes::{Changes, Context, for_history, new_case, sent_under};
 use super::ended::Ended;
 use super::matching::{Matcher, child_with};
 use super::writer::Writer;
+use crate::staff::Staff;
 use crate::tables::history::History;
 use crate::tables::ids::RowIds;
 use crate::tables::kinds::{self, BORN, KINDS, REFERENCE};
 use crate::tables::parts::Parts;
 use crate::tables::records::{Record, reason};
 use crate::tables::row::Row;
-use crate::tables::staff::{self, Staff};
+use crate::tables::staff;
 use crate::tables::{Plan, Run};
 use crate::undo::service::by_case;
 

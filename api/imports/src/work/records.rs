@@ -116,6 +116,7 @@ impl Update<'_> {
         // The years of a record show whether the latest return still has it, so they are stored without being counted.
         if is_changed || new.has_moved_from(event) || !event.has_same_uncorrected(&new) {
             self.write(new.clone())?;
+            (new.version, new.updated_at) = (new.version + 1, self.context.now);
         }
         Ok(new)
     }

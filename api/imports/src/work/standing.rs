@@ -1,21 +1,24 @@
 //! Closes and reopens cases that were imported or are synced. Any other case is closed only by a user, and an import
 //! reopens it only for a new time in care.
 //!
-//! A case is closed only if a source states that the child left care, and no source has the child in care on that day or later.
+//! A case is closed only if [`Evidence`] says that the child has left care, and no refused row may say otherwise.
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::closure::is_reopened;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::imported::{IMPORT_UNDONE, Imported, LEFT_CARE};
 use permanence_cases::record::CaseStatus;
-use permanence_core::care::{ADULT_AGE, EndReason, Episode, EpisodeStart, LegalStatus, Teller};
+use permanence_core::care::{
+    ADULT_AGE, CareHistory, CareState, Doubt, Episode, Evidence, SourceState, Teller,
+};
 use permanence_core::contract::fact;
+use permanence_returns::Behind;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
-use permanence_returns::{Behind, left_care_on, never_ended};
 
 use super::changes::Update;
+use crate::report::of_doubt;
 
 /// The reason for closing the case of an adult who is only in the header of the return.
 const CARE_LEAVER: &str = "care_leaver";
@@ -23,82 +26,72 @@ const CARE_LEAVER: &str = "care_leaver";
 /// What one source says about the child's last time in care.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Standing {
-    /// The first day of the time in care, if the records show it.
-    since: Option<NaiveDate>,
-    /// The first day of the latest episode.
-    changed_on: Option<NaiveDate>,
-    left_on: Option<NaiveDate>,
-    known_on: NaiveDate,
+    pub(super) source: SourceState,
     /// Whether a refused row may say otherwise.
-    is_in_doubt: bool,
+    has_refused_row: bool,
 }
 
 impl Standing {
     /// A time in care that goes on, and of which nothing else could be read.
-    pub(super) const fn unread(today: NaiveDate) -> Self {
-        let since = Some(NaiveDate::MAX);
-        Self { since, changed_on: None, left_on: None, known_on: today, is_in_doubt: true }
+    pub(super) const fn unread(known_on: NaiveDate) -> Self {
+        let mut source = SourceState::new(CareState::InCare, known_on);
+        source.since = Some(NaiveDate::MAX);
+        Self { source, has_refused_row: true }
     }
 }
 
 impl Update<'_> {
-    /// The standing according to the episodes of a source, if it has any.
+    /// The standing according to the episodes of a source, if it has any. An episode that begins later counts as begun.
     pub(super) fn by_episodes(
         &self,
         source: Teller,
         episodes: &[Episode],
         behind: &Behind,
     ) -> Option<Standing> {
-        let open = never_ended(episodes).filter(|_| !self.is_adult());
-        let episodes = open.and_then(|at| episodes.get(..=at)).unwrap_or(episodes);
         let last = episodes.last()?;
-        let goes_on = |one: &Episode, next: &Episode| match one.end {
-            Some(end) => !end.ends_care(),
-            None => next.start != Some(EpisodeStart::StartedCare),
-        };
-        let first = episodes.chunk_by(goes_on).next_back().and_then(<[Episode]>::first);
-        let council = &self.context.refresh.after;
+        let date_of_birth = self.case.date_of_birth.or_else(|| self.child.date_of_birth());
+        let history =
+            CareHistory { date_of_birth, episodes: episodes.to_vec(), ..Default::default() };
+        let (as_of, council) =
+            (self.context.today.max(last.started_on), &self.context.refresh.after);
         let table = Table::Episodes.in_source(source).unwrap_or(Table::Episodes);
-        let left_on = left_care_on(last).filter(|_| !is_between_breaks(last, self.context.today));
-        let known_on = match (last.ended_on.filter(|_| left_on.is_none()), last.source.years.last())
-        {
-            (Some(ended_on), _) => ended_on.pred_opt().unwrap_or(ended_on),
-            (None, Some(year)) => {
-                behind.coverage(council).known_to.get(year).copied().unwrap_or(year.last_day())
+        let data_to = match last.source.years.last() {
+            Some(year) => behind.coverage(council).known_to(*year),
+            None if source == Teller::Api => self.context.today,
+            None => {
+                let written = last.source.known_on.unwrap_or(last.started_on);
+                behind.known_on(table.name(), written, council)
             }
-            (None, None) if source == Teller::Api => self.context.today,
-            (None, None) => behind.known_on(
-                table.name(),
-                last.source.known_on.unwrap_or(last.started_on),
-                council,
-            ),
         };
-        let is_in_doubt = self.child.may_have_episode_after(table, Some(last))
+        let mut source = SourceState::of_history(&history, as_of, data_to);
+        // Episodes that break off show nothing after their end.
+        let breaks_off = source.state != CareState::InCare && source.state.left_on().is_none();
+        let ended_on = last.ended_on.filter(|_| breaks_off).and_then(|day| day.pred_opt());
+        source.known_on = ended_on.unwrap_or(data_to).max(last.started_on);
+        let has_refused_row = self.child.may_have_episode_after(table, Some(last))
             || self.child.may_have_episode_after(Table::AnnexAList8, None);
-        Some(Standing {
-            since: first.map(|it| it.started_on),
-            changed_on: Some(last.started_on),
-            left_on,
-            known_on: known_on.max(last.started_on),
-            is_in_doubt,
-        })
+        Some(Standing { source, has_refused_row })
     }
 
     /// The standing according to a list.
     pub(super) fn by_list(&self, list: &ListedFacts, behind: &Behind) -> Option<Standing> {
-        let fact = |name: &str| list.facts.iter().find(|fact| fact.name == name);
-        let looked_after = fact(fact::LOOKED_AFTER)?;
-        let since = looked_after.holds_from?;
-        // A child who has short breaks is not counted as looked after, but has not left.
-        let has_left = looked_after.value == false
-            && fact(fact::SHORT_BREAKS_STARTED_ON).is_none_or(|it| it.value.is_null());
-        Some(Standing {
-            since: Some(since),
-            changed_on: None,
-            left_on: has_left.then_some(since),
-            known_on: behind.known_on(&list.list, list.known_on, &self.context.refresh.after),
-            is_in_doubt: self.child.may_have_episode_after(Table::AnnexAList8, None),
-        })
+        let mut source = list.care(NaiveDate::MAX)?;
+        if source.state.doubt().is_none() {
+            source.known_on =
+                behind.known_on(&list.list, list.known_on, &self.context.refresh.after);
+        } else if self.is_adult() {
+            source.state = CareState::Left(source.known_on);
+        }
+        let has_refused_row = self.child.may_have_episode_after(Table::AnnexAList8, None);
+        Some(Standing { source, has_refused_row })
+    }
+
+    /// Reports an end of care that does not fit the legal status. The checks of the return find the other doubts.
+    pub(super) fn report_doubt(&mut self, standings: &[Standing]) {
+        let doubt = evidence(standings).by_sources().0.doubt();
+        if let Some(doubt @ (Doubt::EndDoesNotFit | Doubt::BreakUnderOrder)) = doubt {
+            self.changes.lines.push(of_doubt(&self.child.reference, doubt));
+        }
     }
 
     /// Whether the sources have news of a child in care whose case is closed: a time in care that began after the closure or was
@@ -112,7 +105,7 @@ impl Update<'_> {
         // A user may close a case before the source has reported that the child is back.
         let known = episodes.chain(listed).max().flatten();
         let closed_on = self.case.closed_on;
-        let is_news = |it: &Standing| {
+        let is_news = |Standing { source: it, .. }: &Standing| {
             (it.since > closed_on && it.since <= Some(self.context.today))
                 || (it.changed_on >= closed_on && it.changed_on > known)
                 || (it.since > known && (known.is_some() || Some(it.known_on) >= closed_on))
@@ -202,30 +195,26 @@ impl Update<'_> {
     }
 }
 
-/// Whether the child went home after a short break, and the series may go on. It ends after six months without a break.
-fn is_between_breaks(last: &Episode, today: NaiveDate) -> bool {
-    use EndReason::{HomePlanned, HomeUnplanned, OtherHome, OtherReason};
-    last.legal_status == Some(LegalStatus::ShortBreaksEach)
-        && matches!(last.end, Some(HomePlanned | HomeUnplanned | OtherHome | OtherReason))
-        && last.ended_on.and_then(|end| end.checked_add_months(Months::new(6))) >= Some(today)
+fn evidence(standings: &[Standing]) -> Evidence {
+    let mut evidence = Evidence::default();
+    evidence.sources.extend(standings.iter().map(|it| it.source));
+    evidence
 }
 
-/// Whether no source ends the child's time in care.
+/// Whether the sources have the child, and do not end their time in care.
 pub(super) fn is_in_care(standings: &[Standing]) -> bool {
     !standings.is_empty() && leaving(standings).is_none()
 }
 
 /// The day on which the child left care, and whether a refused row puts it in doubt.
 fn leaving(standings: &[Standing]) -> Option<(NaiveDate, bool)> {
-    let latest = standings.iter().filter_map(|it| it.left_on).max()?;
-    if standings.iter().any(|it| it.left_on.is_none() && it.known_on >= latest) {
-        return None;
-    }
-    let first = standings.iter().find(|it| it.known_on >= latest || it.left_on == Some(latest))?;
-    Some((first.left_on?, first.is_in_doubt))
+    let evidence = evidence(standings);
+    let (state, source) = evidence.by_sources();
+    let standing = standings.iter().find(|it| Some(&it.source) == source)?;
+    Some((state.left_on()?, standing.has_refused_row))
 }
 
 /// The day of the newest source.
 pub(super) fn known_to(standings: &[Standing]) -> Option<NaiveDate> {
-    standings.iter().map(|it| it.known_on).max()
+    standings.iter().map(|it| it.source.known_on).max()
 }

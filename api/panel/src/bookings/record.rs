@@ -18,10 +18,13 @@ pub struct BookingFilter {
 /// The reason for deferring the bookings of a closed case, and for cancelling its tasks.
 pub(crate) const CASE_CLOSED: &str = "case_closed";
 
-/// Whether a booking was deferred because its case was closed.
+/// The same for the end of the child's time in care.
+pub(crate) const CARE_ENDED: &str = "time_in_care_ended";
+
+/// Whether a booking was deferred because its case was closed, or the child left care.
 pub(crate) fn is_deferred_by_closure(booking: &Booking) -> bool {
     booking.status == BookingStatus::Deferred
-        && booking.status_reason.as_deref() == Some(CASE_CLOSED)
+        && matches!(booking.status_reason.as_deref(), Some(CASE_CLOSED | CARE_ENDED))
 }
 
 #[must_use]

@@ -33,8 +33,8 @@ pub(crate) async fn settled_item(
 ) -> Result<(Item, Option<Judgement>), ServiceError> {
     let (scope, today) = (&context.caller.scope, context.services.today());
     let item = Item::load(context, scope, id).await?;
-    if closed::leaves(&item) {
-        closed::defer(context, id).await?;
+    if let Some(reason) = closed::leaves(context, &item) {
+        closed::defer(context, item, reason).await?;
         return Ok((Item::load(context, scope, id).await?, None));
     }
     let place = (item.sitting.panel.as_str(), item.sitting.held_on);

@@ -94,8 +94,17 @@ pub(super) async fn recommendations(
     Ok(rows.into_iter().map(read).collect())
 }
 
-/// The active bookings of closed cases on sittings that have not taken place, for the case and the sitting of a filter.
-pub(super) async fn bookings_of_closed_cases(
+/// Whether the case of a booking is closed, or a record that is as new as the booking may end the child's care. With parameters,
+/// PostgreSQL would plan the join for each request.
+const MAY_HAVE_ENDED: &str = "(cases.status = 'closed' \
+    OR EXISTS (SELECT 1 FROM care_events WHERE care_events.council = bookings.council \
+        AND care_events.case_id = bookings.case_id AND care_events.kind = 'episode' AND care_events.ended_on IS NOT NULL \
+        AND (care_events.updated_at >= bookings.updated_at OR care_events.ended_on > bookings.booked_on)) \
+    OR EXISTS (SELECT 1 FROM source_facts WHERE source_facts.council = bookings.council \
+        AND source_facts.case_id = bookings.case_id AND source_facts.recorded_at > bookings.updated_at))";
+
+/// The active bookings on sittings that have not taken place which may end, for the case and the sitting of a filter.
+pub(super) async fn bookings_that_may_end(
     conn: &mut Conn,
     council: &CouncilCode,
     filter: &BookingFilter,
@@ -106,8 +115,7 @@ pub(super) async fn bookings_of_closed_cases(
             .inner_join(cases::table.on(of_booking))
             .filter(bookings::council.eq(council.as_str()))
             .filter(is_active())
-            // With the status as a parameter, PostgreSQL would plan the join for each request.
-            .filter(sql::<Bool>("cases.status = 'closed'"))
+            .filter(sql::<Bool>(MAY_HAVE_ENDED))
             .order(bookings::id.asc())
             .select((bookings::id, bookings::sitting_id, cases::closed_on))
             .into_boxed::<Db>()
@@ -122,7 +130,8 @@ pub(super) async fn bookings_of_closed_cases(
     let days = sitting_days(conn, council, &sittings).await?;
     let leaves = |(id, sitting, closed_on): (BookingId, SittingId, Option<NaiveDate>)| {
         let (held_on, status) = *days.get(&sitting)?;
-        (status == SittingStatus::Scheduled && closed_on? <= held_on).then_some(id)
+        (status == SittingStatus::Scheduled && closed_on.is_none_or(|on| on <= held_on))
+            .then_some(id)
     };
     Ok(rows.into_iter().filter_map(leaves).collect())
 }

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::PermanenceOption;
-use permanence_core::care::{LegalStatus, PlacementGroup, provider_type};
+use permanence_core::care::{EndReason, LegalStatus, PlacementGroup, provider_type};
 use serde_json::{Value, json};
 
 use super::words::{self, Ending};
@@ -56,12 +56,16 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     let mut facts = Facts::default();
     born(&mut facts, cells);
     let ending = words::ending(cells.text(REASON));
-    match happened(cells, CEASED, ceased.value()) {
+    let ended_on = happened(cells, CEASED, ceased.value());
+    let is_under_order = words::legal_status(cells.text(STATUS)).is_some_and(LegalStatus::is_order);
+    let fits = !is_under_order
+        || words::end_reason(cells.text(REASON)).is_none_or(EndReason::can_end_order);
+    match ended_on {
         Some(day) if day < started => return cells.refuse(Rule::ListEndInvalid, CEASED),
         Some(_) if ending == Ending::NotStated => {
             return cells.refuse(Rule::ListEndWithoutReason, REASON);
         }
-        Some(day) if ending != Ending::NextEpisode => {
+        Some(day) if ending != Ending::NextEpisode && fits => {
             let order = match ending {
                 Ending::Order(order) => Some(order),
                 _ => None,
@@ -83,6 +87,8 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     placement(&mut facts, started, cells);
     review(&mut facts, started, cells);
     plan(&mut facts, started, cells);
+    // The child is still in care by law, but the list knows nothing after that day.
+    facts.known.iter_mut().for_each(|fact| fact.known_on = ended_on.filter(|_| !fits));
     Some(facts)
 }
 

@@ -90,6 +90,11 @@ fn group(name: &str) -> Option<PlacementGroup> {
     groups.find(|group| group.fact().unwrap_or("temporary") == name)
 }
 
+/// The reason for leaving, if the text is its code or its usual wording.
+pub(super) fn end_reason(text: &str) -> Option<EndReason> {
+    code(text).or_else(|| EndReason::parse(code_by_phrases(EndReason::COLUMN, text)?).ok())
+}
+
 pub(super) fn ending(text: &str) -> Ending {
     if let Some(reason) = code::<EndReason>(text) {
         let order = PermanenceOption::ordered_at(reason).and_then(PermanenceOption::order_fact);

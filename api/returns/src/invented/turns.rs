@@ -45,10 +45,23 @@ pub enum Turn {
     AdoptionOrder,
     GuardianshipOrder,
     LeavesAsAdult,
+    /// Is remanded while under section 20.
+    Remand,
+    /// The remand ends with a sentence to custody.
+    Sentenced,
+    /// Another council takes over.
+    Transfers,
+    Dies,
+    /// Has a short break in the night before, while living at home.
+    ShortBreak,
 }
 
 impl Turn {
-    /// One of each kind, with every plan and the usual placements.
+    /// The kinds that most lives do not have.
+    pub const RARE: &[Self] =
+        &[Self::Remand, Self::Sentenced, Self::Transfers, Self::Dies, Self::ShortBreak];
+
+    /// One of each other kind, with every plan and the usual placements.
     pub const ALL: &[Self] = &[
         Self::Enters,
         Self::Review,
@@ -73,6 +86,9 @@ impl Turn {
     ];
 }
 
+/// The age from which a child can be remanded to youth detention.
+const REMAND_AGE: u32 = 12;
+
 /// An invented child whose life goes on.
 #[derive(Debug, Clone)]
 pub struct InventedChild {
@@ -94,7 +110,13 @@ impl InventedChild {
         use LegalStatus::{CareOrder, PlacementOrder, Section20};
         let is_adult = day.years_since(self.life.born) >= Some(ADULT_AGE);
         let Some(open) = self.life.episodes.last().filter(|last| last.ended_on.is_none()) else {
-            return turn == Turn::Enters && !is_adult && Some(day) > self.life.left_on();
+            let has_died = self.life.episodes.iter().any(|it| it.end == Some(EndReason::Died));
+            let first_day = match turn {
+                Turn::Enters => Some(day),
+                Turn::ShortBreak => day.pred_opt(),
+                _ => None,
+            };
+            return !is_adult && !has_died && first_day > self.life.left_on();
         };
         let under = |status: LegalStatus| open.legal_status == Some(status);
         let lives = |placement: Placement| open.placement == Some(placement);
@@ -102,9 +124,18 @@ impl InventedChild {
         match turn {
             _ if day <= open.started_on => false,
             _ if is_adult => turn == Turn::LeavesAsAdult,
-            Turn::Review | Turn::Breakdown => true,
+            Turn::Review | Turn::Dies => true,
+            _ if under(LegalStatus::Remand) => turn == Turn::Sentenced,
+            Turn::Breakdown => true,
             _ if lives(Placement::AdoptiveOrder) => turn == Turn::AdoptionOrder,
             Turn::Enters | Turn::AdoptionOrder | Turn::LeavesAsAdult => false,
+            Turn::Sentenced | Turn::ShortBreak => false,
+            Turn::Remand => {
+                under(Section20)
+                    && !has(Plan::Adoption)
+                    && day.years_since(self.life.born) >= Some(REMAND_AGE)
+            }
+            Turn::Transfers => !has(Plan::Adoption),
             Turn::Plan(plan) => !has(plan),
             Turn::InterimOrder => under(Section20),
             Turn::CareOrder if under(PlacementOrder) => !has(Plan::Adoption),
@@ -149,6 +180,15 @@ impl InventedChild {
             Turn::AdoptionOrder => life.leaves(day, EndReason::AdoptedUnopposed),
             Turn::GuardianshipOrder => life.leaves(day, EndReason::GuardianshipOtherRelative),
             Turn::LeavesAsAdult => life.leaves(day, EndReason::IndependentSupported),
+            Turn::Remand => life.law(day, LegalStatus::Remand),
+            Turn::Sentenced => life.leaves(day, EndReason::Custody),
+            Turn::Transfers => life.leaves(day, EndReason::OtherCouncil),
+            Turn::Dies => life.leaves(day, EndReason::Died),
+            Turn::ShortBreak => {
+                let first_day = day.pred_opt().unwrap_or(day);
+                life.enters(first_day, LegalStatus::ShortBreaksEach, Placement::Foster, chance);
+                life.leaves(day, EndReason::HomePlanned);
+            }
         }
         true
     }

@@ -40,6 +40,7 @@ diesel::table! {
         action -> Text,
         message -> Text,
         case_id -> Nullable<Uid>,
+        reference -> Nullable<Text>,
     }
 }
 

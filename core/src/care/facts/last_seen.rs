@@ -6,27 +6,29 @@ use std::borrow::Cow;
 
 use chrono::NaiveDate;
 
+use crate::care::state::Reading;
 use crate::care::{CareHistory, Episode};
 
-/// The history as far as the data has the child, and the last day of that data. There is no such day for a history that
+/// The history as it counts and as far as the data has the child, and the last day of that data. There is no such day for a history that
 /// is kept by hand.
 pub(in crate::care) fn known(
     history: &CareHistory,
     as_of: NaiveDate,
 ) -> (Cow<'_, CareHistory>, Option<NaiveDate>) {
+    let mut history = Reading::of(history, as_of).history;
     let begun = history.episodes.iter().enumerate().filter(|(_, it)| it.started_on <= as_of);
     let latest = begun.max_by_key(|(_, episode)| episode.started_on);
-    let lost = latest.and_then(|(at, episode)| Some((at, lost_after(history, episode, as_of)?)));
+    let lost = latest.and_then(|(at, episode)| Some((at, lost_after(&history, episode, as_of)?)));
     let Some((at, last)) = lost else {
         let covered = history.coverage.last_run(&history.coverage.episodes, NaiveDate::MAX);
-        return (Cow::Borrowed(history), covered.map(|run| run.to));
+        return (history, covered.map(|run| run.to));
     };
-    let mut known = history.clone();
+    let known = history.to_mut();
     known.coverage.end_on(last);
     if let Some(episode) = known.episodes.get_mut(at) {
         (episode.ended_on, episode.end) = (None, None);
     }
-    (Cow::Owned(known), Some(last))
+    (history, Some(last))
 }
 
 /// The last day that is known, if the data does not continue the latest episode.
@@ -34,14 +36,10 @@ fn lost_after(history: &CareHistory, latest: &Episode, as_of: NaiveDate) -> Opti
     if latest.is_short_break() {
         return None;
     }
-    let seen = latest.source.years.last();
     if let Some(ended_on) = latest.ended_on {
-        let goes_on = latest.end.map_or(seen.is_some(), |end| !end.ends_care());
-        let is_open = |it: &Episode| it.started_on <= as_of && it.ended_on.is_none();
-        let is_last = ended_on <= as_of && !history.episodes.iter().any(is_open);
-        return (goes_on && is_last).then_some(ended_on);
+        return (ended_on <= as_of && !latest.ends_care()).then_some(ended_on);
     }
-    let seen = *seen?;
+    let seen = *latest.source.years.last()?;
     let is_left_out = history.coverage.episodes.iter().any(|year| *year > seen);
     is_left_out.then(|| history.coverage.known_to(seen))
 }

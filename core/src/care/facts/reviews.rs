@@ -8,7 +8,7 @@ use chrono::NaiveDate;
 
 use super::{CareFacts, CareValue, ReviewOn};
 use crate::care::spells::Standing;
-use crate::care::{Review, Run, Source};
+use crate::care::{Review, Run};
 
 pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     let Standing { history, as_of, .. } = *standing;
@@ -17,8 +17,8 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     let in_care = |review: &&Review| (care.on..=as_of).contains(&review.held_on);
     let held: Vec<&Review> = history.reviews.iter().filter(in_care).collect();
     let by_hand = !held.is_empty()
-        && is_by_hand(&care.shown_by.source)
-        && held.iter().all(|review| is_by_hand(&review.source));
+        && !care.shown_by.source.is_file()
+        && held.iter().all(|review| !review.source.is_file());
     let kept_up = by_hand.then_some(Run { from: care.on, to: as_of });
     let from_start =
         kept_up.or_else(|| coverage.run_with(years, care.on)).filter(|_| !care.may_be_earlier);
@@ -70,9 +70,4 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
 fn is_of_earlier_year(review: &Review, run: Run) -> bool {
     let mut years = review.source.years.iter().map(|year| year.first_day());
     years.any(|from| review.held_on < from && run.has(from))
-}
-
-/// Whether a record was made through the API and not read from a file.
-const fn is_by_hand(source: &Source) -> bool {
-    source.file.is_none() && source.years.is_empty() && source.known_on.is_none()
 }

@@ -5,14 +5,12 @@
 //! The statutory return never contains reviews of these children. Only reviews recorded elsewhere are known, and a
 //! missing one means nothing.
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 
 use super::{CareFacts, CareValue};
 use crate::care::spells::{Standing, Start};
+use crate::care::state::{SERIES_ENDS_AFTER, is_between_breaks};
 use crate::care::{CareHistory, Episode, LegalStatus};
-
-/// A series is over after this many months without a break, because reviews are never further apart.
-const SERIES_ENDS_AFTER: Months = Months::new(6);
 
 pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     let Standing { history, as_of, .. } = *standing;
@@ -72,8 +70,7 @@ fn series<'a>(breaks: &[&'a Episode], as_of: NaiveDate, open: bool) -> Option<&'
     };
     let mut latest_first = breaks.iter().rev().copied();
     let latest = latest_first.next()?;
-    let agreement_ended = latest.legal_status == Some(LegalStatus::ShortBreaksAgreement);
-    if !open && (agreement_ended || latest.ended_on.is_none() || !joins(latest, as_of)) {
+    if !open && !is_between_breaks(latest, as_of) {
         return None;
     }
     Some(latest_first.fold(latest, |first, earlier| match joins(earlier, first.started_on) {

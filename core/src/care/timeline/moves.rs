@@ -8,7 +8,7 @@
 use chrono::{Days, Months, NaiveDate};
 
 use super::{End, Timeline};
-use crate::care::homes::{GoesOn, group};
+use crate::care::homes::{GoesOn, group, has_broken_down};
 use crate::care::placements::keeps_carer;
 use crate::care::{Episode, Placement, PlacementGroup};
 use crate::scope::Scope;
@@ -18,8 +18,6 @@ const PREPARES_MOVE: Months = Months::new(3);
 /// Relatives and parents are approved in the last days before the child comes.
 const PREPARES_FAMILY: Days = Days::new(14);
 const FAMILY: [Scope; 2] = [Scope::ConnectedPlacement, Scope::ParentPlacement];
-/// The reasons for a change of placement that show a breakdown.
-const BREAKDOWNS: [&str; 7] = ["ALLEG", "APPRR", "CHILD", "CREQB", "CREQO", "LAREQ", "STAND"];
 /// The kinds of placement that a panel approves shortly before the move.
 const APPROVED: [Scope; 3] =
     [Scope::EarlyPermanencePlacement, Scope::LongTermPlacement, Scope::ResidentialPlacement];
@@ -157,15 +155,15 @@ fn change(before: Option<&Episode>, episode: &Episode, was_away: bool) -> Change
         let is_move = episode.start.is_some_and(|it| it != StartedCare && !it.keeps_carer());
         return if is_move && !was_away { Change::Move } else { Change::None };
     };
-    let reason = before.placement_change.as_deref();
-    let is_breakdown = reason.is_some_and(|reason| BREAKDOWNS.contains(&reason));
     // Without a code for its start, an episode that changes nothing else can only be a move.
     let is_same =
         (before.legal_status, before.placement) == (episode.legal_status, episode.placement);
     match keeps_carer(before, episode, was_away) {
         GoesOn::Yes => Change::None,
-        _ if is_breakdown => Change::Breakdown,
-        GoesOn::Unknown if was_away || (!is_same && reason.is_none()) => Change::None,
+        _ if has_broken_down(before) => Change::Breakdown,
+        GoesOn::Unknown if !was_away && !is_same && before.placement_change.is_none() => {
+            Change::None
+        }
         _ => Change::Move,
     }
 }

@@ -19,7 +19,9 @@ on_both_servers!(
         let event = caller.post(&events, &body).await.expect(201);
         assert_eq!(event.json()["details"], body["details"]);
         let place = event.header("location").to_owned();
-        assert_eq!(caller.get(&place).ok().await, event.json());
+        let mut stored = event.json();
+        assert_eq!(stored["warnings"].take(), json!([]));
+        assert_eq!(caller.get(&place).ok().await, stored);
         let patch = |body| caller.patch(&place, &body).if_match("*").send();
         let change =
             json!({ "endedOn": "2025-02-01", "details": { "legalStatus": "C2", "note": null } });
@@ -42,7 +44,7 @@ on_both_servers!(
         );
         let listed = caller.get(&format!("{events}?kind=episode")).ok().await;
         let mut expected = withdrawn.json();
-        expected["counts"] = json!(false);
+        (expected["counts"], expected["warnings"]) = (json!(false), json!(null));
         assert_eq!(listed["items"], json!([expected]));
         let none = caller.get(&format!("{events}?kind=review")).ok().await;
         assert_eq!(none["items"], json!([]));

@@ -5,8 +5,8 @@
 use super::{Source, assert_finds, assert_none, sources};
 
 // Each order names the lowest module first.
-const CASES: &str = "record routes_path assessment views_people store_synced store merged imported \
-    care_history disposed facts protections owners service closure external retention care_events views routes \
+const CASES: &str = "record routes_path assessment views_people views_warnings store_synced store merged imported \
+    care_history disposed facts protections owners service closure warnings external retention care_events views routes \
     routes_closure routes_external routes_search";
 const DRIFT: &str = "trackers weekly exceptions exception_reports comparisons";
 

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use permanence_cases::child::children_load;
-use permanence_cases::record::Case;
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_core::care::{ADULT_AGE, CareState};
 use permanence_core::weekly::{Assessment, Reason, Situation, Window};
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
@@ -11,9 +12,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
-use crate::weekly::earlier::was_open;
-use crate::weekly::outlook::{calendar, evaluate};
-use crate::weekly::service::assess;
+use crate::weekly::outlook::{Whom, calendar, evaluate};
 use crate::weekly::sources;
 use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
@@ -23,8 +22,12 @@ use crate::weekly::unchecked::Unchecked;
 pub struct Entry {
     /// The case without its `details`, which no list shows.
     pub case: Case,
-    /// Whether the case was open on the day of the list.
-    pub is_open: bool,
+    /// Whether the lists have the case: it was open on their day, or it is closed and the child may be in care.
+    pub is_listed: bool,
+    /// Whether its findings are among the council's: the case is open today, or was closed by the day of the list and is in doubt.
+    pub(crate) is_in_caseload: bool,
+    /// Whether a matter can count as resolved. It cannot if the child has only gone out of sight.
+    pub(crate) is_accounted_for: bool,
     pub situation: Situation,
     pub(crate) judged: Judged,
     /// The latest first.
@@ -40,6 +43,7 @@ pub(super) async fn entries(
     context: &CouncilContext,
     cases: Vec<Case>,
     window: Window,
+    whom: Whom,
 ) -> Result<Vec<Entry>, ServiceError> {
     let load = context.work().list(async move |conn, caller| {
         let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
@@ -50,29 +54,36 @@ pub(super) async fn entries(
     let calendar = calendar(context, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
         let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
-        let seen = evaluate(context, &calendar, &children, window)?;
+        let seen =
+            evaluate(context, &calendar, &children, (window, context.services.today()), whom)?;
         let entries = children.into_iter().zip(seen).map(|(child, seen)| {
             let reports = reports.remove(&child.case.id).unwrap_or_default();
-            let (is_open, situation) =
-                (was_open(&child.case, window.as_of), &seen.outlook.situation);
+            let (is_listed, situation) = (seen.is_listed, &seen.outlook.situation);
+            let is_closed_later = child.case.closed_on > Some(window.as_of);
+            let is_in_caseload = child.case.status == CaseStatus::Open
+                || (is_listed && !is_closed_later)
+                || whom == Whom::All;
+            let has_left = matches!(seen.care, CareState::Left(_) | CareState::ShortBreaks)
+                || situation.age(window.as_of).is_some_and(|age| age >= ADULT_AGE);
             let absent = sources::not_in_files(&child, situation, window.as_of);
             let (mut now, mut tracked) = (Assessment::default(), Tracked::default());
-            if is_open && absent.is_none() {
-                now = assess(&seen.outlook, window, &reports);
+            if is_listed && absent.is_none() {
+                now = seen.assess(window, &reports);
                 now.unknown.extend(sources::not_used(&child, situation));
-                // Only today can the records be compared with the status of the case and with the date.
-                let found = seen.contradiction.filter(|_| window.as_of == context.services.today());
-                now.unknown.extend(sources::contradicted(found, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }
             let (mut outlook, unchecked) = (seen.outlook, seen.unchecked);
-            let not_in_files = absent.into_iter().filter(|_| is_open).collect();
+            let is_accounted_for = has_left || (is_listed && absent.is_none());
+            let not_in_files = absent.into_iter().filter(|_| is_listed).collect();
             let case = Case { details: Value::Null, ..child.case };
+            outlook.findings.retain(|_| is_in_caseload);
             outlook.findings.shrink_to_fit();
             let judged = Judged { edition: Arc::clone(&edition), findings: outlook.findings };
             Entry {
                 case,
-                is_open,
+                is_listed,
+                is_in_caseload,
+                is_accounted_for,
                 situation: outlook.situation,
                 judged,
                 reports,

@@ -44,8 +44,10 @@ impl Caseload {
             }
             let cases = match &mark.changed {
                 Changed::Cases(ids) if ids.is_empty() => Vec::new(),
-                Changed::Cases(ids) => case_summaries(conn, &caller.council, Some(ids)).await?,
-                Changed::All => case_summaries(conn, &caller.council, None).await?,
+                Changed::Cases(ids) => {
+                    case_summaries(conn, &caller.council, Some(ids), day).await?
+                }
+                Changed::All => case_summaries(conn, &caller.council, None, day).await?,
             };
             Ok::<_, StoreError>((mark, cases))
         });
@@ -82,23 +84,23 @@ impl Caseload {
         };
         let mut found = Vec::new();
         for (index, group) in self.groups.iter().enumerate() {
-            let GroupKey { team, is_open, .. } = &group.kind;
+            let GroupKey { team, may_be_listed, .. } = &group.kind;
             let sees_all = scope.all || is_among(team.as_ref(), &scope.teams);
             let sees_some = sees_all
                 || with_named.contains(&index)
                 || scope.worker.as_ref().is_some_and(|worker| group.has_worker(worker));
             let is_asked = question.team.is_empty() || is_among(team.as_ref(), &question.team);
-            if !(sees_some && is_asked && (*is_open || has_closed)) {
+            if !(sees_some && is_asked && (*may_be_listed || has_closed)) {
                 continue;
             }
             let workers = &question.social_worker;
-            if sees_all && *is_open && workers.is_empty() && !with_hidden.contains(&index) {
+            if sees_all && *may_be_listed && workers.is_empty() && !with_hidden.contains(&index) {
                 found.push(Arc::clone(group));
                 continue;
             }
             let places = group.places.iter().filter(|(id, Place { summary, .. })| {
                 let is_own = summary.worker.is_some() && summary.worker == scope.worker;
-                (*is_open || was_open(summary))
+                (*may_be_listed || was_open(summary))
                     && (workers.is_empty() || is_among(summary.worker.as_ref(), workers))
                     && (sees_all || is_own || named.contains(id))
                     && !hidden.contains(id)

@@ -22,6 +22,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use crate::weekly::earlier::compare;
+use crate::weekly::outlook::Whom;
 use crate::weekly::service::WeeklyQuestion;
 use entry::entries;
 use group::{Group, Place, Sums};
@@ -55,7 +56,7 @@ pub(crate) struct Selection<'a> {
 type Places<'a> = [(&'a CaseId, &'a Place)];
 
 impl<'a> Selection<'a> {
-    /// The open cases within the caller's scope. With `has_closed`, also those that were open on a day of the question.
+    /// The cases within the caller's scope that are open or of a child. With `has_closed`, also those that were open on a day of the question.
     pub(crate) async fn of(
         context: &'a CouncilContext,
         question: &WeeklyQuestion,
@@ -98,7 +99,8 @@ impl<'a> Selection<'a> {
             case_get(conn, &caller.council, &caller.scope, id).await
         });
         let window = Window { as_of, weeks: 0 };
-        let entry = entries(context, read.await?.into_iter().collect(), window).await?.pop();
+        let entry =
+            entries(context, read.await?.into_iter().collect(), window, Whom::All).await?.pop();
         let place = Place { entry: Arc::new(entry.map(Arc::new).into()), ..Place::default() };
         Ok(Self { context, window, since: None, groups: vec![Group::of([(id, place)])] })
     }
@@ -128,7 +130,7 @@ impl<'a> Selection<'a> {
             });
             let mut cases = read.await?;
             cases.retain(|case| merged_into(case).is_none());
-            let entries = entries(context, cases, window).await?;
+            let entries = entries(context, cases, window, Whom::Listed).await?;
             Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
         };
         self.fill(places, |place| &place.entry, assess).await?;

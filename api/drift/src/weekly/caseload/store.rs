@@ -4,6 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
+use permanence_core::care::ADULT_AGE;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, bookings, cases};
 use permanence_store::{CaseScope, Conn, Filters as _, Moment, StoreError, load, within_scope};
@@ -12,7 +13,8 @@ use permanence_store::{CaseScope, Conn, Filters as _, Moment, StoreError, load, 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(super) struct GroupKey {
     pub team: Option<String>,
-    pub is_open: bool,
+    /// Whether the cases are open, or of children. A closed case is listed if the child may be in care.
+    pub may_be_listed: bool,
     pub is_restricted: bool,
 }
 
@@ -30,20 +32,25 @@ pub(super) async fn case_summaries(
     conn: &mut Conn,
     council: &CouncilCode,
     only: Option<&[CaseId]>,
+    today: NaiveDate,
 ) -> Result<Vec<(CaseId, GroupKey, CaseSummary)>, StoreError> {
     type Shared = (Option<String>, String, bool);
-    type Row = (CaseId, Shared, (Option<String>, Option<NaiveDate>, Moment, Moment));
+    type Row =
+        (CaseId, Shared, (Option<String>, Option<NaiveDate>, Moment, Moment), Option<NaiveDate>);
     let shared = (cases::team, cases::status, cases::restricted);
     let own = (cases::social_worker, cases::closed_on, cases::created_at, cases::updated_at);
     let of_council = cases::table.filter(cases::council.eq(council.as_str()));
-    let all = of_council.order(shared).select((cases::id, shared, own));
+    let all = of_council.order(shared).select((cases::id, shared, own, cases::date_of_birth));
     let rows: Vec<Row> =
         load!(conn, all.into_boxed::<Db>().filter_some(only, |ids| cases::id.eq_any(ids)))?;
-    let read = |(id, (team, status, is_restricted), (worker, closed_on, created, updated)): Row| {
-        let kind = GroupKey { team, is_open: status == CaseStatus::Open.as_str(), is_restricted };
-        let (created_at, updated_at) = (created.utc(), updated.utc());
-        (id, kind, CaseSummary { worker, closed_on, created_at, updated_at })
-    };
+    let read =
+        |(id, (team, status, is_restricted), (worker, closed_on, created, updated), born): Row| {
+            let is_adult = born.and_then(|born| today.years_since(born)) >= Some(ADULT_AGE);
+            let may_be_listed = status == CaseStatus::Open.as_str() || !is_adult;
+            let kind = GroupKey { team, may_be_listed, is_restricted };
+            let (created_at, updated_at) = (created.utc(), updated.utc());
+            (id, kind, CaseSummary { worker, closed_on, created_at, updated_at })
+        };
     Ok(rows.into_iter().map(read).collect())
 }
 

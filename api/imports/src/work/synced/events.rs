@@ -5,20 +5,20 @@ use std::collections::HashMap;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 pub(super) use permanence_cases::care_events::history::EPISODE;
-use permanence_cases::care_events::history::{EventDraft, REVIEW, history};
+use permanence_cases::care_events::history::{EventDraft, REVIEW};
 use permanence_cases::care_events::kinds::CareEventKind;
-use permanence_cases::care_events::origin::{add_refs, sync_key};
+use permanence_cases::care_events::origin::{SOURCE, add_refs, sync_key};
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::care_events::repeats::{is_near, is_outdated};
+use permanence_cases::care_events::repeats::is_near;
 use permanence_cases::care_events::service::NewCareEvent;
-use permanence_core::care::{CareHistory, Coverage, Teller};
+use permanence_core::care::Teller;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
 
 use super::finding::Ids;
 use super::{Loss, Syncing};
-use crate::sync::record::SentChild;
+use crate::sync::record::{DETAILS, SentChild};
 use crate::work::stored::Stored;
 
 /// The longest `source` of a care event.
@@ -109,8 +109,8 @@ fn without_extras(event: &CareEvent, new: &NewCareEvent) -> CareEvent {
 }
 
 impl Syncing<'_, '_> {
-    /// Creates, corrects and withdraws events. Returns the history of the API afterwards.
-    pub(super) fn events(&mut self, pairs: &Pairs<'_>) -> Result<CareHistory, ServiceError> {
+    /// Creates, corrects and withdraws events. Returns the events of the API afterwards.
+    pub(super) fn events(&mut self, pairs: &Pairs<'_>) -> Result<Vec<CareEvent>, ServiceError> {
         let system = self.sent.system.as_str();
         let is_usable = system.len() <= MAX_SOURCE && Teller::of(system) == Teller::Api;
         let source = if is_usable { system } else { Teller::Api.as_str() };
@@ -122,6 +122,13 @@ impl Syncing<'_, '_> {
                 if name == "endedOn" {
                     new.ended_on =
                         new.ended_on.or(last.ended_on.filter(|on| Some(*on) >= new.started_on));
+                } else if name == DETAILS {
+                    let stored = last.details.as_object().into_iter().flatten();
+                    new.details.extend(
+                        stored
+                            .filter(|it| it.0 != SOURCE)
+                            .map(|(name, value)| (name.clone(), value.clone())),
+                    );
                 } else if let Some(value) = last.details.get(name) {
                     new.details.entry(name).or_insert(value.clone());
                 }
@@ -155,8 +162,7 @@ impl Syncing<'_, '_> {
         let (had, has) = (counts(&self.update.stored.events, system), counts(&standing, system));
         let lost = had.iter().map(|(kind, had)| (Loss::Events(kind), has.get(kind) < Some(had)));
         self.losses.extend(lost);
-        let counting = standing.iter().filter(|event| !is_outdated(event, &standing));
-        Ok(history(None, counting, Coverage::default()).0)
+        Ok(standing)
     }
 }
 

@@ -7,7 +7,11 @@ use itertools::Itertools as _;
 use permanence_cases::care_events::store::care_event_list_with_withdrawn;
 use permanence_cases::imported::{SYNCED, Synced, details_of};
 use permanence_cases::record::Case;
-use permanence_cases::store::{case_find_by_reference, case_is_visible, case_list_by_ids};
+use permanence_cases::store::{
+    CaseFilter, CasePage, CaseSort, case_find_by_reference, case_is_visible, case_list,
+    case_list_by_ids,
+};
+use permanence_cases::store_synced::sync_days;
 use permanence_core::care::Teller;
 use permanence_returns::report::Rule;
 use permanence_returns::{Child, reference_key};
@@ -36,6 +40,8 @@ pub(super) struct Found {
     pub(super) is_hidden: bool,
     /// Why the child is not used.
     pub(super) refusals: Vec<SyncIssue>,
+    /// Whether a new child has the names and the date of birth of a case that the caller can see.
+    pub(super) has_double: bool,
 }
 
 /// The ids that a case has in a system. It has several if users have merged records that the system keeps apart.
@@ -84,9 +90,16 @@ pub(super) async fn find(
         child.matched.case = case;
     }
     by_reference(services, caller, sent, &mut found).await?;
+    let doubles: Vec<_> = sent.children.iter().map(like).collect();
     let loaded = services.work(caller).list(async move |conn, caller| {
         load(conn, caller, &system, &mut found).await?;
-        for child in &mut found {
+        for (child, like) in found.iter_mut().zip(doubles) {
+            if let Some(filter) = like.filter(|_| child.matched.case.is_none()) {
+                let page =
+                    CasePage { sort: CaseSort::Created, descending: false, after: None, limit: 1 };
+                let same = case_list(conn, &caller.council, &caller.scope, &filter, page).await?;
+                child.has_double = !same.is_empty();
+            }
             // An error in the request itself shows nothing of the case.
             child.is_hidden &= child.refusals.is_empty();
             if child.refusals.is_empty() {
@@ -99,6 +112,16 @@ pub(super) async fn find(
     let mut found = loaded.await?;
     refuse_repeats(&mut found, &sent.children);
     Ok(found)
+}
+
+/// The filter for the cases with a child's names and date of birth, if all are sent.
+fn like(child: &SentChild) -> Option<CaseFilter> {
+    Some(CaseFilter {
+        given_name: Some(child.given_name.clone()?),
+        family_name: Some(child.family_name.clone()?),
+        date_of_birth: Some(child.date_of_birth?),
+        ..CaseFilter::default()
+    })
 }
 
 /// The child as the rules of imports see it.
@@ -115,7 +138,15 @@ fn unmatched(system: &str, given: &SentChild) -> Found {
     let id = |id: &String| ExternalRef { system: system.to_owned(), id: id.clone() };
     let (former, refusals) = (given.former_ids.iter().map(id).collect(), given.refusals.clone());
     let ids = Ids { own: id(&given.id), others: Vec::new(), former, is_first: true };
-    Found { matched, last: Synced::default(), ids, is_new_id: true, is_hidden: false, refusals }
+    Found {
+        matched,
+        last: Synced::default(),
+        ids,
+        is_new_id: true,
+        is_hidden: false,
+        refusals,
+        has_double: false,
+    }
 }
 
 /// Matches the children whose id no case has.
@@ -180,6 +211,9 @@ async fn load(
     }
     for event in care_event_list_with_withdrawn(conn, &caller.council, &all).await? {
         stored.entry(event.case_id).or_default().events.push(event);
+    }
+    for (id, days) in sync_days(conn, &caller.council, &all).await? {
+        stored.entry(id).or_default().sync_days = days;
     }
     for Matched { case, stored: own, .. } in found.iter_mut().map(|child| &mut child.matched) {
         *own = case.as_ref().and_then(|case| stored.get(&case.id)).cloned().unwrap_or_default();

@@ -1,5 +1,6 @@
 //! Compares the children of a sync with their cases, by the rules of an import.
 
+mod age;
 mod events;
 mod finding;
 mod members;
@@ -7,14 +8,18 @@ mod members;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use permanence_cases::care_events::history::history;
+use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::care_events::repeats::is_outdated;
 use permanence_cases::disposed::Disposed;
+use permanence_cases::facts::care::doubts_of_records;
 use permanence_cases::imported::{CLOSED_ON, STATUS, SYNCED, Synced, details_of};
 use permanence_cases::merged::Duplicate;
 use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
-use permanence_core::care::{CareHistory, Teller};
-use permanence_returns::report::Severity;
+use permanence_core::care::{Coverage, Doubt, Teller, Timeline};
+use permanence_returns::report::{Action, Severity};
 use permanence_returns::{Behind, Refresh, check_history};
 use permanence_service::case_people;
 use permanence_service::external::record::{set_refs, with_ref};
@@ -26,7 +31,7 @@ use super::changes::{Changes, Context, Update};
 use super::children::READING;
 use super::matching::Matched;
 use super::standing::{Standing, is_in_care};
-use crate::report::Line;
+use crate::report::{Line, of_doubt};
 use crate::sync::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 
 /// A child with its changes.
@@ -45,6 +50,8 @@ pub(crate) struct Compared {
     pub(crate) is_new_id: bool,
     /// Whether the case is outside the caller's scope.
     pub(crate) is_hidden: bool,
+    /// Whether the case is to be restricted now.
+    pub(crate) restricts: bool,
 }
 
 /// The comparison of one child of a sync.
@@ -75,6 +82,7 @@ pub(crate) async fn compare(
             true => Disposed::load(&services.store, &caller.council).await?,
             false => Disposed::default(),
         },
+        staff: Arc::default(),
     };
     let sent = Arc::clone(sent);
     let compared = tokio::task::spawn_blocking(move || {
@@ -88,11 +96,12 @@ fn child(
     context: &Context,
     sent: &Sent,
     given: &SentChild,
-    Found { mut matched, last, ids, is_new_id, is_hidden, refusals }: Found,
+    Found { mut matched, last, ids, is_new_id, is_hidden, mut refusals, has_double }: Found,
 ) -> Result<Compared, ServiceError> {
     let (mut changes, mut losses, mut issues) =
         (Changes::default(), BTreeMap::new(), given.unread.clone());
     let worker = matched.case.as_ref().and_then(|it| it.social_worker.clone());
+    refusals.extend(age::refusal(sent, &last, &matched.stored.sync_days));
     if !refusals.is_empty() {
         let result = ChildResult::without_change(SyncStatus::Refused, refusals);
         let case_id = matched.case.map(|it| it.id);
@@ -105,8 +114,10 @@ fn child(
             losses,
             is_new_id: false,
             is_hidden,
+            restricts: false,
         });
     }
+    let taken_back = age::taken_back((sent, given), &ids, &matched.stored);
     let pairs = events::pair(&ids, given, &mut matched.stored, context.today);
     note_closure(&mut matched, &last);
     let is_named = |it: &Duplicate| {
@@ -115,25 +126,68 @@ fn child(
     let why = matched.case.as_ref().and_then(|case| sent_for(case, is_named));
     changes.of_case(context, &matched, why, |update| {
         let before = update.case.clone();
+        if taken_back.is_some() {
+            let mut details = details_of(&before)?;
+            details.imported.synced.entry(sent.system.clone()).or_default().takes_back_care =
+                taken_back;
+            details.write(&mut update.case.details);
+            return Ok(());
+        }
         let mut syncing =
             Syncing { update, sent, given, ids: &ids, losses: &mut losses, issues: &mut issues };
-        let history = syncing.events(&pairs)?;
-        syncing.case(&before, &last, history)
+        let events = syncing.events(&pairs)?;
+        syncing.case(&before, &last, events)
     })?;
+    issues.extend(
+        taken_back.map(|_| SyncIssue::from(of_doubt("", Doubt::TakenBack)).with(Action::HeldBack)),
+    );
+    issues.extend(warnings(given, &last, has_double));
     issues.extend(given.held.iter().copied().map(SyncIssue::from));
     issues.extend(changes.lines.drain(..).map(SyncIssue::from));
     let case_id = changes.case_of.values().next().copied();
+    // A person who has lifted the restriction overrides the system until it sends another value.
+    let restricts = given.restricted == Some(true)
+        && !last.restricts
+        && matched.case.as_ref().is_none_or(|it| !it.restricted);
     let status = match () {
         () if case_id.is_none() => SyncStatus::Refused,
-        () if !given.held.is_empty() => SyncStatus::HeldBack,
+        () if !given.held.is_empty() || taken_back.is_some() => SyncStatus::HeldBack,
         () if matched.case.is_none() => SyncStatus::Created,
-        () if changes.history.is_empty() => SyncStatus::Unchanged,
+        () if changes.history.is_empty() && !restricts => SyncStatus::Unchanged,
         () => SyncStatus::Changed,
     };
     let result = ChildResult { status, case_id, counts: changes.counts, issues };
-    let is_current =
-        !given.is_in_doubt() && given.held.iter().all(|loss| matches!(loss, Loss::Member(_)));
-    Ok(Compared { result, changes, case_id, worker, is_current, losses, is_new_id, is_hidden })
+    let is_current = taken_back.is_none()
+        && !given.is_in_doubt()
+        && given.held.iter().all(|loss| matches!(loss, Loss::Member(_)));
+    Ok(Compared {
+        result,
+        changes,
+        case_id,
+        worker,
+        is_current,
+        losses,
+        is_new_id,
+        is_hidden,
+        restricts,
+    })
+}
+
+/// The people whom no record has, and a case that may be the same child's.
+fn warnings(given: &SentChild, last: &Synced, has_double: bool) -> Vec<SyncIssue> {
+    // A council that keeps no staff here is warned once, and not every night.
+    let is_new = |member: &&&str| {
+        let named = given.people.iter().find(|(name, _)| name == *member).map(|(_, text)| text);
+        given.has_staff || last.members.get(**member) != named.or(given.social_worker.as_ref())
+    };
+    let unknown = "No person with a user id has this id. It was stored as it is; only a token with this subject shows the case.";
+    let people = given
+        .unknown_people
+        .iter()
+        .filter(is_new)
+        .map(|it| SyncIssue::warning("person_unknown", it, unknown));
+    let double = "Another case has these names and this date of birth. If it is the same child, merge the two cases.";
+    people.chain(has_double.then(|| SyncIssue::warning("case_similar", "id", double))).collect()
 }
 
 /// Counts it as a correction if a user has closed a case that follows the system's episodes.
@@ -149,19 +203,30 @@ fn closed_on(case: &Case) -> Option<String> {
 }
 
 impl Syncing<'_, '_> {
-    /// Updates the case itself. `history` has the child's events after the sync.
+    /// Updates the case itself. `events` are those of the API after the sync.
     fn case(
         &mut self,
         before: &Case,
         last: &Synced,
-        mut history: CareHistory,
+        mut events: Vec<CareEvent>,
     ) -> Result<(), ServiceError> {
+        let mut details = details_of(before)?;
+        let has_episodes =
+            self.given.events.iter().any(|(_, it)| it.kind.as_str() == events::EPISODE);
+        if has_episodes {
+            age::succeed(&mut details.imported, self.sent, &self.update.stored.sync_days);
+        }
+        let all = events.clone();
+        events.retain(|it| {
+            let is_own = it.id_in(&self.sent.system).is_some();
+            is_own || !(is_outdated(it, &all) || details.imported.is_overtaken(it))
+        });
+        let mut history = history(None, &events, Coverage::default()).0;
         let mut standing =
             self.update.by_episodes(Teller::Api, &history.episodes, &Behind::default());
         if self.given.lacks_open_episode && !is_in_care(standing.as_slice()) {
             standing = Some(Standing::unread(self.update.context.today));
         }
-        let mut details = details_of(before)?;
         let mut sent = last.members.clone();
         // What the files have changed in the meantime is no edit.
         for (name, listed) in
@@ -179,8 +244,6 @@ impl Syncing<'_, '_> {
             let message = "This case has several ids of your system. It has the events of each, and the details of the first. Merge the records in your system too, and then call `mergeCases` with both ids.";
             self.issues.push(SyncIssue::warning("case_merged", "id", message));
         }
-        let has_episodes =
-            self.given.events.iter().any(|(_, it)| it.kind.as_str() == events::EPISODE);
         if has_episodes
             || self.given.lacks_open_episode
             || (standing.is_some() && last.members.contains_key(STATUS))
@@ -207,6 +270,15 @@ impl Syncing<'_, '_> {
             }
         }
         self.take_issues(None);
+        if self.update.case.status == CaseStatus::Open {
+            self.update.report_doubt(standing.as_slice());
+            let timeline = Timeline::of(&history, &[], self.update.context.today);
+            // The checks above have reported an overlap.
+            let doubts = doubts_of_records(&timeline, &events)
+                .into_iter()
+                .filter(|it| *it != Doubt::Overlap);
+            self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
+        }
         let (case, system) = (&mut self.update.case, &self.sent.system);
         if self.update.is_new {
             Teller::Api.as_str().clone_into(&mut case.source);
@@ -222,7 +294,9 @@ impl Syncing<'_, '_> {
         let cleared =
             once_sent.filter(|it| SYNCED.contains(&it.as_str()) && !members.contains_key(*it));
         let cleared = cleared.cloned().collect();
-        let synced = Synced { members, cleared, complete_kinds, unread, has_stopped: false };
+        let restricts = self.given.restricted.unwrap_or(last.restricts);
+        let synced =
+            Synced { members, cleared, complete_kinds, unread, restricts, ..Synced::default() };
         let people = case_people::stored(&case.details);
         details.imported.synced.insert(system.clone(), synced);
         details.imported.merged_ids.extend(self.ids.former.iter().cloned());

@@ -17,7 +17,7 @@ use permanence_store::of_cases::{by_case, distinct};
 
 use super::occasions::rules_with_occasion;
 use super::spans::follows_timeline;
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, is_deferred_by_closure};
 use crate::bookings::store::booking_list_of_cases;
 use crate::due_work::store::{
     Recommended, SittingDay, decision_days, recommendations, sitting_days,
@@ -119,6 +119,10 @@ pub(super) async fn load(
         let is_needed = |case: &&Case| {
             (has_occasions && case.status == CaseStatus::Open)
                 || follow_ups.get(&case.id).is_some_and(|all| all.iter().any(follows_records))
+                || (case.status == CaseStatus::Open
+                    && bookings
+                        .get(&case.id)
+                        .is_some_and(|all| all.iter().any(is_deferred_by_closure)))
         };
         let needed: Vec<Case> = cases.iter().filter(is_needed).cloned().collect();
         let children = match needed.is_empty() {

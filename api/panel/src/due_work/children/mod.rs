@@ -160,7 +160,7 @@ async fn planned(
     completion::follow_records(&mut tasks, file, shared, policy);
     assignment::follow_people(&mut tasks, file, shared);
     let mut waiting = waiting::wanted(&tasks, file, shared, policy);
-    waiting.retain(|it| spans.lasts(it));
+    waiting.retain(|it| spans.lasts(it) && !spans.has_ended_booking(it));
     caused::create(&mut tasks, &waiting, now);
     wanted.extend(waiting);
     caused::cancel_others(tasks.iter_mut().filter(|it| it.code != *GIVE_ACCESS), &wanted, file);

@@ -10,11 +10,12 @@ use permanence_core::scope::{Scope, Scoped};
 use super::caused::{Wanted, cancel};
 use super::file::{File, Shared};
 use super::occasions::rules_with_occasion;
+use crate::bookings::record::CARE_ENDED;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 
 /// The reason for the cancellation, by what has ended.
 const REASONS: [(Scope, &str); 3] = [
-    (Scope::TimeInCare, "time_in_care_ended"),
+    (Scope::TimeInCare, CARE_ENDED),
     (Scope::Plan, "plan_ended"),
     (Scope::Placement, "placement_ended"),
 ];
@@ -75,6 +76,13 @@ impl Spans<'_> {
         let draft = wanted.draft.clone().with(|details| details.occasion_on = Some(wanted.on));
         let task = draft.into_follow_up(wanted.origin, self.file.case.updated_at);
         !follows_timeline(&task) || self.end_of(&task).is_none()
+    }
+
+    /// Whether a task is about a booking that ended with the time in care, and the child is still out of care.
+    pub(super) fn has_ended_booking(&self, wanted: &Wanted) -> bool {
+        let booking = self.file.booking(wanted.origin.booking_id);
+        booking.is_some_and(|it| it.status_reason.as_deref() == Some(CARE_ENDED))
+            && self.timeline.in_care().is_none()
     }
 
     fn end_of(&self, task: &FollowUp) -> Option<End> {

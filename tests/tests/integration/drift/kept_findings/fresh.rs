@@ -49,7 +49,11 @@ async fn answers(app: &TestApp) -> Vec<(String, Value)> {
 async fn has_the_scope_of_the_list_of_cases(app: &TestApp, change: &str) {
     for role in ROLES {
         let open = user(app, role).all("/cases?status=open&limit=200").await;
-        let open: BTreeSet<String> = open.iter().map(id).collect();
+        let mut open: BTreeSet<String> = open.iter().map(id).collect();
+        let closed = user(app, role).all("/cases?status=closed&limit=200").await;
+        let questions = user(app, role).all("/overdue-children?list=questions&limit=200").await;
+        let is_in_doubt = |case: &String| questions.iter().any(|it| it["caseId"] == *case);
+        open.extend(closed.iter().map(id).filter(is_in_doubt));
         let findings = user(app, role).all("/exceptions?limit=200").await;
         let is_open = |it: &Value| open.contains(it["caseId"].as_str().unwrap());
         assert!(!findings.is_empty() && findings.iter().all(is_open), "{change}, {role:?}");
@@ -58,7 +62,7 @@ async fn has_the_scope_of_the_list_of_cases(app: &TestApp, change: &str) {
     }
 }
 
-/// Removes a closed case, which is on the list of what was resolved since last week.
+/// Removes a closed case, which the lists still have.
 async fn dispose(app: &TestApp, case: &str) {
     let body = json!({ "caseId": case, "scope": "case", "reason": "entered_in_error" });
     let request = id(&head(app).post("/redactions", body).created().await);

@@ -113,7 +113,7 @@ on_both_servers!(
 
     async fn a_return_with_the_first_day_of_the_earlier_time_is_missing_data(app: &TestApp) {
         sync(app, &with_events(&[went_home(), episode("2", "2025-10-01")])).await;
-        assert!(is_under_missing_data(app, "reopened_without_care").await);
+        assert!(is_under_missing_data(app, "episodes_overlap").await && is_on_tracker(app).await);
     }
 
     async fn a_leaver_with_a_refused_row_is_missing_data(app: &TestApp) {

@@ -17,6 +17,7 @@ async fn conflicts(user: &Client) -> Value {
 
 on_both_servers!(
     async fn an_edit_ends_when_the_system_sends_another_value(app: &TestApp) {
+        add_workers(app).await;
         let mut child = child(1);
         let made = sync(app, &child).await;
         let (path, review) = (case_path(&made), events(app, &made).await.remove(1));
@@ -77,6 +78,7 @@ on_both_servers!(
     }
 
     async fn a_corrected_member_stays_until_the_system_has_it_too(app: &TestApp) {
+        add_workers(app).await;
         let mut child = child(1);
         let path = case_path(&sync(app, &child).await);
         let refs = json!([{ "system": "lcs", "id": "1" }, { "system": "school", "id": "7" }]);
@@ -152,6 +154,7 @@ on_both_servers!(
     }
 
     async fn a_correction_from_before_the_first_sync_stays(app: &TestApp) {
+        add_workers(app).await;
         import_return(app).await;
         let id = head(app).get("/cases").ok().await["items"][0]["id"].clone();
         let path = case_path(&json!({ "caseId": id }));

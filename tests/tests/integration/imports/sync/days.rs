@@ -12,7 +12,7 @@ use crate::support::councils;
 use crate::{on_both_databases, on_both_servers};
 
 /// A server on 25 February 2026, and the function that changes its day.
-async fn server(database: &TestDatabase) -> (TestApp, impl Fn(&str)) {
+pub(super) async fn server(database: &TestDatabase) -> (TestApp, impl Fn(&str)) {
     let now: &'static AtomicI64 = Box::leak(Box::default());
     let set = move |day: &str| {
         let noon = day.parse::<NaiveDate>().unwrap().and_hms_opt(12, 0, 0).unwrap();
@@ -70,9 +70,9 @@ on_both_servers!(
     async fn staff_can_list_each_request_with_its_issues(app: &TestApp) {
         let person = json!({ "reference": "sw-104", "name": "Robin Example", "kind": "staff" });
         system(app).put("/external/lcs/people/104", person).ok().await;
-        let mut second = child(2);
-        second["socialWorker"] = "104".into();
-        let results = send(app, json!({ "cases": [child(1), second] })).await;
+        let mut first = child(1);
+        first["socialWorker"] = "104".into();
+        let results = send(app, json!({ "cases": [first, child(2)] })).await;
         assert!(system(app).all("/imports").await.is_empty());
         let [run] = &system(app).all("/imports?system=lcs").await[..] else { panic!() };
         assert_eq!([&run["result"]["casesCreated"], &run["result"]["warnings"]], [2, 1]);

@@ -3,11 +3,14 @@
 mod closures;
 mod corrections;
 mod days;
+mod doubts;
+mod extracts;
 mod guards;
 mod histories;
 mod merges;
 mod nights;
 mod values;
+mod workers;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -45,6 +48,14 @@ fn system(app: &TestApp) -> Client {
     app.client("derby", Role::IntegrationClient)
 }
 
+/// Sends the people whom the children have as workers.
+async fn add_workers(app: &TestApp) {
+    for id in ["sw-1", "sw-2", "sw-3"] {
+        let person = json!({ "reference": id, "name": format!("Example {id}"), "kind": "staff" });
+        system(app).put(&format!("/external/lcs/people/{id}"), person).ok().await;
+    }
+}
+
 /// A correction by the head of service.
 async fn correct(app: &TestApp, path: &str, body: Value) {
     head(app).patch(path, body).if_match("*").await.expect(200);
@@ -67,6 +78,15 @@ fn case_path(result: &Value) -> String {
 fn issues(result: &Value) -> Vec<String> {
     let text = |issue: &Value| format!("{} {}", issue["rule"], issue["member"]).replace('"', "");
     result["issues"].as_array().unwrap().iter().map(text).collect()
+}
+
+/// The codes of all reasons on a list.
+async fn listed(app: &TestApp, list: &str) -> Vec<String> {
+    let rows = head(app).all(&format!("/overdue-children?list={list}")).await;
+    let reasons = rows.iter().flat_map(|row| {
+        [&row["reason"]].into_iter().chain(row["furtherReasons"].as_array().unwrap())
+    });
+    reasons.map(|it| it["code"].as_str().unwrap().to_owned()).collect()
 }
 
 /// The care events that count.

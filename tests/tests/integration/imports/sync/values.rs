@@ -10,13 +10,14 @@ async fn gaps(app: &TestApp) -> usize {
 
 on_both_servers!(
     async fn a_new_child_is_stored_without_the_bad_value(app: &TestApp) {
+        add_workers(app).await;
         let mut all: Vec<Value> = (0..7).map(child).collect();
         let old = ended(episode("0", "2019-01-07"), "2019-03-04", "E4");
         all[0]["careEvents"].as_array_mut().unwrap().push(old);
         all[1]["dateOfBirth"] = "".into();
         all[2]["careEvents"][1]["startedOn"] = "2025-10-20T00:00:00".into();
         all[3]["careEvents"][0]["details"]["placement"] = 6.into();
-        all[4]["careEvents"][1]["startedOn"] = "20/10/2025".into();
+        all[4]["careEvents"][1]["startedOn"] = "10/11/2025".into();
         all[5]["careEvents"][1]["kind"] = "visit".into();
         all[6]["reference"] = "".into();
         let answer = system(app).post("/external/lcs/cases", json!({ "cases": all })).ok().await;

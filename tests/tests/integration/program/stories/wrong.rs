@@ -178,7 +178,7 @@ fn a_finding_is_not_cleared_by_looking_elsewhere() {
         ("- team_manager listExceptions: { asOf: 2025-10-01 }", elsewhere),
         (
             "- social_worker closeCase: { reason: other }\n- team_manager listExceptions:",
-            "closing the case",
+            "still has",
         ),
     ];
     let steps = wrong.map(|(steps, _)| format!("{steps}\n  clears: [SOM-TRACKER-01]"));

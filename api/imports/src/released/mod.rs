@@ -1,5 +1,7 @@
 //! Functions that the server no longer uses, and that keep their released paths.
 
+pub mod issues;
+
 use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services};
 use permanence_store::ids::ImportId;
 

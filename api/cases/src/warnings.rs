@@ -1,0 +1,41 @@
+//! The doubts about a child's records that a change returns. The weekly list has the same ones under questions.
+
+use permanence_core::care::Doubt;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::CaseId;
+
+use crate::care_history::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW};
+use crate::care_history::kinds::CareEventKind;
+use crate::care_history::record::CareEvent;
+use crate::closure::put_event;
+use crate::facts::child::{Child, child_as_stored, split_withdrawn};
+
+/// The doubts about the stored records. `None` if they cannot be read: what happened to a child is recorded in any case.
+pub async fn of_case(context: &CouncilContext, id: CaseId) -> Option<Vec<Doubt>> {
+    doubts(context, load(context, id).await.ok()?).ok()
+}
+
+/// The doubts once the records have this event. `None` also if its kind cannot cause one.
+pub(crate) async fn with_event(context: &CouncilContext, event: &CareEvent) -> Option<Vec<Doubt>> {
+    let kinds = [EPISODE, REVIEW, PLACED_FOR_ADOPTION, CareEventKind::PermanencePlan.as_str()];
+    if !kinds.contains(&event.kind.as_str()) {
+        return None;
+    }
+    let mut child = load(context, event.case_id).await.ok()?;
+    let mut events = [child.events, child.withdrawn].concat();
+    put_event(&mut child.case, &mut events, event, context.services.today()).ok()?;
+    (child.events, child.withdrawn) = split_withdrawn(events);
+    doubts(context, child).ok()
+}
+
+async fn load(context: &CouncilContext, id: CaseId) -> Result<Child, ServiceError> {
+    let scope = &context.caller.scope;
+    let found = context.read(async |conn, council| child_as_stored(conn, council, scope, id).await);
+    found.await?.ok_or(ServiceError::NotFound)
+}
+
+fn doubts(context: &CouncilContext, child: Child) -> Result<Vec<Doubt>, ServiceError> {
+    let (child, today) = (child.dated(), context.services.today());
+    let sheet = child.open_work(context.policy(today)?.dictionary(), today)?;
+    Ok(sheet.doubts(sheet.care(today)))
+}

@@ -1,0 +1,131 @@
+//! Finds the member of staff whom a file, a table or a sync names: by user id, by an id in another system such as a registration
+//! number, by email address or by name. Letter case and leading zeros do not matter.
+
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_panel::people::record::{Person, PersonFilter, PersonKind};
+use permanence_panel::people::store::person_list;
+use permanence_returns::reference_key;
+use permanence_service::Services;
+use permanence_store::ids::PersonId;
+use permanence_store::{ALL_ROWS, Conn, StoreError};
+
+use crate::tables::mapping::folded;
+
+pub(crate) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
+
+/// The people whom a source can name. Carers are not among them.
+#[derive(Debug, Default)]
+pub(crate) struct Staff {
+    today: NaiveDate,
+    people: HashMap<PersonId, Person>,
+    /// Everyone who has had an id, an email address or a name.
+    named: HashMap<String, Vec<PersonId>>,
+}
+
+/// The words of a name in any order, so that `Ashdown, Rowan` is Rowan Ashdown.
+pub(crate) fn name_key(name: &str) -> String {
+    let name = folded(&name.replace(',', " ").replace('’', "'"));
+    let mut words: Vec<&str> = name.split(' ').collect();
+    words.sort_unstable();
+    reference_key(&words.join(" "))
+}
+
+fn ids(person: &Person) -> impl Iterator<Item = &String> {
+    let external = person.external_refs.iter().map(|it| &it.id);
+    person.reference.iter().chain(&person.email).chain(external)
+}
+
+fn keys(person: &Person) -> impl Iterator<Item = String> {
+    ids(person).chain([&person.name]).map(|it| name_key(it))
+}
+
+impl Staff {
+    pub(crate) async fn load(
+        services: &Services,
+        council: &CouncilCode,
+    ) -> Result<Self, StoreError> {
+        let mut staff =
+            Self { today: services.today(), people: HashMap::new(), named: HashMap::new() };
+        everyone(services, council).await?.into_iter().for_each(|person| staff.put(person));
+        Ok(staff)
+    }
+
+    pub(crate) fn put(&mut self, person: Person) {
+        for key in keys(&person) {
+            let ids = self.named.entry(key).or_default();
+            ids.extend((!ids.contains(&person.id)).then_some(person.id));
+        }
+        self.people.insert(person.id, person);
+    }
+
+    pub(crate) fn has_left(&self, person: &Person) -> bool {
+        person.left_on.is_some_and(|last| last < self.today)
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.people.is_empty()
+    }
+
+    /// The person with this id, email address or name. Of several, one who has not left takes precedence.
+    pub(crate) fn find(&self, text: &str) -> Result<&Person, &'static str> {
+        self.choose(self.with_key(text), text)
+    }
+
+    /// The user id of the person whom a system names by one of their ids. Its own id for them comes before those of others.
+    pub(crate) fn user_id(&self, system: &str, text: &str) -> Option<&str> {
+        let (mut found, wanted) = (self.with_key(text), name_key(text));
+        found.retain(|person| ids(person).any(|id| name_key(id) == wanted));
+        let is_own = |it: &&Person| {
+            it.reference.as_deref() == Some(text)
+                || it
+                    .external_refs
+                    .iter()
+                    .any(|id| id.system == system && name_key(&id.id) == wanted)
+        };
+        if found.iter().any(is_own) {
+            found.retain(is_own);
+        }
+        self.choose(found, text).ok()?.reference.as_deref()
+    }
+
+    fn with_key(&self, text: &str) -> Vec<&Person> {
+        let wanted = name_key(text);
+        let known = self.named.get(&wanted).into_iter().flatten();
+        let found = known.filter_map(|id| self.people.get(id));
+        found.filter(|person| keys(person).any(|key| key == wanted)).collect()
+    }
+
+    fn choose<'a>(
+        &self,
+        mut found: Vec<&'a Person>,
+        text: &str,
+    ) -> Result<&'a Person, &'static str> {
+        if let Some(exact) = found.iter().find(|it| it.reference.as_deref() == Some(text)) {
+            return Ok(exact);
+        }
+        if found.iter().any(|person| !self.has_left(person)) {
+            found.retain(|person| !self.has_left(person));
+        }
+        match found.as_slice() {
+            [person] => Ok(person),
+            [] => Err(UNKNOWN),
+            _ => Err("Several people have this name. Write the user id or the email address."),
+        }
+    }
+}
+
+/// The council's people, except carers.
+pub(crate) async fn everyone(
+    services: &Services,
+    council: &CouncilCode,
+) -> Result<Vec<Person>, StoreError> {
+    let council = council.clone();
+    let kind = vec![PersonKind::Staff, PersonKind::Other];
+    let filter = PersonFilter { kind, ..PersonFilter::default() };
+    let read =
+        async move |conn: &mut Conn| person_list(conn, &council, &filter, None, ALL_ROWS).await;
+    services.store.list(read).await
+}

@@ -1,0 +1,79 @@
+//! Finds an extract that is older than what the server has. It would take back what has happened since.
+
+use chrono::NaiveDate;
+use permanence_cases::care_events::history::{EPISODE, history};
+use permanence_cases::care_events::record::CareEvent;
+use permanence_cases::imported::{Imported, STATUS, Synced};
+use permanence_cases::store_synced::SyncDays;
+use permanence_core::care::{Coverage, SourceState};
+
+use super::finding::Ids;
+use crate::sync::record::{Sent, SentChild, SyncIssue};
+use crate::work::changes::SYNC_PAUSE;
+use crate::work::stored::Stored;
+
+/// The refusal of an extract that is older than the child's last one, or than that of the system's successor.
+pub(super) fn refusal(sent: &Sent, last: &Synced, days: &SyncDays) -> Option<SyncIssue> {
+    let (day, own) = (sent.extracted_on?, *days.get(&sent.system)?);
+    let is_behind = days.values().any(|other| (*other - day).num_days() > SYNC_PAUSE);
+    let is_older = day < own || (last.has_stopped && (day == own || is_behind));
+    let message = "The server has newer data about this child, so nothing was changed.";
+    is_older.then(|| SyncIssue::refusal("extract_older", "extractedOn", message))
+}
+
+/// The first day of the child's latest time in care, if an extract without a day has nothing of it.
+pub(super) fn taken_back(
+    (sent, given): (&Sent, &SentChild),
+    ids: &Ids,
+    stored: &Stored,
+) -> Option<NaiveDate> {
+    let is_unread = given.lacks(EPISODE) || given.is_in_doubt() || !given.held.is_empty();
+    // Without any episode the case stays open and is a question already. That is how a child who was entered by mistake is removed.
+    let has_episodes = given.events.iter().any(|(_, it)| it.kind.as_str() == EPISODE);
+    if sent.extracted_on.is_some() || sent.confirm || is_unread || !has_episodes {
+        return None;
+    }
+    let own = stored.events.iter().filter(|it| it.kind == EPISODE && it.withdrawn_on.is_none());
+    let is_of_predecessor = |event: &CareEvent| {
+        stored
+            .sync_days
+            .keys()
+            .any(|it| event.id_in(it).is_some() && is_behind(it, sent, &stored.sync_days))
+    };
+    let has_own = own.clone().any(|it| it.is_synced_under(&ids.own));
+    let own = own.filter(|it| it.is_synced_under(&ids.own) || (!has_own && is_of_predecessor(it)));
+    let time = SourceState::of_history(
+        &history(None, own.clone(), Coverage::default()).0,
+        sent.day,
+        sent.day,
+    );
+    let since =
+        time.since.filter(|_| time.state.may_be_in_care() || time.state.left_on().is_some())?;
+    let mut episodes = given.events.iter().filter(|(_, it)| it.kind.as_str() == EPISODE);
+    let is_of_it = |id: &str| {
+        own.clone().any(|it| it.started_on >= Some(since) && it.id_in(&sent.system) == Some(id))
+    };
+    let is_sent = episodes.any(|(id, it)| {
+        is_of_it(id) || it.started_on >= Some(since) || it.ended_on.is_some_and(|end| end > since)
+    });
+    // An earlier episode that is open may be the same time in care with a corrected first day.
+    let is_known = |id: &str| own.clone().any(|it| it.id_in(&sent.system) == Some(id));
+    let is_corrected = given
+        .events
+        .iter()
+        .any(|(id, it)| it.kind.as_str() == EPISODE && it.ended_on.is_none() && !is_known(id));
+    (!is_sent && !is_corrected).then_some(since)
+}
+
+/// Notes that the other systems which sent the child's episodes have stopped, if they are behind.
+pub(super) fn succeed(imported: &mut Imported, sent: &Sent, days: &SyncDays) {
+    for (system, last) in &mut imported.synced {
+        last.has_stopped |= is_behind(system, sent, days) && last.members.contains_key(STATUS);
+    }
+}
+
+/// Whether this is another system, and its last extract is well before this one.
+fn is_behind(system: &str, sent: &Sent, days: &SyncDays) -> bool {
+    system != sent.system
+        && days.get(system).is_some_and(|on| (sent.day - *on).num_days() > SYNC_PAUSE)
+}

@@ -1,0 +1,160 @@
+//! Why the records of a child cannot all be true, and what settles it.
+
+/// A contradiction in a child's records.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[non_exhaustive]
+pub enum Doubt {
+    /// The case is closed, but the records have the child in care.
+    ClosedInCare,
+    /// The child's care is recorded as starting in the future.
+    StartsInFuture,
+    /// The records show the child in care, but the fact `lookedAfter` overrides them.
+    DeniedByFact,
+    /// The last episode ends the child's care, but an earlier one has no end.
+    NeverEnded,
+    /// The last episode has ended without a reason, so the child may still be in care.
+    EndWithoutReason,
+    /// The last episode ends with a change (`X1`), but no episode follows.
+    NextEpisodeMissing,
+    /// Care is recorded as ending with custody or a remand, but neither ends a care order.
+    EndDoesNotFit,
+    /// Short breaks follow a care order without an end of care. They count as temporary stays.
+    BreakUnderOrder,
+    /// A statutory review is recorded after the child left care.
+    ReviewAfterEnd,
+    /// The case system no longer sends the child's latest time in care. Its extract may be old.
+    TakenBack,
+    /// The child seems to have left care, but another source has them in care.
+    InCareElsewhere,
+    /// The episodes have the child in care, but a newer source says that they have left.
+    LeftElsewhere,
+    /// The case was reopened or kept open, but the records say that the child has left care.
+    KeptOpen,
+    /// An episode begins before the previous one has ended.
+    Overlap,
+    /// An episode ends the child's care, but the next one continues it.
+    EndBeforeChange,
+    /// Two reviews are at most a week apart. They count as one.
+    ReviewsTooClose,
+    /// A review is dated outside every time in care, and does not count.
+    ReviewOutsideCare,
+    /// A plan or a decision for adoption is dated outside every time in care.
+    PlanOutsideCare,
+}
+
+impl Doubt {
+    /// Its code in warnings and lists.
+    pub const fn code(self) -> &'static str {
+        self.texts().0
+    }
+
+    /// The contradiction, as a sentence.
+    pub const fn message(self) -> &'static str {
+        self.texts().1
+    }
+
+    /// What settles it, as a sentence.
+    pub const fn next_step(self) -> &'static str {
+        self.texts().2
+    }
+
+    /// Whether it is about being in care, or since when. Every time limit depends on that.
+    pub const fn is_about_care(self) -> bool {
+        !matches!(self, Self::ReviewsTooClose | Self::ReviewOutsideCare | Self::PlanOutsideCare)
+    }
+
+    const fn texts(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::ClosedInCare => (
+                "closed_while_in_care",
+                "The case is closed, but the records have the child in care.",
+                "Reopen the case, or record the end of care where the episodes are kept.",
+            ),
+            Self::StartsInFuture => (
+                "care_starts_in_future",
+                "The child's care is recorded as starting in the future.",
+                "If the child is already in care, correct the date.",
+            ),
+            Self::DeniedByFact => (
+                "care_denied_by_fact",
+                "The records show the child in care, but the fact `lookedAfter` overrides them.",
+                "Record the end of care, or withdraw the fact.",
+            ),
+            Self::NeverEnded => (
+                "episode_never_ended",
+                "The last episode ends the child's care, but an earlier one has no end.",
+                "Correct the dates of the episodes.",
+            ),
+            Self::EndWithoutReason => (
+                "time_in_care",
+                "The last episode has ended without a reason, so the child may still be in care.",
+                "Record the reason for leaving care, or the next episode.",
+            ),
+            Self::NextEpisodeMissing => (
+                "next_episode_missing",
+                "The last episode ends with a change (`X1`), but no episode follows.",
+                "Record the next episode, or the reason for leaving care.",
+            ),
+            Self::EndDoesNotFit => (
+                "end_does_not_fit",
+                "Care is recorded as ending with custody or a remand, but neither ends a care order.",
+                "Continue the episodes under the order. If the order has ended, record another reason.",
+            ),
+            Self::BreakUnderOrder => (
+                "short_break_under_order",
+                "Short breaks follow a care order without an end of care. They count as temporary stays.",
+                "Record the stay under the order. If the order has ended, record the reason for leaving care.",
+            ),
+            Self::ReviewAfterEnd => (
+                "review_after_end_of_care",
+                "A statutory review is recorded after the child left care.",
+                "Correct the episodes, or correct or withdraw the review.",
+            ),
+            Self::TakenBack => (
+                "care_taken_back",
+                "The case system no longer sends the child's latest time in care. Its extract may be old.",
+                "Sync with `extractedOn` or `confirm`, or withdraw the episodes.",
+            ),
+            Self::InCareElsewhere => (
+                "reopened_without_care",
+                "The child seems to have left care, but another source has them in care.",
+                "Correct the source that is wrong.",
+            ),
+            Self::LeftElsewhere => (
+                "left_in_newer_source",
+                "The episodes have the child in care, but a newer source says that they have left.",
+                "Record the end of care, or correct that source.",
+            ),
+            Self::KeptOpen => (
+                "reopened_without_care",
+                "The case was reopened or kept open, but the records say that the child has left care.",
+                "Record or correct the current episode, or close the case.",
+            ),
+            Self::Overlap => (
+                "episodes_overlap",
+                "An episode begins before the previous one has ended.",
+                "Correct the dates, or withdraw the episode that was entered twice.",
+            ),
+            Self::EndBeforeChange => (
+                "end_before_change",
+                "An episode ends the child's care, but the next one continues it.",
+                "Correct the reason for the end, or the start of the next episode.",
+            ),
+            Self::ReviewsTooClose => (
+                "reviews_within_a_week",
+                "Two reviews are at most a week apart. They count as one.",
+                "Correct the date, or withdraw the review that was entered twice.",
+            ),
+            Self::ReviewOutsideCare => (
+                "review_outside_care",
+                "A review is dated outside every time in care, and does not count.",
+                "Correct its date, or record that time in care.",
+            ),
+            Self::PlanOutsideCare => (
+                "plan_outside_care",
+                "A plan or a decision for adoption is dated outside every time in care.",
+                "Correct its date, or record that time in care.",
+            ),
+        }
+    }
+}

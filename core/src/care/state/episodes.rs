@@ -1,0 +1,277 @@
+//! Reads the episodes and reviews of one source as they count on a day.
+//!
+//! The facts and the timeline are built from the result, so they agree: a child is in care if its last episode does not end care.
+//! The stored records never change.
+
+use std::borrow::Cow;
+
+use chrono::{Months, NaiveDate};
+
+use super::{CareState, Doubt};
+use crate::care::spells::starts_time_in_care;
+use crate::care::timeline::is_well_after;
+use crate::care::{
+    ADULT_AGE, CareHistory, EndReason, Episode, EpisodeStart, LegalStatus, Placement,
+};
+
+/// Statutory reviews are never further apart.
+const MAX_REVIEW_GAP: Months = Months::new(6);
+
+/// A series of short breaks is over after this long without a break.
+pub(in crate::care) const SERIES_ENDS_AFTER: Months = MAX_REVIEW_GAP;
+
+/// A history as it counts on a day.
+pub(in crate::care) struct Reading<'a> {
+    pub history: Cow<'a, CareHistory>,
+    pub state: CareState,
+    /// Other contradictions, each with the first day of the record that has it.
+    pub doubts: Vec<(NaiveDate, Doubt)>,
+    as_of: NaiveDate,
+}
+
+impl<'a> Reading<'a> {
+    pub fn of(history: &'a CareHistory, as_of: NaiveDate) -> Self {
+        let (history, state) = (Cow::Borrowed(history), CareState::NoRecord);
+        let mut reading = Self { history, state, doubts: Vec::new(), as_of };
+        if !reading.history.episodes.is_sorted_by_key(order) {
+            reading.episodes().sort_by_key(order);
+        }
+        reading.drop_second_entries();
+        let end_doubt = reading.end_earlier_episodes();
+        let break_doubt = reading.continue_orders();
+        reading.join_overlaps();
+        reading.count_reviews_once();
+        reading.state = match (reading.last_episode(), end_doubt.or(break_doubt)) {
+            (CareState::InCare, Some(doubt)) => CareState::InDoubt(doubt),
+            (state, _) => state,
+        };
+        reading
+    }
+
+    /// The episodes that have begun.
+    pub fn begun(&self) -> &[Episode] {
+        let all = &self.history.episodes;
+        all.get(..all.partition_point(|it| it.started_on <= self.as_of)).unwrap_or_default()
+    }
+
+    /// The first day of the latest time in care.
+    pub fn since(&self) -> Option<NaiveDate> {
+        let mut times = self.begun().chunk_by(|one, next| !starts_time_in_care(one, next));
+        Some(times.next_back()?.first()?.started_on)
+    }
+
+    fn episodes(&mut self) -> &mut Vec<Episode> {
+        &mut self.history.to_mut().episodes
+    }
+
+    fn edit(&mut self, at: usize, change: impl FnOnce(&mut Episode)) {
+        self.episodes().get_mut(at).into_iter().zip([change]).for_each(|(it, change)| change(it));
+    }
+
+    fn pair(&self, at: usize) -> Option<(&Episode, &Episode)> {
+        self.begun().get(at).zip(self.begun().get(at + 1))
+    }
+
+    fn is_open(&self, episode: &Episode) -> bool {
+        episode.ended_on.is_none_or(|end| end > self.as_of)
+    }
+
+    fn is_adult(&self) -> bool {
+        let age = self.history.date_of_birth.and_then(|born| self.as_of.years_since(born));
+        age.is_some_and(|age| age >= ADULT_AGE)
+    }
+
+    /// Of two episodes with the same first day, the longer counts. One that ends on its first day can be followed by another.
+    fn drop_second_entries(&mut self) {
+        let mut at = 0;
+        while let Some((one, next)) = self.pair(at) {
+            let day = one.started_on;
+            if day == next.started_on && one.ended_on != Some(day) && !next.is_short_break() {
+                self.episodes().remove(at);
+                self.doubts.push((day, Doubt::Overlap));
+            } else {
+                at += 1;
+            }
+        }
+    }
+
+    /// If the last episode ends care and an earlier one is still open, that one counts, unless something shows that it is over.
+    fn end_earlier_episodes(&mut self) -> Option<Doubt> {
+        let (count, last) = (self.begun().len(), self.begun().last()?.clone());
+        if !last.is_short_break() && (self.is_open(&last) || !last.ends_care()) {
+            return None;
+        }
+        let is_final = last.end == Some(EndReason::Died) || self.is_adult();
+        for at in (0..count - 1).rev() {
+            let (open, next) = self.pair(at)?;
+            if !self.is_open(open) || open.is_short_break() {
+                continue;
+            }
+            let next_day = next.started_on;
+            let is_second_entry = !is_well_after(next_day, open.started_on)
+                && (open.legal_status, open.placement) == (next.legal_status, next.placement);
+            let is_continued = !next.starts_care()
+                && !is_second_entry
+                && !next.is_short_break()
+                && self.begun().iter().all(|it| it.ended_on != Some(next_day));
+            let is_superseded =
+                open.is_from_file() && last.is_from_file() && !has_same_origin(open, &last);
+            if is_final || is_continued || is_superseded {
+                self.edit(at, |it| (it.ended_on, it.end) = (Some(next_day), None));
+                continue;
+            }
+            let has_ended = !self.is_open(&last) && last.ends_care();
+            self.episodes().drain(at + 1..count);
+            if has_ended {
+                return Some(Doubt::NeverEnded);
+            }
+            self.doubts.push((next_day, Doubt::Overlap));
+            break;
+        }
+        None
+    }
+
+    /// A child under a care order cannot have the status of short breaks, so such a stay is a temporary one. Returns a doubt if it
+    /// is the last episode.
+    fn continue_orders(&mut self) -> Option<Doubt> {
+        let (mut at, mut doubt) = (0, None);
+        while let Some((one, next)) = self.pair(at) {
+            let status = one.legal_status.filter(|it| it.is_order());
+            let continues = status.is_some()
+                && next.is_short_break()
+                && one.end == Some(EndReason::NextEpisode)
+                && one.ended_on == Some(next.started_on);
+            doubt = continues.then_some(Doubt::BreakUnderOrder);
+            at += 1;
+            if continues {
+                let stay = Some(Placement::Temporary);
+                self.edit(at, |it| (it.legal_status, it.placement) = (status, stay));
+            }
+        }
+        doubt
+    }
+
+    /// No one is admitted while in care.
+    fn join_overlaps(&mut self) {
+        for at in 0..self.begun().len() {
+            let Some((one, next)) = self.pair(at) else { break };
+            if one.is_short_break() || next.is_short_break() {
+                continue;
+            }
+            let day = next.started_on;
+            let overlaps = one.ended_on.is_none_or(|end| end > day);
+            let is_change = next.start.is_some_and(|it| it != EpisodeStart::StartedCare);
+            let (is_same, files) =
+                (has_same_origin(one, next), [one, next].map(Episode::is_from_file));
+            if overlaps && (is_same || (next.starts_care() && files != [true; 2])) {
+                // A file may be too old to show that the child had left.
+                let was_in_care =
+                    (is_same || files == [false; 2]) && self.has_recent_record(one, day);
+                if next.starts_care() && !one.ends_care() && was_in_care {
+                    let start = match one.placement == next.placement {
+                        true => EpisodeStart::LegalStatus,
+                        false => EpisodeStart::PlacementAndCarer,
+                    };
+                    self.edit(at + 1, |it| it.start = Some(start));
+                }
+                self.doubts.push((day, Doubt::Overlap));
+            } else if one.ends_care() && one.ended_on == Some(day) && is_change {
+                self.doubts.push((day, Doubt::EndBeforeChange));
+            }
+        }
+    }
+
+    /// Whether the episode began, or the child had a review, in the months before a day. Otherwise its end was probably forgotten.
+    fn has_recent_record(&self, episode: &Episode, day: NaiveDate) -> bool {
+        let reviews = self.history.reviews.iter().map(|it| it.held_on).filter(|on| *on < day);
+        let last = reviews.fold(episode.started_on, NaiveDate::max);
+        last.checked_add_months(MAX_REVIEW_GAP).is_none_or(|due| day <= due)
+    }
+
+    /// Of two reviews within a week and one time in care, the first counts.
+    fn count_reviews_once(&mut self) {
+        let mut at = 0;
+        while let Some([one, next]) = self.history.reviews.get(at..at + 2) {
+            let (first, second) = (one.held_on, next.held_on);
+            let is_admission =
+                |it: &Episode| it.starts_care() && first < it.started_on && it.started_on <= second;
+            if !(first..=self.as_of).contains(&second)
+                || is_well_after(second, first)
+                || self.begun().iter().any(is_admission)
+            {
+                at += 1;
+                continue;
+            }
+            self.history.to_mut().reviews.remove(at + 1);
+            self.doubts.extend((first < second).then_some((second, Doubt::ReviewsTooClose)));
+        }
+    }
+
+    /// The state that the last episode shows. A reason for leaving that does not fit is taken away.
+    fn last_episode(&mut self) -> CareState {
+        let Some(last) = self.begun().last() else { return CareState::NoRecord };
+        let Some(ended_on) = last.ended_on.filter(|_| !self.is_open(last)) else {
+            return if last.is_short_break() { CareState::ShortBreaks } else { CareState::InCare };
+        };
+        match last.end {
+            _ if last.is_short_break()
+                && (!last.ends_care() || is_between_breaks(last, self.as_of)) =>
+            {
+                CareState::ShortBreaks
+            }
+            None => CareState::InDoubt(Doubt::EndWithoutReason),
+            Some(EndReason::NextEpisode) => CareState::InDoubt(Doubt::NextEpisodeMissing),
+            Some(_) if self.is_adult() || last.is_short_break() => CareState::Left(ended_on),
+            Some(end) if !end.can_end_order() && self.has_order() => {
+                self.edit(self.begun().len() - 1, |it| it.end = None);
+                CareState::InDoubt(Doubt::EndDoesNotFit)
+            }
+            Some(end) if end != EndReason::Died && self.has_review_after(ended_on) => {
+                CareState::InDoubt(Doubt::ReviewAfterEnd)
+            }
+            Some(_) => CareState::Left(ended_on),
+        }
+    }
+
+    /// Whether a care order is in force. The records show a remand in its place, although the order goes on.
+    fn has_order(&self) -> bool {
+        use LegalStatus::{PoliceDetention, Remand, YouthRehabilitationOrder};
+        let since = self.since();
+        let own = self.begun().iter().filter(|it| Some(it.started_on) >= since);
+        let mut statuses = own.filter_map(|it| it.legal_status);
+        statuses
+            .rfind(|it| !matches!(it, Remand | PoliceDetention | YouthRehabilitationOrder))
+            .is_some_and(LegalStatus::is_order)
+    }
+
+    fn has_review_after(&self, day: NaiveDate) -> bool {
+        self.history.reviews.iter().any(|it| day < it.held_on && it.held_on <= self.as_of)
+    }
+}
+
+/// Whether a child whose last single break has ended may have another one of the same series on this day.
+pub(in crate::care) fn is_between_breaks(last: &Episode, day: NaiveDate) -> bool {
+    use EndReason::{HomePlanned, HomeUnplanned, NextEpisode, OtherHome, OtherReason};
+    let over_on = last.ended_on.and_then(|end| end.checked_add_months(SERIES_ENDS_AFTER));
+    last.legal_status == Some(LegalStatus::ShortBreaksEach)
+        && matches!(
+            last.end,
+            None | Some(NextEpisode | HomePlanned | HomeUnplanned | OtherHome | OtherReason)
+        )
+        && over_on.is_some_and(|over_on| day <= over_on)
+}
+
+fn order(episode: &Episode) -> (NaiveDate, NaiveDate) {
+    (episode.started_on, episode.ended_on.unwrap_or(NaiveDate::MAX))
+}
+
+/// Whether the same data has both episodes. Otherwise one of them is newer, and the other could not show its own end.
+fn has_same_origin(one: &Episode, other: &Episode) -> bool {
+    let origin = |it: &Episode| {
+        let source = &it.source;
+        (source.years.last().copied(), source.known_on, it.is_from_file() || source.id.is_some())
+    };
+    let (one_origin, other_origin) = (origin(one), origin(other));
+    // An episode that has an end stays in the return of that year.
+    one_origin == other_origin || (one.ended_on.is_some() && one_origin.2 == other_origin.2)
+}

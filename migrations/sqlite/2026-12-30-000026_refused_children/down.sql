@@ -1,0 +1,1 @@
+ALTER TABLE import_issues DROP COLUMN reference;

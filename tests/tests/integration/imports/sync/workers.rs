@@ -1,0 +1,55 @@
+//! A source can name a worker by any id of their person record.
+
+use super::*;
+use crate::on_both_servers;
+
+const GUID: &str = "7c9e6679-7425-40de-944b-e07fc1f90ae7";
+
+async fn worker_of(app: &TestApp, reference: &str) -> Value {
+    head(app).find_case(reference).await["socialWorker"].take()
+}
+
+/// Imports a return in which a worker was allocated on a day. Returns the rules of its issues.
+async fn allocate(app: &TestApp, number: &str, day: &str) -> Vec<Value> {
+    let episodes =
+        "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n7,06/05/2025,S,C2,N1,U6,PR1,,\n";
+    let workers = format!("CHILD,SW_ID,SW_DECOM,SW_DEC,SW_REASON\n7,{number},{day},,MANAGE\n");
+    let files = [("episodes.csv", episodes), ("sw_episodes.csv", &workers)].map(
+        |(name, content)| json!({ "name": name, "content": content, "collectionYear": "2025-26" }),
+    );
+    let import = system(app).import_files(files).await;
+    let issues =
+        system(app).all(&format!("/imports/{}/issues", import["id"].as_str().unwrap())).await;
+    issues.into_iter().map(|mut it| it["rule"].take()).collect()
+}
+
+on_both_servers!(
+    async fn a_sync_names_a_worker_by_any_id(app: &TestApp) {
+        let person = json!({ "reference": GUID, "name": "Rowan Example", "kind": "staff" });
+        system(app).put("/external/lcs/people/W-17", person).ok().await;
+        for (sent, stored) in
+            [(GUID.to_uppercase().as_str(), GUID), ("W-18", "W-18"), ("W-17", GUID)]
+        {
+            let mut child = child(1);
+            child["socialWorker"] = sent.into();
+            let is_unknown = issues(&sync(app, &child).await) == ["person_unknown socialWorker"];
+            assert_eq!((worker_of(app, "CH-1").await, is_unknown), (json!(stored), stored != GUID));
+        }
+    }
+
+    async fn a_registration_number_replaces_a_worker_only_if_a_person_has_it(app: &TestApp) {
+        let staff = "userId,name,registrationNumber\nsw-1,Rowan Example,SW100001\nsw-2,Linden Example,SW100002\n";
+        system(app).import_files([json!({ "name": "staff.csv", "content": staff })]).await;
+        for (number, day, wanted) in [
+            ("SW100001", "06/05/2025", "sw-1"),
+            ("SW999999", "01/09/2025", "sw-1"),
+            ("SW100002", "01/10/2025", "sw-2"),
+        ] {
+            let is_reported = allocate(app, number, day).await.contains(&json!("person_unknown"));
+            assert_eq!(
+                (worker_of(app, "7").await, is_reported),
+                (json!(wanted), number == "SW999999")
+            );
+        }
+    }
+);
