@@ -8,6 +8,8 @@ use crate::model::step::Child;
 pub enum Symptom {
     NoOpenCase,
     NoReader,
+    HiddenByMistake,
+    QuestionStays,
     OverdueNotListed,
     CertainButWrong,
     CertainBeyondData,
@@ -29,7 +31,7 @@ impl Symptom {
     /// The number in `docs/development.md`.
     pub fn invariant(self) -> u8 {
         match self {
-            Self::NoOpenCase | Self::NoReader => 1,
+            Self::NoOpenCase | Self::NoReader | Self::HiddenByMistake | Self::QuestionStays => 1,
             Self::OverdueNotListed | Self::CertainButWrong | Self::CertainBeyondData => 2,
             Self::RoutesDiffer => 3,
             Self::PastCounts => 4,

@@ -96,8 +96,10 @@ const CORRECTED: &[(&str, &str)] = &[
         "law",
         "Use(A, Sync); Life(A, Enters); CloseEarly(A); Pause(Sync); Life(A, Enters); Life(A, Breakdown); Resume(Sync)",
     ),
-    // A start of care in the future is missing data.
-    ("law", "Life(A, Enters); Mistype(A); Life(A, GoesHome); Life(A, Enters); Mistype(A)"),
+    // No mistake in a record hides a child.
+    ("law", "Life(A, Enters); Damage(A); Life(A, GoesHome); Life(A, Enters); Damage(A)"),
+    ("law", "Use(A, Sync); Life(A, Enters); Life(A, Review); Life(A, CareOrder); Damage(A)"),
+    ("law", "Use(A, Files); Life(A, Enters); Life(A, Review); Life(A, CareOrder); Damage(A)"),
     // A sync is known up to its day, and the newest source wins.
     ("law", "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(100)"),
     ("law", "Use(A, Sync); Life(A, Enters); AddFiles(A); Pause(Sync); Reallocate(A)"),
@@ -125,7 +127,7 @@ const CORRECTED: &[(&str, &str)] = &[
     ),
     (
         "law",
-        "Life(A, Enters); Life(A, Plan(Home)); Life(A, GoesHome); Life(A, Enters); Life(A, Review); Life(A, Review); Wait(14)",
+        "Life(A, Enters); Life(A, Plan(Home)); Life(A, GoesHome); Life(A, Enters); Life(A, Review); Wait(7); Life(A, Review); Wait(14)",
     ),
     (
         "law",

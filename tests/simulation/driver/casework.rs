@@ -1,6 +1,6 @@
 //! What staff do with a case: close, restrict, merge, hold and remove it.
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 use serde_json::json;
 
 use super::Driver;
@@ -17,23 +17,6 @@ impl Driver {
             (self.path(child), json!({ "closedOn": day, "reason": "No longer in care." }));
         let closure = self.server.put(self.keeper(child), &format!("{path}/closure"), body);
         closure.changing(&path).await?.send().await.map(drop)
-    }
-
-    pub(super) async fn mistype(&self, child: Child) -> Outcome {
-        let (keeper, path) = (self.keeper(child), self.path(child) + "/care-events");
-        let episodes = self.server.list(keeper, &format!("{path}?kind=episode")).await?;
-        let open =
-            episodes.iter().find(|it| it["endedOn"].is_null() && it["withdrawnOn"].is_null());
-        let open = open.expect("an open episode");
-        let path = format!("{path}/{}", text(&open["id"]));
-        let next_year = self.world.today + Months::new(12);
-        self.server.patch(keeper, &path, json!({ "startedOn": next_year })).await?;
-        let mut rows = self.server.list(Officer, "/overdue-children?list=tracker").await?;
-        rows.extend(self.server.list(Officer, "/overdue-children?list=missing_data").await?);
-        if rows.iter().all(|row| row["caseId"] != open["caseId"]) {
-            return Err(Symptom::OverdueNotListed.of(child, "tracker", "a wrong date hides them"));
-        }
-        self.server.patch(keeper, &path, json!({ "startedOn": open["startedOn"] })).await.map(drop)
     }
 
     pub(super) async fn remark(&self, child: Child) -> Outcome {

@@ -21,8 +21,8 @@ use self::routes::Facts;
 use self::server::{Server, new_clock};
 use crate::councils::Council;
 use crate::fault::{Fault, Outcome, Symptom};
-use crate::invariants::tasks;
 use crate::invariants::undo::Snapshot;
+use crate::invariants::{damage, tasks};
 use crate::model::staff::Person;
 use crate::model::step::{Child, Step};
 use crate::model::world::World;
@@ -98,7 +98,7 @@ impl Driver {
             self.server.get(Person::Officer, "/exceptions?limit=1").send().await?;
         }
         match step {
-            Step::Mistype(child) => self.mistype(child).await?,
+            Step::Damage(child) => damage::check(self, child).await?,
             Step::EnterTwice(child) => self.enter_twice(child).await?,
             Step::CloseEarly(child) => self.close(child, self.world.today).await?,
             Step::Remark(child) => self.remark(child).await?,

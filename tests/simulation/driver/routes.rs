@@ -56,7 +56,7 @@ impl Driver {
             .post(System, &format!("{import}/undo"), json!({ "reason": "The wrong files." }))
             .send()
             .await?;
-        self.finish(&import, "/undo").await?;
+        finish(&self.server, &import, "/undo").await?;
         before.compare(self, "undoImport").await
     }
 
@@ -123,23 +123,8 @@ impl Driver {
         let body = json!({ "kind": "ssda903", "files": files, "again": true, "confirm": confirm });
         let import = self.server.post(System, "/imports", body).send().await?;
         let path = format!("/imports/{}", text(&import["id"]));
-        self.finish(&path, "").await?;
+        finish(&self.server, &path, "").await?;
         Ok(path)
-    }
-
-    /// Waits for an import, or for the work at a pointer into it.
-    async fn finish(&self, import: &str, pointer: &str) -> Outcome {
-        let work = wait_until(120, async || {
-            let read = self.server.get(System, import).send().await;
-            match read.map(|import| import.pointer(pointer).cloned().unwrap_or_default()) {
-                Ok(work) if work["finishedAt"].is_null() => Err(work.to_string()),
-                ended => Ok(ended),
-            }
-        })
-        .await?;
-        (work["status"] == "succeeded")
-            .then_some(())
-            .ok_or_else(|| Symptom::Failed.of(None, "import", &work["problem"]))
     }
 
     /// Brings a case up to date, as a person does who compares it with what they know.
@@ -209,6 +194,21 @@ impl Driver {
         }
         Ok(())
     }
+}
+
+/// Waits for an import, or for the work at a pointer into it.
+pub async fn finish(server: &Server, import: &str, pointer: &str) -> Outcome {
+    let work = wait_until(120, async || {
+        let read = server.get(System, import).send().await;
+        match read.map(|import| import.pointer(pointer).cloned().unwrap_or_default()) {
+            Ok(work) if work["finishedAt"].is_null() => Err(work.to_string()),
+            ended => Ok(ended),
+        }
+    })
+    .await?;
+    (work["status"] == "succeeded")
+        .then_some(())
+        .ok_or_else(|| Symptom::Failed.of(None, "import", &work["problem"]))
 }
 
 /// Stands for the rest of a council, whose table of reviews is never empty. An import takes an empty one for a failed export.

@@ -51,8 +51,18 @@ pub async fn are_listed(driver: &Driver, findings: &Findings) -> Outcome<Vec<Fau
     let (world, mut faults) = (&driver.world, Vec::new());
     let rows = driver.server.list(Officer, "/overdue-children").await?;
     let tracker = driver.server.list(Officer, "/overdue-children?list=tracker").await?;
-    for (child, _) in world.separate_cases() {
+    let questions = driver.server.list(Officer, "/overdue-children?list=questions").await?;
+    for (child, case) in world.separate_cases() {
         let id = &driver.records.cases[&child];
+        // Records that are right and up to date raise no question.
+        let is_clean = case.delivered_on == world.today && !world.has_only_new_files(child);
+        let question =
+            questions.iter().find(|it| it["caseId"] == *id && it["reason"]["basis"] == "records");
+        if let Some(row) =
+            question.filter(|_| is_clean && case.life.turns == world.lives[&child].turns)
+        {
+            faults.push(Symptom::QuestionStays.of(child, "questions", &row["reason"]["code"]));
+        }
         if world.truth(child).is_some() && tracker.iter().all(|row| row["caseId"] != *id) {
             faults.push(Symptom::OverdueNotListed.of(child, "tracker", "in care, and in no stage"));
         }
@@ -93,7 +103,12 @@ fn contradiction(world: &World, child: Child, finding: &Value) -> Option<Fault> 
     let (matter, complete_to) = (text(&finding["matter"]), world.complete_to(child));
     let (due, limits) = (day(&finding["dueOn"]), limits(world, child, matter));
     let found = summary(finding);
-    let has_left = world.stored.cases[&child].life.in_care().is_none();
+    let life = &world.stored.cases[&child].life;
+    // The truth does not know the reviews of short breaks.
+    if life.has_short_breaks() {
+        return None;
+    }
+    let has_left = life.in_care().is_none();
     let is_true = limits.iter().any(|limit| Some(*limit) == due && *limit < world.today);
     if has_left || (is_in_truth(finding) && !is_true) {
         let detail = format!("on {} the truth has {limits:?}, and the server {found}", world.today);

@@ -2,6 +2,7 @@
 
 mod children;
 pub mod copies;
+pub mod damage;
 mod privacy;
 pub mod tasks;
 pub mod undo;

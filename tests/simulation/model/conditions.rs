@@ -13,7 +13,10 @@ const LAST_YEAR: i32 = 2039;
 impl World {
     fn can_take(&self, child: Child, turn: Turn) -> bool {
         let tomorrow = self.today + Days::new(1);
+        // Two reviews within a week are one that was entered twice.
+        let last_review = self.lives[&child].last_day_of(Turn::Review);
         turn != Turn::LeavesAsAdult
+            && (turn != Turn::Review || last_review.is_none_or(|on| on + Days::new(7) < tomorrow))
             && !self.disposed.contains_key(&child)
             && self.lives[&child].invented.can_take(turn, tomorrow)
     }
@@ -68,10 +71,7 @@ impl World {
                     && self.can_take(child, turn)
                     && !(self.uses(child, Route::Files) && self.stored.cases.iter().any(left_files))
             }
-            Mistype(child) => {
-                is_open(child)
-                    && has(child, |case| case.sources.iter().all(|it| *it == Route::Hand))
-            }
+            Damage(child) => life(child).in_care().is_some(),
             UndoImport(child) => {
                 self.uses(child, Route::Files)
                     && self.is_current(child)
@@ -105,7 +105,11 @@ impl World {
             Release(child) => has(child, |case| case.work.is_held),
             Redact(child) => has(child, |case| case.work.remark.is_some()),
             Dispose(child) => {
-                self.is_current(child) && !is_open(child) && !self.has_only_new_files(child)
+                // Sources keep the case open between short breaks.
+                self.is_current(child)
+                    && !is_open(child)
+                    && !self.has_only_new_files(child)
+                    && !life(child).has_short_breaks()
             }
             Restore => self.backup.is_some() && self.paused.is_empty(),
         }

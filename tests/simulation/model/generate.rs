@@ -97,7 +97,9 @@ fn weight(world: &World, step: Step) -> u32 {
         | EnterTwice(_)
         | WorkerLeaves(_)
         | Hold(_) => 2,
-        Use(_, Route::Files) => 2,
+        Use(_, Route::Files) | Life(_, Turn::Dies | Turn::Transfers) => 2,
+        Life(_, Turn::Remand | Turn::Sentenced) => 20,
+        Damage(_) => 12,
         UndoMerge => 120,
         Restrict(child)
             if world.lives[&child].turns.iter().any(|it| it.1 == Turn::AdoptionOrder) =>

@@ -62,6 +62,10 @@ impl Life {
         self.invented.episodes().last()?.ended_on
     }
 
+    pub fn has_short_breaks(&self) -> bool {
+        self.turns.last().is_some_and(|(_, turn)| *turn == Turn::ShortBreak)
+    }
+
     pub fn last_day_of(&self, wanted: Turn) -> Option<NaiveDate> {
         self.turns.iter().rfind(|(_, turn)| *turn == wanted).map(|(day, _)| *day)
     }

@@ -48,8 +48,8 @@ pub enum Step {
     Repeat,
     /// `Review`, `GoesHome` or `Moves(Relative)` is delivered although it did not happen, and is corrected the day after.
     Mistake(Child, Turn),
-    /// A user moves the start of the open episode into next year, and back. The child stays on a list meanwhile.
-    Mistype(Child),
+    /// In a copy of the child's records, any field of any record is damaged, or a record is entered twice. That is corrected.
+    Damage(Child),
     /// Files with a move that did not happen are imported, and the import is undone.
     UndoImport(Child),
     /// A second case is opened for the child, and is merged into the first.
@@ -101,12 +101,12 @@ impl Step {
         let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
-        let of_records = [Application, EndPlan, AddFiles, Mistype, UndoImport, EnterTwice];
+        let of_records = [Application, EndPlan, AddFiles, Damage, UndoImport, EnterTwice];
         let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
         let of_privacy = [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
         for child in CHILDREN {
-            all.extend(Turn::ALL.iter().map(|turn| Life(child, *turn)));
+            all.extend(Turn::ALL.iter().chain(Turn::RARE).map(|turn| Life(child, *turn)));
             all.extend(mistakes.map(|turn| Mistake(child, turn)));
             all.extend(ROUTES.map(|route| Use(child, route)));
             all.extend(CHILDREN.map(|other| Merge(child, other)));
@@ -124,9 +124,9 @@ impl Step {
             Wait(_) | Life(..) | SiblingsEnter | Application(_) | EndPlan(_) | Use(..)
             | AddFiles(_) | Resume(_) | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_)
             | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
-            Pause(_) | Mistype(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_)
-            | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
-            | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp => false,
+            Pause(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | UseOffers(_)
+            | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_) | Merge(..)
+            | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp => false,
         }
     }
 }

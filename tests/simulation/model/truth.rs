@@ -34,10 +34,14 @@ pub fn in_care(turns: &[(NaiveDate, Turn)]) -> Option<InCare> {
                 care.is_with_adopters = turn == Turn::PlacedForAdoption;
                 care.with_carers_since = day;
             }
-            Turn::InterimOrder | Turn::LongTermMatch => {}
+            // CPR 47B changes the duties only for a child who was not looked after before the remand.
+            Turn::InterimOrder | Turn::LongTermMatch | Turn::Remand => {}
             Turn::GoesHome
             | Turn::AdoptionOrder
             | Turn::GuardianshipOrder
+            | Turn::Sentenced
+            | Turn::Transfers
+            | Turn::Dies
             | Turn::LeavesAsAdult => return None,
             _ => panic!("the truth does not know {turn:?}"),
         }
