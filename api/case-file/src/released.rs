@@ -1,7 +1,8 @@
 //! What exists only for released Rust paths, and for the data that released versions wrote.
 
 use chrono::{DateTime, Utc};
-use permanence_cases::imported::{CLOSED_ON, STATUS, Synced, details_of};
+use permanence_cases::imported::{Synced, details_of};
+use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::merged::duplicates;
 use permanence_cases::record::Case;
 use permanence_service::rights::Right;
@@ -74,17 +75,21 @@ pub(crate) fn unsync(case: &mut Case, before: &Before) -> Result<(), StoreError>
     let (mut details, own) = (details_of(case)?, case.external_refs());
     let is_lost = |system: &String, _: &mut Synced| own.iter().all(|id| id.system != *system);
     let lost: Vec<_> = details.imported.synced.extract_if(.., is_lost).collect();
-    for (_, Synced { members: sent, .. }) in lost {
+    for (system, sync) in lost {
+        let sent = details.imported.last_sent.of(Sender::System(&system));
+        details.imported.last_sent.replace(Sender::System(&system), Values::new());
         let mut members = members_of(case);
         for (name, value) in &before.members {
-            if sent.get(name).is_some_and(|sent| members.get(name).is_some_and(|it| it == sent)) {
+            if sent
+                .get(name)
+                .and_then(Option::as_ref)
+                .is_some_and(|sent| members.get(name).is_some_and(|it| it == sent))
+            {
                 members.insert(name.clone(), value.clone());
             }
         }
         *case = Case::deserialize(members)?;
-        if sent.contains_key(STATUS)
-            && sent.get(CLOSED_ON) == case.closed_on.map(|it| it.to_string()).as_ref()
-        {
+        if sync.has_episodes && sync.closed_on == case.closed_on {
             before.restore_status(case);
         }
     }

@@ -13,6 +13,7 @@ use permanence_service::external::record::ExternalRef;
 use permanence_store::StoreError;
 use serde::{Deserialize, Serialize};
 
+use crate::last_sent::{LastSent, Sender, upgraded};
 use crate::record::Case;
 use crate::store_synced::SyncDays;
 
@@ -39,9 +40,6 @@ pub const SYNCED: [&str; 8] = [
     "team",
     "service",
 ];
-/// Further members of [`Synced`]: the day on which a sync closed the case, and the mark that its status follows the system's episodes.
-pub const CLOSED_ON: &str = "closedOn";
-pub const STATUS: &str = "status";
 
 /// Entries of [`Coverage::tables`](permanence_core::care::Coverage::tables): the last day on which the files had every child in care, and that of one child's sync.
 pub const IN_CARE: &str = "children_in_care";
@@ -58,28 +56,23 @@ pub struct Imported {
     /// Tables of which an extract that was declared complete had all of the child's rows.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub complete: BTreeSet<Table>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub team: Option<Allocated>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub social_worker: Option<Allocated>,
-    /// The worker and the team that the table of allocations last gave, by their names in the API.
+    #[serde(skip_serializing_if = "LastSent::is_empty")]
+    pub last_sent: LastSent,
+    /// Where the files' worker and team are from, by their names in the API.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub from_table: BTreeMap<String, Option<String>>,
+    allocated_by: BTreeMap<String, Origin>,
     /// References that users replaced, oldest first. The sources may still use them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub former_references: Vec<String>,
     /// The other id of a child whose case an SSD extract created. The returns may have this one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_reference: Option<String>,
-    /// What each system last sent with `syncCases`.
+    /// The systems that send the child with `syncCases`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub synced: BTreeMap<String, Synced>,
     /// The ids of records that their own system has merged into another. Those of other merged cases are still in use.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub merged_ids: Vec<ExternalRef>,
-    /// The personal details in which a user overrides the files.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub overridden: BTreeSet<String>,
     /// The values of a table of facts that a user overrides.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub overridden_facts: BTreeMap<String, serde_json::Value>,
@@ -98,15 +91,16 @@ pub struct Absence {
     pub last_seen: NaiveDate,
 }
 
-/// What a system last sent about a child.
+/// The state of a system's sync of one child.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Synced {
-    /// The members of the case, by their names in the API. If the case has another value, a user set it.
-    pub members: BTreeMap<String, String>,
-    /// The members that it has sent, and then sent without a value.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub cleared: BTreeSet<String>,
+    /// Whether it sends the episodes, so that the status of the case follows them.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_episodes: bool,
+    /// The day as of which it closed the case.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub closed_on: Option<NaiveDate>,
     /// The kinds of care event of which the system has every one.
     pub complete_kinds: BTreeSet<String>,
     /// The members of the case or of its events whose values could not be used.
@@ -130,13 +124,34 @@ impl Imported {
 
     /// The last day of the system that sends the episodes.
     pub(crate) fn sync_day(&self, days: &SyncDays) -> Option<NaiveDate> {
-        let systems = self.synced.iter().filter(|(_, it)| it.members.contains_key(STATUS));
+        let systems = self.synced.iter().filter(|(_, it)| it.has_episodes);
         systems.filter_map(|(system, _)| days.get(system).copied()).max()
     }
 
     /// Whether a system sends this member of the case, so that files, which are older, do not change it.
     pub fn is_synced(&self, member: &str) -> bool {
-        self.running_syncs().any(|(_, it)| it.members.contains_key(member))
+        let sent = |system: &String| self.last_sent.get(Sender::System(system), member).flatten();
+        self.running_syncs().any(|(system, _)| sent(system).is_some())
+    }
+
+    /// Whether a system sends the episodes.
+    pub fn has_synced_episodes(&self) -> bool {
+        self.running_syncs().any(|(_, it)| it.has_episodes)
+    }
+
+    /// The worker or the team according to the files.
+    pub fn allocated(&self, member: &str) -> Option<Allocated> {
+        let Origin { table, on } = *self.allocated_by.get(member)?;
+        Some(Allocated { value: self.last_sent.get(Sender::Files, member)?.cloned(), table, on })
+    }
+
+    pub fn set_allocated(&mut self, member: &str, allocated: Option<Allocated>) {
+        let Some(Allocated { value, table, on }) = allocated else {
+            self.allocated_by.remove(member);
+            return self.last_sent.forget(Sender::Files, member);
+        };
+        self.allocated_by.insert(member.to_owned(), Origin { table, on });
+        self.last_sent.note(Sender::Files, member, value);
     }
 
     /// Whether a system sends every care event of this kind.
@@ -145,8 +160,15 @@ impl Imported {
     }
 }
 
-/// The team or worker according to the sources. If the case has another one, a user set it.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+/// The table that gave an allocation, and its day.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct Origin {
+    table: Table,
+    on: NaiveDate,
+}
+
+/// The team or worker according to the files.
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Allocated {
     pub value: Option<String>,
     pub table: Table,
@@ -155,7 +177,7 @@ pub struct Allocated {
 
 /// Reads the details of a case; [`CaseDetails::write`] stores them.
 pub fn details_of(case: &Case) -> Result<CaseDetails, StoreError> {
-    Ok(CaseDetails::read(&case.details)?)
+    Ok(CaseDetails::read(upgraded(&case.details).as_ref().unwrap_or(&case.details))?)
 }
 
 /// Whether an import created the case, so that a later import can change the child's details.

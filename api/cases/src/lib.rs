@@ -11,6 +11,7 @@ pub mod disposed;
 pub mod external;
 pub mod facts;
 pub mod imported;
+pub mod last_sent;
 pub mod merged;
 pub mod owners;
 pub mod protections;

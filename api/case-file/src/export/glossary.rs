@@ -148,8 +148,8 @@ pub(super) const TECHNICAL: &[&str] = &[
 ];
 
 /// What imports and rules note for themselves. It can have free text, so it is marked in the data file.
-pub(super) const INTERNAL: [&str; 5] =
-    ["fromTable", "overridden", "overriddenFacts", "signOff", "synced"];
+pub(super) const INTERNAL: [&str; 7] =
+    ["allocatedBy", "fromTable", "lastSent", "overridden", "overriddenFacts", "signOff", "synced"];
 
 /// Flags that are only written if they are set.
 pub(super) const FLAGS: [&str; 6] =

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Imported, SYNCED, Synced, details_of};
+use permanence_cases::last_sent::Sender;
 use permanence_cases::merged::{Duplicate, MERGED_FROM, MERGED_INTO, duplicates};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_service::case_people;
@@ -174,26 +175,41 @@ impl Filling<'_> {
         // Without its marks, the next import would take a team from the files for a user's correction.
         let (mut details, other) = (details_of(case)?, details_of(duplicate)?.imported);
         let own = &mut details.imported;
-        self.one("imported.team", &mut own.team, &other.team);
-        self.one("imported.socialWorker", &mut own.social_worker, &other.social_worker);
+        for member in ["team", "socialWorker"] {
+            let mut last = own.allocated(member);
+            self.one(&format!("{MARK}{member}"), &mut last, &other.allocated(member));
+            own.set_allocated(member, last);
+        }
+        // While the cases were merged, the files may have sent the other child's details.
+        for member in
+            ["givenName", "familyName", "dateOfBirth", "sex"].iter().filter(|_| self.is_undo)
+        {
+            own.last_sent.forget(Sender::Files, member);
+        }
         self.one("imported.otherReference", &mut own.other_reference, &other.other_reference);
         if with_days {
             self.one("imported.knownTo", &mut own.known_to, &other.known_to);
             self.one("imported.complete", &mut own.complete, &other.complete);
         }
         for (system, sent) in &other.synced {
-            let own = own.synced.entry(system.clone()).or_default();
-            self.one(&format!("{MARK}{system}"), &mut own.complete_kinds, &sent.complete_kinds);
-            for (member, value) in &sent.members {
-                if self.names.contains(member) {
-                    let last = own.members.entry(member.clone()).or_default();
-                    self.one(&format!("{MARK}{system}/{member}"), last, value);
+            let kinds = &mut own.synced.entry(system.clone()).or_default().complete_kinds;
+            self.one(&format!("{MARK}{system}"), kinds, &sent.complete_kinds);
+            let sender = Sender::System(system);
+            for (member, value) in other.last_sent.of(sender) {
+                if self.names.contains(&member) && value.is_some() {
+                    let mut last = own.last_sent.get(sender, &member).flatten().cloned();
+                    self.one(&format!("{MARK}{system}/{member}"), &mut last, &value);
+                    match last {
+                        Some(_) => own.last_sent.note(sender, &member, last),
+                        None => own.last_sent.forget(sender, &member),
+                    }
                 }
             }
-            own.members.retain(|_, value| !value.is_empty());
         }
         own.synced.retain(|system, sent| {
-            *sent != Synced::default() || !other.synced.contains_key(system)
+            *sent != Synced::default()
+                || !other.synced.contains_key(system)
+                || !own.last_sent.of(Sender::System(system)).is_empty()
         });
         details.write(&mut case.details);
         Ok(())

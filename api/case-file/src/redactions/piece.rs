@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::last_sent;
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
@@ -105,9 +106,11 @@ impl Piece {
 pub(super) fn names<'a>(pieces: impl Iterator<Item = &'a Piece>) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
     for case in pieces.filter(|it| it.about == About::Child && it.kind == "case") {
-        let synced = case.document.pointer("/details/imported/synced").and_then(Value::as_object);
-        let synced = synced.into_iter().flatten().filter_map(|(_, sent)| sent.get("members"));
-        for members in synced.chain([&case.document]) {
+        let details = case.document.get("details").unwrap_or(&Value::Null);
+        let upgraded = last_sent::upgraded(details);
+        let sent = upgraded.as_ref().unwrap_or(details).pointer("/imported/lastSent");
+        let sent = sent.and_then(Value::as_object).into_iter().flat_map(|it| it.values());
+        for members in sent.chain([&case.document]) {
             let member = |name: &str| members.get(name)?.as_str().filter(|it| *it != REMOVED);
             let full = member("givenName").zip(member("familyName"));
             names.extend(full.map(|(given, family)| format!("{given} {family}")));

@@ -15,6 +15,7 @@ use sha2::{Digest as _, Sha256};
 
 use self::store::redaction_fingerprints;
 use crate::imported::details_of;
+use crate::last_sent::Sender;
 use crate::record::Case;
 
 /// The disposed children of a council.
@@ -63,7 +64,10 @@ pub async fn fingerprint(
 ) -> Result<String, StoreError> {
     let (key, imported) = (key(conn, council).await?, details_of(case)?.imported);
     let others = imported.former_references.iter().chain(&imported.other_reference);
-    let synced = imported.synced.values().filter_map(|it| it.members.get("reference"));
+    let synced = imported
+        .synced
+        .keys()
+        .filter_map(|it| imported.last_sent.get(Sender::System(it), "reference")?);
     let references = others.chain(synced.filter(|it| **it != case.reference));
     let all = references.chain([&case.reference]).map(|it| digests(&key, it, case.date_of_birth));
     Ok(all.map(|(reference, birth)| format!("{reference}/{birth}")).join(" "))

@@ -18,7 +18,7 @@ use super::sheet::Sheet;
 use crate::care_history::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
-use crate::imported::{IMPORT_UNDONE, IN_CARE, STATUS, details_of, is_imported};
+use crate::imported::{IMPORT_UNDONE, IN_CARE, details_of, is_imported};
 use crate::merged::merged_into;
 
 /// A file that is at most this much older than the council's newest complete one is as new as that.
@@ -37,7 +37,7 @@ impl Sheet<'_> {
         let is_from_files = evidence.by_sources().1.is_some_and(|it| !it.is_own);
         let has_breaks = self.history.episodes.last().is_some_and(|it| it.is_short_break());
         evidence.is_closed_by_source = !has_breaks
-            && (details.imported.is_synced(STATUS) || (is_imported(case) && is_from_files));
+            && (details.imported.has_synced_episodes() || (is_imported(case) && is_from_files));
         evidence.date_of_birth = case.date_of_birth;
         evidence.closed_on = case.closed_on;
         evidence.reopened_on = details.reopened.map(|it| it.on);

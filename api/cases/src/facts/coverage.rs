@@ -14,7 +14,7 @@ use crate::care_history::history as kind;
 use crate::care_history::record::CareEvent;
 use crate::care_history::repeats::drop_repeats;
 use crate::facts::child::Child;
-use crate::imported::{Absence, CaseDetails, IN_CARE, Imported, LAST_SYNC, STATUS, details_of};
+use crate::imported::{Absence, CaseDetails, IN_CARE, Imported, LAST_SYNC, details_of};
 
 impl Child {
     /// Gives the stored records the last day on which their source still had them, and limits the council's coverage to
@@ -82,7 +82,7 @@ impl Child {
         });
         let days = own.filter_map(|it| it.started_on).chain(records.map(|it| it.record.date));
         let mut days = days.chain(reopened.map(|it| it.on));
-        let is_kept = imported.is_synced(STATUS) || days.any(|day| day > last_seen);
+        let is_kept = imported.has_synced_episodes() || days.any(|day| day > last_seen);
         (since <= accepted_to && !is_kept).then_some(since)
     }
 

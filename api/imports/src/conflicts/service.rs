@@ -7,7 +7,8 @@ use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::origin::NOTE;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::child::{Child, children_load};
-use permanence_cases::imported::{Imported, STATUS, SYNCED, details_of};
+use permanence_cases::imported::{Imported, SYNCED, details_of};
+use permanence_cases::last_sent::Sender;
 use permanence_cases::merged::merged_into;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::service::case_of;
@@ -17,11 +18,9 @@ use permanence_service::case_people::{COLUMNS, text_of};
 use permanence_service::pages::page;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CareEventId, CaseId};
-use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
 use crate::work::corrections::members;
-use crate::work::stored::stored_of;
 
 const CASES_AT_ONCE: i64 = 200;
 /// The name for the source of a member that files gave.
@@ -73,7 +72,7 @@ pub(super) async fn list(
             let is_last = cases.is_empty() || only.is_some();
             for child in children_load(conn, &caller.council, cases).await? {
                 let imported = details_of(&child.case)?.imported;
-                let mut all = of_case(conn, caller, &child, &imported).await?;
+                let mut all = of_case(&child, &imported);
                 all.extend(of_events(&child, &imported));
                 all.extend(of_facts(&child, &imported));
                 // A merged duplicate cannot be edited, and the case that was kept has its records.
@@ -95,40 +94,25 @@ pub(super) async fn list(
     Ok(page(found.await?, limit, |conflict| conflict.position))
 }
 
-async fn of_case(
-    conn: &mut Conn,
-    caller: &Caller,
-    Child { case, .. }: &Child,
-    imported: &Imported,
-) -> Result<Vec<Difference>, StoreError> {
+fn of_case(Child { case, .. }: &Child, imported: &Imported) -> Vec<Difference> {
     let mut given: Vec<(&str, &str, Value)> = Vec::new();
-    for (system, sent) in imported.running_syncs() {
-        let value =
-            |name: &'static str| Some((name, system.as_str(), json!(sent.members.get(name)?)));
-        given.extend(SYNCED.into_iter().chain(COLUMNS.map(|(name, _)| name)).filter_map(value));
-        let cleared = sent.cleared.iter().filter(|name| !imported.is_synced(name));
-        given.extend(cleared.map(|name| (name.as_str(), system.as_str(), Value::Null)));
-    }
-    for (name, last) in [("socialWorker", &imported.social_worker), ("team", &imported.team)] {
-        given.extend(last.as_ref().map(|it| (name, FILES, json!(it.value))));
-    }
-    for (name, _) in COLUMNS {
-        given.extend(imported.from_table.get(name).map(|last| (name, FILES, json!(last))));
-    }
-    if !imported.overridden.is_empty() {
-        let stored = stored_of(conn, &caller.council, &[case.id]).await?.remove(&case.id);
-        let corrections = stored.unwrap_or_default().corrections;
-        for name in &imported.overridden {
-            let before = corrections.before(case.id.untyped(), name);
-            given.extend(before.map(|it| (name.as_str(), FILES, it.clone())));
+    let systems = imported.running_syncs().map(|(it, _)| (Sender::System(it), it.as_str()));
+    for (sender, source) in systems.chain([(Sender::Files, FILES), (Sender::Table, FILES)]) {
+        // The files have the table's worker and team too, unless a later one has replaced them.
+        let own = SYNCED.into_iter().filter(|_| sender != Sender::Table);
+        for name in own.chain(COLUMNS.map(|(name, _)| name)) {
+            let counts = |value: &Option<&String>| {
+                (value.is_some() && matches!(sender, Sender::System(_)))
+                    || !imported.is_synced(name)
+            };
+            let value = imported.last_sent.get(sender, name).filter(counts);
+            given.extend(value.map(|value| (name, source, json!(value))));
         }
     }
-    given.retain(|(name, source, _)| *source != FILES || !imported.is_synced(name));
     if let Some(is_open) = imported.open_in_source {
-        let mut systems =
-            imported.running_syncs().filter(|(_, it)| it.members.contains_key(STATUS));
+        let mut systems = imported.running_syncs().filter(|(_, it)| it.has_episodes);
         let status = if is_open { CaseStatus::Open } else { CaseStatus::Closed };
-        given.push((STATUS, systems.next().map_or(FILES, |(system, _)| system), json!(status)));
+        given.push(("status", systems.next().map_or(FILES, |(system, _)| system), json!(status)));
     }
     let mut own = json!(case);
     if let Value::Object(members) = &mut own {
@@ -141,7 +125,7 @@ async fn of_case(
         let values = [own.get(name).filter(|it| **it != value)?.clone(), value];
         Some(Difference { event: None, member: name.to_owned(), source: source.to_owned(), values })
     });
-    Ok(differences.collect())
+    differences.collect()
 }
 
 fn of_facts(child: &Child, imported: &Imported) -> impl Iterator<Item = Difference> {
@@ -166,7 +150,7 @@ fn of_events(child: &Child, imported: &Imported) -> Vec<Difference> {
         let mut systems = imported.running_syncs();
         let Some(given) = event.uncorrected() else {
             let has_all = systems.find(|(_, it)| {
-                it.members.contains_key(STATUS)
+                it.has_episodes
                     && (event.kind == EPISODE || it.complete_kinds.contains(&event.kind))
             });
             if let Some((system, _)) = has_all.filter(|_| event.source_key.is_none()) {

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{Allocated, Imported, details_of};
+use permanence_cases::last_sent::Sender;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule, Severity};
 use permanence_service::ServiceError;
@@ -9,7 +10,7 @@ use permanence_service::ServiceError;
 use super::kinds::{Kind, REFERENCE};
 use super::row::Row;
 use super::{Plan, Run};
-use crate::edits::keeps_allocation;
+use crate::edits::is_kept;
 use crate::staff::UNKNOWN;
 
 const WORKER: &str = "socialWorker";
@@ -74,15 +75,19 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
             .iter_mut()
             .filter_map(|(given, row)| Some((given.names.get_mut(place)?.take()?, row)));
         let Some((first, row)) = given.next() else { continue };
-        let differs = name.as_ref() != Some(&first);
-        if differs && imported.is_synced(member) {
-            synced(row, member);
-        } else if differs
-            && child.history.overrides(case.id.untyped(), member, &first.as_str().into())
-        {
-            row.keep_correction(member);
+        let last = imported.last_sent.get(Sender::Files, member);
+        let is_logged =
+            || child.history.overrides(case.id.untyped(), member, &first.as_str().into());
+        if imported.is_synced(member) {
+            if name.as_ref() != Some(&first) {
+                synced(row, member);
+            }
         } else {
-            *name = Some(first.clone());
+            match is_kept(name.as_ref(), last, Some(&first), is_logged) {
+                true => row.keep_correction(member),
+                false => *name = Some(first.clone()),
+            }
+            imported.last_sent.note(Sender::Files, member, Some(first.clone()));
         }
         given.filter(|(other, _)| *other != first).for_each(|(_, row)| contradicted(row, member));
     }
@@ -206,8 +211,8 @@ fn follow(
         }
         return;
     }
-    let is_unchanged = imported.from_table.get(column) == Some(&value);
-    let last = if column == WORKER { &mut imported.social_worker } else { &mut imported.team };
+    let is_unchanged = imported.last_sent.get(Sender::Table, column) == Some(value.as_ref());
+    let last = imported.allocated(column);
     let known = last.as_ref().and_then(|it| it.value.clone());
     let other = last.as_ref().filter(|it| it.table != Table::Allocations);
     let is_repeated = other.is_some_and(|it| is_unchanged && day <= Some(it.on));
@@ -217,14 +222,15 @@ fn follow(
         let message = "A return or an extract has a later allocation, which stays. To replace it, give a later `startedOn`.";
         return row.warn(column, Rule::RowsOlder.id(), message);
     }
-    match keeps_allocation(member.as_ref(), last.as_ref(), value.as_ref()) {
+    let given = last.as_ref().map(|it| it.value.as_ref());
+    match is_kept(member.as_ref(), given, value.as_ref(), || member.is_some()) {
         true => row.keep_correction(column),
         false => member.clone_from(&value),
     }
-    imported.from_table.insert(column.to_owned(), value.clone());
+    imported.last_sent.note(Sender::Table, column, value.clone());
     if value != known || (other.is_some() && !is_repeated) {
         let same_since = last.as_ref().filter(|_| value == known).map(|it| it.on);
         let on = day.max(same_since).unwrap_or(run.today);
-        *last = Some(Allocated { value, table: Table::Allocations, on });
+        imported.set_allocated(column, Some(Allocated { value, table: Table::Allocations, on }));
     }
 }

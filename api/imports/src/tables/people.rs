@@ -3,13 +3,14 @@
 
 use chrono::NaiveDate;
 use permanence_cases::imported::Imported;
+use permanence_cases::last_sent::Sender;
 use permanence_cases::record::Case;
 use permanence_service::case_people::{COLUMNS, SEPARATOR, set_text, text_of, tidy};
 
 use super::Run;
 use super::allocations::synced;
 use super::row::Row;
-use crate::edits::overrides;
+use crate::edits::is_kept;
 
 /// Follows the rows of the current allocation, each with its first day, the latest first.
 pub(super) fn follow(
@@ -29,8 +30,10 @@ pub(super) fn follow(
             }
             continue;
         }
-        let last = imported.from_table.insert(column.to_owned(), new.clone());
-        if last.is_some_and(|last| overrides(&stored, &last, &new)) {
+        let last = imported.last_sent.get(Sender::Table, column);
+        let is_edited = is_kept(stored.as_ref(), last, new.as_ref(), || false);
+        imported.last_sent.note(Sender::Table, column, new.clone());
+        if is_edited {
             row.keep_correction(column);
         } else if stored != new {
             // A worker's allocation can be older than the placement, so its day says nothing about the carers.

@@ -15,7 +15,7 @@ use permanence_cases::care_events::store::{
 use permanence_cases::disposed::Disposed;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
-use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, STATUS, details_of, is_imported};
+use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, details_of, is_imported};
 use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
@@ -154,6 +154,10 @@ impl Changes {
             },
             false => before,
         };
+        // The form in which an earlier version wrote the details is no change.
+        if case.details != before.details && details_of(&case)? == details_of(&before)? {
+            case.details.clone_from(&before.details);
+        }
         if case != before {
             case.version += 1;
             case.updated_at = context.now;
@@ -248,18 +252,18 @@ impl Update<'_> {
         let is_newest = known_to.as_ref() >= self.stored.sync_days.values().max();
         let follows_files =
             is_imported(&self.case) || imported.synced.values().any(|it| it.has_stopped);
-        let settles = (follows_files && !imported.is_synced(STATUS))
+        let settles = (follows_files && !imported.has_synced_episodes())
             || (is_newest && self.is_back(&standings, imported));
         let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
         if settles && (is_named || !self.records.is_empty()) {
             let closed_on = self.case.closed_on;
             self.settle(&standings, imported);
             // The sync has not heard of this time in care, and must not close the case again for the earlier one.
-            if imported.is_synced(STATUS) && closed_on > self.case.closed_on {
+            if imported.has_synced_episodes() && closed_on > self.case.closed_on {
                 details.reopened = Some(Reopening { on: self.context.today, closed_on });
             }
         }
-        if is_named && !imported.is_synced(STATUS) {
+        if is_named && !imported.has_synced_episodes() {
             self.report_doubt(&standings);
         }
         imported.absence = self.absence(imported.absence, &standings);

@@ -4,19 +4,21 @@
 use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::imported::{Allocated, Imported, details_of, is_imported};
+use permanence_cases::last_sent::Sender;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Allocation, Behind};
 use permanence_store::StoreError;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::changes::Update;
-use crate::edits::{keeps_allocation, overrides};
+use crate::edits::is_kept;
 use crate::report::unknown_worker;
 
 const WORKER: &str = "socialWorker";
+const BIRTH: &str = "dateOfBirth";
 
 impl Update<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
@@ -43,41 +45,44 @@ impl Update<'_> {
         let mut names = [self.case.given_name.take(), self.case.family_name.take()];
         let members = ["givenName", "familyName"].into_iter().zip(&mut names);
         for ((member, name), new) in members.zip(&self.child.names) {
-            if imported.is_synced(member)
-                || !self.is_news(member, &json!(name), &json!(new), imported)
-            {
+            if imported.is_synced(member) || new.is_none() {
                 continue;
             }
-            match is_imported(&self.case) || name.is_none() {
-                true => name.clone_from(new),
-                false => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member)),
+            if self.is_news(member, name.as_ref(), new.as_ref(), imported) {
+                match is_imported(&self.case) || name.is_none() {
+                    true => name.clone_from(new),
+                    false => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member)),
+                }
+            }
+            if name == new {
+                imported.last_sent.note(Sender::Files, member, new.clone());
             }
         }
         [self.case.given_name, self.case.family_name] = names;
     }
 
-    /// Whether the files have another value that no edit overrides.
+    /// Whether the files have another value that no edit overrides. Such a value is remembered only once it is used, because it
+    /// would otherwise look like one that a user has replaced.
     fn is_news(
         &mut self,
         member: &str,
-        stored: &Value,
-        new: &Value,
+        stored: Option<&String>,
+        new: Option<&String>,
         imported: &mut Imported,
     ) -> bool {
-        if new.is_null() {
-            return false;
+        if new.is_none() || !is_imported(&self.case) {
+            return new.is_some() && stored != new;
         }
-        let last = self.stored.corrections.before(self.case.id.untyped(), member);
-        // What a user entered where the files had nothing stays.
-        let is_kept =
-            |last: &Value| overrides(stored, last, if last.is_null() { last } else { new });
-        if is_imported(&self.case) && stored != new && last.is_some_and(is_kept) {
+        // An earlier version kept these values only in the audit log. What a user entered where the files had nothing stays.
+        let logged = self.stored.corrections.before(self.case.id.untyped(), member);
+        let is_logged = || logged.is_some_and(|last| last.is_null() || *last == json!(new));
+        let is_edited =
+            is_kept(stored, imported.last_sent.get(Sender::Files, member), new, is_logged);
+        if is_edited {
             self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member));
-            imported.overridden.insert(member.to_owned());
-            return false;
+            imported.last_sent.note(Sender::Files, member, new.cloned());
         }
-        imported.overridden.remove(member);
-        stored != new
+        !is_edited && stored != new
     }
 
     /// Updates the date of birth and the sex. `latest` is the latest year whose return has the child, and `is_complete` says
@@ -90,9 +95,11 @@ impl Update<'_> {
         imported: &mut Imported,
     ) {
         let (child, born) = (self.child, self.child.date_of_birth());
-        let is_new_birth =
-            self.is_news("dateOfBirth", &json!(self.case.date_of_birth), &json!(born), imported);
-        let is_new_sex = self.is_news("sex", &json!(self.case.sex), &json!(child.sex), imported);
+        let [stored_birth, new_birth] =
+            [self.case.date_of_birth, born].map(|it| it.map(|day| day.to_string()));
+        let stored_sex = self.case.sex.clone();
+        let is_new_birth = self.is_news(BIRTH, stored_birth.as_ref(), new_birth.as_ref(), imported);
+        let is_new_sex = self.is_news("sex", stored_sex.as_ref(), child.sex.as_ref(), imported);
         let is_latest = child.header_year().is_none_or(|year| Some(year) >= latest);
         // An incomplete source changes the date only in its own cases, and only while no return has the child.
         let is_own = child.history.date_of_birth.is_some()
@@ -110,13 +117,13 @@ impl Update<'_> {
             && earlier.is_some()
             && born.is_some_and(|born| !self.is_credible(born))
             && !self.context.refresh.is_confirmed();
-        if is_doubtful && follows("dateOfBirth") && is_own && (is_new_birth || self.is_new) {
+        if is_doubtful && follows(BIRTH) && is_own && (is_new_birth || self.is_new) {
             self.case.date_of_birth = earlier;
             self.line(Rule::BirthDoubtful, Action::HeldBack, Some("DOB"));
         } else if is_new_birth {
             if self.case.date_of_birth.is_none() {
                 self.case.date_of_birth = born;
-            } else if follows("dateOfBirth") && is_own {
+            } else if follows(BIRTH) && is_own {
                 self.case.date_of_birth = born;
                 self.line(Rule::BirthDiffers, Action::LaterValueKept, Some("DOB"));
             } else {
@@ -125,6 +132,13 @@ impl Update<'_> {
         }
         if is_new_sex && (follows("sex") || self.case.sex.is_none()) {
             self.case.sex.clone_from(&child.sex);
+        }
+        // A list that agrees with an edit does not show that the return has been corrected.
+        if may_change && is_own && born.is_some() && self.case.date_of_birth == born {
+            imported.last_sent.note(Sender::Files, BIRTH, new_birth);
+        }
+        if may_change && child.sex.is_some() && self.case.sex == child.sex {
+            imported.last_sent.note(Sender::Files, "sex", child.sex.clone());
         }
     }
 
@@ -141,7 +155,7 @@ impl Update<'_> {
         latest: Option<CollectionYear>,
         imported: &mut Imported,
     ) {
-        let (mut team, mut worker) = (imported.team.clone(), imported.social_worker.clone());
+        let (mut team, mut worker) = (imported.allocated("team"), imported.allocated(WORKER));
         let (mut names_team, mut names_worker, mut is_unknown) = (false, false, false);
         for allocation in allocations {
             let Allocation { table, on, .. } = *allocation;
@@ -159,13 +173,13 @@ impl Update<'_> {
             }
             let Some(text) = &allocation.worker else { continue };
             let user_id = self.context.staff.find(text).ok().and_then(|it| it.reference.clone());
-            let is_kept = user_id.is_none() && self.keeps_worker(text, table, worker.as_ref());
-            is_unknown |= is_kept
+            let is_ignored = user_id.is_none() && self.keeps_worker(text, table, worker.as_ref());
+            is_unknown |= is_ignored
                 || (user_id.is_none()
                     && !is_user_id(text)
                     && !allocation.has_ended
                     && !self.context.staff.is_empty());
-            if !is_kept {
+            if !is_ignored {
                 let id = user_id.unwrap_or_else(|| text.clone());
                 offer(&mut worker, Some(id).filter(|_| !allocation.has_ended));
                 names_worker = true;
@@ -178,17 +192,18 @@ impl Update<'_> {
             if !is_named || imported.is_synced(name) {
                 continue;
             }
-            let (member, last) = match name {
-                "team" => (&mut self.case.team, &mut imported.team),
-                _ => (&mut self.case.social_worker, &mut imported.social_worker),
-            };
-            let is_of_stopped_sync =
-                imported.synced.values().any(|it| it.members.get(name) == member.as_ref());
+            let member =
+                if name == WORKER { &mut self.case.social_worker } else { &mut self.case.team };
+            let sent =
+                |system: &String| imported.last_sent.get(Sender::System(system), name).flatten();
+            let is_of_stopped_sync = imported.synced.keys().any(|it| sent(it) == member.as_ref());
             let value = new.as_ref().and_then(|it| it.value.clone());
-            let is_kept = !is_of_stopped_sync
-                && keeps_allocation(member.as_ref(), last.as_ref(), value.as_ref());
-            *last = new;
-            match is_kept {
+            // The first file is no news, and often has a name in place of the user id.
+            let last = imported.last_sent.get(Sender::Files, name);
+            let is_edited = !is_of_stopped_sync
+                && is_kept(member.as_ref(), last, value.as_ref(), || member.is_some());
+            imported.set_allocated(name, new);
+            match is_edited {
                 true => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(name)),
                 false => *member = value,
             }
@@ -243,13 +258,13 @@ pub(super) fn deleted_involvement(
     imported: &Imported,
 ) -> Option<Allocation> {
     let table = Table::SsdInvolvements;
-    let last = imported.social_worker.as_ref().filter(|it| it.table == table)?;
+    let last = imported.allocated(WORKER).filter(|it| it.table == table)?;
     allocations.iter().all(|it| it.table != table).then(|| Allocation {
         table,
         year: None,
         on: last.on,
         has_ended: true,
         team: None,
-        worker: last.value.clone(),
+        worker: last.value,
     })
 }

@@ -1,6 +1,6 @@
 //! Reads all children of an import once without writing, to find the tables that must wait for a confirmation.
 
-use permanence_cases::imported::{Imported, details_of};
+use permanence_cases::imported::details_of;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::Coverage;
 use permanence_returns::format::Table;
@@ -46,8 +46,9 @@ pub(super) async fn holds(
 
 fn add(trial: &mut Trial, Matched { child, case, stored, .. }: &Matched, earlier: &Coverage) {
     let details = case.as_ref().and_then(|case| details_of(case).ok());
-    let Imported { known_to: behind, social_worker, .. } = details.unwrap_or_default().imported;
-    if social_worker.is_some_and(|it| it.table == Table::SsdInvolvements && it.value.is_some()) {
+    let imported = details.unwrap_or_default().imported;
+    let (worker, behind) = (imported.allocated("socialWorker"), imported.known_to);
+    if worker.is_some_and(|it| it.table == Table::SsdInvolvements && it.value.is_some()) {
         trial.add_worker(child);
     }
     let is_open = case.as_ref().is_some_and(|case| case.status == CaseStatus::Open);

@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::{EPISODE, history};
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::imported::{Imported, STATUS, Synced};
+use permanence_cases::imported::{Imported, Synced};
 use permanence_cases::store_synced::SyncDays;
 use permanence_core::care::{Coverage, SourceState};
 
@@ -68,7 +68,7 @@ pub(super) fn taken_back(
 /// Notes that the other systems which sent the child's episodes have stopped, if they are behind.
 pub(super) fn succeed(imported: &mut Imported, sent: &Sent, days: &SyncDays) {
     for (system, last) in &mut imported.synced {
-        last.has_stopped |= is_behind(system, sent, days) && last.members.contains_key(STATUS);
+        last.has_stopped |= is_behind(system, sent, days) && last.has_episodes;
     }
 }
 

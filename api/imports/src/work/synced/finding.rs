@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use itertools::Itertools as _;
 use permanence_cases::care_events::store::care_event_list_with_withdrawn;
 use permanence_cases::imported::{SYNCED, Synced, details_of};
+use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::record::Case;
 use permanence_cases::store::{
     CaseFilter, CasePage, CaseSort, case_find_by_reference, case_is_visible, case_list,
@@ -33,8 +34,9 @@ use crate::work::stored::stored_of;
 /// A child with its case, if it has one.
 pub(super) struct Found {
     pub(super) matched: Matched,
-    /// What the system sent last.
     pub(super) last: Synced,
+    /// What the system sent last.
+    pub(super) values: Values,
     pub(super) ids: Ids,
     pub(super) is_new_id: bool,
     pub(super) is_hidden: bool,
@@ -141,6 +143,7 @@ fn unmatched(system: &str, given: &SentChild) -> Found {
     Found {
         matched,
         last: Synced::default(),
+        values: Values::new(),
         ids,
         is_new_id: true,
         is_hidden: false,
@@ -195,12 +198,14 @@ async fn load(
         let Some(case) = &child.matched.case else { continue };
         all.push(case.id);
         child.is_hidden = !case_is_visible(conn, &caller.council, &caller.scope, case).await?;
-        match details_of(case)?.imported.synced.remove(system) {
+        let mut imported = details_of(case)?.imported;
+        child.values = imported.last_sent.of(Sender::System(system));
+        match imported.synced.remove(system) {
             Some(last) => child.last = last,
             None if child.is_new_id => first.push(case.id),
             None => {
                 first.push(case.id);
-                child.last = upserted(conn, caller, case.id).await?;
+                child.values = upserted(conn, caller, case.id).await?;
             }
         }
     }
@@ -222,8 +227,8 @@ async fn load(
 }
 
 /// What the caller has sent with `putExternalCase`, so that its first sync can end an allocation.
-async fn upserted(conn: &mut Conn, caller: &Caller, case: CaseId) -> Result<Synced, StoreError> {
-    let (mut sent, mut before) = (Synced::default(), Value::Null);
+async fn upserted(conn: &mut Conn, caller: &Caller, case: CaseId) -> Result<Values, StoreError> {
+    let (mut sent, mut before) = (Values::new(), Value::Null);
     for change in audit_changes_of_cases(conn, &caller.council, &[case]).await? {
         let event = change.event;
         let Some(document) = event.document.filter(|_| event.subject_kind == "case") else {
@@ -232,9 +237,9 @@ async fn upserted(conn: &mut Conn, caller: &Caller, case: CaseId) -> Result<Sync
         let now: Value = serde_json::from_str(&document)?;
         if event.operation == "putExternalCase" && event.actor.id == caller.actor.id {
             for name in SYNCED.into_iter().filter(|name| now.get(name) != before.get(name)) {
-                sent.members.remove(name);
+                sent.remove(name);
                 let value = now.get(name).and_then(Value::as_str);
-                sent.members.extend(value.map(|value| (name.to_owned(), value.to_owned())));
+                sent.extend(value.map(|value| (name.to_owned(), Some(value.to_owned()))));
             }
         }
         before = now;
@@ -304,9 +309,13 @@ async fn refusal(
         || other.as_ref().is_some_and(|other| other.id == case.id)
     {
         // It is a former reference, or that of a merged case, so the present one is a correction.
-        found.last.members.insert(REFERENCE.to_owned(), child.reference.clone());
+        found.values.insert(REFERENCE.to_owned(), Some(child.reference.clone()));
     }
-    let follows = found.last.members.get(REFERENCE).is_none_or(|last| *last == case.reference);
+    let follows = found
+        .values
+        .get(REFERENCE)
+        .and_then(Option::as_ref)
+        .is_none_or(|last| *last == case.reference);
     Ok(other.filter(|_| follows).map(reference_used))
 }
 

@@ -1,27 +1,25 @@
 //! Updates the fields of a case from a sync.
 
-use std::collections::BTreeMap;
-
+use permanence_cases::imported::SYNCED;
+use permanence_cases::last_sent::Values;
 use permanence_returns::reference_key;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::case_people;
 
 use super::{Loss, Syncing};
-use crate::edits::overrides;
+use crate::edits::{is_kept, overrides};
 
 pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
 
-type Members = BTreeMap<String, String>;
-
 impl Syncing<'_, '_> {
     /// Returns what the system has sent, for the next sync.
-    pub(super) fn members(&mut self, last: &Members, is_in_care: bool) -> Members {
-        let (given, mut case, mut sent) = (self.given, self.update.case.clone(), Members::new());
+    pub(super) fn members(&mut self, last: &Values, is_in_care: bool) -> Values {
+        let (given, mut case, mut sent) = (self.given, self.update.case.clone(), Values::new());
         if given.reference.is_empty() {
             sent.extend(last.get(REFERENCE).map(|it| (REFERENCE.to_owned(), it.clone())));
         } else if reference_key(&case.reference) == reference_key(&given.reference) {
-            sent.insert(REFERENCE.to_owned(), case.reference.clone());
+            sent.insert(REFERENCE.to_owned(), Some(case.reference.clone()));
         } else {
             let new = self.follow(
                 REFERENCE,
@@ -75,26 +73,33 @@ impl Syncing<'_, '_> {
         name: &'static str,
         stored: Option<String>,
         new: Option<&String>,
-        last: &Members,
-        sent: &mut Members,
+        last: &Values,
+        sent: &mut Values,
     ) -> Option<String> {
         let is_unread = self.given.unread.iter().any(|it| it.member.as_deref() == Some(name));
         let is_held = self.given.held.contains(&Loss::Member(name));
-        let new = if is_unread || is_held { last.get(name) } else { new };
-        sent.extend(new.map(|value| (name.to_owned(), value.clone())));
-        let corrected = self.update.stored.corrections.before(self.update.case.id.untyped(), name);
-        let follows = match (last.get(name), new) {
-            (Some(last), _) => !overrides(&stored.as_ref(), &Some(last), &new),
-            // The system has never sent it, so the value of a user or an import stays.
-            (None, None) => return stored,
-            (None, Some(new)) => corrected
-                .is_none_or(|last| !overrides(&stored.as_deref(), &last.as_str(), &Some(new))),
-        };
-        if follows && last.contains_key(name) {
-            self.losses.insert(Loss::Member(name), new.is_none());
-        } else if !follows && stored.as_ref() != new {
-            self.update.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(name));
+        let before = last.get(name).and_then(Option::as_ref);
+        let new = if is_unread || is_held { before } else { new };
+        if new.is_some() || (last.contains_key(name) && SYNCED.contains(&name)) {
+            sent.insert(name.to_owned(), new.cloned());
         }
-        if follows { new.cloned() } else { stored }
+        // The system has no value, so that of a user or an import stays.
+        if before.or(new).is_none() {
+            return stored;
+        }
+        let corrected = self.update.stored.corrections.before(self.update.case.id.untyped(), name);
+        let is_logged = || {
+            corrected.is_some_and(|last| {
+                overrides(&stored.as_deref(), &last.as_str(), &new.map(String::as_str))
+            })
+        };
+        if is_kept(stored.as_ref(), before.map(Some), new, is_logged) {
+            self.update.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(name));
+            return stored;
+        }
+        if before.is_some() {
+            self.losses.insert(Loss::Member(name), new.is_none());
+        }
+        new.cloned()
     }
 }

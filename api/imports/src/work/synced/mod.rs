@@ -13,7 +13,8 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_outdated;
 use permanence_cases::disposed::Disposed;
 use permanence_cases::facts::care::doubts_of_records;
-use permanence_cases::imported::{CLOSED_ON, STATUS, SYNCED, Synced, details_of};
+use permanence_cases::imported::{Synced, details_of};
+use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::merged::Duplicate;
 use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
@@ -96,7 +97,7 @@ fn child(
     context: &Context,
     sent: &Sent,
     given: &SentChild,
-    Found { mut matched, last, ids, is_new_id, is_hidden, mut refusals, has_double }: Found,
+    Found { mut matched, last, values, ids, is_new_id, is_hidden, mut refusals, has_double }: Found,
 ) -> Result<Compared, ServiceError> {
     let (mut changes, mut losses, mut issues) =
         (Changes::default(), BTreeMap::new(), given.unread.clone());
@@ -136,12 +137,12 @@ fn child(
         let mut syncing =
             Syncing { update, sent, given, ids: &ids, losses: &mut losses, issues: &mut issues };
         let events = syncing.events(&pairs)?;
-        syncing.case(&before, &last, events)
+        syncing.case(&before, (&last, &values), events)
     })?;
     issues.extend(
         taken_back.map(|_| SyncIssue::from(of_doubt("", Doubt::TakenBack)).with(Action::HeldBack)),
     );
-    issues.extend(warnings(given, &last, has_double));
+    issues.extend(warnings(given, &values, has_double));
     issues.extend(given.held.iter().copied().map(SyncIssue::from));
     issues.extend(changes.lines.drain(..).map(SyncIssue::from));
     let case_id = changes.case_of.values().next().copied();
@@ -174,11 +175,12 @@ fn child(
 }
 
 /// The people whom no record has, and a case that may be the same child's.
-fn warnings(given: &SentChild, last: &Synced, has_double: bool) -> Vec<SyncIssue> {
+fn warnings(given: &SentChild, last: &Values, has_double: bool) -> Vec<SyncIssue> {
     // A council that keeps no staff here is warned once, and not every night.
     let is_new = |member: &&&str| {
         let named = given.people.iter().find(|(name, _)| name == *member).map(|(_, text)| text);
-        given.has_staff || last.members.get(**member) != named.or(given.social_worker.as_ref())
+        given.has_staff
+            || last.get(**member).and_then(Option::as_ref) != named.or(given.social_worker.as_ref())
     };
     let unknown = "No person with a user id has this id. It was stored as it is; only a token with this subject shows the case.";
     let people = given
@@ -192,14 +194,10 @@ fn warnings(given: &SentChild, last: &Synced, has_double: bool) -> Vec<SyncIssue
 
 /// Counts it as a correction if a user has closed a case that follows the system's episodes.
 fn note_closure(Matched { case, stored, .. }: &mut Matched, last: &Synced) {
-    let Some(case) = case.as_ref().filter(|_| last.members.contains_key(STATUS)) else { return };
-    if !last.has_stopped && closed_on(case).as_ref() != last.members.get(CLOSED_ON) {
-        stored.corrections.add(case.id.untyped(), CLOSED_ON, serde_json::Value::Null);
+    let Some(case) = case.as_ref().filter(|_| last.has_episodes) else { return };
+    if !last.has_stopped && case.closed_on != last.closed_on {
+        stored.corrections.add(case.id.untyped(), "closedOn", serde_json::Value::Null);
     }
-}
-
-fn closed_on(case: &Case) -> Option<String> {
-    case.closed_on.map(|day| day.to_string())
 }
 
 impl Syncing<'_, '_> {
@@ -207,7 +205,7 @@ impl Syncing<'_, '_> {
     fn case(
         &mut self,
         before: &Case,
-        last: &Synced,
+        (last, values): (&Synced, &Values),
         mut events: Vec<CareEvent>,
     ) -> Result<(), ServiceError> {
         let mut details = details_of(before)?;
@@ -227,37 +225,31 @@ impl Syncing<'_, '_> {
         if self.given.lacks_open_episode && !is_in_care(standing.as_slice()) {
             standing = Some(Standing::unread(self.update.context.today));
         }
-        let mut sent = last.members.clone();
+        let mut sent = values.clone();
         // What the files have changed in the meantime is no edit.
-        for (name, listed) in
-            [("team", &details.imported.team), ("socialWorker", &details.imported.social_worker)]
-        {
-            if last.has_stopped && listed.is_some() {
-                sent.remove(name);
-            }
-        }
-        let mut members = match self.ids.is_first {
+        sent.retain(|name, _| !last.has_stopped || details.imported.allocated(name).is_none());
+        let members = match self.ids.is_first {
             true => self.members(&sent, is_in_care(standing.as_slice())),
-            false => last.members.clone(),
+            false => values.clone(),
         };
+        let (mut sends_episodes, mut closed_on) = (last.has_episodes, last.closed_on);
         if !self.ids.others.is_empty() {
             let message = "This case has several ids of your system. It has the events of each, and the details of the first. Merge the records in your system too, and then call `mergeCases` with both ids.";
             self.issues.push(SyncIssue::warning("case_merged", "id", message));
         }
         if has_episodes
             || self.given.lacks_open_episode
-            || (standing.is_some() && last.members.contains_key(STATUS))
+            || (standing.is_some() && last.has_episodes)
         {
             // An episode that was left out may be a later one.
             if before.status == CaseStatus::Closed || !self.given.lacks(events::EPISODE) {
                 self.update.settle(standing.as_slice(), &mut details.imported);
             }
             let case = &self.update.case;
-            let closed = closed_on(case)
+            closed_on = case
+                .closed_on
                 .filter(|_| !self.update.is_closed_by_user() || before.status == CaseStatus::Open);
-            members.remove(CLOSED_ON);
-            members.extend(closed.map(|day| (CLOSED_ON.to_owned(), day)));
-            members.insert(STATUS.to_owned(), "by_episodes".to_owned());
+            sends_episodes = true;
             if !self.update.is_new && before.status == CaseStatus::Open {
                 self.losses.insert(Loss::Care, case.status == CaseStatus::Closed);
             }
@@ -265,7 +257,7 @@ impl Syncing<'_, '_> {
         history.date_of_birth = self.update.case.date_of_birth;
         for mut issue in check_history(&self.given.reference, &history) {
             issue.column = Some(events::EPISODE.to_owned());
-            if issue.severity != Severity::Notice || !last.members.contains_key(STATUS) {
+            if issue.severity != Severity::Notice || !last.has_episodes {
                 self.issues.push(Line::from(issue).into());
             }
         }
@@ -290,15 +282,18 @@ impl Syncing<'_, '_> {
             !self.given.lacks(kind) && (!is_in_doubt || last.complete_kinds.contains(kind))
         });
         let unread = self.given.unread.iter().filter_map(|it| it.member.clone()).collect();
-        let once_sent = last.members.keys().chain(&last.cleared);
-        let cleared =
-            once_sent.filter(|it| SYNCED.contains(&it.as_str()) && !members.contains_key(*it));
-        let cleared = cleared.cloned().collect();
         let restricts = self.given.restricted.unwrap_or(last.restricts);
-        let synced =
-            Synced { members, cleared, complete_kinds, unread, restricts, ..Synced::default() };
+        let synced = Synced {
+            has_episodes: sends_episodes,
+            closed_on,
+            complete_kinds,
+            unread,
+            restricts,
+            ..Synced::default()
+        };
         let people = case_people::stored(&case.details);
         details.imported.synced.insert(system.clone(), synced);
+        details.imported.last_sent.replace(Sender::System(system), members);
         details.imported.merged_ids.extend(self.ids.former.iter().cloned());
         details.write(&mut case.details);
         case_people::store(case, &people);

@@ -3,7 +3,7 @@
 use permanence_cases::care_events::kinds::{CareEventKind, faults};
 use serde_json::Value;
 
-fn told(kind: CareEventKind, days: (Option<&str>, Option<&str>), details: Value) -> Vec<String> {
+fn errors(kind: CareEventKind, days: (Option<&str>, Option<&str>), details: Value) -> Vec<String> {
     let day = |text: Option<&str>| text.and_then(|text| text.parse().ok());
     let details = details.as_object().cloned().unwrap_or_default();
     faults(kind, day(days.0), day(days.1), &details)
@@ -14,7 +14,7 @@ fn told(kind: CareEventKind, days: (Option<&str>, Option<&str>), details: Value)
 
 #[test]
 fn all_errors_are_returned_with_their_position() {
-    let wrong = told(
+    let wrong = errors(
         CareEventKind::Episode,
         (Some("2025-02-01"), Some("2025-01-31")),
         serde_json::json!({ "legalStatus": "C9", "attended": [] }),
@@ -24,7 +24,7 @@ fn all_errors_are_returned_with_their_position() {
         ["/endedOn", "/details/placement", "/details/legalStatus", "/details/attended"]
     );
     assert_eq!(
-        told(CareEventKind::Review, (None, Some("2025-01-31")), Value::Null),
+        errors(CareEventKind::Review, (None, Some("2025-01-31")), Value::Null),
         ["/startedOn", "/endedOn"]
     );
 }
@@ -33,5 +33,5 @@ fn all_errors_are_returned_with_their_position() {
 fn a_complete_event_is_valid_and_may_last_one_day() {
     let day = Some("2025-02-01");
     let details = serde_json::json!({ "legalStatus": "C2", "placement": "U6", "note": "x" });
-    assert!(told(CareEventKind::Episode, (day, day), details).is_empty());
+    assert!(errors(CareEventKind::Episode, (day, day), details).is_empty());
 }

@@ -104,11 +104,11 @@ fn facts(case: &Case, events: &[CareEvent], said: &[CaseFact], as_of: &str) -> F
 fn facts_set_by_name_override_the_care_history() {
     let case = case();
     let events = [episode(&case, "2025-01-10")];
-    let told = facts(&case, &events, &[], "2026-01-01");
-    assert_eq!(told.date("became_looked_after_on"), Some(day("2025-01-10")));
+    let found = facts(&case, &events, &[], "2026-01-01");
+    assert_eq!(found.date("became_looked_after_on"), Some(day("2025-01-10")));
     let corrected = [said(&case, "became_looked_after_on", json!("2024-12-01"), None)];
-    let told = facts(&case, &events, &corrected, "2026-01-01");
-    assert_eq!(told.date("became_looked_after_on"), Some(day("2024-12-01")));
+    let found = facts(&case, &events, &corrected, "2026-01-01");
+    assert_eq!(found.date("became_looked_after_on"), Some(day("2024-12-01")));
 }
 
 #[test]

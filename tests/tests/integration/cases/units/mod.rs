@@ -5,3 +5,4 @@ mod details_patch;
 mod event_kinds;
 mod facts;
 mod history;
+mod last_sent;

@@ -8,11 +8,11 @@ fn only_changed_members_are_returned() {
         r#"{"team":"north","details":{"a":1,"b":[1]},"version":1,"updatedAt":"x","sex":null}"#;
     let after =
         r#"{"team":"south","details":{"a":1,"b":[2]},"version":2,"updatedAt":"y","sex":null}"#;
-    let told: Vec<String> = differences(before.parse().ok(), after.parse().ok())
+    let pointers: Vec<String> = differences(before.parse().ok(), after.parse().ok())
         .into_iter()
         .map(|one| one.pointer)
         .collect();
-    assert_eq!(told, ["/details/b", "/team"]);
+    assert_eq!(pointers, ["/details/b", "/team"]);
 }
 
 #[test]
