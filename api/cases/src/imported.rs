@@ -73,6 +73,13 @@ pub struct Imported {
     /// The ids of records that their own system has merged into another. Those of other merged cases are still in use.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub merged_ids: Vec<ExternalRef>,
+    /// The personal details in which a user overrides the files. Only the audit log has the files' values, so that a redaction of
+    /// earlier versions removes a wrong one.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub overridden: BTreeSet<String>,
+    /// Whether the files end the child's care, but have a refused row that may say otherwise.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_refused_row: bool,
     /// The values of a table of facts that a user overrides.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub overridden_facts: BTreeMap<String, serde_json::Value>,
@@ -101,6 +108,9 @@ pub struct Synced {
     /// The day as of which it closed the case.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub closed_on: Option<NaiveDate>,
+    /// The day of the last extract that changed events, if it had too many errors to count as the day of the sync.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub partly_used_on: Option<NaiveDate>,
     /// The kinds of care event of which the system has every one.
     pub complete_kinds: BTreeSet<String>,
     /// The members of the case or of its events whose values could not be used.

@@ -180,12 +180,6 @@ impl Filling<'_> {
             self.one(&format!("{MARK}{member}"), &mut last, &other.allocated(member));
             own.set_allocated(member, last);
         }
-        // While the cases were merged, the files may have sent the other child's details.
-        for member in
-            ["givenName", "familyName", "dateOfBirth", "sex"].iter().filter(|_| self.is_undo)
-        {
-            own.last_sent.forget(Sender::Files, member);
-        }
         self.one("imported.otherReference", &mut own.other_reference, &other.other_reference);
         if with_days {
             self.one("imported.knownTo", &mut own.known_to, &other.known_to);

@@ -5,7 +5,8 @@ use std::collections::HashSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::care::{CodedValue as _, EndReason, EpisodeStart, Teller};
+use permanence_core::care::{CodedValue as _, CollectionYear, EndReason, EpisodeStart, Teller};
+use permanence_service::fact_sheet::local_day;
 use serde_json::Value;
 
 use super::history::{EPISODE, KINDS, PLACED_FOR_ADOPTION, REVIEW};
@@ -51,7 +52,6 @@ pub fn is_outdated(event: &CareEvent, all: &[CareEvent]) -> bool {
 
 /// Whether an open episode says that the end of care in another is wrong. It does not if a source has sent that end since.
 fn takes_back_end(open: &CareEvent, ended: &CareEvent) -> bool {
-    let is_change = ended.details.get("end").is_some_and(|it| it == EndReason::NextEpisode.code());
     let is_entered_later = open.created_at > ended.updated_at
         || (open.created_at == ended.updated_at && ended.version == 1 && open.id > ended.id);
     let is_same_source =
@@ -59,7 +59,7 @@ fn takes_back_end(open: &CareEvent, ended: &CareEvent) -> bool {
     open.kind == EPISODE
         && open.ended_on.is_none()
         && ended.ended_on.is_some()
-        && !is_change
+        && !is_change(ended)
         && (is_same_source || (open.source_key.is_none() && is_entered_later))
 }
 
@@ -83,19 +83,56 @@ pub(crate) fn synced_from(events: &[CareEvent], imported: &Imported) -> Option<N
     episodes.filter_map(|episode| episode.started_on).min()
 }
 
+/// The day on which the return has the child back in care after the last of these episodes has ended.
+pub fn later_admission<'a>(
+    own: impl IntoIterator<Item = &'a CareEvent>,
+    all: &[CareEvent],
+) -> Option<NaiveDate> {
+    let counts = |it: &&CareEvent| it.kind == EPISODE && it.withdrawn_on.is_none();
+    let last =
+        own.into_iter().filter(counts).max_by_key(|it| it.ended_on.unwrap_or(NaiveDate::MAX))?;
+    let returned = all.iter().filter(counts).filter(|it| Teller::of(&it.source) == Teller::Ssda903);
+    let later = returned
+        .filter(|it| is_admission(it) && is_over(last, it) && last.started_on < it.started_on);
+    later.filter_map(|it| it.started_on).min()
+}
+
+/// Whether the return still has an episode open after a user has entered a copy that ends care.
+fn outlasts(open: &CareEvent, ended: &CareEvent, returned_to: Option<NaiveDate>) -> bool {
+    let known_on = ended.ended_on.map(|on| on.max(local_day(ended.updated_at)));
+    open.kind == EPISODE
+        && open.ended_on.is_none()
+        && ended.source_key.is_none()
+        && !is_change(ended)
+        && returned_to
+            .zip(known_on)
+            .is_some_and(|(to, on)| to > on && open.is_in_return_of(CollectionYear::holding(to)))
+}
+
+fn is_change(episode: &CareEvent) -> bool {
+    episode.details.get("end").is_some_and(|it| it == EndReason::NextEpisode.code())
+}
+
 /// Keeps one event of each kind and day among those of the return and the API, which form one history. Where a system syncs
-/// the history, the return and a sync that has stopped are older copies of it, and count only for the time before.
-pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
+/// the history, the return and a sync that has stopped are older copies of it, and count only for the time before. A later time
+/// in care in the return counts too. `returned_to` is the last day of the return.
+pub(crate) fn drop_repeats(
+    events: &mut Vec<CareEvent>,
+    imported: &Imported,
+    returned_to: Option<NaiveDate>,
+) {
     if events.iter().all(|event| Teller::of(&event.source) != Teller::Api) {
         return;
     }
     if let Some(from) = synced_from(events, imported) {
+        let back_on = later_admission(events.iter().filter(|it| is_synced(it, imported)), events);
         events.retain(|event| {
             let is_replaced = match event.kind.as_str() {
                 EPISODE => event.ended_on.is_none_or(|end| end > from),
                 kind => event.started_on >= Some(from) && imported.is_complete(kind),
             };
-            let is_older = Teller::of(&event.source) == Teller::Ssda903
+            let is_later = back_on.is_some() && event.started_on >= back_on;
+            let is_older = (Teller::of(&event.source) == Teller::Ssda903 && !is_later)
                 || (imported.has_stopped(event) && !is_synced(event, imported));
             !(is_replaced && is_older)
         });
@@ -115,7 +152,7 @@ pub(crate) fn drop_repeats(events: &mut Vec<CareEvent>, imported: &Imported) {
         // An episode that ends on its first day can be followed by another one of that day.
         let day = |it: &CareEvent| (it.started_on, it.started_on == it.ended_on);
         let is_repeated = |first: &&CareEvent| {
-            if takes_back_end(event, first) {
+            if takes_back_end(event, first) || outlasts(event, first, returned_to) {
                 return false;
             }
             let is_other_source = origin(first) != origin(event);

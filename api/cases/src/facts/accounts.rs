@@ -201,6 +201,10 @@ impl Child {
             others.push(self.history(overtaken.into_iter(), Coverage::default())?);
             episodes_to = episodes_to.or(self.synced_on());
         }
+        let stopped = others
+            .first()
+            .zip(self.synced_on())
+            .map(|(it, on)| SourceState::of_history(it, as_of, on));
         let returned = care_facts(&furthest, as_of);
         let known_on = known_to(&returned).unwrap_or(as_of);
         let mut accounts = Account::of_history(self.kept_by(), &returned, known_on);
@@ -237,6 +241,9 @@ impl Child {
             accounts.extend(self.listed_by(by, as_of, timeline));
             states.extend(self.states_listed_by(by, as_of));
         }
+        // The files take over from a sync that has stopped, but cannot take back in silence a time in care that they never had.
+        let left_on = states.iter().filter_map(|it| it.state.left_on()).max();
+        states.extend(stopped.filter(|it| left_on.is_some() && left_on < it.since));
         if let Some(ended) = ended {
             end_own_account(&mut accounts, ended);
         }

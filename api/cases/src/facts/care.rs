@@ -34,6 +34,12 @@ impl Sheet<'_> {
         let details = details_of(case).unwrap_or_default();
         let mut evidence = Evidence::default();
         evidence.sources.clone_from(&self.states);
+        // Such a row keeps an open case open, and closing the case must not end that question.
+        if details.imported.has_refused_row && case.closed_on.is_some() {
+            let ended =
+                evidence.sources.iter_mut().filter(|it| !it.is_own && it.state.left_on().is_some());
+            ended.for_each(|it| it.state = CareState::InDoubt(Doubt::InCareElsewhere));
+        }
         let is_from_files = evidence.by_sources().1.is_some_and(|it| !it.is_own);
         let has_breaks = self.history.episodes.last().is_some_and(|it| it.is_short_break());
         evidence.is_closed_by_source = !has_breaks

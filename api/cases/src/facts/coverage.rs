@@ -23,7 +23,9 @@ impl Child {
     #[must_use]
     pub fn dated(mut self) -> Self {
         let imported = details_of(&self.case).unwrap_or_default().imported;
-        drop_repeats(&mut self.events, &imported);
+        let mut own = imported.known_to.coverage(&self.coverage);
+        let returned_to = own.last_run(&own.episodes, NaiveDate::MAX).map(|run| run.to);
+        drop_repeats(&mut self.events, &imported, returned_to);
         let Imported { known_to: behind, complete, .. } = imported;
         let council = &self.coverage;
         let mut together: BTreeMap<_, Vec<_>> = BTreeMap::new();
@@ -46,7 +48,6 @@ impl Child {
                 event.set_known_on(behind.known_on(table.name(), written, council));
             }
         }
-        let mut own = behind.coverage(council);
         for name in complete.into_iter().map(Table::name) {
             if let Some(delivery) = council.tables.get(name) {
                 let to = behind.known_on(name, delivery.to, council);

@@ -18,9 +18,11 @@ use permanence_service::case_people::{COLUMNS, text_of};
 use permanence_service::pages::page;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CareEventId, CaseId};
+use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
 use crate::work::corrections::members;
+use crate::work::stored::stored_of;
 
 const CASES_AT_ONCE: i64 = 200;
 /// The name for the source of a member that files gave.
@@ -72,7 +74,7 @@ pub(super) async fn list(
             let is_last = cases.is_empty() || only.is_some();
             for child in children_load(conn, &caller.council, cases).await? {
                 let imported = details_of(&child.case)?.imported;
-                let mut all = of_case(&child, &imported);
+                let mut all = of_case(conn, caller, &child, &imported).await?;
                 all.extend(of_events(&child, &imported));
                 all.extend(of_facts(&child, &imported));
                 // A merged duplicate cannot be edited, and the case that was kept has its records.
@@ -94,7 +96,12 @@ pub(super) async fn list(
     Ok(page(found.await?, limit, |conflict| conflict.position))
 }
 
-fn of_case(Child { case, .. }: &Child, imported: &Imported) -> Vec<Difference> {
+async fn of_case(
+    conn: &mut Conn,
+    caller: &Caller,
+    Child { case, .. }: &Child,
+    imported: &Imported,
+) -> Result<Vec<Difference>, StoreError> {
     let mut given: Vec<(&str, &str, Value)> = Vec::new();
     let systems = imported.running_syncs().map(|(it, _)| (Sender::System(it), it.as_str()));
     for (sender, source) in systems.chain([(Sender::Files, FILES), (Sender::Table, FILES)]) {
@@ -107,6 +114,14 @@ fn of_case(Child { case, .. }: &Child, imported: &Imported) -> Vec<Difference> {
             };
             let value = imported.last_sent.get(sender, name).filter(counts);
             given.extend(value.map(|value| (name, source, json!(value))));
+        }
+    }
+    if !imported.overridden.is_empty() {
+        let stored = stored_of(conn, &caller.council, &[case.id]).await?.remove(&case.id);
+        let corrections = stored.unwrap_or_default().corrections;
+        for name in imported.overridden.iter().filter(|name| !imported.is_synced(name)) {
+            let before = corrections.before(case.id.untyped(), name);
+            given.extend(before.map(|it| (name.as_str(), FILES, it.clone())));
         }
     }
     if let Some(is_open) = imported.open_in_source {
@@ -125,7 +140,7 @@ fn of_case(Child { case, .. }: &Child, imported: &Imported) -> Vec<Difference> {
         let values = [own.get(name).filter(|it| **it != value)?.clone(), value];
         Some(Difference { event: None, member: name.to_owned(), source: source.to_owned(), values })
     });
-    differences.collect()
+    Ok(differences.collect())
 }
 
 fn of_facts(child: &Child, imported: &Imported) -> impl Iterator<Item = Difference> {

@@ -75,19 +75,17 @@ pub(super) fn plan(child: &mut Plan<'_>, rows: &mut [Row]) -> Result<(), Service
             .iter_mut()
             .filter_map(|(given, row)| Some((given.names.get_mut(place)?.take()?, row)));
         let Some((first, row)) = given.next() else { continue };
-        let last = imported.last_sent.get(Sender::Files, member);
-        let is_logged =
-            || child.history.overrides(case.id.untyped(), member, &first.as_str().into());
-        if imported.is_synced(member) {
-            if name.as_ref() != Some(&first) {
-                synced(row, member);
-            }
+        let differs = name.as_ref() != Some(&first);
+        if differs && imported.is_synced(member) {
+            synced(row, member);
+        } else if differs
+            && child.history.overrides(case.id.untyped(), member, &first.as_str().into())
+        {
+            row.keep_correction(member);
+            imported.overridden.insert(member.to_owned());
         } else {
-            match is_kept(name.as_ref(), last, Some(&first), is_logged) {
-                true => row.keep_correction(member),
-                false => *name = Some(first.clone()),
-            }
-            imported.last_sent.note(Sender::Files, member, Some(first.clone()));
+            imported.overridden.remove(member);
+            *name = Some(first.clone());
         }
         given.filter(|(other, _)| *other != first).for_each(|(_, row)| contradicted(row, member));
     }

@@ -51,14 +51,17 @@ impl History {
     /// Whether an edit of a member overrides the value of a table. The first value of a table is no news.
     pub(crate) fn overrides(&self, id: AnyId, member: &str, new: &Value) -> bool {
         let pointer = format!("/{}", member.trim_start_matches('/'));
-        let (mut imported, mut last) = (Value::Null, Value::Null);
+        let (mut imported, mut last, mut earlier) = (Value::Null, Value::Null, Vec::new());
         for event in self.changes(id) {
             let mut record: Value = document(event).unwrap_or_default();
             let value = record.pointer_mut(&pointer).map(Value::take).unwrap_or_default();
             let value =
                 if value.as_array().is_some_and(Vec::is_empty) { Value::Null } else { value };
-            if value != last && !is_of_user(event) {
-                imported = value.clone();
+            if value != last && event.operation == UNDONE {
+                // An undo can bring back a user's edit.
+                imported = earlier.pop().unwrap_or_else(|| value.clone());
+            } else if value != last && !is_of_user(event) {
+                earlier.push(std::mem::replace(&mut imported, value.clone()));
             }
             last = value;
         }

@@ -12,6 +12,8 @@ use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::AnyId;
 use serde_json::{Value, json};
 
+use crate::tables::history::UNDONE;
+
 use crate::edits::overrides;
 
 /// The members of cases and care events that both imports and users write, besides the details of an event.
@@ -38,6 +40,8 @@ impl Corrections {
     pub(super) fn of(changes: &[CaseEvent]) -> Result<Self, StoreError> {
         let mut corrections = Self::default();
         let mut states: HashMap<AnyId, Corrected> = HashMap::new();
+        // For each import of a field, the correction that it replaced, with the value before that. An undo brings it back.
+        let mut replaced: HashMap<_, Vec<Option<(Value, Value)>>> = HashMap::new();
         for CaseEvent { import_id, event } in changes {
             let (Some(id), Some(document)) = (event.subject_id, &event.document) else { continue };
             if !CORRECTED_KINDS.contains(&event.subject_kind.as_str()) {
@@ -50,9 +54,17 @@ impl Corrections {
                 import_id.is_some() || event.operation == IMPORTED || is_by_merge(event);
             for name in before.keys().chain(now.keys()).collect::<BTreeSet<_>>() {
                 let [old, new] = [&before, &now].map(|it| it.get(name).unwrap_or(&Value::Null));
-                if old != new
-                    && (is_imported || corrected.entry(name.clone()).or_insert(old.clone()) == new)
-                {
+                if old == new {
+                    continue;
+                }
+                let replaced = replaced.entry((id, name.clone())).or_default();
+                if event.operation == UNDONE {
+                    corrected.remove(name);
+                    let restored = replaced.pop().flatten().filter(|(edit, _)| edit == new);
+                    corrected.extend(restored.map(|(_, given)| (name.clone(), given)));
+                } else if is_imported {
+                    replaced.push(corrected.remove(name).map(|given| (old.clone(), given)));
+                } else if corrected.entry(name.clone()).or_insert(old.clone()) == new {
                     corrected.remove(name);
                 }
             }

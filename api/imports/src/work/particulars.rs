@@ -11,14 +11,13 @@ use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Allocation, Behind};
 use permanence_store::StoreError;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::changes::Update;
-use crate::edits::is_kept;
+use crate::edits::{is_kept, overrides};
 use crate::report::unknown_worker;
 
 const WORKER: &str = "socialWorker";
-const BIRTH: &str = "dateOfBirth";
 
 impl Update<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
@@ -45,44 +44,40 @@ impl Update<'_> {
         let mut names = [self.case.given_name.take(), self.case.family_name.take()];
         let members = ["givenName", "familyName"].into_iter().zip(&mut names);
         for ((member, name), new) in members.zip(&self.child.names) {
-            if imported.is_synced(member) || new.is_none() {
+            if imported.is_synced(member)
+                || !self.is_news(member, &json!(name), &json!(new), imported)
+            {
                 continue;
             }
-            if self.is_news(member, name.as_ref(), new.as_ref(), imported) {
-                match is_imported(&self.case) || name.is_none() {
-                    true => name.clone_from(new),
-                    false => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member)),
-                }
-            }
-            if name == new {
-                imported.last_sent.note(Sender::Files, member, new.clone());
+            match is_imported(&self.case) || name.is_none() {
+                true => name.clone_from(new),
+                false => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member)),
             }
         }
         [self.case.given_name, self.case.family_name] = names;
     }
 
-    /// Whether the files have another value that no edit overrides. Such a value is remembered only once it is used, because it
-    /// would otherwise look like one that a user has replaced.
+    /// Whether the files have another value that no edit overrides.
     fn is_news(
         &mut self,
         member: &str,
-        stored: Option<&String>,
-        new: Option<&String>,
+        stored: &Value,
+        new: &Value,
         imported: &mut Imported,
     ) -> bool {
-        if new.is_none() || !is_imported(&self.case) {
-            return new.is_some() && stored != new;
+        if new.is_null() {
+            return false;
         }
-        // An earlier version kept these values only in the audit log. What a user entered where the files had nothing stays.
-        let logged = self.stored.corrections.before(self.case.id.untyped(), member);
-        let is_logged = || logged.is_some_and(|last| last.is_null() || *last == json!(new));
-        let is_edited =
-            is_kept(stored, imported.last_sent.get(Sender::Files, member), new, is_logged);
-        if is_edited {
+        let last = self.stored.corrections.before(self.case.id.untyped(), member);
+        // What a user entered where the files had nothing stays.
+        let stays = |last: &Value| overrides(stored, last, if last.is_null() { last } else { new });
+        if is_imported(&self.case) && stored != new && last.is_some_and(stays) {
             self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(member));
-            imported.last_sent.note(Sender::Files, member, new.cloned());
+            imported.overridden.insert(member.to_owned());
+            return false;
         }
-        !is_edited && stored != new
+        imported.overridden.remove(member);
+        stored != new
     }
 
     /// Updates the date of birth and the sex. `latest` is the latest year whose return has the child, and `is_complete` says
@@ -95,11 +90,9 @@ impl Update<'_> {
         imported: &mut Imported,
     ) {
         let (child, born) = (self.child, self.child.date_of_birth());
-        let [stored_birth, new_birth] =
-            [self.case.date_of_birth, born].map(|it| it.map(|day| day.to_string()));
-        let stored_sex = self.case.sex.clone();
-        let is_new_birth = self.is_news(BIRTH, stored_birth.as_ref(), new_birth.as_ref(), imported);
-        let is_new_sex = self.is_news("sex", stored_sex.as_ref(), child.sex.as_ref(), imported);
+        let is_new_birth =
+            self.is_news("dateOfBirth", &json!(self.case.date_of_birth), &json!(born), imported);
+        let is_new_sex = self.is_news("sex", &json!(self.case.sex), &json!(child.sex), imported);
         let is_latest = child.header_year().is_none_or(|year| Some(year) >= latest);
         // An incomplete source changes the date only in its own cases, and only while no return has the child.
         let is_own = child.history.date_of_birth.is_some()
@@ -117,13 +110,13 @@ impl Update<'_> {
             && earlier.is_some()
             && born.is_some_and(|born| !self.is_credible(born))
             && !self.context.refresh.is_confirmed();
-        if is_doubtful && follows(BIRTH) && is_own && (is_new_birth || self.is_new) {
+        if is_doubtful && follows("dateOfBirth") && is_own && (is_new_birth || self.is_new) {
             self.case.date_of_birth = earlier;
             self.line(Rule::BirthDoubtful, Action::HeldBack, Some("DOB"));
         } else if is_new_birth {
             if self.case.date_of_birth.is_none() {
                 self.case.date_of_birth = born;
-            } else if follows(BIRTH) && is_own {
+            } else if follows("dateOfBirth") && is_own {
                 self.case.date_of_birth = born;
                 self.line(Rule::BirthDiffers, Action::LaterValueKept, Some("DOB"));
             } else {
@@ -132,13 +125,6 @@ impl Update<'_> {
         }
         if is_new_sex && (follows("sex") || self.case.sex.is_none()) {
             self.case.sex.clone_from(&child.sex);
-        }
-        // A list that agrees with an edit does not show that the return has been corrected.
-        if may_change && is_own && born.is_some() && self.case.date_of_birth == born {
-            imported.last_sent.note(Sender::Files, BIRTH, new_birth);
-        }
-        if may_change && child.sex.is_some() && self.case.sex == child.sex {
-            imported.last_sent.note(Sender::Files, "sex", child.sex.clone());
         }
     }
 
@@ -259,7 +245,7 @@ pub(super) fn deleted_involvement(
 ) -> Option<Allocation> {
     let table = Table::SsdInvolvements;
     let last = imported.allocated(WORKER).filter(|it| it.table == table)?;
-    allocations.iter().all(|it| it.table != table).then(|| Allocation {
+    allocations.iter().all(|it| it.table != table).then_some(Allocation {
         table,
         year: None,
         on: last.on,

@@ -123,6 +123,7 @@ impl Update<'_> {
         let by_user = self.is_closed_by_user();
         let is_back = self.is_back(standings, imported);
         let was_in_care = imported.open_in_source.take() == Some(true);
+        imported.has_refused_row = matches!(left, Some((_, true)));
         match (self.case.status, left) {
             // The user who reopened the case knows more than the files.
             (CaseStatus::Open, Some((day, _))) if !was_in_care && is_reopened(&self.case, day) => {
@@ -133,6 +134,9 @@ impl Update<'_> {
             (CaseStatus::Open, None) if was_in_care => imported.open_in_source = Some(true),
             (CaseStatus::Closed, Some(_)) if by_user => imported.open_in_source = Some(false),
             (CaseStatus::Open, None | Some((_, true))) => {}
+            // The rows of a merged duplicate are not used, and may have the child in care.
+            (CaseStatus::Open, Some(_))
+                if !self.stored.of_duplicates.is_empty() && !self.is_adult() => {}
             // The refused row may be a return to care.
             (CaseStatus::Closed, Some((_, true))) if reason == LEFT_CARE && !self.is_adult() => {
                 self.reopen()

@@ -42,7 +42,9 @@ impl<'a> Reading<'a> {
         reading.join_overlaps();
         reading.count_reviews_once();
         reading.state = match (reading.last_episode(), end_doubt.or(break_doubt)) {
-            (CareState::InCare, Some(doubt)) => CareState::InDoubt(doubt),
+            (CareState::InCare | CareState::InDoubt(Doubt::EndWithoutReason), Some(doubt)) => {
+                CareState::InDoubt(doubt)
+            }
             (state, _) => state,
         };
         reading
@@ -139,13 +141,18 @@ impl<'a> Reading<'a> {
             let status = one.legal_status.filter(|it| it.is_order());
             let continues = status.is_some()
                 && next.is_short_break()
-                && one.end == Some(EndReason::NextEpisode)
-                && one.ended_on == Some(next.started_on);
+                && ((one.end == Some(EndReason::NextEpisode)
+                    && one.ended_on == Some(next.started_on))
+                    || (doubt.is_some() && one.end.is_none()));
+            // Going home from such a stay does not end the order.
+            let end = next.end.filter(|it| {
+                *it == EndReason::NextEpisode || !ends_only_a_break(*it) || self.is_adult()
+            });
             doubt = continues.then_some(Doubt::BreakUnderOrder);
             at += 1;
             if continues {
                 let stay = Some(Placement::Temporary);
-                self.edit(at, |it| (it.legal_status, it.placement) = (status, stay));
+                self.edit(at, |it| (it.legal_status, it.placement, it.end) = (status, stay, end));
             }
         }
         doubt
@@ -251,14 +258,16 @@ impl<'a> Reading<'a> {
 
 /// Whether a child whose last single break has ended may have another one of the same series on this day.
 pub(in crate::care) fn is_between_breaks(last: &Episode, day: NaiveDate) -> bool {
-    use EndReason::{HomePlanned, HomeUnplanned, NextEpisode, OtherHome, OtherReason};
     let over_on = last.ended_on.and_then(|end| end.checked_add_months(SERIES_ENDS_AFTER));
     last.legal_status == Some(LegalStatus::ShortBreaksEach)
-        && matches!(
-            last.end,
-            None | Some(NextEpisode | HomePlanned | HomeUnplanned | OtherHome | OtherReason)
-        )
+        && last.end.is_none_or(ends_only_a_break)
         && over_on.is_some_and(|over_on| day <= over_on)
+}
+
+/// Whether a reason is one with which a single short break usually ends.
+const fn ends_only_a_break(end: EndReason) -> bool {
+    use EndReason::{HomePlanned, HomeUnplanned, NextEpisode, OtherHome, OtherReason};
+    matches!(end, NextEpisode | HomePlanned | HomeUnplanned | OtherHome | OtherReason)
 }
 
 fn order(episode: &Episode) -> (NaiveDate, NaiveDate) {

@@ -188,11 +188,15 @@ impl Evidence {
             let current_to = it.known_on.checked_add_months(OUTDATED_AFTER);
             it.is_superseded || (it.is_delivered && current_to < self.closed_on)
         };
+        let is_adult = age.is_some_and(|age| age >= ADULT_AGE);
+        let starts_later =
+            self.sources.iter().any(|it| it.next_start > Some(now) && !is_outdated(it));
         match state {
-            _ if !state.may_be_in_care() => state,
-            _ if age.is_some_and(|age| age >= ADULT_AGE) || source.is_some_and(is_outdated) => {
-                CareState::NoRecord
+            _ if !state.may_be_in_care() && starts_later && !is_adult => {
+                CareState::InDoubt(Doubt::StartsInFuture)
             }
+            _ if !state.may_be_in_care() => state,
+            _ if is_adult || source.is_some_and(is_outdated) => CareState::NoRecord,
             // The closure agrees with the newer source.
             CareState::InDoubt(Doubt::LeftElsewhere) => source.map_or(state, |it| it.state),
             CareState::InCare | CareState::InDoubt(Doubt::InCareElsewhere) => {

@@ -7,6 +7,7 @@ use permanence_cases::imported::{Imported, Synced};
 use permanence_cases::store_synced::SyncDays;
 use permanence_core::care::{Coverage, SourceState};
 
+use super::Loss;
 use super::finding::Ids;
 use crate::sync::record::{Sent, SentChild, SyncIssue};
 use crate::work::changes::SYNC_PAUSE;
@@ -14,11 +15,17 @@ use crate::work::stored::Stored;
 
 /// The refusal of an extract that is older than the child's last one, or than that of the system's successor.
 pub(super) fn refusal(sent: &Sent, last: &Synced, days: &SyncDays) -> Option<SyncIssue> {
-    let (day, own) = (sent.extracted_on?, *days.get(&sent.system)?);
+    let (day, own) =
+        (sent.extracted_on?, days.get(&sent.system).copied().max(last.partly_used_on)?);
     let is_behind = days.values().any(|other| (*other - day).num_days() > SYNC_PAUSE);
     let is_older = day < own || (last.has_stopped && (day == own || is_behind));
     let message = "The server has newer data about this child, so nothing was changed.";
     is_older.then(|| SyncIssue::refusal("extract_older", "extractedOn", message))
+}
+
+/// Whether all episodes and reviews that matter were used, so that the history is known up to the day of the extract.
+pub(super) fn is_whole(given: &SentChild) -> bool {
+    !given.is_in_doubt() && given.held.iter().all(|loss| matches!(loss, Loss::Member(_)))
 }
 
 /// The first day of the child's latest time in care, if an extract without a day has nothing of it.

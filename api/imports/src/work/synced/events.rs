@@ -82,8 +82,13 @@ pub(super) fn pair<'a>(
             stored.corrections.add_differences(event, &without_extras(event, new));
         }
     }
-    let is_stored = |new| {
-        pairs.of_others.iter().any(|it| it.withdrawn_on.is_none() && is_twin(it, new, system))
+    // An open episode does not repeat one that has ended under another id.
+    let is_stored = |new: &NewCareEvent| {
+        pairs.of_others.iter().any(|it| {
+            it.withdrawn_on.is_none()
+                && is_twin(it, new, system)
+                && (it.ended_on.is_none() || new.ended_on.is_some())
+        })
     };
     pairs.sent.retain(|(_, new, same)| same.is_some() || !is_stored(new));
     pairs

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use permanence_cases::care_events::history::history;
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::care_events::repeats::is_outdated;
+use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
 use permanence_cases::facts::care::doubts_of_records;
 use permanence_cases::imported::{Synced, details_of};
@@ -19,7 +19,9 @@ use permanence_cases::merged::Duplicate;
 use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
-use permanence_core::care::{Coverage, Doubt, Teller, Timeline};
+use permanence_core::care::{
+    CareHistory, Coverage, Doubt, Evidence, SourceState, Teller, Timeline,
+};
 use permanence_returns::report::{Action, Severity};
 use permanence_returns::{Behind, Refresh, check_history};
 use permanence_service::case_people;
@@ -158,9 +160,7 @@ fn child(
         () => SyncStatus::Changed,
     };
     let result = ChildResult { status, case_id, counts: changes.counts, issues };
-    let is_current = taken_back.is_none()
-        && !given.is_in_doubt()
-        && given.held.iter().all(|loss| matches!(loss, Loss::Member(_)));
+    let is_current = taken_back.is_none() && age::is_whole(given);
     Ok(Compared {
         result,
         changes,
@@ -168,7 +168,7 @@ fn child(
         worker,
         is_current,
         losses,
-        is_new_id,
+        is_new_id: is_new_id && taken_back.is_none(),
         is_hidden,
         restricts,
     })
@@ -222,6 +222,14 @@ impl Syncing<'_, '_> {
         let mut history = history(None, &events, Coverage::default()).0;
         let mut standing =
             self.update.by_episodes(Teller::Api, &history.episodes, &Behind::default());
+        let stored = &self.update.stored.events;
+        if let Some(back_on) = later_admission(&events, stored) {
+            let later = stored.iter().filter(|it| {
+                Teller::of(&it.source) == Teller::Ssda903 && it.started_on >= Some(back_on)
+            });
+            let episodes = self::history(None, later, Coverage::default()).0.episodes;
+            standing = self.update.by_episodes(Teller::Api, &episodes, &Behind::default());
+        }
         if self.given.lacks_open_episode && !is_in_care(standing.as_slice()) {
             standing = Some(Standing::unread(self.update.context.today));
         }
@@ -255,22 +263,7 @@ impl Syncing<'_, '_> {
             }
         }
         history.date_of_birth = self.update.case.date_of_birth;
-        for mut issue in check_history(&self.given.reference, &history) {
-            issue.column = Some(events::EPISODE.to_owned());
-            if issue.severity != Severity::Notice || !last.has_episodes {
-                self.issues.push(Line::from(issue).into());
-            }
-        }
-        self.take_issues(None);
-        if self.update.case.status == CaseStatus::Open {
-            self.update.report_doubt(standing.as_slice());
-            let timeline = Timeline::of(&history, &[], self.update.context.today);
-            // The checks above have reported an overlap.
-            let doubts = doubts_of_records(&timeline, &events)
-                .into_iter()
-                .filter(|it| *it != Doubt::Overlap);
-            self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
-        }
+        self.report_history(&history, &events, standing, last);
         let (case, system) = (&mut self.update.case, &self.sent.system);
         if self.update.is_new {
             Teller::Api.as_str().clone_into(&mut case.source);
@@ -283,7 +276,11 @@ impl Syncing<'_, '_> {
         });
         let unread = self.given.unread.iter().filter_map(|it| it.member.clone()).collect();
         let restricts = self.given.restricted.unwrap_or(last.restricts);
+        let changed_on = (!self.update.records.is_empty()).then_some(self.sent.day);
         let synced = Synced {
+            partly_used_on: changed_on
+                .or(last.partly_used_on)
+                .filter(|_| !age::is_whole(self.given)),
             has_episodes: sends_episodes,
             closed_on,
             complete_kinds,
@@ -301,6 +298,37 @@ impl Syncing<'_, '_> {
         refs.sort_by_key(|id| self.ids.former.contains(id));
         set_refs(&mut case.details, refs);
         Ok(note_change(case, before, self.update.context.today)?)
+    }
+
+    /// Reports what cannot be true in the history.
+    fn report_history(
+        &mut self,
+        history: &CareHistory,
+        events: &[CareEvent],
+        standing: Option<Standing>,
+        last: &Synced,
+    ) {
+        for mut issue in check_history(&self.given.reference, history) {
+            issue.column = Some(events::EPISODE.to_owned());
+            if issue.severity != Severity::Notice || !last.has_episodes {
+                self.issues.push(Line::from(issue).into());
+            }
+        }
+        self.take_issues(None);
+        if self.update.case.status == CaseStatus::Closed {
+            return;
+        }
+        self.update.report_doubt(standing.as_slice());
+        let (today, mut evidence) = (self.update.context.today, Evidence::default());
+        evidence.sources.push(SourceState::of_history(history, today, today));
+        // The checks above have reported the others.
+        let of_state = evidence
+            .state(today, today)
+            .doubt()
+            .filter(|it| matches!(it, Doubt::EndWithoutReason | Doubt::StartsInFuture));
+        let of_records = doubts_of_records(&Timeline::of(history, &[], today), events);
+        let doubts = of_state.into_iter().chain(of_records).filter(|it| *it != Doubt::Overlap);
+        self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
     }
 
     /// Moves the issues that the rules of imports have added to the result.

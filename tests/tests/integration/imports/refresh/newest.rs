@@ -100,6 +100,13 @@ on_both_databases!(
             head.all("/conflicts").await.iter().map(row).collect::<Value>(),
             json!([["socialWorker", "cover", "sw-1"], ["dateOfBirth", "2015-08-20", "2015-08-19"]])
         );
+        // An import with another date is undone, which brings the edit back.
+        let system = council.0.by(Role::IntegrationClient);
+        council.import(&files("2026-06-09").replace("2015-08-19", "2015-08-22")).await;
+        let wrong = system.all("/imports").await.into_iter().max_by_key(id).unwrap();
+        system.undo_import(&wrong, "A wrong file.").await;
+        council.import(&files("2026-06-10")).await;
+        assert_eq!(head.get(&path).ok().await["dateOfBirth"], "2015-08-20");
         council
             .import(
                 &files("2026-06-15").replace("sw-1", "sw-3").replace("2015-08-19", "2015-08-21"),

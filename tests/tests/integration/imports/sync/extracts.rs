@@ -4,27 +4,27 @@ use super::days::server;
 use super::*;
 use crate::{on_both_databases, on_both_servers};
 
-fn with_events(events: &[Value]) -> Value {
+pub(super) fn with_events(events: &[Value]) -> Value {
     let mut child = child(1);
     child["careEvents"] = json!(events);
     child
 }
 
-fn left() -> Value {
+pub(super) fn left() -> Value {
     with_events(&[ended(episode("1", "2025-10-01"), "2025-12-01", "E4A")])
 }
 
-fn back() -> Value {
+pub(super) fn back() -> Value {
     with_events(&[left()["careEvents"][0].take(), episode("2", "2026-01-05")])
 }
 
-async fn extract(app: &TestApp, system_code: &str, child: Value, day: &str) -> Value {
+pub(super) async fn extract(app: &TestApp, system_code: &str, child: Value, day: &str) -> Value {
     let body = json!({ "cases": [child], "extractedOn": day });
     system(app).post(&format!("/external/{system_code}/cases"), body).ok().await["results"][0]
         .take()
 }
 
-async fn status(app: &TestApp, result: &Value) -> Value {
+pub(super) async fn status(app: &TestApp, result: &Value) -> Value {
     head(app).get(&case_path(result)).ok().await["status"].take()
 }
 

@@ -3,6 +3,7 @@
 mod closures;
 mod corrections;
 mod days;
+mod disagreements;
 mod doubts;
 mod extracts;
 mod guards;
