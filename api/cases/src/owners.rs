@@ -284,6 +284,10 @@ async fn with_merged_changes(
             {
                 let case: Case = serde_json::from_str(document)?;
                 others.extend(duplicates(&case).iter().map(|it| it.id).chain(merged_into(&case)));
+            } else if let Some(text) = event.document.as_ref().filter(|_| is_by_merge(event)) {
+                // A record that moved still names the other case if a redaction has emptied the versions of this one.
+                let record: Value = serde_json::from_str(text)?;
+                others.extend(record.get("caseId").and_then(|id| CaseId::deserialize(id).ok()));
             }
         }
         others.retain(|id| read.insert(*id));

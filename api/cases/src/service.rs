@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_service::access::claims::refuse_only_named;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, set_refs};
 use permanence_service::external::service::claim_in_txn;
@@ -254,6 +255,9 @@ pub(super) async fn change(
         if case == before {
             return Ok(before);
         }
+        if closes_or_reallocates(&case, &before) {
+            refuse_only_named(unit.caller, &before, today)?;
+        }
         note_change(&mut case, &before, today)?;
         // Without imported records the former reference may be a typing error, and belong to another child.
         if case.reference != before.reference
@@ -273,6 +277,16 @@ pub(super) async fn change(
         Ok(case)
     });
     changed.await
+}
+
+/// Whether a change is to the status of a case, or to who works on it.
+fn closes_or_reallocates(case: &Case, before: &Case) -> bool {
+    let [new, old] = [case, before].map(|case| {
+        let staff: Vec<CasePerson> =
+            case_people::of(case).into_iter().filter(|it| !it.is_carer()).collect();
+        (case.status, &case.team, &case.service, staff)
+    });
+    new != old
 }
 
 /// Notes in the details of a changed case its transfer to another service, and its former reference.

@@ -47,7 +47,7 @@ pub(super) async fn audited(
 ) -> Result<HttpResponse, Error> {
     let Some(state) = request.app_data::<State>() else { return operation.await };
     let begun = state.services.now();
-    let answered = operation.await.and_then(|it| crate::sealed::filtered(request, it));
+    let answered = operation.await;
     let status = match &answered {
         Ok(response) => response.status().as_u16(),
         Err(error) => error.as_response_error().status_code().as_u16(),

@@ -49,7 +49,6 @@ mod request_checks;
 mod request_id;
 mod responses;
 mod router;
-mod sealed;
 pub mod server;
 mod table;
 mod upload;

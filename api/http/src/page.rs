@@ -21,7 +21,6 @@ use crate::openapi::{Answers, Sketch, Takes};
 use crate::printed::CSV;
 use crate::problem::Problem;
 use crate::request_checks::preferred;
-use crate::sealed::unsealed;
 use crate::table::Columns;
 use crate::{Matched, cursor};
 
@@ -198,9 +197,8 @@ impl<T: Serialize + ToSchema> Responder for Page<T> {
             response.insert_header(("Export-Complete", complete.to_string()));
         }
         if wants_table(request) {
-            return match serde_json::to_value(&self.items).ok().and_then(|it| unsealed(request, it))
-            {
-                Some(Value::Array(items)) => response
+            return match serde_json::to_value(&self.items) {
+                Ok(Value::Array(items)) => response
                     .content_type("text/csv; charset=utf-8")
                     .insert_header((CONTENT_DISPOSITION, "attachment; filename=\"list.csv\""))
                     .body(Columns::of::<T>().table(&items, wants_fixed_columns(request))),

@@ -189,3 +189,17 @@ pub(crate) fn unknown_worker(reference: &str) -> Line {
     line.text.field = Some("socialWorker".to_owned());
     line
 }
+
+/// A source still has a record or a text that a redaction has removed.
+pub(crate) fn redacted(reference: &str, field: &str, action: Action) -> Line {
+    let message = "A redaction has removed this record, or a text in it, so that was not stored again. Correct the source.";
+    let mut line = Line::of_case(
+        reference,
+        "data_redacted",
+        Severity::Warning.as_str(),
+        action.as_str(),
+        message,
+    );
+    line.text.field = Some(field.to_owned());
+    line
+}

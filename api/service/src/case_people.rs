@@ -57,6 +57,12 @@ impl CasePerson {
         self.is_carer() && self.from < placed_on
     }
 
+    /// Whether this is a carer, or works for the carers.
+    #[must_use]
+    pub fn ends_with_placement(&self) -> bool {
+        self.is_carer() || self.role.as_str().ends_with(SUPERVISOR)
+    }
+
     /// The reference, unless the role is a carer's.
     #[must_use]
     pub fn staff(&self) -> Option<&String> {
@@ -88,7 +94,7 @@ pub fn needs_naming(role: &str) -> bool {
     [FAMILY_FINDER, SUPERVISOR].contains(&usual(role))
 }
 
-/// The list without the social worker, as it is stored.
+/// The list without the social worker, as it is stored. One that cannot be read names no one, and so gives no access.
 #[must_use]
 pub fn stored(details: &Value) -> Vec<CasePerson> {
     details.get(MEMBER).and_then(|list| Vec::deserialize(list).ok()).unwrap_or_default()

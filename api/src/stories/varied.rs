@@ -76,6 +76,7 @@ impl Siblings {
                 "withBookingId".to_owned(),
                 response.json.pointer("/booking/id").cloned().into(),
             );
+            members.extend((id == BOOK).then(|| ("sameCarers".to_owned(), true.into())));
         }
         let repeated = send(stage, &call.person, id, &members).await?;
         if let Some(made) = made {

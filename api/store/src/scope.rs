@@ -8,7 +8,7 @@ pub struct CaseScope {
     pub all: bool,
     pub worker: Option<String>,
     pub teams: Vec<String>,
-    /// Cases booked on sittings that this person attends.
+    /// Cases booked on sittings that this person attends, without an end. Only released code sets it.
     pub person: Option<String>,
     pub cases: Vec<CaseId>,
     /// Restricted cases to which the caller has no access, and cases from which they are excluded.

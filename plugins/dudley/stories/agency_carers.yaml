@@ -26,6 +26,10 @@ steps:
 - social_worker completeAction: { actionId: $complete_and_send_arp_referral }
 - head_of_service listTasks: { mine: true }
   gives: { DUD-ROUTE-06: { code: head_of_service_lac_sign_off } }
+- social_worker completeTask: { followUpId: $head_of_service_lac_sign_off }
+  if_strict: true
+  status: 422
+  has: { errors: [{ code: post_not_held }] }
 - head_of_service completeAction: { actionId: $head_of_service_lac_sign_off }
 - team_manager listExceptions: {}
   finds: { DUD-DECISION-03: arp_sign_off_missing }

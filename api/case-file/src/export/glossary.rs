@@ -140,6 +140,8 @@ pub(super) const STAFF: [&str; 16] = [
 /// Members that say how the program and the council's rules work, and nothing about the child. The page says that it omits them.
 #[rustfmt::skip]
 pub(super) const TECHNICAL: &[&str] = &[
+    "hasRefusedRow",
+    "siblingCarers",
     "accepted", "because", "byClause", "certainty", "clauses", "complete", "completeKinds", "completedByRecord", "createdAt", "dueKey",
     "edition", "effect", "error", "factsKnownTo", "file", "fileType", "followsWorker", "knownTo", "line", "merge",
     "minutesRequired", "missingFields", "missingRecipients", "occasionOn", "operation",

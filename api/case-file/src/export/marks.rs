@@ -2,6 +2,7 @@
 //!
 //! A text is marked unless it is known to be a code, a date, an id or the child's own name.
 
+use permanence_cases::disposed::text::is_value;
 use permanence_core::Code;
 use permanence_core::code::snake;
 use permanence_core::rulebook::Policy;
@@ -13,7 +14,6 @@ use super::parts::ExportPart;
 use super::quotes::Withheld;
 use super::wording::is_own_format;
 use crate::history::service::{StandingRecord, pointer_to};
-use crate::redactions::text::is_value;
 
 /// Records that may be withheld as a whole: legal advice, who has access to a restricted case, and holds.
 const RESTRICTED_KINDS: [&str; 3] = ["legal_advice", "case_access", "hold"];

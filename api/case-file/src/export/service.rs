@@ -218,7 +218,8 @@ async fn outside_log(
             let is_with = json!(it.item_id).as_str().is_some_and(|item| items.contains(&item));
             heard.extend(is_with.then_some(it.case_id));
         }
-        for minutes in minutes_list_of_sitting(conn, council, id).await? {
+        for mut minutes in minutes_list_of_sitting(conn, council, id).await? {
+            minutes.content.share_discussions(conn, council, &readable.scope).await?;
             let of_heard = minutes.content.items.iter().filter(|it| heard.contains(&it.case_id));
             let of_heard: Value = of_heard.map(|it| json!(it)).collect();
             found
@@ -298,7 +299,14 @@ async fn changes_of_minutes(
             if let Some((_, versions)) = log.filter(|_| is_own) {
                 // The reason for a revision is about the whole sitting.
                 let event = AuditEvent { why: None, document: None, ..event.clone() };
-                versions.push(Version { event, document: item.clone() });
+                let mut document = item.clone();
+                // The earlier wordings of a sibling's discussion are in that child's file.
+                if let Some(copy) =
+                    document.get_mut("discussion").filter(|_| item.get("discussedWith").is_some())
+                {
+                    *copy = Value::Null;
+                }
+                versions.push(Version { event, document });
             }
         }
     }

@@ -9,6 +9,7 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_core::FactName;
 use permanence_core::care::{Account, Settled};
 use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_service::access::sealed::is_sealed_note;
 use permanence_service::codes::edition;
 use permanence_service::pages::page;
 use permanence_service::{Caller, ServiceError, Services};
@@ -110,7 +111,7 @@ pub(super) fn of_person(fact: &CaseFact, accounts: &[Account]) -> KnownFact {
         dated_on: fact.dated_on,
         source: fact.source.clone(),
         known_on: None,
-        note: fact.note.clone(),
+        note: fact.note.clone().filter(|note| !is_sealed_note(fact.case_id, note)),
         recorded_at: fact.recorded_at,
         version: fact.version,
         others: others(fact.name.as_str(), None, accounts),

@@ -29,6 +29,8 @@ pub struct Readable {
     /// The case and its merged duplicates, whose logs have the earlier events of its records.
     pub(crate) cases: Vec<CaseId>,
     pub(crate) foreign: Foreign,
+    /// The other cases that the caller may see.
+    pub(crate) scope: CaseScope,
     rights: BTreeSet<Right>,
     /// Whether the caller may read what is typed about whole sittings.
     sitting_texts: bool,
@@ -58,6 +60,7 @@ impl Readable {
                 case_id,
                 cases: with_duplicates(&case),
                 foreign,
+                scope: caller.scope.clone(),
                 rights,
                 sitting_texts,
                 moves,

@@ -7,6 +7,7 @@ use itertools::Itertools as _;
 use permanence_cases::merged::{duplicates, has_left};
 use permanence_cases::service::case_of;
 use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_service::access::sealed::is_sealed;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, Work};
 use permanence_store::Conn;
@@ -175,6 +176,7 @@ pub async fn timeline(
         })
         .await?;
     let key = |entry: &TimelineEntry| (entry.on, entry.kind as u8, entry.subject_id);
+    entries.retain(|entry| !is_sealed(entry.subject_id));
     entries.sort_by_key(key);
     entries.retain(|entry| kinds.is_empty() || kinds.contains(&entry.kind));
     entries.retain(|entry| after.is_none_or(|after| key(entry) > after));

@@ -6,8 +6,8 @@ use permanence_core::rulebook::Policy;
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::store::exception_report_list;
 use permanence_pages::Document;
+use permanence_panel::bookings::item::Item;
 use permanence_panel::bookings::lists::AgendaItem;
-use permanence_panel::bookings::record::Booking;
 use permanence_panel::forms::page::add_answers;
 use permanence_panel::forms::record::{FormFilter, FormSubmission};
 use permanence_panel::forms::service as forms;
@@ -41,12 +41,15 @@ pub(super) fn is_on_item(entry: &AgendaItem, paper: &Paper, entries: &[AgendaIte
 pub(super) async fn content(
     reader: &Reader,
     policy: &Policy,
-    (booking, entries): (&Booking, &[AgendaItem]),
+    (item, entries): (&Item, &[AgendaItem]),
     paper: &Paper,
 ) -> Result<Result<(PaperFile, String), Gap>, ServiceError> {
-    let context = &reader.panel;
+    let (context, booking) = (&reader.panel, &item.booking);
+    let sharing = item.with_same_carers(context).await?;
     let is_together = |it: &&AgendaItem| {
-        it.listed.booking.id == booking.id || it.listed.booking.is_heard_with(booking)
+        let other = &it.listed.booking;
+        other.id == booking.id
+            || (other.is_heard_with(booking) && sharing.iter().any(|it| it.id == other.id))
     };
     let together: Vec<&AgendaItem> = entries.iter().filter(is_together).collect();
     let first = together.iter().find(|it| it.received.iter().any(|it| is_same(it, paper)));
@@ -67,7 +70,12 @@ pub(super) async fn content(
     if paper.record() == Some(RecordKind::ExceptionReport) {
         report(context, paper).await?.iter().for_each(|it| add_report(&mut page, policy, it));
     } else if paper.record().is_some() {
-        let cases = together.iter().map(|it| it.case.id).collect();
+        let cases = sharing.iter().chain([booking]).map(|it| it.case_id).collect();
+        let cases = visible(&context.services, &context.caller, cases)
+            .await?
+            .iter()
+            .map(|it| it.id)
+            .collect();
         form(context, paper, cases).await?.iter().for_each(|it| add_answers(&mut page, policy, it));
     }
     Ok(Err(match (page.blocks.is_empty(), paper.record()) {

@@ -72,7 +72,6 @@ async fn get_sitting_pack(
         cases: also::<scope::CasesRead>(&who).await?,
         drift: also::<scope::ExceptionsRead>(&who).await?,
         privilege: privilege(&who).await?,
-        limits: who.limits().clone(),
     };
     let contents = contents(&reader, path.sitting_id.into()).await?;
     let cases: Vec<_> = contents.items.iter().map(|item| item.case_id).collect();

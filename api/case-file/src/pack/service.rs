@@ -1,7 +1,7 @@
 //! Collects the pack for one reader. Each part needs the same permission and scope as the operation that returns it alone.
 
 use itertools::Itertools as _;
-use permanence_cases::child::{Child, child_of};
+use permanence_cases::child::{Child, child_to_show};
 use permanence_core::Finding;
 use permanence_core::rulebook::Policy;
 use permanence_drift::exceptions::listing::exception_page;
@@ -17,7 +17,6 @@ use permanence_panel::people::names::Names;
 use permanence_panel::posts::privilege::Privilege;
 use permanence_panel::sittings::page::{date_text, opened};
 use permanence_panel::sittings::record::Sitting;
-use permanence_service::access::Limits;
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
@@ -35,7 +34,6 @@ pub(super) struct Reader {
     pub cases: Option<CouncilContext>,
     pub drift: Option<CouncilContext>,
     pub privilege: Privilege,
-    pub limits: Limits,
 }
 
 pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents, ServiceError> {
@@ -49,8 +47,7 @@ pub(super) async fn contents(reader: &Reader, id: SittingId) -> Result<Contents,
         let judged = bookings::get(context, entry.listed.booking.id, None).await?;
         let mut findings = judged.judgement.findings.clone();
         findings.extend(drift(reader, case.id).await?);
-        let mut decisions = earlier_decisions(context, &sitting, entry).await?;
-        decisions.retain(|one| !reader.limits.sealed.iter().any(|it| it.covers(one.id.untyped())));
+        let decisions = earlier_decisions(context, &sitting, entry).await?;
         let (child, today) = (care(reader, case.id).await?, context.services.today());
         let sheet =
             child.as_ref().map(|child| child.sheet(context.policy(today)?.dictionary(), today));
@@ -91,7 +88,7 @@ async fn front(
 
 async fn care(reader: &Reader, id: CaseId) -> Result<Option<Child>, ServiceError> {
     let Some(context) = &reader.cases else { return Ok(None) };
-    match child_of(context, id).await {
+    match child_to_show(context, id).await {
         Err(ServiceError::NotFound) => Ok(None),
         child => child.map(Some),
     }
@@ -134,7 +131,7 @@ async fn papers(
     printed.extend(beside.iter().cloned());
     let mut papers = Vec::new();
     for paper in judged.judgement.papers().iter().chain(&beside) {
-        let file = content(reader, policy, (&judged.item.booking, entries), paper).await?;
+        let file = content(reader, policy, (&judged.item, entries), paper).await?;
         papers.push(PackPaper { title: label(policy, paper.document.as_str()), file });
     }
     for entry in &judged.judgement.checklist {

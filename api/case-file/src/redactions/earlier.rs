@@ -2,7 +2,9 @@
 //!
 //! The versions themselves stay: imports read from them which members users have corrected.
 
+use permanence_cases::disposed::text::{REMOVED, is_free, is_value};
 use permanence_cases::imported::BLANKED;
+use permanence_cases::merged::MERGED_INTO;
 use permanence_service::ServiceError;
 use permanence_store::ids::AnyId;
 use serde_json::Value;
@@ -10,7 +12,6 @@ use serde_json::Value;
 use super::gather::Gathered;
 use super::piece::{About, Ids, Leaf, Piece, Place, names};
 use super::plan::Texts;
-use super::text::{REMOVED, is_free, is_value};
 use crate::tables::reader_of;
 use crate::tables::store::Reader;
 
@@ -77,7 +78,10 @@ fn blank(earlier: &mut Value, current: &Value, table: Option<&Reader>) -> bool {
         let emptied = match &*value {
             Value::String(text) if is_free(std::slice::from_ref(name), text) => REMOVED.into(),
             Value::Object(inner) => {
-                let same = inner.iter().filter(|(name, value)| now.get(name) == Some(value));
+                // A disposal follows the id of a merge to what that left with the other case.
+                let same = inner
+                    .iter()
+                    .filter(|(name, value)| now.get(name) == Some(value) || *name == MERGED_INTO);
                 same.map(|(name, value)| (name.clone(), value.clone())).collect()
             }
             Value::Array(items) => {

@@ -179,6 +179,11 @@ impl Gathered {
         self.pieces.iter().find(|it| it.is_record() && it.about == About::Child && it.id == id)
     }
 
+    /// The key under which a source sends a record of the child.
+    pub(super) fn source_key(&self, id: AnyId) -> Option<&str> {
+        self.record(id)?.document.get("sourceKey")?.as_str()
+    }
+
     /// Secrets of the database: the hash of the first event of each case, oldest first. Every backup with one of these cases has
     /// the first, so a new fingerprint uses that.
     pub(super) fn keys(&self) -> Vec<Vec<u8>> {

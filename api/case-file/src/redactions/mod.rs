@@ -24,6 +24,5 @@ pub mod service;
 mod store;
 mod store_people;
 mod store_records;
-pub mod text;
 mod unseen;
 mod views;

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use itertools::Itertools as _;
+use permanence_cases::disposed::text::has;
 use permanence_core::CouncilCode;
 use permanence_panel::people::record::PersonFilter;
 use permanence_panel::people::store::person_list;
@@ -18,7 +19,6 @@ use serde_json::json;
 use super::gather::{Gathered, with_responses};
 use super::piece::{About, Ids};
 use super::store_people::{Mention, mentions, pieces_of_person};
-use super::text::has;
 
 /// The person and their calendars, with all versions and stored responses.
 pub(super) async fn gather_person(

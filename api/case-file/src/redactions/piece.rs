@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::disposed::text::REMOVED;
 use permanence_cases::last_sent;
 use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
-use super::text::REMOVED;
 use crate::tables::Table;
 
 pub(super) type Ids = BTreeSet<AnyId>;

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::disposed::text::{
+    REMOVED, has, is_free, is_name, is_searched, part_with, remove,
+};
 use permanence_core::panel::{BookingStatus, SittingStatus};
 use permanence_service::ServiceError;
 use permanence_store::ids::AnyId;
@@ -10,7 +13,6 @@ use serde_json::Value;
 use super::gather::Gathered;
 use super::piece::{About, Ids, Leaf, Piece, Place, State, belongs_to, id_at, names};
 use super::record::Target;
-use super::text::{REMOVED, has, is_free, is_name, is_searched, part_with, remove};
 use crate::tables::Table;
 
 /// The members by which a record belongs to another, and so is removed with it.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use permanence_cases::disposed::text::has;
 use permanence_store::ids::CaseId;
 use uuid::Uuid;
 
@@ -9,7 +10,6 @@ use super::gather::Gathered;
 use super::piece::{About, Piece, Place, State};
 use super::plan::Texts;
 use super::record::{RedactedRecord, RedactionEffect, RemainingText};
-use super::text::has;
 
 impl Gathered {
     /// The records that the plan changes.

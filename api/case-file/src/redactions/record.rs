@@ -58,7 +58,7 @@ pub struct Redaction {
     /// The text to remove, until the request is decided.
     #[serde(skip)]
     pub text: Option<String>,
-    /// Finds that text again in a restored database, or a disposed child in an import.
+    /// Finds that text again in a restored database, and a removed child, record or text in an import or a sync.
     #[serde(skip)]
     pub fingerprint: Option<String>,
     pub reason: RedactionReason,

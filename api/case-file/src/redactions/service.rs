@@ -1,7 +1,9 @@
 //! Asks for a redaction, shows what it would do, and lets a second person decide.
 
+use itertools::Itertools as _;
 use permanence_cases::disposed;
-use permanence_cases::merged::{merged_into, with_duplicates};
+use permanence_cases::disposed::text::fingerprint;
+use permanence_cases::merged::{Duplicate, MERGED_FROM, merged_into, with_duplicates};
 use permanence_cases::owners::Owners;
 use permanence_cases::retention::{hold_in_force, kept_until};
 use permanence_cases::service::case_of;
@@ -13,7 +15,8 @@ use permanence_store::audit::redaction::{Changes, audit_lock_in_txn};
 use permanence_store::ids::{AnyId, CaseId, RedactionId};
 use permanence_store::keyed::Update as _;
 use permanence_store::of_cases::distinct;
-use permanence_store::{ALL_ROWS, Conn};
+use permanence_store::{ALL_ROWS, Conn, StoreError};
+use serde::Deserialize as _;
 use serde_json::Value;
 
 use super::gather::{Gathered, gather};
@@ -23,7 +26,6 @@ use super::record::{
     Redaction, RedactionFilter, RedactionPreview, RedactionReason, RedactionStatus, Removed, Target,
 };
 use super::store::{import_is_running, redaction_get, redaction_list};
-use super::text::fingerprint;
 use super::{apply, log, unseen};
 use crate::tables::Table;
 
@@ -158,13 +160,18 @@ pub async fn decide(
             covered(unit.tx, unit.caller, redaction.case_id, redaction.target.person()).await?;
         refuse(unit.tx, &within, unit.caller, case.as_ref(), &redaction).await?;
         let key = all.keys().into_iter().next().unwrap_or_default();
+        let texts = all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
         redaction.fingerprint = match (redaction.target, &case) {
             (Target::Case, Some(case)) => {
                 Some(disposed::fingerprint(unit.tx, unit.council, case).await?)
             }
+            (Target::Record { record_id }, _) => all.source_key(record_id).map(|source_key| {
+                // The texts are recognised too, in case the source gives the record another id.
+                let texts = texts.iter().map(String::as_str).filter(|it| it.contains(' '));
+                texts.chain([source_key]).map(|it| fingerprint(&key, it)).join(" ")
+            }),
             _ => text.as_ref().map(|text| fingerprint(&key, text)),
         };
-        all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
         all.refuse_plan(unit.tx, &within, unit.caller, redaction.target).await?;
         unseen::refuse(unit, id, &all).await?;
         let rows = carry_out(unit, &mut redaction, all).await?;
@@ -204,6 +211,12 @@ async fn covered(
         return Ok((None, gather_person(conn, &caller.council, id).await?));
     }
     let case = case_of(conn, caller, case_id).await?;
+    // A list of duplicates that cannot be read would count as none, and their data would stay.
+    case.details
+        .get(MERGED_FROM)
+        .map(Vec::<Duplicate>::deserialize)
+        .transpose()
+        .map_err(StoreError::from)?;
     let all = gather(conn, &caller.council, with_duplicates(&case)).await?;
     Ok((Some(case), all))
 }

@@ -3,6 +3,9 @@
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_service::access::claims::refuse_only_named;
+use permanence_service::access::sealed::unsealed;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Admits, Audited, Caller, Creation, Idempotent, ServiceError, Services, Unit, audited, current,
@@ -22,6 +25,7 @@ use crate::closure::{refuse_after_closure, reopen_for_return};
 use crate::facts::child::child_load;
 use crate::merged::unmerged_in_txn;
 use crate::owners::Foreign;
+use crate::record::Case;
 pub use crate::service::case_of;
 use crate::store::case_lock_in_txn;
 
@@ -82,12 +86,21 @@ pub async fn add_event(
         let case = unmerged_in_txn(unit, case_id).await?;
         refuse_after_closure(&case, "/startedOn", event.started_on)?;
         refuse_used_id(unit, &event).await?;
+        check_post(unit, &case, &event)?;
         reopen_for_return(unit, case, &event).await?;
         care_event_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&event)).await?;
         unit.audit(&event, None)?;
         Ok(event)
     })
     .await
+}
+
+/// Episodes decide whether the child is in care, and when the post of the carers' staff ends.
+fn check_post(unit: &Unit<'_>, case: &Case, event: &CareEvent) -> Result<(), ServiceError> {
+    match event.kind == CareEventKind::Episode.as_str() {
+        true => refuse_only_named(unit.caller, case, local_day(unit.now)),
+        false => Ok(()),
+    }
 }
 
 /// Rejects an id of another system that an event of the same kind and case has already.
@@ -156,7 +169,7 @@ pub async fn list_events(
         found.retain(|it| !foreign.records.contains(&it.id.untyped()));
         Ok::<_, ServiceError>(found)
     });
-    Ok(page(events.await?, limit, |event| event.id))
+    Ok(unsealed(page(events.await?, limit, |event| event.id)))
 }
 
 /// The ids of the events from which the child's facts follow.
@@ -198,6 +211,7 @@ pub async fn update_event(
             return Err(ServiceError::Invalid(faults));
         }
         event.note_uncorrected(before.uncorrected().as_ref().unwrap_or(&before));
+        check_post(unit, &case, &event)?;
         reopen_for_return(unit, case, &event).await?;
         unit.update(event, change.why).await
     });

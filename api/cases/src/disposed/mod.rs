@@ -1,7 +1,9 @@
 //! Recognises a child whose case was disposed of. Each disposal keeps a fingerprint: keyed digests of the child's
 //! references.
 
+pub mod redacted;
 mod store;
+pub mod text;
 
 use std::collections::HashMap;
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
+use permanence_service::access::sealed::is_sealed;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::by_case;
@@ -67,6 +68,18 @@ pub async fn child_of(context: &CouncilContext, case_id: CaseId) -> Result<Child
     let scope = &context.caller.scope;
     let found = context.read(async |conn, council| child_load(conn, council, scope, case_id).await);
     found.await?.ok_or(ServiceError::NotFound)
+}
+
+/// The same without sealed events, for a page that shows the history. Rules need the whole.
+pub async fn child_to_show(
+    context: &CouncilContext,
+    case_id: CaseId,
+) -> Result<Child, ServiceError> {
+    let mut child = child_of(context, case_id).await?;
+    for events in [&mut child.events, &mut child.withdrawn] {
+        events.retain(|it| !is_sealed(it.id.untyped()));
+    }
+    Ok(child)
 }
 
 /// Loads a record and the child it belongs to. `get` reads the record; `case_of` returns the id of its case.

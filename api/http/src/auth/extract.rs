@@ -11,6 +11,8 @@ use actix_web::http::header::AUTHORIZATION;
 use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
+use permanence_service::access::sealed::withhold;
+use permanence_store::ids::AnyId;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::Schema;
@@ -24,6 +26,7 @@ use permanence_store::audit::record::Actor;
 
 use super::{Principal, Reach, Right, Rights, Role};
 use crate::app::State;
+use crate::audited::ids_in;
 use crate::openapi::{Sketch, Takes, text_schema};
 use crate::problem::{Problem, ProblemCode};
 use crate::{Matched, RequestId};
@@ -38,8 +41,46 @@ pub struct Authz<S> {
     request_id: Option<String>,
     operation: &'static str,
     limits: Limits,
+    address: Address,
     state: State,
     scope: PhantomData<S>,
+}
+
+/// The records that the address of a request names.
+#[derive(Clone)]
+struct Address {
+    /// The sitting in the path, or a record of one.
+    of_sitting: Option<AnyId>,
+    /// The ids in the path and the query.
+    all: Vec<AnyId>,
+}
+
+impl Address {
+    fn of(request: &HttpRequest, route: Option<&Matched>) -> Self {
+        let mut names = ["sittingId", "minutesId", "bookingId", "paperId"].into_iter();
+        let of_sitting = names.find_map(|name| route?.variable(name)?.parse().ok());
+        let mut all = Vec::new();
+        for part in [request.uri().path(), request.query_string()] {
+            for (name, value) in form_urlencoded::parse(part.as_bytes()) {
+                all.extend(ids_in(&name).chain(ids_in(&value)));
+            }
+        }
+        Self { of_sitting, all }
+    }
+
+    /// The limits for a permission. A case is hidden from a request that names one of its sealed records.
+    async fn limits(
+        &self,
+        services: &Services,
+        council: &CouncilCode,
+        principal: &Principal,
+        right: Right,
+    ) -> Result<Limits, Problem> {
+        let mut limits = Limits::of(services, council, principal, right, self.of_sitting).await?;
+        let is_withheld = withhold(&limits.sealed);
+        limits.hide_sealed(|sealed| !is_withheld || self.all.iter().any(|id| sealed.covers(*id)));
+        Ok(limits)
+    }
 }
 
 impl<S: Scope> Authz<S> {
@@ -74,7 +115,7 @@ impl<S: Scope> Authz<S> {
     pub fn scope_of(&self, right: Right) -> CaseScope {
         let principal = &self.principal;
         let reach = if right == S::RIGHT { self.reach } else { principal.reach(right) };
-        self.limits.scope(principal, reach)
+        self.limits.scope(principal, reach, right)
     }
 }
 
@@ -106,7 +147,11 @@ impl<S> Authz<S> {
     /// 403 if the caller does not have the permission.
     pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
         Ok(Authz {
-            limits: Limits::of(&state.services, &self.council, &self.principal, T::RIGHT).await?,
+            limits: self
+                .address
+                .limits(&state.services, &self.council, &self.principal, T::RIGHT)
+                .await?,
+            address: self.address.clone(),
             council: self.council.clone(),
             reach: held(&self.principal, T::RIGHT)?,
             principal: Arc::clone(&self.principal),
@@ -188,6 +233,7 @@ impl<S: Scope> FromRequest for Authz<S> {
         let route = extensions.get::<Matched>();
         let council = route.and_then(|route| CouncilCode::new(route.variable("council")?).ok());
         let operation = route.and_then(|route| route.operation);
+        let address = Address::of(request, route);
         let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
         let state = request.app_data::<State>().cloned();
         let (caller, request) = (authenticate(request), request.clone());
@@ -207,11 +253,24 @@ impl<S: Scope> FromRequest for Authz<S> {
             let state =
                 state.ok_or_else(|| Problem::internal("the application state is missing"))?;
             is_served(&state.councils, &council)?;
-            let mut limits = Limits::of(&state.services, &council, &principal, S::RIGHT).await?;
-            crate::sealed::guard(&request, &mut limits);
+            let limits = address.limits(&state.services, &council, &principal, S::RIGHT).await?;
+            // Some operations for the whole council read no scope, such as imports and the change of a person.
+            if limits.has_left && reach.council {
+                let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
+                return Err(Problem::new(ProblemCode::Forbidden, detail));
+            }
             let scope = PhantomData;
-            let who =
-                Self { council, reach, principal, request_id, operation, limits, state, scope };
+            let who = Self {
+                council,
+                reach,
+                principal,
+                request_id,
+                operation,
+                limits,
+                address,
+                state,
+                scope,
+            };
             request.extensions_mut().insert(who.caller());
             Ok(who)
         })

@@ -13,6 +13,7 @@ use permanence_cases::care_events::store::{
     care_event_create_in_txn, care_event_update_all_in_txn,
 };
 use permanence_cases::disposed::Disposed;
+use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
 use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, details_of, is_imported};
@@ -55,6 +56,7 @@ pub(crate) struct Context {
     pub(crate) today: NaiveDate,
     pub(crate) refresh: Refresh,
     pub(crate) dry_run: bool,
+    pub(crate) redacted: Redacted,
     pub(crate) disposed: Disposed,
     pub(crate) staff: Arc<Staff>,
 }

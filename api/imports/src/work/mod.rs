@@ -32,6 +32,7 @@ use std::time::{Duration, Instant};
 
 use futures_util::future::join;
 use permanence_cases::disposed::Disposed;
+use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
@@ -159,6 +160,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
         today: writer.services.today(),
         refresh: reader.refresh(&earlier, confirmed),
         dry_run: writer.import.dry_run,
+        redacted: Redacted::load(&writer.services.store, &writer.council).await?,
         disposed: Disposed::load(&writer.services.store, &writer.council).await?,
         staff: Arc::new(Staff::load(writer.services, &writer.council).await?),
     };

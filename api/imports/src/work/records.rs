@@ -15,6 +15,7 @@ use permanence_store::ids::CareEventId;
 use serde_json::Value;
 
 use super::changes::{Update, for_history};
+use crate::report::redacted;
 
 impl Update<'_> {
     /// Creates, changes and withdraws events so that they show this history. Returns its episodes, with the corrections.
@@ -68,8 +69,17 @@ impl Update<'_> {
     pub(super) fn create(
         &mut self,
         source: &str,
-        draft: EventDraft,
+        mut draft: EventDraft,
     ) -> Result<Option<&CareEvent>, ServiceError> {
+        if self.context.redacted.has_record(&self.case, &draft.source_key) {
+            self.changes.lines.push(redacted(
+                &self.child.reference,
+                draft.kind,
+                Action::RowNotUsed,
+            ));
+            return Ok(None);
+        }
+        self.remove_redacted_texts(&mut draft);
         let event = CareEvent {
             id: CareEventId::generate(),
             case_id: self.case.id,
@@ -94,8 +104,9 @@ impl Update<'_> {
         &mut self,
         source: Teller,
         event: &CareEvent,
-        draft: EventDraft,
+        mut draft: EventDraft,
     ) -> Result<CareEvent, ServiceError> {
+        self.remove_redacted_texts(&mut draft);
         let mut new = CareEvent {
             started_on: draft.started_on,
             ended_on: draft.ended_on,
@@ -119,6 +130,16 @@ impl Update<'_> {
             (new.version, new.updated_at) = (new.version + 1, self.context.now);
         }
         Ok(new)
+    }
+
+    fn remove_redacted_texts(&mut self, draft: &mut EventDraft) {
+        if self.context.redacted.remove_from_details(&self.case, &mut draft.details) {
+            self.changes.lines.push(redacted(
+                &self.child.reference,
+                draft.kind,
+                Action::ValueNotUsed,
+            ));
+        }
     }
 
     /// Withdraws an event that the source no longer has, unless a user has vouched for it.

@@ -8,7 +8,8 @@ use permanence_core::{Answer, Capability, Code, Facts};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::records::RecordIds;
-use permanence_service::{Admits, CouncilContext, Fault, ServiceError, Subject, current};
+use permanence_service::rights::{Right, Role, reach};
+use permanence_service::{Admits, Caller, CouncilContext, Fault, ServiceError, Subject, current};
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
@@ -22,6 +23,7 @@ use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
 use crate::members::store::panel_member_get;
+use crate::minutes::store::minutes_list_of_sitting;
 use crate::people::names::attendee_names;
 use crate::sittings::record::{Sitting, SittingStatus};
 use crate::sittings::service::get as sitting;
@@ -133,6 +135,7 @@ pub async fn record(
         let mut faults = unknown_bookings(&attendance, &bookings);
         faults.extend(members(conn, council, &before, &mut attendance).await?);
         visible.keep_hidden(&stored, &mut attendance)?;
+        faults.extend(late_seat(conn, &context.caller, id, &stored, &attendance).await?);
         if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
     };
     context.services.store.read(complete).await?;
@@ -164,6 +167,33 @@ pub async fn record(
         })
         .await?;
     Attended::new(context, sitting, attendance, &bookings).await
+}
+
+/// An error if callers give themselves a seat after the minutes were approved, and would read more with it.
+async fn late_seat(
+    conn: &mut Conn,
+    caller: &Caller,
+    id: SittingId,
+    stored: &[Attendance],
+    new: &[Attendance],
+) -> Result<Option<Fault>, StoreError> {
+    let is_own = |it: &Attendance| it.person_ref.as_ref() == Some(&caller.actor.id);
+    let is_added = |it: &Attendance| {
+        is_own(it)
+            && !stored.iter().any(|old| {
+                is_own(old) && (old.booking_id.is_none() || old.booking_id == it.booking_id)
+            })
+    };
+    let reads_all =
+        |role: &Role| caller.rights.has_role(*role) && reach(*role, Right::CasesRead).council;
+    let Some(index) = new.iter().position(is_added).filter(|_| !Role::ALL.iter().any(reads_all))
+    else {
+        return Ok(None);
+    };
+    let minutes = minutes_list_of_sitting(conn, &caller.council, id).await?;
+    let message = "The minutes are approved, so you cannot add yourself to this list. Ask the panel administrator.";
+    let fault = Fault::new(format!("/present/{index}/personRef"), "post_not_held", message);
+    Ok(minutes.iter().any(|it| it.approved_on.is_some()).then_some(fault))
 }
 
 /// An error for each booking that a person refers to and that is not on the sitting.

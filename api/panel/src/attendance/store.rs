@@ -62,7 +62,8 @@ pub(crate) async fn attendance_cases_stood_down(
             .select(AttendanceRow::as_select())
     )?;
     let list = AttendanceRow::records(rows);
-    let interests = list.iter().flat_map(Attendance::interests);
+    let details = list.iter().map(Attendance::read_details).collect::<Result<Vec<_>, _>>()?;
+    let interests = details.into_iter().flat_map(|it| it.interests);
     let ids: Vec<BookingId> =
         interests.filter(|one| one.stands_down).map(|one| one.booking_id).collect();
     if ids.is_empty() {

@@ -7,7 +7,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 
 use super::moves::move_to;
 use super::record::Booking;
-use super::service::{Judged, NewBooking, create, get, load_as_stored};
+use super::service::{Judged, NewBooking, create_with_sibling, get, load_as_stored};
 use crate::sittings::places::Place;
 
 /// Reads a booking by its id in another system.
@@ -22,7 +22,7 @@ pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judge
 /// Books a case with this id in another system. If a booking has it, moves that to the place in the request.
 ///
 /// # Errors
-/// As for [`create`] and [`move_to`]; [`ServiceError::ConflictAt`] if the booking is about another case or request, or the
+/// As for [`create`](super::service::create) and [`move_to`]; [`ServiceError::ConflictAt`] if the booking is about another case or request, or the
 /// caller may not move it; [`ServiceError::Stale`] if the request names a version of a booking that does not exist.
 pub async fn put(
     context: &CouncilContext,
@@ -30,11 +30,23 @@ pub async fn put(
     admits: Option<Admits>,
     new: NewBooking,
 ) -> Result<Judged, ServiceError> {
+    put_with_sibling(context, key, admits, new, None).await
+}
+
+/// The same, with the statement on the carers for a new booking.
+pub(super) async fn put_with_sibling(
+    context: &CouncilContext,
+    key: &ExternalRef,
+    admits: Option<Admits>,
+    new: NewBooking,
+    same_carers: Option<bool>,
+) -> Result<Judged, ServiceError> {
     let existing = async || visible(context, key).await;
     let update = async |booking, admits| update(context, key, booking, admits, &new).await;
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
-        create(context, NewBooking { external_refs, ..new.clone() }, once).await
+        create_with_sibling(context, NewBooking { external_refs, ..new.clone() }, same_carers, once)
+            .await
     };
     update_or_create(admits, existing, update, create).await
 }

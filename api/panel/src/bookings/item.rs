@@ -19,6 +19,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 use super::lists::decisions_of;
 use super::record::{Booking, BookingStatus};
 use super::retrospective::URGENT_DECISION_ON;
+use super::siblings::attendance_for;
 use super::store::{booking_get, booking_list_of_sitting};
 use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::store::attendance_list_of_sitting;
@@ -77,6 +78,8 @@ pub async fn item_load(
     let attendance = attendance_list_of_sitting(conn, council, sitting.id).await?;
     let mut others = booking_list_of_sitting(conn, council, sitting.id).await?;
     others.retain(|other| other.id != id);
+    let attendance =
+        attendance_for(conn, council, (&booking, &child.case), &others, attendance).await?;
     let mut notices = follow_up_list_of_booking(conn, council, id).await?;
     let is_awaited = |one: &&FollowUp| {
         one.code == *OBTAIN_DECISION && decision_id.is_some() && one.decision_id == decision_id

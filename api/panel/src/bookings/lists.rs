@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::{Code, CouncilCode};
+use permanence_service::access::sealed::is_sealed;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, SittingId};
@@ -54,7 +55,7 @@ pub async fn list_dated(
 ) -> Result<(Vec<DatedBooking>, Option<BookingId>), ServiceError> {
     catch_up(context, About::Bookings(&filter), Extent::Status).await?;
     let work = context.work();
-    work.list(async move |conn, caller| {
+    let read = work.list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
         let bookings = booking_list(conn, council, scope, &filter, after, one_more(limit)).await?;
         let (bookings, next) = page(bookings, limit, |booking| booking.id);
@@ -69,8 +70,10 @@ pub async fn list_dated(
         };
         let dated: Result<Vec<_>, StoreError> = bookings.into_iter().map(dated).collect();
         dated.map(|dated| (dated, next))
-    })
-    .await
+    });
+    let (mut found, next): (Vec<DatedBooking>, _) = read.await?;
+    found.retain(|it| !is_sealed(it.booking.id.untyped()));
+    Ok((found, next))
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -106,7 +109,8 @@ pub async fn agenda(
         let attendance = attendance_list_of_sitting(conn, council, id).await?;
         Ok::<_, ServiceError>((numbers(&sitting, &bookings), sitting, items, attendance))
     });
-    let (numbers, sitting, items, attendance) = read.await?;
+    let (numbers, sitting, mut items, attendance) = read.await?;
+    items.retain(|it| !is_sealed(it.booking.id.untyped()));
     let names = attendee_names(context, &attendance).await?;
     let workers = items.iter().filter_map(|item| item.child.case.social_worker.clone());
     let people = Names::load(context, [], [], workers).await?;
@@ -125,7 +129,14 @@ pub async fn agenda(
         {
             paper.details = json!({ RECORD: RecordKind::Paper });
         }
-        let presenters = item.attended().filter(|entry| entry.capacity == Capacity::Presenter);
+        // A person who came for a sibling is about that child.
+        let is_shown = |id: BookingId| items.iter().any(|it| it.booking.id == id);
+        let presenters = item.attended().filter(|entry| {
+            let is_own_worker =
+                entry.person_ref.is_some() && entry.person_ref == item.child.case.social_worker;
+            entry.capacity == Capacity::Presenter
+                && (is_own_worker || entry.booking_id.is_none_or(is_shown))
+        });
         let worker = item.child.case.social_worker.as_deref();
         entries.push(AgendaItem {
             number,

@@ -2,7 +2,9 @@
 
 use permanence_core::Code;
 pub use permanence_core::panel::BookingStatus;
-use permanence_store::ids::{CaseId, DecisionId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 
 pub use permanence_service::records::Booking;
 
@@ -13,6 +15,40 @@ pub struct BookingFilter {
     pub sitting_id: Option<SittingId>,
     pub status: Vec<BookingStatus>,
     pub request_type: Vec<Code>,
+}
+
+/// What a booking says about the carers of the siblings with these bookings.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct StatedCarers {
+    #[serde(rename = "sameAsIds")]
+    pub same_as: Vec<BookingId>,
+    #[serde(rename = "otherThanIds")]
+    pub other_than: Vec<BookingId>,
+}
+
+impl StatedCarers {
+    const FIELD: &str = "siblingCarers";
+
+    /// A statement that cannot be read is none, so nothing is shared because of it.
+    pub(crate) fn of(booking: &Booking) -> Self {
+        booking
+            .details
+            .get(Self::FIELD)
+            .and_then(|it| Self::deserialize(it).ok())
+            .unwrap_or_default()
+    }
+
+    /// Notes in a new booking whether it has the carers of a sibling, and so of those who have that sibling's.
+    pub(super) fn note(booking: &mut Booking, sibling: &Booking, is_same: bool) {
+        let mut theirs = Self::of(sibling);
+        theirs.same_as.push(sibling.id);
+        let own =
+            if is_same { theirs } else { Self { same_as: Vec::new(), other_than: theirs.same_as } };
+        if let Value::Object(details) = &mut booking.details {
+            details.insert(Self::FIELD.to_owned(), json!(own));
+        }
+    }
 }
 
 /// The reason for deferring the bookings of a closed case, and for cancelling its tasks.

@@ -114,6 +114,11 @@ pub struct BookingCreate {
     #[serde(default)]
     #[rule(items(0, 20), nested)]
     pub external_refs: Vec<ExternalRef>,
+    /// Whether the request is about the same carers as that of `withBookingId`. Only then do the children share the carers' papers,
+    /// letter and tasks. Default: whether both cases name the same carer. If they do not say, the booking has the finding
+    /// `same_carers_unknown`.
+    #[schema(example = false)]
+    pub same_carers: Option<bool>,
 }
 
 /// New place of a booking.
@@ -197,8 +202,8 @@ async fn create_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
-    let new = new_booking(&context.caller, body.0)?;
-    let create = async |once| service::create(&context, new, once).await;
+    let (same_carers, new) = (body.0.same_carers, new_booking(&context.caller, body.0)?);
+    let create = async |once| service::create_with_sibling(&context, new, same_carers, once).await;
     BookingView::created_by(&context, &key, create).await
 }
 

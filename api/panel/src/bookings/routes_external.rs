@@ -38,7 +38,9 @@ async fn put_external_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
+    let same_carers = body.0.same_carers;
     let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
-    let judged = external::put(&context, &key, version.admits(), new).await?;
+    let judged =
+        external::put_with_sibling(&context, &key, version.admits(), new, same_carers).await?;
     Ok(BookingView::tagged(&judged))
 }

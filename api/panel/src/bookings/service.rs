@@ -7,6 +7,7 @@ use permanence_core::panel::Due;
 use permanence_core::panel::places::place;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
+use permanence_service::access::sealed::is_sealed;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
@@ -20,7 +21,7 @@ use super::continuation::{Carried, carried_over, carry_over_in_txn};
 use super::due::{complete_in_txn, due};
 use super::item::Item;
 use super::judgement::Judgement;
-use super::record::{Booking, BookingStatus};
+use super::record::{Booking, BookingStatus, StatedCarers};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};
@@ -71,20 +72,35 @@ pub async fn create(
     new: NewBooking,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    let attempt = async || create_once(context, new.clone(), once.clone()).await;
+    create_with_sibling(context, new, None, once).await
+}
+
+/// The same, with the statement whether the child has the carers of the sibling in its place.
+pub(super) async fn create_with_sibling(
+    context: &CouncilContext,
+    new: NewBooking,
+    same_carers: Option<bool>,
+    once: Idempotent<Judged>,
+) -> Result<Creation<Judged>, ServiceError> {
+    if same_carers == Some(true) && new.place.with.is_none() {
+        let message = "`sameCarers` needs the booking of the brother or sister.";
+        return Err(ServiceError::invalid("/withBookingId", "required", message));
+    }
+    let attempt = async || create_once(context, new.clone(), same_carers, once.clone()).await;
     retry_lost_place(&new.place, attempt).await
 }
 
 async fn create_once(
     context: &CouncilContext,
     new: NewBooking,
+    same_carers: Option<bool>,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
     // Errors are returned only after the idempotency check: a repeated request must get its first response, even if the
     // slot has been taken since.
     let with = new.place.with;
-    let planned = plan(context, new, work.now).await;
+    let planned = plan(context, new, same_carers, work.now).await;
     work.create(once, async move |unit| {
         let (mut judged, due, asked) = planned?;
         let booking = &judged.item.booking;
@@ -108,6 +124,7 @@ async fn create_once(
 async fn plan(
     context: &CouncilContext,
     new: NewBooking,
+    same_carers: Option<bool>,
     now: DateTime<Utc>,
 ) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
@@ -143,6 +160,11 @@ async fn plan(
     let service = child.case.service.as_deref();
     place(&mut booking, &new.place, service, &sitting, &mut others, ItemId::generate())
         .map_err(|rejection| citing_hours(context, &sitting, &new.place, rejection))?;
+    if let Some((sibling, is_same)) =
+        others.iter().find(|it| Some(it.id) == new.place.with).zip(same_carers)
+    {
+        StatedCarers::note(&mut booking, sibling, is_same);
+    }
     let carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &booking).await?,
         None => Carried::default(),
@@ -211,7 +233,7 @@ pub async fn get(
     id: BookingId,
     as_of: Option<NaiveDate>,
 ) -> Result<Judged, ServiceError> {
-    let (item, judgement) = settled_item_with_notices(context, id).await?;
+    let (item, judgement) = settled_item_with_notices(context, unsealed(id)?).await?;
     let today = context.services.today();
     match judgement.filter(|_| as_of.is_none_or(|day| day == today)) {
         Some(judgement) => Ok(Judged { item, judgement }),
@@ -221,7 +243,7 @@ pub async fn get(
 
 /// Loads an item within the caller's scope, and does its due work first.
 pub(crate) async fn load(context: &CouncilContext, id: BookingId) -> Result<Item, ServiceError> {
-    Ok(settled_item(context, id).await?.0)
+    Ok(settled_item(context, unsealed(id)?).await?.0)
 }
 
 /// Loads an item within the caller's scope, without its due work.
@@ -229,7 +251,11 @@ pub(crate) async fn load_as_stored(
     context: &CouncilContext,
     id: BookingId,
 ) -> Result<Item, ServiceError> {
-    Item::load(context, &context.caller.scope, id).await
+    Item::load(context, &context.caller.scope, unsealed(id)?).await
+}
+
+fn unsealed(id: BookingId) -> Result<BookingId, ServiceError> {
+    if is_sealed(id.untyped()) { Err(ServiceError::NotFound) } else { Ok(id) }
 }
 
 pub(crate) async fn judged(

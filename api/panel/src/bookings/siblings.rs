@@ -1,25 +1,34 @@
-//! Siblings who are heard as one item and have the same carers share the papers and forms about these carers.
+//! Siblings who are heard as one item share attendance and, if they have the same carers, the papers and forms about these.
 //!
 //! Each child still has their own decision and follow-ups, so that scope, export, merge and disposal act on one case.
 
 use itertools::Itertools as _;
 use permanence_cases::facts::stated::{Named, Stated};
-use permanence_core::contract::code::is_about_carers;
-use permanence_core::contract::record::RecordKind;
+use permanence_cases::record::Case;
+use permanence_cases::store::{case_get, case_list_by_ids};
+use permanence_core::code::camel;
+use permanence_core::contract::code::{SOCIAL_WORKER, is_about_carers};
+use permanence_core::contract::record::{FIRST_SAVED_ON, RecordKind};
 use permanence_core::rulebook::Policy;
+use permanence_core::vocabulary::Vocabulary;
+use permanence_core::{Code, CouncilCode, Effect, Finding};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::BookingId;
-use permanence_store::{CaseScope, Conn};
+use permanence_store::ids::{BookingId, CaseId};
+use permanence_store::{CaseScope, Conn, StoreError};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
-use super::item::{Item, item_load};
-use super::record::Booking;
-use super::store::booking_list_moved_from;
-use crate::follow_ups::siblings::share_carers;
+use super::item::Item;
+use super::record::{Booking, BookingStatus};
+use super::store::{booking_get, booking_list_moved_from};
+use crate::attendance::record::{Attendance, Capacity};
+use crate::follow_ups::household::{Household, household};
 
 /// The member of a booking's details with the bookings from whose item it was moved. They go on sharing their papers.
 const FORMERLY_WITH: &str = "formerlyWith";
+
+/// The finding that asks whether siblings have the same carers.
+const CARERS_UNKNOWN: &str = "same_carers_unknown";
 
 fn former_siblings(booking: &Booking) -> Vec<BookingId> {
     let stored = booking.details.get(FORMERLY_WITH);
@@ -31,6 +40,56 @@ pub(super) fn note_parting(moved: &mut Booking, siblings: &[BookingId]) {
     if let (Value::Object(details), false) = (&mut moved.details, siblings.is_empty()) {
         details.insert(FORMERLY_WITH.to_owned(), json!(siblings));
     }
+}
+
+/// The attendance list as it counts for one child. Staff who came for a sibling have attended the item even if that sibling has
+/// moved since, and another child's social worker attends only for that child.
+pub(super) async fn attendance_for(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    (booking, case): (&Booking, &Case),
+    others: &[Booking],
+    mut list: Vec<Attendance>,
+) -> Result<Vec<Attendance>, StoreError> {
+    for entry in
+        list.iter_mut().filter(|it| !is_about_carers(&Vocabulary::shared(), it.role.as_str()))
+    {
+        let is_gone = |id: &BookingId| *id != booking.id && others.iter().all(|it| it.id != *id);
+        if let Some(id) = entry.booking_id.filter(is_gone)
+            && booking_get(conn, council, id)
+                .await?
+                .is_some_and(|it| former_siblings(&it).contains(&booking.id))
+        {
+            entry.booking_id = Some(booking.id);
+            if entry.capacity != Capacity::Member && entry.person_ref != case.social_worker {
+                entry.person_ref = None;
+            }
+        }
+    }
+    let is_other_worker = |it: &Attendance| {
+        it.booking_id.is_none()
+            && it.capacity == Capacity::Presenter
+            && it.role == *SOCIAL_WORKER
+            && it.person_ref.is_some()
+            && it.person_ref != case.social_worker
+    };
+    if list.iter().any(is_other_worker) {
+        let ids: Vec<CaseId> = others.iter().map(|it| it.case_id).collect();
+        let cases = case_list_by_ids(conn, council, &ids).await?;
+        for entry in list.iter_mut().filter(|it| is_other_worker(it)) {
+            let is_theirs = |it: &&Booking| {
+                cases
+                    .iter()
+                    .any(|case| case.id == it.case_id && case.social_worker == entry.person_ref)
+            };
+            entry.booking_id = others
+                .iter()
+                .filter(is_theirs)
+                .max_by_key(|it| it.is_heard_with(booking))
+                .map(|it| it.id);
+        }
+    }
+    Ok(list)
 }
 
 impl Item {
@@ -53,25 +112,79 @@ impl Item {
         Ok(ids.into_iter().sorted_unstable().dedup().collect())
     }
 
-    /// The item with what its siblings have on their carers, unless it has its own. `None` if it never had a sibling.
+    /// Those bookings, each with what is known of its carers. The result does not depend on the caller, because the papers decide
+    /// whether an item stays on the agenda.
+    async fn households(
+        &self,
+        context: &CouncilContext,
+    ) -> Result<Vec<(Booking, Household)>, ServiceError> {
+        let ids = self.sibling_ids(context).await?;
+        if ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        let read = context.read(async |conn, council| {
+            let mut found = Vec::new();
+            for id in &ids {
+                let Some(booking) = booking_get(conn, council, *id).await? else { continue };
+                let Some(case) =
+                    case_get(conn, council, &CaseScope::all(), booking.case_id).await?
+                else {
+                    continue;
+                };
+                let known = household(
+                    conn,
+                    council,
+                    [(&self.child.case, &self.booking), (&case, &booking)],
+                )
+                .await?;
+                found.push((booking, known));
+            }
+            Ok(found)
+        });
+        Box::pin(read).await
+    }
+
+    /// The bookings of the siblings who are known to have the same carers.
+    pub async fn with_same_carers(
+        &self,
+        context: &CouncilContext,
+    ) -> Result<Vec<Booking>, ServiceError> {
+        let all = self.households(context).await?.into_iter();
+        Ok(all.filter(|(_, known)| *known == Household::Same).map(|(booking, _)| booking).collect())
+    }
+
+    /// Asks about the carers, if nothing says whether a sibling on the item has the same.
+    pub(super) async fn question_on_carers(
+        &self,
+        context: &CouncilContext,
+    ) -> Result<Option<Finding>, ServiceError> {
+        if self.booking.status != BookingStatus::Listed {
+            return Ok(None);
+        }
+        let is_open = |(other, known): &(Booking, Household)| {
+            *known == Household::Unknown
+                && other.sitting_id == self.booking.sitting_id
+                && other.holds_place()
+        };
+        let is_unknown = self.households(context).await?.iter().any(is_open);
+        let message = "Do the children on this item have the same carers? Name the carers among the people of each case. Until then each child needs their own papers about the carers, and gets their own letter and tasks.";
+        let code = Code::new(CARERS_UNKNOWN).ok().filter(|_| is_unknown);
+        Ok(code.map(|code| Finding::new(code, Effect::Flag, message)))
+    }
+
+    /// The item with what its siblings have on the same carers, unless it has its own. `None` if it has no such sibling.
     pub(crate) async fn with_siblings(
         &self,
         context: &CouncilContext,
         policy: &Policy,
     ) -> Result<Option<Self>, ServiceError> {
-        let ids = self.sibling_ids(context).await?;
-        if ids.is_empty() {
+        let mut siblings = Vec::new();
+        for booking in self.with_same_carers(context).await? {
+            siblings.push(Self::load(context, &CaseScope::all(), booking.id).await?);
+        }
+        if siblings.is_empty() {
             return Ok(None);
         }
-        let read = context.read(async |conn, council| {
-            let mut siblings = Vec::new();
-            for id in &ids {
-                siblings.extend(item_load(conn, council, &CaseScope::all(), *id).await?);
-            }
-            Ok(siblings)
-        });
-        let mut siblings = read.await?;
-        siblings.retain(|it| share_carers(&self.child.case, &it.child.case));
         let is_shared = |code: &str| is_about_carers(policy.dictionary().vocabulary(), code);
         let mut item = self.clone();
         for sibling in siblings {
@@ -87,8 +200,14 @@ impl Item {
                 form_of(it).is_some_and(is_shared)
                     && own.all(|own| form_of(own) != form_of(it) || own.at < it.at)
             };
-            let forms: Vec<Stated> = forms.filter(is_new).cloned().map(Stated::Record).collect();
-            item.child.stated.extend(forms);
+            let mut forms: Vec<Named> = forms.filter(is_new).cloned().collect();
+            // A restricted child's form counts as a paper, but its answers do not become another child's facts.
+            for form in forms.iter_mut().filter(|_| sibling.child.case.restricted) {
+                form.record
+                    .members
+                    .retain(|name, _| name == "form" || *name == camel(FIRST_SAVED_ON));
+            }
+            item.child.stated.extend(forms.into_iter().map(Stated::Record));
         }
         Ok(Some(item))
     }

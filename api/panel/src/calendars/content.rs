@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use chrono::{Months, NaiveDate};
-use permanence_cases::store::case_list_by_ids;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::hidden_cases;
 use permanence_service::access::readers::Ways;
-use permanence_service::case_people;
+use permanence_service::access::store_claims::claims_on_cases;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, PersonId, SittingId};
@@ -107,15 +106,16 @@ async fn of_tasks(
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids =
         cases_of(tasks.iter().filter(|task| task.due_on.is_some()).filter_map(|task| task.case_id));
-    let work = context.work();
-    let mut cases = work
-        .list(async move |conn, caller| case_list_by_ids(conn, &caller.council, &ids).await)
-        .await?;
-    cases.retain(|case| {
-        let named = case_people::on_day(case_people::of(case), context.services.today());
-        named.iter().any(|it| it.staff().is_some() && it.staff() == person.reference.as_ref())
+    let (work, as_of) = (context.work(), context.services.access_as_of());
+    let claims = work
+        .list(async move |conn, caller| claims_on_cases(conn, &caller.council, &ids, as_of).await);
+    let mut claims = claims.await?;
+    claims.retain(|it| {
+        it.sitting_id.is_none()
+            && it.holds_on(as_of.today)
+            && Some(&it.person) == person.reference.as_ref()
     });
-    let own: BTreeSet<CaseId> = cases.iter().map(|case| case.id).collect();
+    let own: BTreeSet<CaseId> = claims.iter().map(|it| it.case_id).collect();
     context.services.record_read(&context.caller, own.iter().copied())?;
     let mut entries = Vec::new();
     let mut others: BTreeSet<NaiveDate> = BTreeSet::new();

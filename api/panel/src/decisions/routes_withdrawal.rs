@@ -1,7 +1,7 @@
 //! Withdrawing and correcting decisions. Permission: `panel.decide`, within the caller's scope.
 
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::outcome::admits;
 use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
@@ -40,6 +40,7 @@ async fn withdraw_decision(
 ) -> Reply<Tagged<DecisionView>> {
     let context = who.context()?;
     let id = path.decision_id.into();
+    withdrawal::refuse_stranger(&context, id, &who.scope_of(Right::CasesRead)).await?;
     let decided = withdrawal::withdraw(&context, id, admits(version), body.0.reason).await?;
     let view = DecisionView::new(&decided, context.services.today());
     Ok(Tagged::computed(view, decided.decision.version))
@@ -63,6 +64,7 @@ async fn correct_decision(
     let context = who.context()?;
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
     let new = decision.read()?;
+    withdrawal::refuse_stranger(&context, id, &who.scope_of(Right::CasesRead)).await?;
     let record = |once| withdrawal::correct(&context, id, admits(version), reason, new, once);
     record_once(&context, &key, record).await
 }

@@ -6,6 +6,7 @@ use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::life_cycle::BookingMove;
+use permanence_service::access::sealed::unsealed;
 use permanence_service::rights::Right;
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Fault, Idempotent, ServiceError, Unit,
@@ -289,5 +290,5 @@ pub async fn list(
         decision_list(conn, &caller.council, &caller.scope, &filter, page).await
     };
     let key = |decision: &Decision| (decision.decided_on, decision.id);
-    context.work().page(limit, key, rows).await
+    context.work().page(limit, key, rows).await.map(unsealed)
 }

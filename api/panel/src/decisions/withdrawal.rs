@@ -2,11 +2,15 @@
 //! transaction; the earlier state stays in the history, with the reason.
 
 use permanence_cases::store::case_get;
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::life_cycle::{BookingMove, DecisionMove};
+use permanence_service::access::claims::SEAT_LASTS;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
+use permanence_store::CaseScope;
 use permanence_store::ids::DecisionId;
 
 use super::decision_maker::decides_later;
@@ -23,6 +27,7 @@ use crate::bookings::store::booking_get;
 use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::corrections::put_right_in_txn;
 use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::posts::service::Posts;
 use crate::sittings::store::sitting_lock_in_txn;
 
 pub use crate::released::corrects;
@@ -119,6 +124,33 @@ pub async fn correct(
         }
     })
     .await
+}
+
+/// Rejects the change of a decision on a case outside `readable`. The person who recorded it can put it right for as long as a seat
+/// would last, because an attendance list need not name its chair. Without strict mode so can any chair, unless the list names another.
+pub(super) async fn refuse_stranger(
+    context: &CouncilContext,
+    id: DecisionId,
+    readable: &CaseScope,
+) -> Result<(), ServiceError> {
+    let decision = get(context, id).await?.decision;
+    let is_own = decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id)
+        && local_day(decision.created_at).checked_add_days(SEAT_LASTS)
+            >= Some(context.services.today());
+    let case = context
+        .read(async |conn, council| case_get(conn, council, readable, decision.case_id).await);
+    if is_own || case.await?.is_some() {
+        return Ok(());
+    }
+    if !context.services.is_strict() {
+        let Some(id) = decision.booking_id else { return Ok(()) };
+        let posts = Posts::of(context, decision.decided_on).await?;
+        if posts.hearing(&load(context, id).await?).holds(PANEL_CHAIR, None) {
+            return Ok(());
+        }
+    }
+    let message = "You cannot open this child's case, so you cannot change a decision on it. Ask the head of service.";
+    Err(ServiceError::invalid("", "post_not_held", message))
 }
 
 /// Rejects a decision for several children where it replaces or ratifies that on one.

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, FollowUpId};
 use permanence_store::{CaseScope, Conn};
@@ -12,7 +11,7 @@ use serde_json::json;
 
 use crate::duties::actions::is_duty;
 use crate::follow_ups::record::{
-    FollowUp, FollowUpFilter, FollowUpState, JobRun, OVERDUE, REMINDER, TASKS,
+    ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpState, JobRun, OVERDUE, REMINDER, TASKS,
 };
 use crate::follow_ups::service::{Origin, notice_about};
 use crate::follow_ups::siblings::once;
@@ -60,7 +59,10 @@ pub(super) async fn notify(
             let all = super::own_work(context);
             let page = all.list(async move |conn, caller| once(conn, caller, page).await).await?;
             // The action for the next period reminds of a duty. A notice about access would be hidden with its case.
-            for late in page.into_iter().filter(|it| !is_duty(it) && it.code != *GIVE_ACCESS) {
+            for late in page
+                .into_iter()
+                .filter(|it| !is_duty(it) && !ABOUT_ACCESS.contains(&it.code.as_str()))
+            {
                 if !claimed.contains(&(subject(&late), late.due_key)) {
                     made += usize::from(notify_once(context, late, OVERDUE, as_of).await?);
                 }

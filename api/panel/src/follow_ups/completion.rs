@@ -14,6 +14,7 @@ use serde_json::{Map, Value, json};
 
 use super::cancellation::cancel_overdue_in_txn;
 use super::distribution::Sending;
+use super::for_post::check_change;
 use super::judgement::{load, refuse_forbidden};
 use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
@@ -145,6 +146,7 @@ pub async fn complete_notice(
     sent_to: Vec<Code>,
 ) -> Result<FollowUp, ServiceError> {
     let notice = load(context, (FollowUpKind::Notice, id)).await?;
+    check_change(context, &notice).await?;
     let sent_to = match notice.responsible_role {
         Some(role) if sent_to.is_empty() => vec![role],
         _ => sent_to,

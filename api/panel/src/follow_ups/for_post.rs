@@ -1,41 +1,119 @@
-//! Completing a follow-up on behalf of the post that is responsible for it.
+//! Who may close or change a task: it needs what its work needs. Other work can be recorded on behalf of the responsible post.
 
-use permanence_cases::store::case_get;
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_cases::service::get as case;
+use permanence_core::contract::code::task::SEAL_CASE;
+use permanence_service::access::claims::is_only_named;
+use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::CaseScope;
 
 use super::completion::Completion;
-use super::record::FollowUp;
+use super::owner::Owner;
+use super::record::{ABOUT_ACCESS, FollowUp, FollowUpKind};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 
+/// An action with one of these words in its code stands for a signature. Released rulebooks have no other way to say so.
+const SIGNING: [&str; 6] = ["sign", "signoff", "countersign", "endorse", "approve", "authorise"];
+
 impl Completion {
-    /// Notes the responsible post, unless the caller holds it or the follow-up is assigned to them or to a post of theirs.
+    /// Checks that the caller may complete a task. Notes the responsible post, unless the caller holds it or the task is assigned
+    /// to them or to a post of theirs. An assignment does not pass on a signature.
     pub(crate) async fn for_post(
         mut self,
         context: &CouncilContext,
-        follow_up: &FollowUp,
+        task: &FollowUp,
     ) -> Result<Self, ServiceError> {
-        let Some(post) = &follow_up.responsible_role else { return Ok(self) };
-        let me = &context.caller.actor.id;
-        if let Some(assignee) = follow_up.assignee_id
-            && Names::load(context, [], [], [me.clone()]).await?.id_of(me) == Some(assignee)
-        {
-            return Ok(self);
-        }
-        let mut case = None;
-        if let Some(id) = follow_up.case_id {
-            let all = CaseScope::all();
-            case =
-                context.read(async |conn, council| case_get(conn, council, &all, id).await).await?;
-        }
-        let posts = Posts::of(context, self.on.unwrap_or_else(|| context.services.today())).await?;
-        let assigned = follow_up.details().assigned_to.flatten();
-        if !assigned.is_some_and(|post| posts.holds(post.as_str(), case.as_ref())) {
+        let on = self.on.unwrap_or_else(|| context.services.today());
+        let case = check_closing(context, task, on).await?;
+        let Some(post) = &task.responsible_role else { return Ok(self) };
+        let (me, posts) = (&context.caller.actor.id, Posts::of(context, on).await?);
+        let assigned_to = task.details().assigned_to.flatten();
+        let is_assigned = assigned_to.is_some_and(|post| posts.holds(post.as_str(), case.as_ref()))
+            || (task.assignee_id.is_some()
+                && !is_signature(task)
+                && Names::load(context, [], [], [me.clone()]).await?.id_of(me) == task.assignee_id);
+        if !is_assigned {
             let note = posts.on_behalf(post, case.as_ref());
             self.details.extend(OnBehalf::as_members(note.as_slice()));
         }
         Ok(self)
     }
+}
+
+/// The permission without which no one closes or changes a task.
+pub(super) fn right_to_change(task: &FollowUp) -> Right {
+    match task.code == *SEAL_CASE || ABOUT_ACCESS.contains(&task.code.as_str()) {
+        true => Right::AccessManage,
+        false => Right::ActionsWrite,
+    }
+}
+
+/// Checks that the caller may change a task, and returns its case.
+pub(super) async fn check_change(
+    context: &CouncilContext,
+    task: &FollowUp,
+) -> Result<Option<Case>, ServiceError> {
+    let CouncilContext { services, caller, .. } = context;
+    if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
+        return Err(lacks(Right::AccessManage));
+    }
+    let Some(id) = task.case_id else { return Ok(None) };
+    let case = case(services, caller, id).await?;
+    if is_only_named(caller, &case, services.today())
+        && !Owner::is_of(context, task, Some(&case)).await?
+    {
+        let message =
+            "This task belongs to another person, and your post on this case covers only your own.";
+        return Err(ServiceError::invalid("", "post_not_held", message));
+    }
+    Ok(Some(case))
+}
+
+/// The same for completing or cancelling it on a day.
+pub(super) async fn check_closing(
+    context: &CouncilContext,
+    task: &FollowUp,
+    on: NaiveDate,
+) -> Result<Option<Case>, ServiceError> {
+    let (case, rights) = (check_change(context, task).await?, context.caller.rights);
+    // The case system passes on what people did there.
+    if let Some(right) = right_for_work(task)
+        && !rights.has(right)
+        && !rights.has_role(Role::IntegrationClient)
+        && !Owner::is_of(context, task, case.as_ref()).await?
+    {
+        return Err(lacks(right));
+    }
+    if let Some(post) = task.responsible_role.as_ref().filter(|_| is_signature(task)) {
+        let note = Posts::of(context, on).await?.on_behalf(post, case.as_ref());
+        OnBehalf::check(context, note.as_slice(), "")?;
+    }
+    Ok(case)
+}
+
+fn is_signature(task: &FollowUp) -> bool {
+    task.kind == FollowUpKind::Action
+        && task.code.as_str().split('_').any(|it| SIGNING.contains(&it))
+}
+
+/// The permission for the operation that one of the server's own tasks asks for.
+fn right_for_work(task: &FollowUp) -> Option<Right> {
+    Some(match task.details().operation?.as_str() {
+        "updateCase" => Right::CasesWrite,
+        "createBooking" | "withdrawBooking" => Right::PanelBook,
+        "recordDecision" | "draftMinutes" | "distributeMinutes" => Right::PanelRecord,
+        // The others change sittings, people or access.
+        _ => Right::PanelManage,
+    })
+}
+
+fn lacks(right: Right) -> ServiceError {
+    let message = format!(
+        "The work of this task needs the permission {}. Leave it to a person who has that.",
+        right.as_str()
+    );
+    ServiceError::invalid("", "not_allowed", message)
 }

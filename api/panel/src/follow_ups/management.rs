@@ -11,6 +11,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
+use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
 use super::record::{ESCALATED, FollowUp, FollowUpKind};
@@ -78,6 +79,7 @@ pub async fn update(
     admits: Admits,
     changes: FollowUpChanges,
 ) -> Result<FollowUp, ServiceError> {
+    check_change(context, &load_any(context, id).await?).await?;
     let assignee = match changes.assignee {
         Some(Some(named)) => Some(Some(assignee(context, named).await?)),
         Some(None) => Some(None),
@@ -142,6 +144,7 @@ pub async fn cancel(
     admits: Admits,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
+    check_closing(context, &load_any(context, id).await?, context.services.today()).await?;
     let work = context.work();
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;

@@ -7,6 +7,7 @@ pub(crate) mod corrections;
 pub mod creation;
 pub mod distribution;
 mod for_post;
+pub(crate) mod household;
 pub(crate) mod judgement;
 pub mod management;
 pub mod own;

@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
+use permanence_core::contract::code::task::GIVE_ACCESS;
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
@@ -27,6 +28,15 @@ pub(crate) const ESCALATED: &str = "escalated";
 
 /// The codes of the notices that a follow-up is overdue, has a reminder or was escalated.
 pub(crate) const ABOUT_TASKS: [&str; 3] = [OVERDUE, REMINDER, ESCALATED];
+
+/// A restricted case has a new reader.
+pub(crate) const CHECK_ACCESS: &str = "check_case_access";
+
+/// A restricted child is overdue, and no one above their social worker can see that.
+pub(crate) const OVERSEE_CHILD: &str = "oversee_restricted_child";
+
+/// The tasks that those who manage access get even if the case is hidden from them. Reports do not count them.
+pub const ABOUT_ACCESS: [&str; 3] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD];
 
 /// Status by which a list of follow-ups is filtered. It has the statuses of the responses, and `completed` for both kinds of
 /// completion.

@@ -6,6 +6,8 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
+use super::for_post::check_change;
+use super::judgement::load_any;
 use super::record::FollowUp;
 
 /// Opens a completed follow-up of any kind again.
@@ -19,6 +21,7 @@ pub async fn reopen(
     admits: Admits,
     reason: String,
 ) -> Result<FollowUp, ServiceError> {
+    check_change(context, &load_any(context, id).await?).await?;
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;

@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::store::case_get;
 use permanence_core::panel::Notice;
 use permanence_core::{ClauseId, Code, evaluation};
+use permanence_service::access::sealed::unsealed;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit};
 use permanence_store::Conn;
@@ -148,6 +149,7 @@ pub async fn list(
         Ok::<_, ServiceError>((found, next))
     })
     .await
+    .map(unsealed)
 }
 
 /// A follow-up as [`list`] has it, after the due work.

@@ -8,13 +8,13 @@ use permanence_core::Code;
 use permanence_core::contract::code::is_about_carers;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Policy;
-use permanence_service::case_people::{CasePerson, in_role};
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
 use super::cancellation::cancel_overdue_in_txn;
 use super::completion::complete_by_record;
+use super::household::{Household, household};
 use super::record::{FollowUp, FollowUpState};
 use super::service::Draft;
 use super::store::follow_up_list_of_booking;
@@ -69,14 +69,25 @@ pub(crate) async fn twins(
     };
     let bookings = booking_list_of_sitting(conn, council, booking.sitting_id).await?;
     let mut found = Vec::new();
-    for id in booking.item_among(&bookings).into_iter().skip(1) {
+    for sibling in bookings.iter().filter(|it| it.id != booking.id && it.is_heard_with(&booking)) {
         for other in
-            follow_up_list_of_booking(conn, council, id).await?.into_iter().filter(is_alike)
+            follow_up_list_of_booking(conn, council, sibling.id).await?.into_iter().filter(is_alike)
         {
-            found.extend(twin(conn, caller, other).await?);
+            let Some(other) = twin(conn, caller, other).await? else { continue };
+            // A letter that was issued for both stays one letter.
+            let digest =
+                one.details.get(JOINT_DIGEST).filter(|_| one.status == FollowUpState::Completed);
+            let was_joint = digest.is_some()
+                && other.follow_up.status == FollowUpState::Completed
+                && digest == other.follow_up.details.get(JOINT_DIGEST);
+            let both = [(&own.case, &booking), (&other.case, sibling)];
+            if outcome(&other) == outcome(&own)
+                && (was_joint || household(conn, council, both).await? == Household::Same)
+            {
+                found.push(other);
+            }
         }
     }
-    found.retain(|it| outcome(it) == outcome(&own) && share_carers(&own.case, &it.case));
     Ok(found)
 }
 
@@ -144,12 +155,4 @@ pub(crate) async fn complete_twin_in_txn(
     twin.add_details(Map::from_iter([(WITH_SIBLING.to_owned(), Value::Bool(true))]));
     let twin = unit.update(twin, None).await?;
     cancel_overdue_in_txn(unit, &twin).await
-}
-
-/// Whether two children have the same carers, as far as their cases say.
-pub(crate) fn share_carers(one: &Case, other: &Case) -> bool {
-    let [own, theirs] = [one, other].map(|case| in_role(case, "foster_carer", NaiveDate::MAX));
-    let is_both =
-        |it: &CasePerson| own.iter().any(|own| (&own.person, &own.name) == (&it.person, &it.name));
-    own.is_empty() || theirs.is_empty() || theirs.iter().any(is_both)
 }

@@ -5,10 +5,10 @@
 use chrono::NaiveDate;
 use diesel::dsl::not;
 use diesel::prelude::*;
-use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR};
+use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_WORKER};
 use permanence_core::{Code, CouncilCode};
 use permanence_service::rights::Role;
-use permanence_store::ids::{BookingId, DecisionId, FollowUpId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use permanence_store::keyset::after;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
@@ -17,7 +17,7 @@ use permanence_store::{
 };
 
 use super::record::{
-    ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
+    ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState, TASKS,
 };
 
 /// Replaces a missing due date when sorting.
@@ -226,4 +226,23 @@ pub(crate) async fn follow_up_list_first_versions(
             .limit(limit)
     )?;
     Ok(FollowUpRow::records(rows))
+}
+
+/// The cases with an open task that can depend on one person's access: it is assigned, or for another post than the two that
+/// always have a holder.
+pub(crate) async fn cases_with_personal_tasks(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<CaseId>, StoreError> {
+    use follow_ups::dsl;
+    let is_personal = dsl::assignee_id
+        .is_not_null()
+        .or(dsl::responsible_role.ne_all([SOCIAL_WORKER, PANEL_ADMINISTRATOR]));
+    let open = dsl::follow_ups
+        .filter(dsl::council.eq(council.as_str()))
+        .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
+        .filter(dsl::status.eq(FollowUpState::Open.as_str()))
+        .filter(dsl::case_id.is_not_null())
+        .filter(is_personal);
+    load!(conn, open.select(dsl::case_id.assume_not_null()).distinct())
 }

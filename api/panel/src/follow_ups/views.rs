@@ -7,11 +7,11 @@ use permanence_cases::views::ChildName;
 use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_http::{ETag, Operations};
-use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::approval::approvable;
+use super::for_post::right_to_change;
 use super::management::is_cancellable;
 use super::own::IMPORTED_ROW;
 use super::record::{FollowUp, FollowUpKind};
@@ -137,7 +137,7 @@ fn operations(one: &FollowUp) -> Operations {
     let can = |wanted| one.status.after(wanted).is_some();
     let is_ratification = one.code == *RATIFY;
     let is_open = can(FollowUpMove::Edit);
-    let write = Right::ActionsWrite;
+    let write = right_to_change(one);
     Operations::of([
         (completed_by(one.kind), write, can(FollowUpMove::Complete)),
         ("completeTask", write, can(FollowUpMove::Complete)),

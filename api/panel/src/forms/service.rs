@@ -9,6 +9,7 @@ use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::rulebook::{About, Form, Policy};
 use permanence_host::plugins::What;
+use permanence_service::access::sealed::unsealed;
 use permanence_service::merge_patch::merged;
 use permanence_service::pages::{one_more, page};
 use permanence_service::schema_check::fits;
@@ -151,6 +152,7 @@ pub async fn list(
         Ok::<_, ServiceError>(page(found, limit, |submission| submission.id))
     })
     .await
+    .map(unsealed)
 }
 
 /// Updates a submitted form; the result must match the schema in force today.

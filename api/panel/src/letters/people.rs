@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use permanence_cases::child::child_load;
+use permanence_cases::service::visible;
 use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::{Output, fact};
@@ -17,6 +18,7 @@ use serde_json::{Map, Value, json};
 
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
+use crate::bookings::record::Booking;
 use crate::decisions::record::{Decision, on_behalf_of};
 use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::record::FollowUpKind;
@@ -55,8 +57,20 @@ impl People {
             if let Some((post, name)) = chair {
                 (people.chair_post, people.chair) = (Some(post), name);
             }
-            // A person who attends the whole sitting need not be this child's carer or worker.
-            for entry in item.attended().filter(|entry| entry.booking_id.is_some()) {
+            // A person who attends the whole sitting, or for a sibling who lives elsewhere, need not be this child's carer or worker.
+            let siblings = item.with_same_carers(context).await?;
+            let cases = visible(
+                &context.services,
+                &context.caller,
+                siblings.iter().map(|it| it.case_id).collect(),
+            )
+            .await?;
+            let shares =
+                |it: &&Booking| cases.iter().any(|case| case.id == it.case_id && !case.restricted);
+            let own: Vec<_> = siblings.iter().filter(shares).map(|it| it.id).chain([id]).collect();
+            for entry in
+                item.attended().filter(|entry| entry.booking_id.is_some_and(|id| own.contains(&id)))
+            {
                 let known = by_role.entry(entry.role.to_string()).or_default();
                 known.extend(names.get(&entry.id).cloned());
             }

@@ -206,7 +206,15 @@ impl State<'_> {
 
     /// The staff whom a case names in a role.
     fn named(&self, case: &Case, role: &str) -> Vec<&Recipient> {
-        let references = staff_in_role(case, role, self.today);
+        let mut references = staff_in_role(case, role, self.today);
+        references.retain(|person| {
+            role == SOCIAL_WORKER
+                || self
+                    .records
+                    .claims
+                    .iter()
+                    .any(|it| it.case_id == case.id && it.person == *person)
+        });
         references
             .iter()
             .filter_map(|it| self.person(Some(it)))

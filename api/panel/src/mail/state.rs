@@ -9,7 +9,9 @@ use permanence_core::calendar::london;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
+use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::Guards;
+use permanence_service::access::store_claims::{AsOf, claims_on_cases};
 use permanence_service::access::store_readers::guards;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::{CouncilContext, ServiceError};
@@ -90,13 +92,17 @@ pub(super) struct Records {
     /// Without those who have left.
     pub(super) people: Vec<Recipient>,
     pub(super) guards: Guards,
+    /// The posts on cases that hold today.
+    pub(super) claims: Vec<Claim>,
 }
 
 impl<'a> State<'a> {
     pub(super) async fn load(context: &'a CouncilContext) -> Result<Self, ServiceError> {
         let work = context.work();
         let (now, today) = (work.now, london::local(work.now).date());
-        let records = work.list(async move |conn, caller| read(conn, &caller.council, now).await);
+        let as_of = context.services.access_as_of();
+        let records =
+            work.list(async move |conn, caller| read(conn, &caller.council, now, as_of).await);
         Ok(Self { context, records: records.await?, policy: context.policy(today)?, today })
     }
 
@@ -119,6 +125,7 @@ async fn read(
     conn: &mut Conn,
     council: &CouncilCode,
     now: DateTime<Utc>,
+    as_of: AsOf,
 ) -> Result<Records, StoreError> {
     let local = london::local(now);
     let days = days(conn, council, local).await?;
@@ -151,7 +158,11 @@ async fn read(
     let of_cases: Vec<CasePerson> = cases.values().flat_map(case_people::of).collect();
     let named = attending.flatten().chain(of_cases.iter().filter_map(CasePerson::staff));
     let people = Recipient::all(&known, &terms, named, local.date());
-    Ok(Records { days, to_send, follow_ups, cases, terms, people, guards })
+    let naming =
+        distinct(cases.values().filter(|it| case_people::search_key(it).is_some()).map(|it| it.id));
+    let mut claims = claims_on_cases(conn, council, &naming, as_of).await?;
+    claims.retain(|it| it.sitting_id.is_none() && it.holds_on(as_of.today));
+    Ok(Records { days, to_send, follow_ups, cases, terms, people, guards, claims })
 }
 
 /// The upcoming sittings, and the recent ones with minutes.

@@ -1,7 +1,8 @@
 //! The parts of minutes that depend on the reader: the distributions that are left, and the extract for one child's record.
 
 use permanence_core::Code;
-use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::code::{MINUTES, is_about_carers};
+use permanence_core::vocabulary::Vocabulary;
 use permanence_service::{Caller, ServiceError};
 use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::{ALL_ROWS, Conn, StoreError};
@@ -40,6 +41,14 @@ impl Shown {
         if own.is_empty() {
             return Err(ServiceError::NotFound);
         }
+        // A sibling's carers, and anyone who came for a restricted sibling, are not for this child's file.
+        let open = content.items.iter().filter(|it| !self.restricted.contains(&it.case_id));
+        let open: Vec<_> = open.map(|it| it.booking_id).collect();
+        content.retain_present(|id, person| {
+            own.iter().any(|it| it.booking_id == id)
+                || (open.contains(&id)
+                    && !is_about_carers(&Vocabulary::shared(), person.role.as_str()))
+        });
         (content.present, content.items) = (content.present_for(&own), own);
         (content.opening, content.closing) = (None, None);
         self.minutes.details.reason = None;

@@ -173,6 +173,7 @@ pub(super) async fn shown(
     mut minutes: Minutes,
 ) -> Result<MinutesForCaller, StoreError> {
     let council = &caller.council;
+    minutes.content.share_discussions(conn, council, &caller.scope).await?;
     let (mut items, mut restricted) = (Vec::new(), BTreeSet::new());
     for mut item in minutes.content.items.clone() {
         let Some(case) = case_get(conn, council, &caller.scope, item.case_id).await? else {
@@ -185,11 +186,6 @@ pub(super) async fn shown(
         if !may_read {
             item.remove_privileged();
         }
-        let source =
-            minutes.content.items.iter().find(|it| Some(it.booking_id) == item.discussed_with);
-        if source.is_some_and(|it| caller.scope.hidden.contains(&it.case_id)) {
-            item.discussion = None;
-        }
         if case.restricted {
             restricted.insert(case.id);
         }
@@ -200,6 +196,7 @@ pub(super) async fn shown(
         let attendance = attendance_list_of_sitting(conn, council, minutes.sitting_id).await?;
         link_to_bookings(present, &attendance);
     }
+    minutes.content.retain_present(|id, _| items.iter().any(|it| it.booking_id == id));
     minutes.content.present = minutes.content.present_for(&items);
     let is_complete =
         minutes.content.items.iter().all(|it| !caller.scope.hidden.contains(&it.case_id));

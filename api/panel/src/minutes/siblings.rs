@@ -1,9 +1,13 @@
 //! What siblings who are heard as one item share in the minutes: those present, and the discussion.
 
+use permanence_cases::store::case_get;
+use permanence_core::CouncilCode;
 use permanence_store::ids::BookingId;
+use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::record::{MinutesContent, MinutesItem, MinutesPerson};
 use super::service::Shown;
+use crate::attendance::record::Capacity;
 
 impl MinutesItem {
     pub(super) fn is_heard_with(&self, other: &Self) -> bool {
@@ -35,22 +39,60 @@ impl MinutesContent {
         present
     }
 
-    /// Sets the discussion of a case, and of the siblings who have none of their own. Each has a copy, so that it stays in one
-    /// child's file if the other's is removed.
+    /// Leaves out the people who came for one booking, unless they are kept or are members of the panel.
+    pub(super) fn retain_present(&mut self, is_kept: impl Fn(BookingId, &MinutesPerson) -> bool) {
+        self.present.retain(|it| {
+            it.capacity == Some(Capacity::Member) || it.booking_id.is_none_or(|id| is_kept(id, it))
+        });
+    }
+
+    /// Sets the discussion of a case. It is stored once, and the siblings who have none of their own refer to it.
     pub(super) fn discuss(
         &mut self,
         id: BookingId,
         text: Option<&String>,
         shares: impl Fn(BookingId) -> bool,
     ) {
+        // A client may send back what it has read.
+        let source =
+            self.items.iter().find(|it| it.booking_id == id).and_then(|it| self.source_of(it));
+        if text.is_some() && source.is_some_and(|it| it.discussion.as_ref() == text) {
+            return;
+        }
         for item in &mut self.items {
-            let is_own = item.booking_id == id;
-            let follows = item.discussion.is_none() || item.discussed_with == Some(id);
-            if is_own || (follows && shares(item.booking_id)) {
-                item.discussion = text.cloned();
-                item.discussed_with = (!is_own && text.is_some()).then_some(id);
+            let is_free = item.discussion.is_none() && item.discussed_with.is_none();
+            if item.booking_id == id {
+                (item.discussion, item.discussed_with) = (text.cloned(), None);
+            } else if item.discussed_with == Some(id) || (is_free && shares(item.booking_id)) {
+                (item.discussion, item.discussed_with) = (None, text.map(|_| id));
             }
         }
+    }
+
+    /// Gives each item the discussion to which it refers, if that is on an unrestricted case within the scope. The copies of version
+    /// 1.0.0 follow the same rule, and stay if the sibling's item is gone.
+    pub async fn share_discussions(
+        &mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        scope: &CaseScope,
+    ) -> Result<(), StoreError> {
+        let sources: Vec<_> = self
+            .items
+            .iter()
+            .map(|it| self.source_of(it).map(|it| (it.case_id, it.discussion.clone())))
+            .collect();
+        for (item, source) in self.items.iter_mut().zip(sources) {
+            let Some((case_id, text)) = source else { continue };
+            let is_shared =
+                case_get(conn, council, scope, case_id).await?.is_some_and(|it| !it.restricted);
+            item.discussion = item.discussion.take().or(text).filter(|_| is_shared);
+        }
+        Ok(())
+    }
+
+    fn source_of(&self, item: &MinutesItem) -> Option<&MinutesItem> {
+        self.items.iter().find(|it| Some(it.booking_id) == item.discussed_with)
     }
 }
 

@@ -65,5 +65,7 @@ impl OnBehalfView {
 pub async fn privilege<S: Scope>(who: &Authz<S>) -> Reply<Privilege> {
     let is_held = !who.principal().reach(Right::PrivilegedRead).is_none();
     let permitted = is_held.then(|| who.scope_of(Right::PrivilegedRead));
-    Ok(Privilege::of(&who.context()?, permitted, who.scope_of(Right::CasesRead)).await?)
+    let reach = who.principal().reach(Right::CasesRead);
+    let readable = who.limits().scope(who.principal(), reach, Right::PrivilegedRead);
+    Ok(Privilege::of(&who.context()?, permitted, readable).await?)
 }

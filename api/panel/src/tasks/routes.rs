@@ -15,7 +15,7 @@ use super::service::Task;
 use super::views_schema::schema;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
-    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
+    CHECK_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::follow_ups::routes::names;
 use crate::follow_ups::views::{FollowUpView, completed_by};
@@ -102,7 +102,7 @@ pub struct TaskView {
 /// Returns the open actions, letters, records, distributions and notices within the caller's scope, earliest due date
 /// first. Each names its child and the operation that completes it. The server adds a task for each record that waits for a next
 /// step, such as an item that was not reached, and clears it when that step is taken. Callers with `access.manage` also get
-/// the task `give_case_access` of a case that is hidden from them, with only its reference.
+/// the tasks about the access to a case that is hidden from them, with only its reference.
 ///
 /// For completed or cancelled tasks, send `status`. An open action that a listed letter completes is left out, unless you filter
 /// by `kind`, `code` or `status`.
@@ -170,7 +170,14 @@ async fn list_tasks(
         if task.case.as_ref().is_some_and(|it| context.caller.scope.hidden.contains(&it.id)) {
             (view.given_name, view.family_name) = (None, None);
             view.follow_up = FollowUpView::new(&task.follow_up, today);
-            (view.follow_up.note, view.follow_up.operations) = (None, Operations::of([]));
+            (view.follow_up.note, view.follow_up.operations) = (
+                None,
+                Operations::of([(
+                    COMPLETE,
+                    Right::AccessManage,
+                    task.follow_up.code == *CHECK_ACCESS,
+                )]),
+            );
         }
         view
     };

@@ -16,7 +16,9 @@ use super::views_schema::recipients;
 use crate::follow_ups::completion::{self, Completion};
 use crate::follow_ups::judgement::load_any;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind};
+use crate::follow_ups::record::{
+    CHECK_ACCESS, Disclosure, FollowUp, FollowUpDetails, FollowUpKind,
+};
 use crate::follow_ups::routes_completion::{Evidence, shown};
 use crate::follow_ups::routes_notices::FollowUpPath;
 use crate::follow_ups::views::FollowUpView;
@@ -113,7 +115,15 @@ async fn complete_task(
             issue_as(&context, id, admits, (done, sent_to), draft).await
         }
     };
-    shown(&context, &task?).await
+    let task = task?;
+    // Those who manage access learn only the reference of a hidden child.
+    if task.case_id.is_some_and(|id| who.limits().hidden.contains(&id)) {
+        return Ok(Tagged::computed(
+            FollowUpView::new(&task, context.services.today()),
+            task.version,
+        ));
+    }
+    shown(&context, &task).await
 }
 
 impl TaskCompletion {
@@ -155,13 +165,20 @@ async fn permitted(
             task => return Ok((context, task?)),
         }
     }
+    if let Some(manager) = who.if_permitted::<scope::AccessManage>().await? {
+        let context = manager.context()?;
+        let task = load_any(&context, id).await?;
+        if task.code == *CHECK_ACCESS {
+            return Ok((context, task));
+        }
+    }
     let context = who.context()?;
     let task = load_any(&context, id).await?;
     let mut child = None;
     if let Some(id) = task.case_id {
         child = Some(case(&context.services, &context.caller, id).await?);
     }
-    if !Owner::of(&context).await?.has(&task, child.as_ref()) {
+    if !Owner::is_of(&context, &task, child.as_ref()).await? {
         let detail = "This task belongs to another person, so completing it needs the permission actions.write.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }

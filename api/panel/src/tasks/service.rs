@@ -6,9 +6,9 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
-use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Recorded;
+use permanence_service::access::sealed::is_sealed;
 use permanence_service::pages::{one_more, page};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
@@ -18,7 +18,9 @@ use serde_json::Value;
 
 use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS};
+use crate::follow_ups::record::{
+    ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS,
+};
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};
 
@@ -75,7 +77,9 @@ pub(super) async fn list_of(
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
-        tasks.extend(found.into_iter().filter(is_own));
+        tasks.extend(
+            found.into_iter().filter(|it| is_own(it) && !is_sealed(it.follow_up.id.untyped())),
+        );
         after = next;
         if after.is_none() || tasks.len() > usize::from(limit) {
             return Ok(page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
@@ -94,17 +98,19 @@ struct Selection {
     merges: bool,
 }
 
-/// The filter, narrowed to the open tasks to give access; `None` if it excludes them.
+/// The filter, narrowed to the open tasks about access; `None` if it excludes them.
 fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
     // A request that names a hidden case or its record is logged as refused, so it must return nothing of that case.
     if filter.case_id.is_some() || filter.booking_id.is_some() || filter.decision_id.is_some() {
         return None;
     }
-    let code = Code::new(GIVE_ACCESS).ok()?;
+    let mut code: Vec<Code> =
+        ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
+    code.retain(|it| filter.code.is_empty() || filter.code.contains(it));
     let mut status = filter.status.clone();
     status.retain(|it| matches!(it, FollowUpStanding::Open | FollowUpStanding::Overdue));
-    let is_wanted = !status.is_empty() && (filter.code.is_empty() || filter.code.contains(&code));
-    is_wanted.then(|| FollowUpFilter { code: vec![code], status, ..filter.clone() })
+    let is_wanted = !status.is_empty() && !code.is_empty();
+    is_wanted.then(|| FollowUpFilter { code, status, ..filter.clone() })
 }
 
 /// The next follow-ups. Each piece of work is there once.

@@ -1,23 +1,25 @@
-//! Narrows the cases that a caller's roles allow: by restrictions, by exclusions and, with strict access, to the items that
-//! the caller hears.
+//! Works out the scope of a caller: the cases that their roles and claims cover, without those that a restriction or an exclusion
+//! hides.
 
+pub mod claims;
 pub mod readers;
 pub mod record;
 pub mod sealed;
 pub mod store;
+pub mod store_claims;
 pub mod store_readers;
 
 use permanence_core::CouncilCode;
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::of_cases::distinct;
 use permanence_store::{CaseScope, Conn, StoreError};
 
-use self::readers::{Ways, withheld};
+use self::claims::Claim;
+use self::readers::{Ways, Withheld, withheld};
 use self::sealed::Sealed;
-use self::store::{
-    attendance_cases_heard, case_ids_within, cases_naming, cases_of_appointments,
-    excluded_case_ids, remaining_cases,
-};
-use crate::rights::{Principal, Reach, Right};
+use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
+use self::store_claims::{AsOf, OfPerson, claims_of_person, sitting_of_record};
+use crate::rights::{Principal, Reach, Right, Role};
 use crate::{ServiceError, Services};
 
 /// The limits of one caller in one operation.
@@ -25,58 +27,63 @@ use crate::{ServiceError, Services};
 pub struct Limits {
     /// Cases that no role of the caller covers.
     pub hidden: Vec<CaseId>,
-    /// The cases that a seat on a panel covers, if it does not cover whole sittings.
-    pub heard: Option<Vec<CaseId>>,
-    /// The cases that a seat covers because the caller is an appointed member of their panel.
-    pub appointed: Vec<CaseId>,
-    /// The cases that name the caller among their people. They count as the caller's own.
-    pub named: Vec<CaseId>,
+    /// Those that hold today.
+    claims: Vec<Claim>,
+    /// The cases that the caller heard at the sitting which the request is about. They keep its papers and minutes.
+    heard: Vec<CaseId>,
+    /// A person who has left has no case in their scope.
+    pub has_left: bool,
     pub sealed: Vec<Sealed>,
     /// The hidden cases that the caller's roles would cover.
     pub omitted: Vec<CaseId>,
 }
 
 impl Limits {
-    /// Reads them for an operation that needs this permission.
+    /// Reads them for an operation that needs this permission. `about` is the record in its path.
     pub async fn of(
         services: &Services,
         council: &CouncilCode,
         principal: &Principal,
         right: Right,
+        about: Option<AnyId>,
     ) -> Result<Self, ServiceError> {
-        let (now, person, strict) = (services.now(), &principal.subject, services.access.strict);
-        if right == Right::AccessManage {
-            let read = async |conn: &mut Conn| excluded_case_ids(conn, council, person, now).await;
-            return Ok(Self { hidden: services.store.read(read).await?, ..Self::default() });
-        }
-        if !right.is_about_children() {
+        if !right.is_about_children() && right != Right::AccessManage {
             return Ok(Self::default());
         }
-        // A seat adds nothing to a permission that another role gives for the whole council.
-        let reaches = Right::ALL.iter().map(|right| principal.reach(*right));
-        let has_seat = reaches.clone().any(|reach| reach.sittings && !reach.council);
-        let has_own = reaches.clone().any(|reach| reach.own && !reach.council);
+        let (now, person, as_of) = (services.now(), &principal.subject, services.access_as_of());
+        // A claim adds nothing to a permission that another role gives for the whole council.
+        let narrow =
+            Right::ALL.iter().map(|right| principal.reach(*right)).filter(|it| !it.council);
+        let (posts, seats) =
+            (narrow.clone().any(|it| it.own), narrow.clone().any(|it| it.sittings));
         let read = async |conn: &mut Conn| {
             let post = principal.reach(Right::ImportsWrite).is_none();
-            let ways = Ways { post, emergency: !strict || right.is_for_emergencies() };
-            let (hidden, sealed) = withheld(conn, council, person, now, ways).await?;
-            let heard = match strict && has_seat {
-                true => Some(attendance_cases_heard(conn, council, person).await?),
-                false => None,
-            };
-            let appointed = match has_seat {
-                true => {
-                    cases_of_appointments(conn, council, person, services.today(), strict).await?
-                }
-                false => Vec::new(),
-            };
-            let named = match has_own {
-                true => cases_naming(conn, council, person, services.today()).await?,
-                false => Vec::new(),
-            };
+            let ways = Ways { post, emergency: !as_of.is_strict || right.is_for_emergencies() };
+            let Withheld { hidden, sealed, has_left } =
+                withheld(conn, council, person, now, ways).await?;
+            // A system is not a person, even if a person's record has its id.
+            let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
+            if right == Right::AccessManage {
+                let hidden = excluded_case_ids(conn, council, person, now).await?;
+                return Ok(Self { hidden, has_left, ..Self::default() });
+            }
             let mut limits =
-                Self { omitted: hidden.clone(), hidden, heard, appointed, named, sealed };
-            let scope = limits.scope(principal, principal.reach(right));
+                Self { omitted: hidden.clone(), hidden, has_left, sealed, ..Self::default() };
+            if posts || seats {
+                let sitting_id = match about.filter(|_| seats) {
+                    Some(id) => sitting_of_record(conn, council, id).await?,
+                    None => None,
+                };
+                let wanted = OfPerson { person, posts, seats, sitting_id };
+                limits.claims = Box::pin(claims_of_person(conn, council, wanted, as_of)).await?;
+                let there = limits
+                    .claims
+                    .iter()
+                    .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
+                limits.heard = there.map(|it| it.case_id).collect();
+                limits.claims.retain(|it| it.holds_on(as_of.today));
+            }
+            let scope = limits.scope(principal, principal.reach(right), right);
             if !scope.all {
                 limits.narrow(conn, council, scope).await?;
             }
@@ -85,19 +92,23 @@ impl Limits {
         services.store.read(read).await
     }
 
-    /// The cases that a permission with this reach covers.
+    /// The cases that this reach covers, for the records of a permission.
     #[must_use]
-    pub fn scope(&self, principal: &Principal, reach: Reach) -> CaseScope {
-        let own = self.named.iter().filter(|_| reach.own);
-        let named = |wanted: bool| wanted.then(|| principal.subject.clone());
-        let seated = self.heard.iter().flatten().chain(&self.appointed);
+    pub fn scope(&self, principal: &Principal, reach: Reach, right: Right) -> CaseScope {
+        let hidden = self.hidden.clone();
+        if self.has_left {
+            return CaseScope { hidden, ..CaseScope::default() };
+        }
+        let counts = |it: &&Claim| if it.sitting_id.is_some() { reach.sittings } else { reach.own };
+        let keeps = reach.sittings && matches!(right, Right::PanelRead | Right::PrivilegedRead);
+        let heard = self.heard.iter().copied().filter(|_| keeps);
         CaseScope {
             all: reach.council,
-            worker: named(reach.own),
+            worker: reach.own.then(|| principal.subject.clone()),
             teams: principal.teams.iter().filter(|_| reach.teams).cloned().collect(),
-            person: named(reach.sittings && self.heard.is_none()),
-            cases: seated.filter(|_| reach.sittings).chain(own).copied().collect(),
-            hidden: self.hidden.clone(),
+            person: None,
+            cases: distinct(self.claims.iter().filter(counts).map(|it| it.case_id).chain(heard)),
+            hidden,
         }
     }
 
@@ -127,6 +138,14 @@ impl Limits {
     }
 }
 
+impl Services {
+    /// What today's claims depend on.
+    #[must_use]
+    pub fn access_as_of(&self) -> AsOf {
+        AsOf { today: self.today(), is_strict: self.access.strict }
+    }
+}
+
 /// Returns the cases that a person may not read now, regardless of their roles.
 pub async fn hidden_cases(
     services: &Services,
@@ -136,5 +155,5 @@ pub async fn hidden_cases(
 ) -> Result<Vec<CaseId>, ServiceError> {
     let now = services.now();
     let read = async |conn: &mut Conn| withheld(conn, council, person, now, ways).await;
-    Ok(services.store.read(read).await?.0)
+    Ok(services.store.read(read).await?.hidden)
 }

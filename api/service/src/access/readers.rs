@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
+use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
@@ -11,6 +12,11 @@ use super::record::CaseAccess;
 use super::sealed::Sealed;
 use super::store::with_duplicates;
 use super::store_readers::{all_guarded_case_ids, guarded_case_ids, guards};
+use crate::audit::kinds::CASE;
+use crate::case_people;
+use crate::fact_sheet::local_day;
+use crate::records::Case;
+use crate::rights::{Right, Role, reach};
 
 /// How much of a case a person may see, if their roles cover it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -42,10 +48,14 @@ impl Ways {
 pub struct Guard {
     pub(super) now: DateTime<Utc>,
     pub(super) is_restricted: bool,
-    /// The staff whom the case names today, without those who have left.
+    /// The staff whose post on the case holds today.
     pub named: BTreeSet<String>,
     /// Those whom it already named before posts gave access.
     pub(super) left_out: BTreeSet<String>,
+    /// Those who have left the council. Their grants give nothing.
+    pub(super) gone: BTreeSet<String>,
+    /// Those who were named during the restriction, by a caller who does not manage access.
+    pub(super) added: BTreeSet<String>,
     /// Also those that have ended.
     pub(super) grants: Vec<CaseAccess>,
     /// What a post gives.
@@ -56,7 +66,7 @@ impl Guard {
     #[must_use]
     pub fn access(&self, person: &str, ways: Ways) -> &Access {
         let mut current = self.current().filter(|it| it.person == person);
-        if current.clone().any(|it| it.excluded) {
+        if self.gone.contains(person) || current.clone().any(|it| it.excluded) {
             &Access::Hidden
         } else if !self.is_restricted || current.any(|it| ways.emergency || !it.emergency) {
             &Access::Whole
@@ -86,6 +96,11 @@ impl Guard {
         people.filter(|it| self.admits(it, Ways::LASTING)).collect()
     }
 
+    /// The readers by a post about whom no one who manages access has decided.
+    pub fn unchecked(&self) -> impl Iterator<Item = &String> {
+        self.added.iter().filter(|it| self.follows_post(it) && self.admits(it, Ways::LASTING))
+    }
+
     /// If a person has ever had a grant, their grants decide. So a post does not undo a revocation.
     pub(super) fn follows_post(&self, person: &str) -> bool {
         self.named.contains(person)
@@ -107,15 +122,23 @@ pub async fn all_guards(
     guards(conn, council, &ids, now).await
 }
 
-/// The cases that are hidden from a person, and the sealed records of the others.
+/// What a person may not see, whatever their roles.
+pub struct Withheld {
+    pub hidden: Vec<CaseId>,
+    /// The sealed records of the other cases.
+    pub sealed: Vec<Sealed>,
+    pub has_left: bool,
+}
+
 pub async fn withheld(
     conn: &mut Conn,
     council: &CouncilCode,
     person: &str,
     now: DateTime<Utc>,
     ways: Ways,
-) -> Result<(Vec<CaseId>, Vec<Sealed>), StoreError> {
-    let (mut hidden, naming) = guarded_case_ids(conn, council, person).await?;
+) -> Result<Withheld, StoreError> {
+    let (mut hidden, naming, has_left) =
+        guarded_case_ids(conn, council, person, local_day(now)).await?;
     let mut sealed = Vec::new();
     for (id, guard) in guards(conn, council, &naming, now).await? {
         match guard.access(person, ways) {
@@ -127,7 +150,7 @@ pub async fn withheld(
     // The duplicates of a sealed case stay hidden.
     let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
     hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
-    Ok((hidden, sealed))
+    Ok(Withheld { hidden, sealed, has_left })
 }
 
 /// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.
@@ -137,5 +160,30 @@ pub async fn hidden_case_ids(
     person: &str,
     now: DateTime<Utc>,
 ) -> Result<Vec<CaseId>, StoreError> {
-    Ok(withheld(conn, council, person, now, Ways::ALL).await?.0)
+    Ok(withheld(conn, council, person, now, Ways::ALL).await?.hidden)
+}
+
+/// The staff whom a case came to name during its present restriction, unless a caller who manages access named them.
+pub(super) fn added_while_restricted(
+    id: CaseId,
+    log: &[CaseEvent],
+) -> Result<BTreeSet<String>, StoreError> {
+    let (mut added, mut before) = (BTreeSet::new(), None);
+    for CaseEvent { event, .. } in log {
+        let is_case = event.subject_kind == CASE.name
+            && event.subject_id == Some(id.untyped())
+            && !event.is_removed();
+        let Some(text) = event.document.as_ref().filter(|_| is_case) else { continue };
+        let case: Case = serde_json::from_str(text)?;
+        let staff: BTreeSet<String> =
+            case_people::of(&case).iter().filter_map(|it| it.staff().cloned()).collect();
+        let role = event.actor.role.as_deref().and_then(Role::parse);
+        match &before {
+            None => added.clear(),
+            Some(_) if role.is_some_and(|it| !reach(it, Right::AccessManage).is_none()) => {}
+            Some(before) => added.extend(staff.difference(before).cloned()),
+        }
+        before = case.restricted.then_some(staff);
+    }
+    Ok(added)
 }

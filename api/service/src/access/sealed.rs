@@ -4,6 +4,7 @@
 //! The seal is derived from the audit log. If it used the current records, anyone who can correct the adoption could lift
 //! it.
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
@@ -15,11 +16,14 @@ use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
 use super::readers::Access;
+use crate::Audited;
 use crate::audit::kinds::{CARE_EVENT, CASE, CASE_FACT};
 use crate::signs::{EPISODE, Sign, day_in};
 
-/// The members by which a part of a response names the record that it shows.
-const OWN_ID: [&str; 4] = ["/id", "/subjectId", "/booking/id", "/followUp/id"];
+tokio::task_local! {
+    /// The records that are sealed for the caller of the running request. The released type of a scope covers only whole cases.
+    static OF_REQUEST: RefCell<Vec<Sealed>>;
+}
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sealed {
@@ -37,27 +41,41 @@ impl Sealed {
     pub fn covers(&self, id: AnyId) -> bool {
         self.records.contains(&id) || self.shared.contains(&id)
     }
+}
 
-    /// Removes the sealed records from a response. Returns false if it is one itself.
-    pub fn remove_from(&self, part: &mut Value) -> bool {
-        let mut ids = OWN_ID.iter().filter_map(|it| part.pointer(it)?.as_str()?.parse().ok());
-        if ids.any(|id: AnyId| self.records.contains(&id)) {
-            return false;
-        }
-        match part {
-            Value::Array(items) => items.retain_mut(|item| self.remove_from(item)),
-            Value::Object(members) => {
-                for (name, member) in members {
-                    let note = member.as_str().filter(|_| name == "note");
-                    if note.is_some_and(|it| self.notes.contains(it)) || !self.remove_from(member) {
-                        *member = Value::Null;
-                    }
-                }
-            }
-            _ => {}
-        }
-        true
-    }
+/// Runs a request, for which [`withhold`] can then name sealed records.
+pub async fn withholding<T>(request: impl Future<Output = T>) -> T {
+    OF_REQUEST.scope(RefCell::default(), request).await
+}
+
+/// Keeps these records from the rest of the running request. Returns false outside a request.
+#[must_use]
+pub fn withhold(sealed: &[Sealed]) -> bool {
+    OF_REQUEST.try_with(|all| all.borrow_mut().extend_from_slice(sealed)).is_ok()
+}
+
+/// Whether a record is sealed for the caller. Ask on the task of the request, and not inside a query or a transaction, which can
+/// run on another. Jobs and commands have no caller from whom anything is sealed.
+#[must_use]
+pub fn is_sealed(id: AnyId) -> bool {
+    any_of_request(|it| it.records.contains(&id))
+}
+
+/// The same for the note of a fact.
+#[must_use]
+pub fn is_sealed_note(case_id: CaseId, note: &str) -> bool {
+    any_of_request(|it| it.case_id == case_id && it.notes.contains(note))
+}
+
+/// A loaded page without the sealed records. Its cursor stays, so the page may be short.
+#[must_use]
+pub fn unsealed<R: Audited, K>((mut rows, next): (Vec<R>, K)) -> (Vec<R>, K) {
+    rows.retain(|it| !is_sealed(it.subject().id));
+    (rows, next)
+}
+
+fn any_of_request(is_it: impl Fn(&Sealed) -> bool) -> bool {
+    OF_REQUEST.try_with(|all| all.borrow().iter().any(is_it)).unwrap_or(false)
 }
 
 /// What a post gives on a restricted case with these changes, which are oldest first.

@@ -2,24 +2,28 @@
 
 use std::collections::BTreeSet;
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use diesel::prelude::*;
-use diesel::sql_types::Bool;
+use diesel::sql_types::{Bool, Nullable};
+use itertools::{Either, Itertools as _};
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::{AnyId, CaseAccessId, CaseId};
 use permanence_store::of_cases::{CASES, by_case, distinct};
 use permanence_store::schema::{case_access, cases, minutes, people};
+use permanence_store::types::Uid;
 use permanence_store::{Conn, Document, StoreError, among, load, of_cases, on, row};
 
-use super::readers::{Access, Guard, Guards};
+use super::claims::of_named;
+use super::readers::{Access, Guard, Guards, added_while_restricted};
 use super::record::CaseAccess;
 use super::sealed::by_post;
 use super::store::remaining_cases;
 use crate::case_people;
 use crate::fact_sheet::local_day;
 use crate::signs::Sign;
+use crate::signs::moves::moves_of_cases;
 use crate::signs::store::signs_of_cases;
 
 row! {
@@ -37,26 +41,37 @@ row! {
     update case_access_update_in_txn;
 }
 
-/// The restricted cases; and the cases whose guard may name a person, which are the only ones that need to be asked.
+/// The restricted cases; the cases whose guard may name a person, which are the only ones that need to be asked; and whether
+/// the person has left.
 pub(super) async fn guarded_case_ids(
     conn: &mut Conn,
     council: &CouncilCode,
     person: &str,
-) -> Result<(BTreeSet<CaseId>, Vec<CaseId>), StoreError> {
+    today: NaiveDate,
+) -> Result<(BTreeSet<CaseId>, Vec<CaseId>, bool), StoreError> {
     let key = format!("%{}%", case_people::key_of(person));
     let names = cases::social_worker.eq(person).or(cases::people_key.like(&key));
+    let yes = || true.into_sql::<Bool>().nullable();
     let granted = case_access::table
         .filter(case_access::council.eq(council.as_str()))
         .filter(case_access::person.eq(person))
-        .select((case_access::case_id, true.into_sql::<Bool>().nullable()));
+        .select((case_access::case_id.nullable(), yes()));
+    let left = people::table
+        .filter(people::council.eq(council.as_str()))
+        .filter(people::reference.eq(person))
+        .filter(people::left_on.lt(today))
+        .select((None::<CaseId>.into_sql::<Nullable<Uid>>(), yes()));
     let guarded = cases::table
         .filter(cases::council.eq(council.as_str()))
         .filter(cases::restricted)
-        .select((cases::id, names))
-        .union_all(granted);
-    let rows: Vec<(CaseId, Option<bool>)> = load!(conn, guarded)?;
-    let naming = distinct(rows.iter().filter(|(_, names)| *names == Some(true)).map(|(id, _)| *id));
-    Ok((rows.into_iter().map(|(id, _)| id).collect(), naming))
+        .select((cases::id.nullable(), names))
+        .union_all(granted)
+        .union_all(left);
+    let rows: Vec<(Option<CaseId>, Option<bool>)> = load!(conn, guarded)?;
+    let naming =
+        distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
+    let has_left = rows.iter().any(|(id, _)| id.is_none());
+    Ok((rows.into_iter().filter_map(|(id, _)| id).collect(), naming, has_left))
 }
 
 pub(super) async fn all_guarded_case_ids(
@@ -100,28 +115,36 @@ pub async fn guards(
         if rows.is_empty() {
             continue;
         }
-        let staff = |(.., worker, _, details): &Row| {
-            case_people::other_staff(&details.0, today).into_iter().chain(worker.clone())
+        let staff = |(id, .., details): &Row| {
+            (
+                *id,
+                case_people::stored(&details.0)
+                    .into_iter()
+                    .filter(|it| it.staff().is_some())
+                    .collect(),
+            )
         };
-        let not_at_work = people::table
-            .filter(people::council.eq(council.as_str()))
-            .filter(people::reference.eq_any(distinct(rows.iter().flat_map(staff))))
-            .filter(people::kind.ne("staff").or(people::left_on.lt(today)));
-        let not_at_work: Vec<String> =
-            on!(conn, load(not_at_work.select(people::reference.assume_not_null())))?;
+        let moves =
+            moves_of_cases(conn, council, &Vec::from_iter(rows.iter().map(staff)), today).await?;
+        let (gone, outside) = not_at_work(conn, council, today).await?;
         let restricted: Vec<CaseId> = rows.iter().filter(|row| row.1).map(|row| row.0).collect();
         let signs = signs_of_cases(conn, council, &restricted, &[], today).await?;
-        for row in rows {
-            let named: BTreeSet<String> =
-                staff(&row).filter(|it| !not_at_work.contains(it)).collect();
-            let (id, is_restricted, status, _, (worker, keys), _) = row;
+        for ((id, is_restricted, status, allocated, (worker, keys), details), moves) in
+            rows.into_iter().zip(&moves)
+        {
+            let claims = of_named(id, allocated.as_ref(), &details.0, moves).into_iter();
+            let mut named: BTreeSet<String> =
+                claims.filter(|it| it.holds_on(today)).map(|it| it.person).collect();
+            named.retain(|it| !gone.contains(it) && !outside.contains(it));
             let (mut left_out, keys) = (named.clone(), keys.unwrap_or_default());
             left_out.retain(|it| {
                 Some(it) == worker.as_ref() || keys.contains(&case_people::key_of(it))
             });
             let grants = grants.remove(&id).unwrap_or_default();
+            let gone = grants.iter().filter_map(|it| gone.get(&it.person)).cloned().collect();
+            let (added, by_post) = (BTreeSet::new(), Access::Hidden);
             let mut guard =
-                Guard { now, is_restricted, named, left_out, grants, by_post: Access::Hidden };
+                Guard { now, is_restricted, named, left_out, gone, added, grants, by_post };
             let is_open = status == CaseStatus::Open.as_str();
             // Most restricted cases are those of adopted children who have not returned. Their logs need not be read.
             let mut orders = signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted);
@@ -129,7 +152,8 @@ pub async fn guards(
                 && (is_open || orders.next().is_none())
                 && guard.named.iter().any(|it| guard.follows_post(it))
             {
-                guard.by_post = access_by_post(conn, council, id, is_open, now).await?;
+                (guard.by_post, guard.added) =
+                    access_by_post(conn, council, id, is_open, now).await?;
             }
             found.insert(id, guard);
         }
@@ -137,16 +161,38 @@ pub async fn guards(
     Ok(found)
 }
 
+/// The references of those who have left, and of the others who are not staff.
+async fn not_at_work(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    today: NaiveDate,
+) -> Result<(BTreeSet<String>, BTreeSet<String>), StoreError> {
+    let all = people::table
+        .filter(people::council.eq(council.as_str()))
+        .filter(people::reference.is_not_null())
+        .filter(people::kind.ne("staff").or(people::left_on.lt(today)))
+        .select((people::reference.assume_not_null(), people::left_on));
+    let all: Vec<(String, Option<NaiveDate>)> = on!(conn, load(all))?;
+    Ok(all.into_iter().partition_map(|(person, left_on)| {
+        match left_on.is_some_and(|on| on < today) {
+            true => Either::Left(person),
+            false => Either::Right(person),
+        }
+    }))
+}
+
+/// What a post gives, and who was given one during the restriction.
 async fn access_by_post(
     conn: &mut Conn,
     council: &CouncilCode,
     id: CaseId,
     is_open: bool,
     now: DateTime<Utc>,
-) -> Result<Access, StoreError> {
+) -> Result<(Access, BTreeSet<String>), StoreError> {
     let merged = remaining_cases(conn, council).await?.into_iter().filter(|(_, into)| *into == id);
     let child: Vec<CaseId> = merged.map(|(duplicate, _)| duplicate).chain([id]).collect();
     let log = audit_changes_of_cases(conn, council, &child).await?;
+    let added = added_while_restricted(id, &log)?;
     let mut access = by_post(id, is_open, log, local_day(now))?;
     if let Access::Without(sealed) = &mut access {
         let of_sittings = minutes::table
@@ -155,5 +201,5 @@ async fn access_by_post(
         let written: Vec<AnyId> = on!(conn, load(of_sittings.select(minutes::id)))?;
         sealed.shared.extend(written);
     }
-    Ok(access)
+    Ok((access, added))
 }

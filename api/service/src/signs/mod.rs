@@ -1,5 +1,6 @@
-//! Signs: the records that can show an adoption or a death. Retention and sealing depend on them.
+//! Signs: the records that can show an adoption, a death or a move. Retention, sealing and access depend on them.
 
+pub mod moves;
 pub mod store;
 
 use chrono::NaiveDate;
@@ -57,6 +58,12 @@ impl Sign {
         EndReason::deserialize(self.content.get("end").filter(|_| self.kind == EPISODE)?).ok()
     }
 
+    /// A date among the facts of an imported list.
+    fn listed_day(&self, name: &str) -> Option<NaiveDate> {
+        let mut facts = self.content.as_array().filter(|_| self.kind == LIST)?.iter();
+        day_in(facts.find(|fact| fact.get("name").is_some_and(|it| it == name))?, "value")
+    }
+
     pub fn adopted(&self) -> Option<Adopted> {
         let day = match self.kind.as_str() {
             // The date of this event is that of the council's decision.
@@ -66,11 +73,7 @@ impl Sign {
             }
             FACT => &self.content,
             FORM => self.content.get(camel(ADOPTION_ORDER_ON))?,
-            LIST => {
-                let is_order =
-                    |fact: &&Value| fact.get("name").is_some_and(|it| it == ADOPTION_ORDER_ON);
-                self.content.as_array()?.iter().find(is_order)?.get("value")?
-            }
+            LIST => return self.listed_day(ADOPTION_ORDER_ON).map(Adopted::On),
             _ => return None,
         };
         NaiveDate::deserialize(day).ok().map(Adopted::On)

@@ -38,7 +38,7 @@ type SignRow = (Option<CaseId>, String, Option<NaiveDate>, Option<NaiveDate>, Do
 
 /// The signs of up to 1,000 cases by their case; a hold on the council has none.
 ///
-/// Every care event of the cases in `whole` is a sign.
+/// Every care event and list of the cases in `whole` is a sign.
 pub async fn signs_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -75,7 +75,7 @@ pub async fn signs_of_cases(
             let lists = source_facts::table
                 .filter(source_facts::council.eq(council.as_str()))
                 .filter(among!(source_facts::case_id, cases))
-                .filter(sql::<Bool>(LIST_HAS_ORDER))
+                .filter(sql::<Bool>(LIST_HAS_ORDER).or(among!(source_facts::case_id, whole)))
                 .select(undated!(source_facts::case_id.nullable(), LIST, source_facts::facts));
             let forms = form_submissions::table
                 .filter(form_submissions::council.eq(council.as_str()))

@@ -9,7 +9,7 @@ steps:
 - include: own_papers
 - social_worker submitForm: { form: agency_ssw_report, content: { fosterCarerNames: [Robin Heath] } }
 - { include: sibling, with: { name: Ash } }
-- social_worker createBooking: { requestType: permanent_fostering_match, withBookingId: $wren }
+- social_worker createBooking: { requestType: permanent_fostering_match, withBookingId: $wren, sameCarers: true }
   name: ash
 - include: own_papers
 # They stay together when both are moved.

@@ -2,4 +2,5 @@
 
 pub(crate) mod access;
 mod external_refs;
+mod need_to_know;
 mod read_audit;

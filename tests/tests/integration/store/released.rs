@@ -135,13 +135,14 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
                     || stored.iter().any(|one| one["id"] == action["id"])
             });
         }
-        // One restricted child is hidden from their worker, which is now a task.
+        // One restricted child is hidden from their worker, and one is overdue. Each is now a task.
         if ["/actions", "/tasks"].contains(&path.as_str()) {
             let items = now["items"].as_array_mut().unwrap();
-            let asked = items.extract_if(.., |it| {
-                it.get("followUp").unwrap_or(it)["code"] == "give_case_access"
-            });
-            assert_eq!(asked.count(), usize::from(version == FORMAT_16.commit));
+            for code in ["give_case_access", "oversee_restricted_child"] {
+                let asked =
+                    items.extract_if(.., |it| it.get("followUp").unwrap_or(it)["code"] == code);
+                assert_eq!(asked.count(), usize::from(version == FORMAT_16.commit));
+            }
         }
         if path.ends_with("/history") {
             without_other_child(then["items"].as_array_mut().unwrap());
@@ -158,10 +159,6 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/operations: "recordRecommendation" is now null"#,
         r#"/operations: "recordDecision" is now null"#,
         r#"/operations: "draftMinutes" is now null"#,
-        // A sibling's report on their carers counts.
-        r#"/checklist/3/status: "missing" is now "received""#,
-        r#"/checklist/3/receivedAt: null is now "2026-03-02T09:30:00Z""#,
-        r#""agency_ssw_report"] is now ["updated_single_assessment","child_chronology","last_statutory_review_minutes"]"#,
     ];
     if version != FORMAT_19.commit {
         found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));

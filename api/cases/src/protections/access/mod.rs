@@ -1,6 +1,7 @@
 //! Restricted cases, such as those of adopted children and of the children of staff: hidden from everyone without access.
 
 pub mod emergency;
+mod readers;
 pub mod record;
 pub mod routes;
 pub mod service;

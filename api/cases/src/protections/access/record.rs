@@ -1,5 +1,6 @@
 //! A person's access to a restricted case.
 
+use permanence_api_macros::dto;
 pub use permanence_service::access::record::{CaseAccess, Grant};
 use permanence_store::ids::CaseId;
 
@@ -14,4 +15,21 @@ pub struct AccessFilter {
     pub excluded: Option<bool>,
     /// Not those of these cases.
     pub hidden: Vec<CaseId>,
+}
+
+/// Why a person can open a case.
+#[dto(code)]
+pub enum ReadingBasis {
+    /// The case names them.
+    Post,
+    /// They attend a sitting that hears the case, or are appointed to its panel.
+    Seat,
+    /// They were given access to the restricted case.
+    Grant,
+    /// They took access in an emergency.
+    Emergency,
+    /// They have this role in the child's team.
+    Team,
+    /// They have this role, which covers every case.
+    Role,
 }

@@ -10,6 +10,7 @@ use permanence_http::{
 };
 use uuid::Uuid;
 
+use super::readers::readers;
 use super::record::{AccessFilter, CaseAccess};
 use super::service::NewAccess;
 use super::views::{CaseAccessView, CaseRestriction, shown};
@@ -101,14 +102,14 @@ pub struct EmergencyAccess {
 
 /// Get the restriction of a case
 ///
-/// Returns whether the case is restricted, and who has access to it. This gives no access to the case itself.
+/// Returns whether the case is restricted, and who can open it today and why. This gives no access to the case itself.
 #[op(get "/v1/councils/{council}/cases/{caseId}/restriction", tag = "Cases")]
 async fn get_case_restriction(
     who: Authz<scope::AccessManage>,
     path: Path<CasePath>,
 ) -> Reply<Tagged<CaseRestriction>> {
     let found = service::get(who.services(), &who.caller(), path.case_id.into()).await?;
-    Ok(shown(&found, service::readers(who.services(), &who.caller(), &found.case).await?))
+    Ok(shown(&found, &readers(who.services(), &who.caller(), &found.case).await?))
 }
 
 /// Restrict a case
@@ -126,7 +127,7 @@ async fn set_case_restriction(
     let CaseRestrictionSet { restricted, people, reason } = body.0;
     let (caller, id, admits) = (who.caller(), path.case_id.into(), admits(version));
     let set = service::set(who.services(), &caller, id, admits, restricted, people, reason).await?;
-    Ok(shown(&set, service::readers(who.services(), &caller, &set.case).await?))
+    Ok(shown(&set, &readers(who.services(), &caller, &set.case).await?))
 }
 
 /// Give access to a restricted case

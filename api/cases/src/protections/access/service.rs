@@ -57,25 +57,13 @@ pub async fn get(
 }
 
 /// Who may see a case.
-async fn guard_of(
+pub(super) async fn guard_of(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
     now: DateTime<Utc>,
 ) -> Result<Guard, ServiceError> {
     Ok(guards(conn, council, &[case_id], now).await?.remove(&case_id).unwrap_or_default())
-}
-
-/// The people who have lasting access to a restricted case, by a post or a grant.
-pub(super) async fn readers(
-    services: &Services,
-    caller: &Caller,
-    case: &Case,
-) -> Result<Vec<String>, ServiceError> {
-    let read =
-        async |conn: &mut Conn| guard_of(conn, &caller.council, case.id, services.now()).await;
-    let guard = services.store.read(read).await?;
-    Ok(guard.readers().into_iter().filter(|_| case.restricted).cloned().collect())
 }
 
 /// Restricts a case, or ends its restriction. People who already have access keep it.

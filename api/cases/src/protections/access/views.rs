@@ -1,12 +1,13 @@
 //! Restrictions, access and exclusions as the API returns them.
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::record::CaseAccess;
+use super::readers::{Reader, Readers};
+use super::record::{CaseAccess, ReadingBasis};
 use super::service::Restriction;
 
 /// Access of a person to a restricted case, or their exclusion from a case.
@@ -75,9 +76,34 @@ pub struct CaseRestriction {
     #[rule(items(0, 1000))]
     #[schema(example = json!(["sw-104"]))]
     pub readers: Vec<String>,
+    /// Who can open the case today, once for each reason. A person also needs a role whose scope includes that reason.
+    #[rule(items(0, 1000))]
+    pub open_to: Vec<CaseReader>,
 }
 
-pub(super) fn shown(restriction: &Restriction, readers: Vec<String>) -> Tagged<CaseRestriction> {
+/// A person who can open a case, or a role whose holders can.
+#[dto(from(reader: &Reader))]
+pub struct CaseReader {
+    /// The reason.
+    pub basis: ReadingBasis,
+    /// The person, by the `sub` claim of their tokens. Null for a role, and for a person who attends for another child: the sitting's
+    /// attendance list names them.
+    #[rule(len(1, 500))]
+    #[schema(example = "sw-104")]
+    pub person: Option<String>,
+    /// The post or role; null for a grant.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub post: Option<String>,
+    /// The sitting of a seat.
+    pub sitting_id: Option<Uuid>,
+    /// First day, if it is recorded.
+    pub from_on: Option<NaiveDate>,
+    /// Last day; null if no end is known yet.
+    pub to_on: Option<NaiveDate>,
+}
+
+pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
     let (exclusions, access) =
         restriction.access.iter().map(CaseAccessView::from).partition(|one| one.excluded);
@@ -87,7 +113,8 @@ pub(super) fn shown(restriction: &Restriction, readers: Vec<String>) -> Tagged<C
         restricted: case.restricted,
         access,
         exclusions,
-        readers,
+        readers: readers.lasting.clone(),
+        open_to: readers.all.iter().map(CaseReader::from).collect(),
     };
     Tagged::computed(view, case.version)
 }

@@ -16,6 +16,7 @@ use permanence_cases::store_synced::sync_days;
 use permanence_core::care::Teller;
 use permanence_returns::report::Rule;
 use permanence_returns::{Child, reference_key};
+use permanence_service::access::store::excluded_case_ids;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::audit::imports::audit_changes_of_cases;
@@ -63,7 +64,7 @@ pub(super) async fn find(
     caller: &Caller,
     sent: &Sent,
 ) -> Result<Vec<Found>, ServiceError> {
-    let (system, confirm) = (sent.system.clone(), sent.confirm);
+    let (system, confirm, now) = (sent.system.clone(), sent.confirm, services.now());
     let ids_of = |child: &SentChild| [std::slice::from_ref(&child.id), &child.former_ids].concat();
     let own_ids: Vec<Vec<String>> = sent.children.iter().map(ids_of).collect();
     let mut found: Vec<Found> = sent.children.iter().map(|it| unmatched(&system, it)).collect();
@@ -95,6 +96,10 @@ pub(super) async fn find(
     let doubles: Vec<_> = sent.children.iter().map(like).collect();
     let loaded = services.work(caller).list(async move |conn, caller| {
         load(conn, caller, &system, &mut found).await?;
+        let mut excluded = Vec::new();
+        if found.iter().any(|child| child.is_hidden) {
+            excluded = excluded_case_ids(conn, &caller.council, &caller.actor.id, now).await?;
+        }
         for (child, like) in found.iter_mut().zip(doubles) {
             if let Some(filter) = like.filter(|_| child.matched.case.is_none()) {
                 let page =
@@ -104,6 +109,15 @@ pub(super) async fn find(
             }
             // An error in the request itself shows nothing of the case.
             child.is_hidden &= child.refusals.is_empty();
+            let is_excluded =
+                child.matched.case.as_ref().is_some_and(|it| excluded.contains(&it.id));
+            if is_excluded && child.is_hidden {
+                child.refusals.push(SyncIssue::refusal(
+                    "case_restricted",
+                    "id",
+                    "The sender is excluded from this case.",
+                ));
+            }
             if child.refusals.is_empty() {
                 let refusal = refusal(conn, caller, child, confirm).await?;
                 child.refusals.extend(refusal);

@@ -8,6 +8,7 @@ use permanence_service::case_people;
 
 use super::{Loss, Syncing};
 use crate::edits::{is_kept, overrides};
+use crate::report::redacted;
 
 pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
@@ -78,8 +79,15 @@ impl Syncing<'_, '_> {
     ) -> Option<String> {
         let is_unread = self.given.unread.iter().any(|it| it.member.as_deref() == Some(name));
         let is_held = self.given.held.contains(&Loss::Member(name));
+        let (update, mut new) = (&mut *self.update, new.cloned());
+        if let Some(text) =
+            new.as_mut().filter(|_| ["givenName", "familyName", "carers"].contains(&name))
+            && update.context.redacted.remove_from(&update.case, name, text)
+        {
+            update.changes.lines.push(redacted(&self.given.reference, name, Action::ValueNotUsed));
+        }
         let before = last.get(name).and_then(Option::as_ref);
-        let new = if is_unread || is_held { before } else { new };
+        let new = if is_unread || is_held { before } else { new.as_ref() };
         if new.is_some() || (last.contains_key(name) && SYNCED.contains(&name)) {
             sent.insert(name.to_owned(), new.cloned());
         }

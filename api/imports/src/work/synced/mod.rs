@@ -12,6 +12,7 @@ use permanence_cases::care_events::history::history;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
+use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::facts::care::doubts_of_records;
 use permanence_cases::imported::{Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
@@ -81,6 +82,7 @@ pub(crate) async fn compare(
         today: services.today(),
         refresh: Refresh::without_files(sent.confirm),
         dry_run: false,
+        redacted: Redacted::load(&services.store, &caller.council).await?,
         disposed: match found.iter().any(|child| child.matched.case.is_none()) {
             true => Disposed::load(&services.store, &caller.council).await?,
             false => Disposed::default(),

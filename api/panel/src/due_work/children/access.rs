@@ -19,7 +19,7 @@ use super::assignment::is_for_worker;
 use super::caused::{Returns, Wanted};
 use super::file::File;
 use crate::follow_ups::owner::{Owner, Staff};
-use crate::follow_ups::record::{ABOUT_TASKS, FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{ABOUT_ACCESS, ABOUT_TASKS, FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::service::{Draft, Origin};
 
 /// The posts that are responsible for a child.
@@ -39,7 +39,8 @@ pub(super) async fn wanted(
         return Ok(None);
     };
     let mut unseen: Vec<&FollowUp> = tasks.iter().collect();
-    unseen.retain(|it| it.status == FollowUpState::Open && it.code != *GIVE_ACCESS);
+    unseen
+        .retain(|it| it.status == FollowUpState::Open && !ABOUT_ACCESS.contains(&it.code.as_str()));
     // The task to find a social worker stands for theirs.
     if unseen.iter().any(|it| it.code == *ALLOCATE_WORKER) {
         unseen.retain(|it| post_of(it) != SOCIAL_WORKER);
@@ -136,7 +137,7 @@ fn is_answer(tasks: &[FollowUp], guard: &Guard, person: &str) -> bool {
 }
 
 /// A person with the roles in which they last worked, and whether they ever have. The server sees a token only during its request.
-async fn acting_as(
+pub(super) async fn acting_as(
     context: &CouncilContext,
     person: &str,
 ) -> Result<(CouncilContext, bool), ServiceError> {

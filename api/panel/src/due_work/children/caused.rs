@@ -21,6 +21,8 @@ pub(super) const A_WEEK: Days = Days::new(7);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Returns {
     Never,
+    /// Closing it removes its cause, so it is wanted again only for a new one.
+    AtOnce,
     AfterAWeek,
     /// A week after a completion, but not after a cancellation: no other operation can decline the step.
     UnlessCancelled,
@@ -68,6 +70,7 @@ impl Wanted {
         };
         let is_cancelled = settled.iter().any(|one| one.status == FollowUpState::Cancelled);
         let is_final = match self.returns {
+            Returns::AtOnce => return Some(draft),
             Returns::Never => true,
             Returns::AfterAWeek => false,
             Returns::UnlessCancelled => is_cancelled,

@@ -34,7 +34,7 @@ pub(super) struct File {
     pub(super) bookings: Vec<Booking>,
     /// Oldest first.
     pub(super) follow_ups: Vec<FollowUp>,
-    /// Loaded only if the rulebook can start or complete one of the child's tasks.
+    /// Loaded only if the case is restricted, or the rulebook can start or complete one of the child's tasks.
     pub(super) child: Option<Child>,
     pub(super) unsealed: Option<Unsealed>,
 }
@@ -117,7 +117,8 @@ pub(super) async fn load(
                     && (one.status == FollowUpState::Open || one.is_completed_by_record()))
         };
         let is_needed = |case: &&Case| {
-            (has_occasions && case.status == CaseStatus::Open)
+            case.restricted
+                || (has_occasions && case.status == CaseStatus::Open)
                 || follow_ups.get(&case.id).is_some_and(|all| all.iter().any(follows_records))
                 || (case.status == CaseStatus::Open
                     && bookings

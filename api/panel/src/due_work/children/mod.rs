@@ -9,6 +9,7 @@ mod caused;
 mod completion;
 mod file;
 mod occasions;
+mod oversight;
 mod sealing;
 mod spans;
 mod waiting;
@@ -19,7 +20,6 @@ use file::{File, Shared};
 use permanence_cases::retention::sealing::seal;
 use permanence_cases::store::case_lock_in_txn;
 use permanence_core::care::Timeline;
-use permanence_core::contract::code::task::GIVE_ACCESS;
 use permanence_core::contract::record::RecordKind;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
@@ -31,7 +31,7 @@ use super::memory::PerCase;
 use super::own_work;
 use super::store::case_ids;
 use crate::follow_ups::owner::Staff;
-use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::record::{ABOUT_ACCESS, FollowUp};
 use crate::follow_ups::siblings::complete_twins_in_txn;
 use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
 
@@ -95,7 +95,9 @@ async fn update_page(
     let (files, shared, guards) = file::load(context, ids.to_vec()).await?;
     let staff = match guards.is_empty() {
         true => None,
-        false => Some(Arc::new(Staff::load(context, Some(guards)).await?)),
+        false => Some(Arc::new(
+            Staff::load(context, Some((guards.keys().copied().collect(), guards))).await?,
+        )),
     };
     let mut changed = Vec::new();
     for mut file in files {
@@ -116,11 +118,12 @@ async fn update_page(
             }
             other => other?,
         };
-        let access = access::wanted(context, &tasks, &file, staff.as_ref()).await?;
-        caused::create(&mut tasks, access.as_slice(), context.services.now());
+        let mut access = oversight::wanted(context, &tasks, &file, staff.as_ref()).await?;
+        access.extend(access::wanted(context, &tasks, &file, staff.as_ref()).await?);
+        caused::create(&mut tasks, &access, context.services.now());
         caused::cancel_others(
-            tasks.iter_mut().filter(|it| it.code == *GIVE_ACCESS),
-            access.as_slice(),
+            tasks.iter_mut().filter(|it| ABOUT_ACCESS.contains(&it.code.as_str())),
+            &access,
             &file,
         );
         if tasks == file.follow_ups {
@@ -163,7 +166,11 @@ async fn planned(
     waiting.retain(|it| spans.lasts(it) && !spans.has_ended_booking(it));
     caused::create(&mut tasks, &waiting, now);
     wanted.extend(waiting);
-    caused::cancel_others(tasks.iter_mut().filter(|it| it.code != *GIVE_ACCESS), &wanted, file);
+    caused::cancel_others(
+        tasks.iter_mut().filter(|it| !ABOUT_ACCESS.contains(&it.code.as_str())),
+        &wanted,
+        file,
+    );
     waiting::cancel_outdated_notices(&mut tasks, file, shared);
     Ok(tasks)
 }

@@ -1,7 +1,7 @@
 //! The pack of a sitting, as a PDF reader shows it.
 
 mod papers;
-mod pdf;
+pub mod pdf;
 mod readers;
 
 use base64::Engine as _;

@@ -152,7 +152,7 @@ with_poppler!(
         let wren = derby.child("Wren", &sitting).await;
         let ash = clerk.case("CH-Ash").id().await;
         let booking = clerk.booking(&ash, &sitting, "permanent_fostering_match");
-        booking.set("withBookingId", &wren.booking).create().await;
+        booking.set("withBookingId", &wren.booking).set("sameCarers", true).create().await;
         let content = json!({ "safeguardingIssues": "One allegation, unfounded." });
         let form = json!({ "form": "agency_ssw_report", "content": content });
         clerk.post(&format!("/cases/{ash}/form-submissions"), form).created().await;

@@ -1,6 +1,6 @@
 //! Which texts a redaction searches, and what it removes.
 
-use permanence_case_file::redactions::text::{fingerprint, is_free, part_with, remove};
+use permanence_cases::disposed::text::{fingerprint, is_free, part_with, remove};
 
 #[test]
 fn only_whole_words_are_removed() {

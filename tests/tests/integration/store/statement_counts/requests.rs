@@ -168,10 +168,10 @@ async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_lo
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
     let mut council = Council::new(BRADFORD).await;
-    for (other, statements) in [(Role::HeadOfService, 2), (Role::SocialWorker, 5)] {
+    for (other, statements, rows) in [(Role::HeadOfService, 2, 0), (Role::SocialWorker, 4, 1)] {
         let roles = [Role::PanelChair, other];
         let token = council.app.mint("chair", &["bradford"], &roles, &[], 3600);
         council.client = council.app.client_with("bradford", &token);
-        assert_work(&council.read("/cases").await, statements, 0);
+        assert_work(&council.read("/cases").await, statements, rows);
     }
 }

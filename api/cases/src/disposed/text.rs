@@ -5,7 +5,7 @@ use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 /// What takes the place of a removed text.
-pub(super) const REMOVED: &str = "[removed]";
+pub const REMOVED: &str = "[removed]";
 
 /// Members that identify staff, rules or files. Access and verification depend on them.
 const FIXED: &[&str] = &[
@@ -85,12 +85,12 @@ fn is_among(path: &[String], names: &[&str]) -> bool {
 
 /// Whether a request for a text reaches it. In forms and facts one word can be free text or a code; a wrong code there counts as
 /// unknown.
-pub(super) fn is_searched(path: &[String], text: &str) -> bool {
+pub fn is_searched(path: &[String], text: &str) -> bool {
     let is_open = path.iter().any(|name| name == "content" || name == "facts");
     is_free(path, text) || (is_open && is_code(text) && !is_among(path, CODED) && !is_fixed(path))
 }
 
-pub(super) fn is_name(path: &[String]) -> bool {
+pub fn is_name(path: &[String]) -> bool {
     path.last().is_some_and(|name| name.ends_with("Name") || name.ends_with("Names"))
 }
 
@@ -101,7 +101,7 @@ fn is_code(text: &str) -> bool {
             && text.bytes().all(|it| it.is_ascii_uppercase() || it.is_ascii_digit()))
 }
 
-pub(crate) fn is_value(text: &str) -> bool {
+pub fn is_value(text: &str) -> bool {
     text.parse::<NaiveDate>().is_ok()
         || text.parse::<NaiveTime>().is_ok()
         || DateTime::parse_from_rfc3339(text).is_ok()
@@ -130,7 +130,7 @@ fn places<'a>(text: &'a str, part: &'a str) -> impl Iterator<Item = usize> + 'a 
     })
 }
 
-pub(super) fn has(text: &str, part: &str) -> bool {
+pub fn has(text: &str, part: &str) -> bool {
     places(text, part).next().is_some()
 }
 

@@ -1,0 +1,70 @@
+//! Whether two siblings have the same carers. They share papers, letters and tasks only if that is known.
+
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_core::CouncilCode;
+use permanence_service::case_people::{self, CasePerson};
+use permanence_service::signs::moves::Moves;
+use permanence_service::signs::store::signs_of_cases;
+use permanence_store::ids::BookingId;
+use permanence_store::{Conn, StoreError};
+
+use crate::bookings::record::{Booking, StatedCarers};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Household {
+    Same,
+    Different,
+    Unknown,
+}
+
+/// Compares the carers whom the cases name, and what the bookings say. One sign of different carers is enough. A move ends the
+/// evidence, but a booking's statement stays if both children moved on the same day.
+pub(crate) async fn household(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    [one, other]: [(&Case, &Booking); 2],
+) -> Result<Household, StoreError> {
+    // A planned move counts too, because a letter may be sent after it.
+    let (ids, ever) = ([one.0.id, other.0.id], super::store::NO_DAY);
+    let signs = signs_of_cases(conn, council, &ids, &ids, ever).await?;
+    let moves =
+        ids.map(|id| signs.get(&Some(id)).map(|it| Moves::of(it, ever)).unwrap_or_default());
+    let [own_moves, their_moves] = &moves;
+    let stay_together =
+        |since: NaiveDate| own_moves.first_after(since) == their_moves.first_after(since);
+    let (own, theirs) = (carers(one.0, own_moves), carers(other.0, their_moves));
+    let is_both = |it: &CasePerson| theirs.iter().any(|other| identity(other) == identity(it));
+    let named = (!own.is_empty() && !theirs.is_empty()).then(|| own.iter().any(is_both));
+    Ok(match (named, stated(one.1, other.1).or_else(|| stated(other.1, one.1))) {
+        (Some(false), _) | (_, Some(false)) => Household::Different,
+        (Some(true), _) => Household::Same,
+        (None, Some(true)) if stay_together(one.1.booked_on.max(other.1.booked_on)) => {
+            Household::Same
+        }
+        (None, _) => Household::Unknown,
+    })
+}
+
+/// What one booking says about another.
+fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
+    let (own, theirs) = (StatedCarers::of(booking), StatedCarers::of(other));
+    let is_other = |id: &BookingId| *id == other.id || theirs.same_as.contains(id);
+    match own.other_than.iter().any(is_other) {
+        true => Some(false),
+        false => own.same_as.iter().any(is_other).then_some(true),
+    }
+}
+
+fn carers(case: &Case, moves: &Moves) -> Vec<CasePerson> {
+    let mut people = case_people::stored(&case.details);
+    people.retain(|it| it.is_carer() && moves.end_of(it).is_none());
+    people
+}
+
+fn identity(carer: &CasePerson) -> (Option<&String>, Option<String>) {
+    (
+        carer.person.as_ref(),
+        carer.name.as_ref().map(|it| it.to_lowercase().split_whitespace().collect()),
+    )
+}

@@ -1,0 +1,93 @@
+//! The dated list of who may open a case because of their work on it: person, case, post, first and last day.
+//!
+//! It is derived from the people of cases, attendance lists and appointments, so it follows their corrections. A restriction or an
+//! exclusion can still hide the case: see [`super::readers`].
+
+use chrono::{Days, NaiveDate};
+use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
+use permanence_store::ids::{CaseId, SittingId};
+use serde_json::Value;
+
+use crate::case_people::{self, CasePerson};
+use crate::records::Case;
+use crate::signs::moves::Moves;
+use crate::{Caller, ServiceError};
+
+/// How long after a sitting its seats open the cases: time enough for the minutes, the letters and a correction.
+pub const SEAT_LASTS: Days = Days::new(42);
+
+/// One reason for which a person may open a case.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Claim {
+    pub person: String,
+    pub case_id: CaseId,
+    pub post: String,
+    /// The sitting of a seat; `None` if the case names the person.
+    pub sitting_id: Option<SittingId>,
+    /// Whether a seat follows from attending for another child.
+    pub is_for_other_child: bool,
+    pub from: Option<NaiveDate>,
+    /// The last day; `None` until the records have a reason for an end.
+    pub to: Option<NaiveDate>,
+}
+
+impl Claim {
+    #[must_use]
+    pub fn holds_on(&self, day: NaiveDate) -> bool {
+        self.from.is_none_or(|from| from <= day) && self.to.is_none_or(|to| day <= to)
+    }
+
+    pub(super) fn end_by(&mut self, last_day: Option<NaiveDate>) {
+        self.to = self.to.into_iter().chain(last_day).min();
+    }
+}
+
+/// The claims of the staff whom a case names. That of the social worker ends only with the next allocation.
+pub(super) fn of_named(
+    case_id: CaseId,
+    worker: Option<&String>,
+    details: &Value,
+    moves: &Moves,
+) -> Vec<Claim> {
+    let claim = |person: &String, post: &str| Claim {
+        person: person.clone(),
+        case_id,
+        post: post.to_owned(),
+        sitting_id: None,
+        is_for_other_child: false,
+        from: None,
+        to: None,
+    };
+    let people = case_people::stored(details);
+    let of_post = |one: &CasePerson| {
+        let successors = people.iter().filter(|it| it.role == one.role && it.from > one.from);
+        let over_on = successors.filter_map(|it| it.from).chain(moves.end_of(one)).min();
+        let to = over_on.and_then(|day| day.pred_opt());
+        Some(Claim { from: one.from, to, ..claim(one.staff()?, one.role.as_str()) })
+    };
+    let others = people.iter().filter(|it| it.role != *SOCIAL_WORKER).filter_map(of_post);
+    worker.map(|it| claim(it, SOCIAL_WORKER)).into_iter().chain(others).collect()
+}
+
+/// Whether a caller has a case in their scope only through a seat, or through a post other than its worker's or manager's.
+#[must_use]
+pub fn is_only_named(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
+    let (scope, me) = (&caller.scope, &caller.actor.id);
+    !scope.all
+        && (scope.worker.is_none() || scope.worker != case.social_worker)
+        && case.team.as_ref().is_none_or(|team| !scope.teams.contains(team))
+        && !case_people::staff_in_role(case, TEAM_MANAGER, today).contains(me)
+}
+
+/// Rejects a change that decides whether the child is in care, or who works with them, from a caller who is only named.
+pub fn refuse_only_named(
+    caller: &Caller,
+    case: &Case,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    if !is_only_named(caller, case, today) {
+        return Ok(());
+    }
+    let message = "Your post on this case does not allow this change. Ask the child's social worker or their manager.";
+    Err(ServiceError::invalid("", "post_not_held", message))
+}

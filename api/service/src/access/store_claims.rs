@@ -1,0 +1,271 @@
+//! Loads the dated list of [`Claim`]s, for one person or for some cases.
+
+use chrono::NaiveDate;
+use diesel::pg::Pg;
+use diesel::prelude::*;
+use itertools::Itertools as _;
+use permanence_core::CouncilCode;
+use permanence_core::case::CaseStatus;
+use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_core::panel::{BookingStatus, SittingStatus};
+use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
+use permanence_store::of_cases::CASES;
+use permanence_store::schema::{
+    attendance, bookings, cases, minutes, panel_members, paperwork, people, sittings,
+};
+use permanence_store::{Conn, Document, Row as _, StoreError, among, load_together, on};
+
+use super::claims::{Claim, SEAT_LASTS, of_named};
+use super::store::AttendanceRow;
+use crate::case_people;
+use crate::records::Attendance;
+use crate::signs::moves::moves_of_cases;
+
+/// The kind of person who can hold a post on a case.
+const STAFF: &str = "staff";
+
+/// A case with its social worker and its details.
+type Naming = (CaseId, Option<String>, Document);
+/// A booking with its item, status and case, the status of that case, and its sitting with the panel, day and status.
+type BookedRow =
+    (BookingId, Option<AnyId>, String, CaseId, String, SittingId, String, NaiveDate, String);
+/// An appointment: the person, the panel, the role and the term.
+type Term = (Option<String>, String, String, NaiveDate, Option<NaiveDate>);
+/// A person with their kind and their last day.
+type PersonRow = (Option<String>, String, Option<NaiveDate>);
+
+/// The day of a list, and whether access is strict.
+#[derive(Debug, Clone, Copy)]
+pub struct AsOf {
+    pub today: NaiveDate,
+    pub is_strict: bool,
+}
+
+/// The claims of one person that a request needs.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct OfPerson<'a> {
+    pub person: &'a str,
+    pub posts: bool,
+    pub seats: bool,
+    /// A sitting whose seats are wanted even if they have ended.
+    pub sitting_id: Option<SittingId>,
+}
+
+struct Rows {
+    naming: Vec<Naming>,
+    booked: Vec<BookedRow>,
+    /// The whole lists of the sittings in `booked`.
+    attending: Vec<Attendance>,
+    terms: Vec<Term>,
+    people: Vec<PersonRow>,
+}
+
+/// One statement, with a condition for each table.
+macro_rules! rows {
+    ($conn:ident, $council:ident; $cases:expr, $sittings:expr, $terms:expr, $people:expr) => {{
+        let council = $council.as_str();
+        load_together! { $conn;
+            naming: Naming = cases::table
+                .filter(cases::council.eq(council))
+                .filter($cases)
+                .select((cases::id, cases::social_worker, cases::details));
+            booked: BookedRow = sittings::table
+                .inner_join(bookings::table.on(bookings::council.eq(sittings::council).and(bookings::sitting_id.eq(sittings::id))))
+                .inner_join(cases::table.on(cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id))))
+                .filter(sittings::council.eq(council))
+                .filter(bookings::sitting_id.eq_any($sittings))
+                .select((
+                    bookings::id, bookings::item_id, bookings::status, cases::id, cases::status,
+                    sittings::id, sittings::panel, sittings::held_on, sittings::status,
+                ));
+            attending: AttendanceRow = attendance::table
+                .filter(attendance::council.eq(council))
+                .filter(attendance::sitting_id.eq_any($sittings))
+                .select(<AttendanceRow as Selectable<Pg>>::construct_selection());
+            terms: Term = panel_members::table
+                .filter(panel_members::council.eq(council))
+                .filter($terms)
+                .select((
+                    panel_members::person_ref, panel_members::panel, panel_members::role,
+                    panel_members::from_on, panel_members::to_on,
+                ));
+            people: PersonRow = people::table
+                .filter(people::council.eq(council))
+                .filter($people)
+                .select((people::reference, people::kind, people::left_on));
+        }
+        Rows { naming, booked, attending: AttendanceRow::records(attending), terms, people }
+    }};
+}
+
+/// The claims of a person. Being the social worker is not among them, because a scope finds those cases by its `worker`.
+pub(super) async fn claims_of_person(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    OfPerson { person, posts, seats, sitting_id }: OfPerson<'_>,
+    as_of: AsOf,
+) -> Result<Vec<Claim>, StoreError> {
+    // A comparison with null is never true, so the database skips what is not wanted.
+    let key = posts.then(|| format!("%{}%", case_people::key_of(person)));
+    let since = as_of.today.checked_sub_days(SEAT_LASTS).filter(|_| seats);
+    let recent = diesel::alias!(sittings as recent);
+    let (held_on, id) = (recent.field(sittings::held_on), recent.field(sittings::id));
+    let wanted = || {
+        recent
+            .filter(recent.field(sittings::council).eq(council.as_str()))
+            .filter(held_on.nullable().ge(since).or(id.nullable().eq(sitting_id)))
+            .select(id)
+    };
+    let rows = rows!(conn, council;
+        cases::people_key.is_not_null().and(cases::people_key.like(&key)),
+        wanted(),
+        panel_members::person_ref.eq(person),
+        people::reference.eq(person)
+    );
+    let mut claims = rows.claims(conn, council, as_of, |it| it == person).await?;
+    claims.retain(|it| it.person == person);
+    Ok(claims)
+}
+
+/// All claims on these cases, also those that have ended.
+pub async fn claims_on_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+    as_of: AsOf,
+) -> Result<Vec<Claim>, StoreError> {
+    let (own, mut all) = (diesel::alias!(bookings as own), Vec::new());
+    for ids in ids.chunks(CASES) {
+        let wanted = || {
+            own.filter(own.field(bookings::council).eq(council.as_str()))
+                .filter(own.field(bookings::case_id).eq_any(ids))
+                .select(own.field(bookings::sitting_id))
+        };
+        let rows = rows!(conn, council;
+            among!(cases::id, ids),
+            wanted(),
+            panel_members::person_ref.is_not_null(),
+            people::kind.ne(STAFF).or(people::left_on.is_not_null())
+        );
+        let claims = rows.claims(conn, council, as_of, |_| true).await?;
+        all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
+    }
+    Ok(all)
+}
+
+/// The sitting that this id names, or that has the minutes, the booking or the paper with it.
+pub(super) async fn sitting_of_record(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: AnyId,
+) -> Result<Option<SittingId>, StoreError> {
+    let council = council.as_str();
+    let paper =
+        paperwork::table.filter(paperwork::council.eq(council)).filter(paperwork::id.eq(id));
+    let of_council =
+        || bookings::table.filter(bookings::council.eq(council)).select(bookings::sitting_id);
+    let written = minutes::table.filter(minutes::council.eq(council)).filter(minutes::id.eq(id));
+    let found = sittings::table
+        .filter(sittings::council.eq(council))
+        .filter(sittings::id.eq(id))
+        .select(sittings::id)
+        .union_all(written.select(minutes::sitting_id))
+        .union_all(of_council().filter(bookings::id.eq(id)))
+        .union_all(of_council().filter(bookings::id.eq_any(paper.select(paperwork::booking_id))));
+    let mut found: Vec<SittingId> = on!(conn, load(found))?;
+    Ok(found.pop())
+}
+
+impl Rows {
+    async fn claims(
+        self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        as_of: AsOf,
+        is_wanted: impl Fn(&str) -> bool,
+    ) -> Result<Vec<Claim>, StoreError> {
+        let mut staff: Vec<_> = self
+            .naming
+            .iter()
+            .map(|(id, _, details)| (*id, case_people::stored(&details.0)))
+            .collect();
+        for (_, people) in &mut staff {
+            people.retain(|it| it.staff().is_some_and(|it| is_wanted(it)));
+        }
+        let moves = moves_of_cases(conn, council, &staff, as_of.today).await?;
+        let mut claims = self.seats(as_of);
+        for ((id, worker, details), moves) in self.naming.iter().zip(&moves) {
+            claims.extend(of_named(*id, worker.as_ref(), &details.0, moves));
+        }
+        for (reference, kind, left_on) in &self.people {
+            let is_own = |it: &Claim| Some(&it.person) == reference.as_ref();
+            // An independent member and an agency's social worker need not be staff.
+            let needs_staff = |it: &Claim| it.sitting_id.is_none() && it.post != SOCIAL_WORKER;
+            claims.retain(|it| !(is_own(it) && needs_staff(it)) || kind == STAFF);
+            claims.iter_mut().filter(|it| is_own(it)).for_each(|it| it.end_by(*left_on));
+        }
+        Ok(claims)
+    }
+
+    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. With strict access
+    /// a seat covers only open cases, and only the items that the person hears.
+    fn seats(&self, AsOf { today, is_strict }: AsOf) -> Vec<Claim> {
+        let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
+        let items =
+            self.booked.iter().filter_map(|it| Some(((it.5, it.1?), it.0))).into_group_map();
+        let mut claims = Vec::new();
+        for (id, item_id, status, case_id, case_status, sitting_id, panel, held_on, state) in
+            &self.booked
+        {
+            if is_strict && case_status == CaseStatus::Closed.as_str() {
+                continue;
+            }
+            let seat = |person: &String, post: &str| Claim {
+                person: person.clone(),
+                case_id: *case_id,
+                post: post.to_owned(),
+                sitting_id: Some(*sitting_id),
+                is_for_other_child: false,
+                from: None,
+                to: held_on.checked_add_days(SEAT_LASTS),
+            };
+            let list = lists.get(sitting_id).map(Vec::as_slice).unwrap_or_default();
+            let item = item_id.and_then(|item| items.get(&(*sitting_id, item)));
+            let item = item.map_or(std::slice::from_ref(id), Vec::as_slice);
+            // Details that cannot be read may say that the person stood down.
+            let hears = |entry: &Attendance| {
+                !is_strict
+                    || (entry.read_details().is_ok()
+                        && !Attendance::of_item(std::slice::from_ref(entry), item).is_empty())
+            };
+            for entry in list.iter().filter(|it| it.person_ref.is_some() && hears(it)) {
+                let is_for_other_child = entry.booking_id.is_some_and(|it| it != *id);
+                claims.extend(
+                    entry
+                        .person_ref
+                        .as_ref()
+                        .map(|it| Claim { is_for_other_child, ..seat(it, entry.role.as_str()) }),
+                );
+            }
+            let has_no_final_list = state == SittingStatus::Scheduled.as_str()
+                || (state == SittingStatus::Held.as_str() && list.is_empty());
+            if !has_no_final_list || status == BookingStatus::Withdrawn.as_str() {
+                continue;
+            }
+            for (person, own_panel, role, from, to) in &self.terms {
+                let is_in_term = |day: NaiveDate| *from <= day && to.is_none_or(|to| day <= to);
+                if own_panel == panel
+                    && is_in_term(today)
+                    && is_in_term(*held_on)
+                    && list.iter().all(|it| it.person_ref != *person)
+                    && let Some(person) = person
+                {
+                    let mut claim = Claim { from: Some(*from), ..seat(person, role) };
+                    claim.end_by(*to);
+                    claims.push(claim);
+                }
+            }
+        }
+        claims
+    }
+}

@@ -1,0 +1,111 @@
+//! The days on which a child changed home or family. The people of a case have only a first day, and these give the last.
+
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_core::CouncilCode;
+use permanence_core::care::{CareHistory, Episode, Timeline};
+use permanence_core::contract::fact::BECAME_LOOKED_AFTER_ON;
+use permanence_store::ids::CaseId;
+use permanence_store::of_cases::CASES;
+use permanence_store::{Conn, StoreError};
+use serde_json::json;
+
+use super::store::signs_of_cases;
+use super::{EPISODE, Sign};
+use crate::case_people::CasePerson;
+
+#[derive(Debug, Clone, Default)]
+pub struct Moves {
+    /// The days on which the child left a placement, or came back into care. A temporary stay is not among them.
+    homes: Vec<NaiveDate>,
+    /// The days of adoption orders, and of the first return to care after each.
+    adoptions: Vec<NaiveDate>,
+}
+
+impl Moves {
+    /// The first day on which a person no longer has their role: carers and their staff end with the placement, and everyone
+    /// with an adoption. Without a first day, any move ends the role.
+    #[must_use]
+    pub fn end_of(&self, person: &CasePerson) -> Option<NaiveDate> {
+        let homes = self.homes.iter().filter(|_| person.ends_with_placement());
+        homes.chain(&self.adoptions).copied().filter(|day| Some(*day) > person.from).min()
+    }
+
+    /// The day of the first move after a day.
+    #[must_use]
+    pub fn first_after(&self, day: NaiveDate) -> Option<NaiveDate> {
+        self.homes.iter().copied().filter(|on| *on > day).min()
+    }
+
+    /// From all signs of a case that is in `whole`.
+    #[must_use]
+    pub fn of(signs: &[Sign], today: NaiveDate) -> Self {
+        // An episode that cannot be read may be a move.
+        let (episodes, unread): (Vec<Episode>, Vec<_>) = signs
+            .iter()
+            .filter(|it| it.kind == EPISODE)
+            .map(|it| episode(it).ok_or(it.started_on))
+            .partition_result();
+        let last_change = episodes.iter().map(|it| it.started_on).max();
+        let timeline =
+            Timeline::of(&CareHistory { episodes, ..CareHistory::default() }, &[], today);
+        let times = timeline.times_in_care();
+        let listed = |name: &'static str| {
+            signs
+                .iter()
+                .filter_map(move |it| it.listed_day(name))
+                .filter(move |day| Some(*day) > last_change)
+        };
+        let starts = || times.iter().map(|it| it.started_on).chain(listed(BECAME_LOOKED_AFTER_ON));
+        let left = times.iter().flat_map(|it| &it.placements).filter_map(|it| it.ended_on);
+        let moved = listed("placement_started_on")
+            .chain(starts())
+            .filter(|day| Some(*day) > starts().min());
+        let orders = || signs.iter().filter_map(|it| it.adopted()?.day());
+        let returns = orders().filter_map(|order| starts().filter(|day| *day > order).min());
+        Self {
+            homes: left.chain(moved).chain(unread.into_iter().flatten()).collect(),
+            adoptions: orders().chain(returns).collect(),
+        }
+    }
+}
+
+/// For each case, the moves that can end the roles of these people. Whole histories are read only where they are needed.
+pub(crate) async fn moves_of_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[(CaseId, Vec<CasePerson>)],
+    today: NaiveDate,
+) -> Result<Vec<Moves>, StoreError> {
+    let mut all = Vec::new();
+    for cases in cases.chunks(CASES) {
+        let naming = |is_it: fn(&CasePerson) -> bool| -> Vec<CaseId> {
+            cases.iter().filter(|(_, people)| people.iter().any(is_it)).map(|(id, _)| *id).collect()
+        };
+        let (mut ids, whole) = (naming(|_| true), naming(CasePerson::ends_with_placement));
+        let mut signs = HashMap::new();
+        if !ids.is_empty() {
+            signs = signs_of_cases(conn, council, &ids, &whole, today).await?;
+        }
+        ids.retain(|id| {
+            !whole.contains(id)
+                && signs.get(&Some(*id)).into_iter().flatten().any(|it| it.adopted().is_some())
+        });
+        if !ids.is_empty() {
+            signs.extend(signs_of_cases(conn, council, &ids, &ids, today).await?);
+        }
+        let of =
+            |id: CaseId| signs.get(&Some(id)).map(|it| Moves::of(it, today)).unwrap_or_default();
+        all.extend(cases.iter().map(|(id, _)| of(*id)));
+    }
+    Ok(all)
+}
+
+fn episode(sign: &Sign) -> Option<Episode> {
+    let mut members = sign.content.as_object()?.clone();
+    members.insert("startedOn".to_owned(), json!(sign.started_on));
+    members.insert("endedOn".to_owned(), json!(sign.ended_on));
+    serde_json::from_value(members.into()).ok()
+}

@@ -1,0 +1,102 @@
+//! A seat, a post and a job each have a last day.
+
+use permanence_api::auth::Role;
+use serde_json::json;
+
+use super::{Derby, admission, attendance, episode, tasks};
+use crate::on_both_databases;
+use crate::support::{id, text};
+
+on_both_databases!(
+    async fn a_seat_ends_after_six_weeks_and_keeps_the_papers_and_minutes(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let (case, sitting) =
+            (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+        let (booking, path) =
+            (day.book(&case, &sitting, json!({})).await, format!("/cases/{case}"));
+        day.report_on_carers(&case, "Robin Heath").await;
+        let day = Derby::on(database, "2026-03-25").await;
+        day.attend(&sitting, &[]).await;
+        day.approve(&booking, "She is settled.").await;
+        let minutes = day.minute(&sitting, &booking, "Heard in full.").await;
+        day.user("chair", Role::PanelChair)
+            .post(&format!("{minutes}/approval"), json!({}))
+            .ok()
+            .await;
+
+        let day = Derby::on(database, "2026-05-06").await;
+        day.user("member", Role::PanelMember).get(&path).ok().await;
+        let listed = day.head.get(&format!("{path}/restriction")).ok().await;
+        let seat = listed["openTo"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|it| it["person"] == "member")
+            .unwrap();
+        assert_eq!([&seat["basis"], &seat["toOn"]], ["seat", "2026-05-06"]);
+        // Another chair can neither change the decision nor take a seat afterwards.
+        let stranger = day.user("stranger", Role::PanelChair);
+        let withdrawal =
+            format!("/decisions/{}/withdrawal", id(&day.head.all("/decisions").await[0]));
+        stranger
+            .post(&withdrawal, json!({ "reason": "I disagree." }))
+            .await
+            .problem(422, "invalid");
+        let late = attendance(&[
+            json!({ "role": "team_manager", "capacity": "observer", "personRef": "stranger" }),
+        ]);
+        let refused = stranger.put(&format!("/sittings/{sitting}/attendance"), late).await;
+        assert_eq!(refused.faults(), [("/present/2/personRef".into(), "post_not_held".into())]);
+
+        let day = Derby::on(database, "2026-05-07").await;
+        let member = day.user("member", Role::PanelMember);
+        member.get(&format!("{path}/care-events")).await.expect(404);
+        assert!(member.all("/cases").await.is_empty() && member.all("/tasks").await.is_empty());
+        assert!(member.get(&minutes).await.text.contains("Heard in full."));
+        assert!(
+            member.get(&format!("/bookings/{booking}")).await.text.contains("child_chronology")
+        );
+        member.get(&format!("/sittings/{sitting}/pack")).await.expect(200);
+    }
+
+    async fn a_person_who_has_left_opens_nothing_until_that_is_corrected(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = format!("/cases/{}", day.child("Wren", json!({})).await);
+        for (subject, role, status) in
+            [("sw-Wren", Role::SocialWorker, 404), ("other-head", Role::HeadOfService, 403)]
+        {
+            let (user, person) =
+                (day.user(subject, role), day.clerk.person(subject, "Sam Example").id().await);
+            let person = format!("/people/{person}");
+            day.clerk.patch(&person, json!({ "leftOn": "2026-03-01" })).ok().await;
+            user.get(&case).await.expect(status);
+            assert!(user.patch(&person, json!({ "leftOn": "2027-01-01" })).await.status >= 400);
+            day.clerk.patch(&person, json!({ "leftOn": "2026-03-02" })).ok().await;
+            user.get(&case).ok().await;
+        }
+    }
+
+    async fn the_staff_of_the_carers_end_with_the_placement_and_pass_on_their_tasks(
+        database: &TestDatabase,
+    ) {
+        let with = |events| json!({ "supervisingSocialWorker": "ssw", "careEvents": events });
+        let day = Derby::on(database, "2026-03-02").await;
+        day.clerk.person("ssw", "Sam Example").create().await;
+        let case = day.child("Wren", with(vec![admission(None)])).await;
+        let action = json!({ "caseId": case, "description": "Visit the carers.", "responsibleRole": "supervising_social_worker" });
+        let code = text(&day.clerk.post("/actions", action).created().await["code"]);
+
+        let day = Derby::on(database, "2026-04-01").await;
+        let (first, ssw) = (admission(Some(("2026-03-20", "X1"))), day.worker("ssw"));
+        // A stay in hospital is first taken for a move.
+        for (placement, status, own) in [("U3", 404, [0, 1]), ("T1", 200, [1, 0])] {
+            day.sync(
+                "Wren",
+                with(vec![first.clone(), episode("2026-03-20", "P", placement, None)]),
+            )
+            .await;
+            ssw.get(&format!("/cases/{case}")).await.expect(status);
+            assert_eq!([tasks(&ssw, &code).await.len(), tasks(&day.clerk, &code).await.len()], own);
+        }
+    }
+);

@@ -1,0 +1,133 @@
+//! Access ends with its reason, a post decides what its holder may do, and nothing is shared or brought back on an assumption.
+
+mod ends;
+mod households;
+mod posts;
+mod removals;
+mod restricted;
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use crate::databases::TestDatabase;
+use crate::support::{Client, TestApp, councils, id, text};
+
+const MATCH: &str = "permanent_fostering_match";
+const CHAIR: &str = "head_of_service_specialist_services";
+
+/// Derby on one day, in strict mode.
+struct Derby {
+    app: TestApp,
+    clerk: Client,
+    head: Client,
+}
+
+impl Derby {
+    async fn on(database: &TestDatabase, day: &str) -> Self {
+        let (now, strict) = (format!("{day}T15:00:00Z"), [("PERMANENCE__STRICT", "true")]);
+        let app = TestApp::with(database.clone(), councils(), &now, &strict).await;
+        let [clerk, head] = [Role::PanelAdministrator, Role::HeadOfService]
+            .map(|role| app.client("derby", role).any_version());
+        Self { app, clerk, head }
+    }
+
+    fn user(&self, subject: &str, role: Role) -> Client {
+        self.app.user("derby", subject, role, &[]).any_version()
+    }
+
+    fn worker(&self, subject: &str) -> Client {
+        self.user(subject, Role::SocialWorker)
+    }
+
+    /// Syncs a child in foster care, whose worker is `sw-NAME`. Returns the result for that child.
+    async fn sync(&self, name: &str, fields: Value) -> Value {
+        let system = self.user("lcs", Role::IntegrationClient);
+        system.post("/external/lcs/cases", extract(name, &fields)).ok().await["results"][0].take()
+    }
+
+    async fn child(&self, name: &str, fields: Value) -> String {
+        text(&self.sync(name, fields).await["caseId"])
+    }
+
+    /// Books a match with the papers about the child.
+    async fn book(&self, case: &str, sitting: &str, fields: Value) -> String {
+        let booking = self.clerk.booking(case, sitting, MATCH).with(fields).id().await;
+        for document in
+            ["updated_single_assessment", "child_chronology", "last_statutory_review_minutes"]
+        {
+            self.clerk
+                .post(&format!("/bookings/{booking}/papers"), json!({ "document": document }))
+                .success()
+                .await;
+        }
+        booking
+    }
+
+    async fn report_on_carers(&self, case: &str, carer: &str) {
+        let form =
+            json!({ "form": "agency_ssw_report", "content": { "fosterCarerNames": [carer] } });
+        self.clerk.post(&format!("/cases/{case}/form-submissions"), form).created().await;
+    }
+
+    async fn attend(&self, sitting: &str, others: &[Value]) {
+        self.clerk.attend(sitting, &attendance(others)).await;
+    }
+
+    async fn approve(&self, booking: &str, rationale: &str) -> Value {
+        let decision = json!({ "outcome": "approved", "rationale": rationale });
+        let chair = self.user("chair", Role::PanelChair);
+        chair.post(&format!("/bookings/{booking}/decision"), decision).created().await
+    }
+
+    /// Drafts minutes with a discussion, and returns their path.
+    async fn minute(&self, sitting: &str, booking: &str, discussion: &str) -> String {
+        let drafted =
+            self.clerk.post(&format!("/sittings/{sitting}/minutes"), json!({})).created().await;
+        let path = format!("/minutes/{}", id(&drafted["minutes"]));
+        self.clerk
+            .patch(
+                &path,
+                json!({ "entries": [{ "bookingId": booking, "discussion": discussion }] }),
+            )
+            .ok()
+            .await;
+        path
+    }
+
+    async fn restrict(&self, case: &str) {
+        let body = json!({ "restricted": true, "reason": "Known to staff." });
+        self.head.put(&format!("/cases/{case}/restriction"), body).ok().await;
+    }
+}
+
+fn extract(name: &str, fields: &Value) -> Value {
+    let mut child = json!({
+        "id": name, "reference": name, "givenName": name, "familyName": "Example", "dateOfBirth": "2016-05-04",
+        "socialWorker": format!("sw-{name}"), "service": "children_in_care", "careEvents": [admission(None)],
+    });
+    child.as_object_mut().unwrap().extend(fields.as_object().unwrap().clone());
+    json!({ "cases": [child], "completeKinds": ["review"], "confirm": true })
+}
+
+fn admission(end: Option<(&str, &str)>) -> Value {
+    episode("2025-12-01", "S", "U6", end)
+}
+
+fn episode(from: &str, start: &str, placement: &str, end: Option<(&str, &str)>) -> Value {
+    let details = json!({ "start": start, "legalStatus": "C2", "placement": placement, "provider": "PR4", "end": end.map(|it| it.1) });
+    json!({ "id": from, "kind": "episode", "startedOn": from, "endedOn": end.map(|it| it.0), "details": details })
+}
+
+fn attendance(others: &[Value]) -> Value {
+    let members = [
+        json!({ "role": CHAIR, "capacity": "member", "personRef": "chair" }),
+        json!({ "role": "iro_representative", "capacity": "member", "personRef": "member" }),
+    ];
+    json!({ "chair": CHAIR, "present": members.iter().chain(others).collect::<Vec<_>>() })
+}
+
+/// A person's own open tasks with this code.
+async fn tasks(user: &Client, code: &str) -> Vec<Value> {
+    let all = user.all("/tasks?mine=true").await.into_iter().map(|mut it| it["followUp"].take());
+    all.filter(|it| it["code"] == code).collect()
+}

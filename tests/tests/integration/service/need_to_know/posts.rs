@@ -1,0 +1,57 @@
+//! Being named on a case, or being able to tick a task, gives no more than the post needs.
+
+use permanence_api::auth::Role;
+use serde_json::json;
+
+use super::{Derby, admission, tasks};
+use crate::on_both_databases;
+use crate::support::id;
+
+on_both_databases!(
+    async fn a_named_person_does_their_own_tasks_but_neither_closes_nor_reallocates(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = day
+            .child("Wren", json!({ "supervisingSocialWorker": "ssw", "teamManager": "manager" }))
+            .await;
+        let (path, ssw) = (format!("/cases/{case}"), day.worker("ssw"));
+        let completion = async |role: &str| {
+            let action =
+                json!({ "caseId": case, "description": "Visit.", "responsibleRole": role });
+            format!(
+                "/follow-ups/{}/completion",
+                id(&day.clerk.post("/actions", action).created().await)
+            )
+        };
+        let episode = id(&ssw.all(&format!("{path}/care-events")).await[0]);
+        let closure = json!({ "reason": "The carers have resigned." });
+        for request in [
+            ssw.put(&format!("{path}/closure"), &closure),
+            ssw.patch(&path, json!({ "socialWorker": "ssw" })),
+            ssw.patch(
+                &format!("{path}/care-events/{episode}"),
+                json!({ "endedOn": "2026-03-01", "details": { "end": "E8" } }),
+            ),
+            ssw.post(&completion("social_worker").await, json!({})),
+        ] {
+            assert!(request.await.expect(422).text.contains("post_not_held"));
+        }
+        ssw.post(&completion("supervising_social_worker").await, json!({})).ok().await;
+        day.user("manager", Role::TeamManager).put(&format!("{path}/closure"), &closure).ok().await;
+    }
+
+    async fn only_those_who_can_seal_a_case_can_close_the_task_to_seal_it(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        day.child("Wren", json!({ "careEvents": [admission(Some(("2026-03-01", "E11")))] })).await;
+        let task = format!("/follow-ups/{}", id(&tasks(&day.head, "seal_adopted_case").await[0]));
+        let (worker, reason) = (day.worker("sw-Wren"), json!({ "reason": "Not needed." }));
+        for request in [
+            worker.post(&format!("{task}/cancellation"), &reason),
+            worker.post(&format!("{task}/completion"), json!({})),
+        ] {
+            assert!(request.await.expect(422).text.contains("access.manage"));
+        }
+        day.head.post(&format!("{task}/cancellation"), &reason).ok().await;
+    }
+);
