@@ -18,6 +18,7 @@ pub enum Symptom {
     TaskOnNoList,
     TaskCannotBeCompleted,
     FindingStays,
+    SignedForOther,
     OfferIsWrong,
     Leak,
     HoldIgnored,
@@ -38,6 +39,7 @@ impl Symptom {
             Self::TaskOnNoList
             | Self::TaskCannotBeCompleted
             | Self::FindingStays
+            | Self::SignedForOther
             | Self::OfferIsWrong => 5,
             Self::Leak => 6,
             Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,

@@ -150,6 +150,8 @@ const CORRECTED: &[(&str, &str)] = &[
         "somerset",
         "Life(A, Enters); Restrict(A); Book(A); MoveSitting(-7); WorkerLeaves(A); Wait(19)",
     ),
+    // Access ends with its reason, and siblings in two homes get two letters.
+    ("derby", "SiblingsEnter; Book(A); Book(B); Life(B, Breakdown); Hear; Wait(43)"),
     // A timescale in words is not a date that the rulebook rejects.
     (
         "bradford",
@@ -205,6 +207,12 @@ fn siblings_and_offers_pass_in_each_council() {
             assert_passes(&simulation, council.code, &steps, Checks::AtTheEnd);
         }
     }
+}
+
+#[test]
+fn a_worker_cannot_sign_for_their_manager() {
+    let steps = fitting("Life(A, Enters); Life(A, Plan(Adoption)); DoTasks").unwrap();
+    assert_passes(&strict("east-riding"), "It", &steps, Checks::AtTheEnd);
 }
 
 /// A policy may refuse a booking or a decision, so a run would not notice if it refused all.

@@ -22,7 +22,7 @@ use self::server::{Server, new_clock};
 use crate::councils::Council;
 use crate::fault::{Fault, Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
-use crate::invariants::{damage, tasks};
+use crate::invariants::{damage, privacy, tasks};
 use crate::model::staff::Person;
 use crate::model::step::{Child, Step};
 use crate::model::world::World;
@@ -106,7 +106,10 @@ impl Driver {
             Step::Book(child) => self.book(child).await?,
             Step::UseOffers(child) => self.use_offers(child).await?,
             Step::MoveSitting(_) => self.move_sitting().await?,
-            Step::Hear => self.hear().await?,
+            Step::Hear => {
+                self.hear().await?;
+                privacy::check_letters(self).await?;
+            }
             Step::Restrict(child) | Step::Unrestrict(child) => self.restrict(child).await?,
             Step::GiveAccess(child) => self.give_access(child).await?,
             Step::Merge(kept, other) => self.merge(kept, other).await?,

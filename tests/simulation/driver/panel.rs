@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::Driver;
 use super::server::{items, text};
 use crate::fault::Outcome;
-use crate::model::staff::Person::{Administrator, Chair};
+use crate::model::staff::Person::{Administrator, Chair, Member};
 use crate::model::step::{CHILDREN, Child};
 
 /// The statuses with which a policy may refuse to book or to approve.
@@ -26,11 +26,14 @@ impl Driver {
         let sibling =
             self.records.bookings.iter().find(|(other, _)| ![child, **other].contains(&Child::C));
         let sibling = sibling.filter(|(other, _)| self.world.may_see(self.keeper(child), **other));
-        let booking = json!({
+        let mut booking = json!({
             "withBookingId": sibling.and_then(|(_, path)| path.rsplit('/').next()),
             "caseId": self.records.cases[&child], "sittingId": self.records.sitting,
             "requestType": panel.request, "requestedBy": "social_worker",
         });
+        if sibling.is_some() && self.world.lives[&child].lives_with_sibling == Some(true) {
+            booking["sameCarers"] = json!(true);
+        }
         let booked = self
             .server
             .post(self.keeper(child), "/bookings", booking)
@@ -78,6 +81,7 @@ impl Driver {
             .map(|role| json!({ "role": role, "capacity": "presenter" }));
         let mut present: Vec<Value> = members.chain(presenters).collect();
         present[0]["personRef"] = json!(Chair.subject());
+        present.push(json!({ "role": "social_worker", "capacity": "observer", "personRef": Member.subject() }));
         let attendance = json!({ "chair": panel.members[0], "present": present });
         let request = self.server.put(Administrator, &format!("{sitting}/attendance"), attendance);
         request.changing(&sitting).await?.send().await?;

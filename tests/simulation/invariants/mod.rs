@@ -3,7 +3,7 @@
 mod children;
 pub mod copies;
 pub mod damage;
-mod privacy;
+pub mod privacy;
 pub mod tasks;
 pub mod undo;
 

@@ -9,11 +9,11 @@ use permanence_core::contract::code::task::GIVE_ACCESS;
 use serde_json::Value;
 
 use crate::driver::Driver;
-use crate::driver::server::Shown;
+use crate::driver::server::{Shown, text};
 use crate::fault::{Fault, Outcome, Symptom};
-use crate::model::staff::Person::{self, Administrator, Head, Officer, System, Worker};
+use crate::model::staff::Person::{self, Administrator, Head, Member, Officer, System, Worker};
 use crate::model::step::{CHILDREN, Child};
-use crate::model::world::World;
+use crate::model::world::{SIBLINGS, World};
 
 const DAILY_LISTS: &[&str] = &["/cases", "/overdue-children"];
 
@@ -41,6 +41,34 @@ pub async fn read_lists(driver: &Driver) -> Outcome {
             driver.server.get(person, list).allowing(&[]).await?;
         }
     }
+    read_after_the_end(driver).await
+}
+
+/// The cases of those whose access ends with a date: the panel's member, and the last worker who left each team.
+async fn read_after_the_end(driver: &Driver) -> Outcome {
+    let leavers = driver.world.workers.into_iter().filter_map(|it| it.checked_sub(2)).map(Worker);
+    for person in leavers.chain([Member]) {
+        driver.server.get(person, "/cases").allowing(&[]).await?;
+    }
+    Ok(())
+}
+
+/// An unsent letter is about both siblings only while they have the same carers.
+pub async fn check_letters(driver: &mut Driver) -> Outcome {
+    if driver.world.siblings_may_share() || driver.world.stored.merge.is_some() {
+        return Ok(());
+    }
+    for letter in driver.server.list(Officer, "/letters?status=open").await? {
+        let path = format!("/letters/{}/page", text(&letter["id"]));
+        let page = driver.server.get(Officer, &path).allowing(&[]).await?;
+        if SIBLINGS.iter().all(|child| page.text.contains(&child.marker())) {
+            driver.faults.push(Symptom::Leak.of(
+                None,
+                "letter",
+                "to carers who have only one of the siblings",
+            ));
+        }
+    }
     Ok(())
 }
 
@@ -58,6 +86,7 @@ pub async fn read_everything(driver: &mut Driver) -> Outcome {
             driver.server.get(person, path).allowing(&[403, 404]).await?;
         }
     }
+    read_after_the_end(driver).await?;
     // A subject access copy is for the child, who may see no other.
     for (child, _) in driver.world.separate_cases() {
         let copy =
@@ -104,7 +133,9 @@ pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
 fn without_references_to_grant(page: &str) -> String {
     let mut page: Value = serde_json::from_str(page).expect("a page");
     for task in page["items"].as_array_mut().into_iter().flatten() {
-        if task["followUp"]["code"] == GIVE_ACCESS {
+        if [GIVE_ACCESS, "check_case_access", "oversee_restricted_child"]
+            .contains(&text(&task["followUp"]["code"]))
+        {
             task["reference"].take();
         }
     }

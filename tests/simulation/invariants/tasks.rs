@@ -27,6 +27,14 @@ const COMPLETING: [&str; 6] = [
     "issueLetter",
 ];
 
+/// The tasks by which the policies ask for the signature of a manager or a chair.
+const SIGNATURES: [&str; 4] = [
+    "endorse_permanence_plan",
+    "head_of_service_lac_sign_off",
+    "chief_officer_sign_off",
+    "sign_off_support_plan",
+];
+
 struct Task {
     follow_up: Value,
     schema: Value,
@@ -120,7 +128,7 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
         }
         let follow_up = format!("/follow-ups/{}", text(&task.follow_up["id"]));
         // Another task can have completed this one, or cancelled the notice that it was overdue.
-        let now = driver.server.get(owner, &follow_up).send().await?;
+        let now = driver.server.get(Officer, &follow_up).send().await?;
         let is_lapsed = now["code"] == "overdue" && now["status"] == "cancelled";
         if now["completedOn"].is_string() || is_lapsed {
             continue;
@@ -138,7 +146,20 @@ pub async fn complete_all(driver: &mut Driver) -> Outcome {
                 }
             };
         }
-        let request = driver.server.post(owner, &path, body).changing(&follow_up).await?;
+        let etag = text(&now["etag"]);
+        if driver.server.is_strict && SIGNATURES.contains(&text(&now["code"])) {
+            for worker in driver.world.workers.map(Person::Worker) {
+                let attempt = driver.server.post(worker, &path, json!({})).version(etag);
+                if attempt.allowing(&[404, 422]).await?.status == 200 {
+                    return Err(task.fault(
+                        driver,
+                        Symptom::SignedForOther,
+                        "but the worker signed",
+                    ));
+                }
+            }
+        }
+        let request = driver.server.post(owner, &path, body).version(etag);
         let response = request.allowing(&[403, 404, 409, 422]).await?;
         match response.status {
             200 => completed.push(task),

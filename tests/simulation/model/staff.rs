@@ -11,6 +11,8 @@ pub enum Person {
     Administrator,
     Head,
     Chair,
+    /// Observes every sitting, and has no other work.
+    Member,
     ReviewingOfficer,
     Lawyer,
     /// The job that syncs and imports.
@@ -33,6 +35,7 @@ impl Person {
             Self::Manager(_) => Role::TeamManager,
             Self::Administrator | Self::Clerk => Role::PanelAdministrator,
             Self::Head => Role::HeadOfService,
+            Self::Member => Role::PanelMember,
             Self::Chair => Role::PanelChair,
             Self::ReviewingOfficer => Role::IndependentReviewingOfficer,
             Self::Lawyer => Role::LegalAdviser,

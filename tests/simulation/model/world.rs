@@ -13,7 +13,10 @@ use super::truth::{InCare, is_working_day};
 
 pub const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2026, 4, 13).expect("a day");
 
-pub(super) const SIBLINGS: [Child; 2] = [Child::A, Child::B];
+/// How long a member may open the cases of a sitting.
+const SEAT: Days = Days::new(6 * 7);
+
+pub const SIBLINGS: [Child; 2] = [Child::A, Child::B];
 
 #[derive(Debug, Clone)]
 pub struct World {
@@ -60,6 +63,8 @@ pub struct Work {
     pub remark: Option<String>,
     /// The day of the last sitting on which the child was booked.
     pub booked_for: Option<NaiveDate>,
+    /// The day of the last sitting that has heard the child.
+    pub heard_on: Option<NaiveDate>,
     /// The people who have had a grant. Lifting the restriction does not end it.
     pub granted: BTreeSet<Person>,
     /// The latest remark before an adoption order.
@@ -154,11 +159,20 @@ impl World {
     pub fn may_see(&self, person: Person, child: Child) -> bool {
         let Some(case) = self.stored.cases.get(&child) else { return false };
         match person {
+            Person::Worker(number) if !self.workers.contains(&number) => false,
             _ if self.is_merged(child) || TRUSTED.contains(&person) => true,
             Person::Worker(number) => number == case.life.worker,
+            Person::Member if case.work.heard_on.is_none_or(|on| on + SEAT < self.today) => false,
             Person::Manager(team) if team != case.life.worker % 2 => false,
             _ => case.work.restricted_to.is_none() || case.work.granted.contains(&person),
         }
+    }
+
+    /// Whether the delivered records of either sibling have them with the same carers.
+    pub fn siblings_may_share(&self) -> bool {
+        SIBLINGS
+            .iter()
+            .any(|it| self.case(*it).is_none_or(|it| it.life.lives_with_sibling == Some(true)))
     }
 
     /// The case of a child, unless it has the records of two.
@@ -265,6 +279,9 @@ impl World {
         for (child, case) in &mut self.stored.cases {
             if self.stored.agenda.contains(child) {
                 case.work.booked_for = self.stored.sitting;
+                if step == Hear {
+                    case.work.heard_on = Some(today);
+                }
             }
             case.work.remark.take_if(|remark| self.redacted.iter().any(|(_, text)| text == remark));
         }
