@@ -2,8 +2,9 @@
 
 use std::sync::LazyLock;
 
-use krilla::text::Font;
-use rustybuzz::Face;
+use harfrust::{FontRef, Shaper, ShaperData};
+use krilla::text::{Font, GlyphId};
+use skrifa::charmap::Charmap;
 
 /// The families in the order in which they are tried, each with its regular and its bold font.
 static FAMILIES: [(&[u8], Option<&[u8]>); 6] = [
@@ -27,7 +28,9 @@ static FAMILIES: [(&[u8], Option<&[u8]>); 6] = [
 /// A font, to shape texts and to write them.
 pub(super) struct OneFont {
     pub(super) font: Font,
-    pub(super) face: Face<'static>,
+    tables: FontRef<'static>,
+    characters: Charmap<'static>,
+    shaping: ShaperData,
 }
 
 pub(super) struct Fonts {
@@ -39,7 +42,9 @@ pub(super) fn fonts() -> Option<&'static Fonts> {
     static FONTS: LazyLock<Option<Fonts>> = LazyLock::new(|| {
         let read = |bytes: &'static [u8]| {
             let font = Font::new(bytes.into(), 0)?;
-            Some(OneFont { font, face: Face::from_slice(bytes, 0)? })
+            let tables = FontRef::new(bytes).ok()?;
+            let (characters, shaping) = (Charmap::new(&tables), ShaperData::new(&tables));
+            Some(OneFont { font, tables, characters, shaping })
         };
         let regular = FAMILIES.iter().map(|(regular, _)| read(regular));
         let bold = FAMILIES.iter().map(|(regular, bold)| read(bold.unwrap_or(regular)));
@@ -58,6 +63,14 @@ impl Fonts {
 
 impl OneFont {
     pub(super) fn has(&self, c: char) -> bool {
-        self.face.glyph_index(c).is_some()
+        self.glyph(c).is_some()
+    }
+
+    pub(super) fn glyph(&self, c: char) -> Option<GlyphId> {
+        self.characters.map(c).map(|id| GlyphId::new(id.to_u32()))
+    }
+
+    pub(super) fn shaper(&self) -> Shaper<'_> {
+        self.shaping.shaper(&self.tables).build()
     }
 }

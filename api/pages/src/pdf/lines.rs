@@ -1,6 +1,6 @@
 //! Divides a text into lines, and puts the parts of each line in their places.
 
-use krilla::text::{Font, GlyphId, KrillaGlyph};
+use krilla::text::{Font, KrillaGlyph};
 use unicode_bidi::{BidiInfo, Level};
 
 use super::super::model::{Run, Text};
@@ -120,10 +120,9 @@ fn right_to_left(clusters: &[Cluster], mut end: usize) -> (Vec<KrillaGlyph>, Vec
     let (mut glyphs, mut signs, mut x) = (Vec::new(), Vec::new(), 0.0);
     for cluster in clusters.iter().rev() {
         let start = end - cluster.text.len();
-        if let Some(empty) = cluster.font.face.glyph_index('\u{200B}') {
+        if let Some(empty) = cluster.font.glyph('\u{200B}') {
             for (at, _) in cluster.text.char_indices().rev().filter(|(at, _)| *at > 0) {
-                let id = GlyphId::new(empty.0.into());
-                glyphs.push(KrillaGlyph::new(id, 0.0, 0.0, 0.0, 0.0, start + at..end, None));
+                glyphs.push(KrillaGlyph::new(empty, 0.0, 0.0, 0.0, 0.0, start + at..end, None));
                 end = start + at;
             }
         }

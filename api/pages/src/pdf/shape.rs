@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use harfrust::{BufferFlags, Direction, Script, ShapeOptions, ShapePlan, UnicodeBuffer};
 use krilla::text::{GlyphId, KrillaGlyph};
-use rustybuzz::{BufferFlags, Direction, Script, ShapePlan, UnicodeBuffer};
 use unicode_bidi::{BidiClass, Level, ParagraphBidiInfo, bidi_class};
 
 use super::super::direction::{is_direction_control, right_to_left};
@@ -129,12 +129,12 @@ fn shape(stretch: &Stretch, plans: &mut Plans) -> Vec<Cluster> {
     buffer.set_direction(direction);
     buffer.set_flags(BufferFlags::REMOVE_DEFAULT_IGNORABLES);
     buffer.guess_segment_properties();
-    let script = buffer.script();
+    let (script, shaper) = (buffer.script(), font.shaper());
     let plan = plans
         .entry((std::ptr::from_ref(font), direction, script))
-        .or_insert_with(|| ShapePlan::new(&font.face, direction, Some(script), None, &[]));
-    let shaped = rustybuzz::shape_with_plan(&font.face, plan, buffer);
-    let scaled = |units: i32| units as f32 / font.face.units_per_em() as f32;
+        .or_insert_with(|| ShapePlan::new(&shaper, direction, Some(script), None, &[]));
+    let shaped = shaper.shape(buffer, ShapeOptions::new().plan(Some(plan)));
+    let scaled = |units: i32| units as f32 / shaper.units_per_em() as f32;
     let mut glyphs: Vec<_> = shaped.glyph_infos().iter().zip(shaped.glyph_positions()).collect();
     // The sort is stable, so the glyphs of one cluster stay in their order on the page.
     glyphs.sort_by_key(|(info, _)| info.cluster);
