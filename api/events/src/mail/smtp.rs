@@ -40,6 +40,8 @@ pub(super) enum Blame {
     /// This message may be accepted later.
     Message,
     Address,
+    /// The recipient is refused for good, and only the other messages can show whether the address or the relay is at fault.
+    AddressOrRelay,
 }
 
 #[derive(Clone)]
@@ -127,15 +129,15 @@ fn is_about_sender(error: &Error) -> bool {
     }
 }
 
-/// Only a reply to the recipient with the code x.1.y or x.2.y can be about the address. A reply to the content is usually about
+/// Only a reply to the recipient with the code x.1.y or x.2.y is surely about the address. A reply to the content is usually about
 /// the sender's rights or quota.
 fn of_message(error: &Error, is_recipient: bool) -> Failure {
     let (status, detail) = (status(error), detail(error));
-    let is_address = is_recipient
-        && matches!(detail.split('.').nth(1), Some("1" | "2"))
-        && !is_about_sender(error);
+    let may_be_address = is_recipient && !is_about_sender(error);
+    let is_address = may_be_address && matches!(detail.split('.').nth(1), Some("1" | "2"));
     let (blame, problem) = match status {
         Some(code) if ABOUT_THE_SERVER.contains(&code) => (Blame::Server, "not_reached:sender"),
+        Some(550..) if may_be_address && !is_address => (Blame::AddressOrRelay, "refused"),
         Some(_) if !is_address => (Blame::Relay, "refused"),
         Some(500..) => (Blame::Address, "refused"),
         Some(_) => (Blame::Message, "refused"),

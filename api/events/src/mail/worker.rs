@@ -4,7 +4,7 @@
 //! of date. The webhook queue provides the retries, the list of deliveries, and the claim that lets only one server send at
 //! a time.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::pin::pin;
 use std::time::Duration;
 
@@ -142,14 +142,23 @@ impl Round {
         if self.claim().await?.is_none() {
             return Ok(sent);
         }
+        let mut unclear = Vec::new();
         for (message, delivery) in due.iter().zip(self.queue(&due).await?) {
             let is_early = delivery.next_at.is_some_and(|next| next > Clock::System.now());
             let status = match delivery.status {
                 DeliveryStatus::Retrying if !is_early && !is_down => {
                     if self.claim().await?.is_none() {
+                        // The server that has the claim now tries these again.
+                        unclear.clear();
                         break;
                     }
-                    let failure = self.hand_over(mailer, message).await.err();
+                    let failure = match self.hand_over(mailer, message).await {
+                        Err(failure) if failure.blame == Blame::AddressOrRelay => {
+                            unclear.push((message, delivery, failure));
+                            continue;
+                        }
+                        result => result.err(),
+                    };
                     if let Some(it @ Failure { blame: Blame::Server | Blame::Relay, .. }) = &failure
                     {
                         (sent.outage, is_down) = (Some(it.problem), it.blame == Blame::Server);
@@ -171,8 +180,31 @@ impl Round {
                 DeliveryStatus::Retrying => sent.waiting += 1,
             }
         }
+        self.settle_unclear(unclear, &mut sent).await?;
         mail::outage::settle(&self.context, sent.outage.is_some(), sent.accepted).await?;
         Ok(sent)
+    }
+
+    /// Blames the addresses if the server has accepted another message, or has failed for only one person. Otherwise it is an outage.
+    async fn settle_unclear(
+        &self,
+        refusals: Vec<(&Message, Delivery, Failure)>,
+        sent: &mut Sent,
+    ) -> Result<(), ServiceError> {
+        let people: HashSet<_> = refusals.iter().map(|(message, ..)| message.person_id).collect();
+        let is_address = sent.accepted > 0 || (people.len() == 1 && sent.outage.is_none());
+        for (message, delivery, failure) in refusals {
+            if is_address {
+                self.keep(delivery, Some(Failure { blame: Blame::Address, ..failure })).await?;
+                mail::refused(&self.context, message).await?;
+                sent.refused += 1;
+            } else {
+                sent.outage.get_or_insert(failure.problem);
+                self.keep(delivery, Some(failure)).await?;
+                sent.waiting += 1;
+            }
+        }
+        Ok(())
     }
 
     /// Gives each message its delivery, and ends the waiting deliveries whose message is no longer due.
@@ -243,7 +275,7 @@ impl Round {
                     Blame::Address => attempted(delivery, &outcome, &[], now),
                     Blame::Message => attempted(delivery, &outcome, schedule, now),
                     // An outage uses up no attempt, however long it lasts.
-                    Blame::Server | Blame::Relay => Delivery {
+                    Blame::Server | Blame::Relay | Blame::AddressOrRelay => Delivery {
                         response_status: status.map(i64::from),
                         problem: Some(problem.to_owned()),
                         updated_at: now,

@@ -36,7 +36,8 @@ with_a_mail_server!(
     two_servers_send_each_message_once,
     a_crash_repeats_the_message_with_its_id,
     an_outage_delays_only_what_still_matters,
-    a_bad_address_holds_up_no_other
+    a_bad_address_holds_up_no_other,
+    an_unclear_refusal_is_judged_by_the_other_messages
 );
 
 /// A server that looks for messages every second.
@@ -229,6 +230,47 @@ async fn a_bad_address_holds_up_no_other(database: &TestDatabase) {
         ["anytown.example", "Testperson", PASSWORD].iter().all(|it| !log.contains(it)),
         "{log}"
     );
+}
+
+async fn an_unclear_refusal_is_judged_by_the_other_messages(database: &TestDatabase) {
+    let mut smtp = MailServer::start();
+    let off = [("PERMANENCE__MAIL__URL", "")];
+    let office = Office::open(&[&settings(database, &smtp)[..], &off].concat());
+    let mut send = |reply: &str| {
+        smtp.refuse(reply);
+        run(&["jobs", "run"], &settings(database, &smtp), &[])
+    };
+    let tasks = async || {
+        let path = "/actions?code=correct_email_address&status=open";
+        office.get(Role::PanelAdministrator, path).ok().await["items"].as_array().unwrap().clone()
+    };
+    let people = office.appoint(&["a", "b", "c"]).await;
+    let correct = async |person: &Value, email: &str| {
+        let path = format!("/people/{}", person.as_str().unwrap());
+        let etag = office.get(Role::HeadOfService, &path).await.etag().to_owned();
+        let change = office.server.ask(Role::PanelAdministrator, Method::PATCH, &path);
+        change.if_match(&etag).merge_patch(&json!({ "email": email })).send().await.expect(200);
+    };
+    office.sitting(json!({ "heldOn": "2026-03-25" })).await;
+    let exchange = "550 5.4.1 Recipient address rejected: Access denied";
+
+    // Everyone is refused.
+    let (is_ok, text) = send(exchange);
+    assert!(!is_ok && text.contains("3 waiting") && tasks().await.is_empty(), "{text}");
+
+    // One is accepted.
+    correct(&people[1], "manager@anytown.example").await;
+    let (is_ok, text) = send(exchange);
+    assert!(is_ok && text.contains("1 e-mails sent"), "{text}");
+    let named = json!(tasks().await).to_string();
+    let is_named = people.iter().map(|id| named.contains(id.as_str().unwrap()));
+    assert!(is_named.eq([true, false, true]), "{named}");
+
+    // The only message is refused.
+    correct(&people[0], "mistyped@anytown.example").await;
+    let (is_ok, text) = send("550 No such user");
+    assert!(is_ok && tasks().await.len() == 2, "{text}");
+    office.deliveries(0, "status", "retrying").await;
 }
 
 /// Runs a command, and returns whether it succeeded and all that it printed.
