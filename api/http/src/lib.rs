@@ -28,6 +28,7 @@ pub mod filters;
 mod form;
 pub mod health;
 mod idempotency;
+mod installation_metrics;
 mod merge_patch;
 pub mod metrics;
 pub mod middleware;

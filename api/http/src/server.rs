@@ -15,7 +15,8 @@ use crate::description::Description;
 use crate::metrics::Metrics;
 use crate::router::{Router, dispatch};
 use crate::{
-    BodyLimit, Configure, FormLimit, RequestId, Routes, UploadLimit, UploadRoom, docs, middleware,
+    BodyLimit, Configure, FormLimit, RequestId, Routes, UploadLimit, UploadRoom, docs,
+    installation_metrics, middleware,
 };
 
 /// Time in which a new connection must send its first request. The framework counts it from a clock that stands still while a thread
@@ -38,7 +39,7 @@ pub fn build_server_with(
     let metrics = Data::new(Metrics::default());
     if settings.metrics_port != 0 {
         let address = (settings.host, settings.metrics_port);
-        serve_metrics(metrics.clone(), state.services.clone(), address)?;
+        serve_metrics(metrics.clone(), state.clone(), address)?;
     }
     // Each server thread builds its own application from these shared data.
     let application = move || {
@@ -104,14 +105,15 @@ fn cors(origins: &[String]) -> Cors {
 
 fn serve_metrics(
     metrics: Data<Metrics>,
-    services: Services,
+    state: Data<AppState>,
     address: (String, u16),
 ) -> std::io::Result<()> {
-    let services = Data::new(services);
+    let services = Data::new(state.services.clone());
     let server = HttpServer::new(move || {
         App::new()
             .app_data(metrics.clone())
             .app_data(services.clone())
+            .app_data(state.clone())
             .route("/metrics", web::get().to(render_metrics))
     });
     let server = server.workers(1).disable_signals().bind(address)?.run();
@@ -119,7 +121,11 @@ fn serve_metrics(
     Ok(())
 }
 
-async fn render_metrics(metrics: Data<Metrics>, services: Data<Services>) -> HttpResponse {
+async fn render_metrics(
+    metrics: Data<Metrics>,
+    services: Data<Services>,
+    state: Data<AppState>,
+) -> HttpResponse {
     let Services { councils, last_success, reloads, .. } = services.latest();
     let mut text =
         metrics.render() + &councils.render_health() + &last_success.render() + &reloads.render();
@@ -128,5 +134,6 @@ async fn render_metrics(metrics: Data<Metrics>, services: Data<Services>) -> Htt
         let about = "Approved redactions whose traces may still be in the SQLite file.";
         text = format!("{text}# HELP {name} {about}\n# TYPE {name} gauge\n{name} {count}\n");
     }
+    text += &installation_metrics::render(&state.config);
     HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
 }

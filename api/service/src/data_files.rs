@@ -26,7 +26,7 @@ pub fn create_folder(path: &Path) -> io::Result<()> {
 }
 
 /// Call it before opening a file that may be new. It creates the folder, and as root also the file.
-pub(crate) fn prepare_file(path: &Path) -> io::Result<()> {
+pub fn prepare_file(path: &Path) -> io::Result<()> {
     path.parent().map_or(Ok(()), create_folder)?;
     let flags = OFlags::CREATE | OFlags::EXCL | OFlags::CLOEXEC;
     create_for_owner(path, |folder, name| openat(folder, name, flags, Mode::RUSR | Mode::WUSR))

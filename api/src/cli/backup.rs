@@ -3,11 +3,13 @@
 //! A backup is a folder with the file `permanence.db` and the folder `reads`, or that folder as one encrypted file.
 
 mod encrypted;
+mod series;
 mod tar;
 
 use std::fs;
 use std::fs::{File, Permissions};
 use std::io::{ErrorKind, Write};
+use std::num::NonZeroUsize;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
@@ -31,7 +33,7 @@ const READS: &str = "reads";
 /// Options of `permanence backup`.
 #[derive(Debug, Args)]
 pub struct BackupOptions {
-    /// New folder for the backup, or new file if it is encrypted
+    /// New folder for the backup, or new file if it is encrypted; with --keep, the folder of all backups
     #[arg(value_name = "PATH")]
     folder: PathBuf,
     /// Encrypt it for this public key of age, beside those of the configuration; can be repeated
@@ -40,6 +42,9 @@ pub struct BackupOptions {
     /// Encrypt it for the public keys in this file, one on each line; can be repeated
     #[arg(long, value_name = "FILE")]
     recipients_file: Vec<PathBuf>,
+    /// Add a dated backup to the folder, then remove the oldest that this option created there, so that N remain
+    #[arg(long, value_name = "N")]
+    keep: Option<NonZeroUsize>,
 }
 
 /// Options of `permanence restore`.
@@ -67,17 +72,34 @@ pub fn back_up(
 ) -> Result<(), Failure> {
     let database = file_of(config)?;
     let encryption = encryption(config, &options.encrypt_to, &options.recipients_file)?;
+    if matches!(database.try_exists(), Ok(false)) {
+        return Err(hints::no_database(&database).into());
+    }
     // Without a slash at its end, which would put the unfinished backup inside the folder.
-    let target = &options.folder.components().collect::<PathBuf>();
+    let path = options.folder.components().collect::<PathBuf>();
+    let Some(keep) = options.keep else {
+        return write_backup(&database, &path, encryption, config, out);
+    };
+    let mut series = series::Series::open(&database, &path)?;
+    series.remove_unfinished()?;
+    let target = series.reserve(Clock::System.now(), encryption.is_some())?;
+    write_backup(&database, &target, encryption, config, out)?;
+    series.prune(keep, out)
+}
+
+fn write_backup(
+    database: &Path,
+    target: &Path,
+    encryption: Option<age::Encryptor>,
+    config: &Config,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
     if target.exists() {
         let kind = if encryption.is_some() { "file" } else { "folder" };
         return Err(format!("{} exists; a backup needs a new {kind}", target.display()).into());
     }
-    if matches!(database.try_exists(), Ok(false)) {
-        return Err(hints::no_database(&database).into());
-    }
     // An interrupted backup does not get the name of a complete one.
-    let unfinished = PathBuf::from(format!("{}.unfinished", target.display()));
+    let unfinished = unfinished(target);
     drop(copies::Unfinished(unfinished.clone()));
     let _unfinished = copies::Unfinished(unfinished.clone());
     let unwritable = |cause| explain(&format!("{} cannot be written", target.display()), &cause);
@@ -89,18 +111,21 @@ pub fn back_up(
     let size = match encryption {
         None => {
             private::create_folder(&unfinished).map_err(unwritable)?;
-            write_folder(&database, config, &unfinished).map_err(failed)?;
+            write_folder(database, config, &unfinished).map_err(failed)?;
             fs::metadata(unfinished.join(DATABASE))?.len()
         }
         // SQLite can only write a plain copy, which stays on the disk of the server.
         Some(encryptor) => {
             let plain = PlainCopy::create(config)?;
-            write_folder(&database, config, plain.path()).map_err(failed)?;
+            write_folder(database, config, plain.path()).map_err(failed)?;
             encrypted::encrypt(plain.path(), encryptor, &unfinished).map_err(unwritable)?;
             fs::metadata(&unfinished)?.len()
         }
     };
     fs::rename(&unfinished, target).map_err(unwritable)?;
+    if let Err(cause) = record_success(database, config) {
+        writeln!(std::io::stderr(), "Warning: the metrics will not show this backup: {cause}")?;
+    }
     let (database, target) = (database.display(), target.display());
     writeln!(out, "Backed up {database} to {target} ({size} bytes). It is {form}.")?;
     if is_misnamed {
@@ -110,6 +135,23 @@ pub fn back_up(
         )?;
     }
     Ok(())
+}
+
+fn unfinished(backup: &Path) -> PathBuf {
+    let mut name = backup.as_os_str().to_owned();
+    name.push(".unfinished");
+    name.into()
+}
+
+/// Replaces the file from which the server reads the time of the newest backup.
+fn record_success(database: &Path, config: &Config) -> Result<(), String> {
+    let (folder, file) = (config.database.reads_folder(), config.last_backup_file());
+    let replace = || {
+        permanence_service::data_files::create_folder(&folder)?;
+        tempfile::NamedTempFile::new_in(&folder)?.persist(&file)?;
+        private::give_to_owner_of(database, &file)
+    };
+    replace().map_err(at(&file))
 }
 
 /// Writes the files of a backup into an empty folder.

@@ -5,6 +5,7 @@ pub mod config;
 pub mod coverage;
 pub mod demo;
 pub mod evaluate;
+mod health;
 mod hints;
 pub mod import;
 pub mod invent;
@@ -65,6 +66,9 @@ enum Command {
         /// Start although entries of the destruction log cannot be applied, to correct the records that they need
         #[arg(long)]
         repair: bool,
+        /// Run `migrate` first
+        #[arg(long)]
+        migrate: bool,
     },
     /// Update the database schema to this version
     Migrate,
@@ -84,6 +88,8 @@ enum Command {
     Evaluate(evaluate::Options),
     /// Check the configuration and everything that it names
     Config(config::Options),
+    /// Ask the server of this configuration whether it is ready
+    Health(health::Options),
     /// Perform scheduled tasks
     Jobs(jobs::Options),
     /// Copy an SQLite database, also while the server works
@@ -167,6 +173,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::ConvertWorkbook => isolated::workbook(),
         Command::Coverage(options) => coverage::run(options, &config()?, &mut stdout()),
         Command::Evaluate(options) => evaluate::run(options, &config()?, &mut stdout()),
+        Command::Health(options) => health::run(options, &config()?, &mut stdout()),
         Command::Invent(options) => invent::run(options, &config()?, &mut stdout()),
         Command::Demo(options) => demo::run(options, cli.config.as_deref(), &mut stdout()),
         Command::Import(options) => import::run(options, &mut stdout()),
@@ -175,10 +182,13 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),
         Command::Secrets(options) => secrets::run(options, &config()?, &mut stdout()),
-        Command::Serve { rulebooks, repair } => {
+        Command::Serve { rulebooks, repair, migrate } => {
             let config = config()?;
             if !rulebooks.files.is_empty() && !config.is_development() {
                 return Err(rulebooks::ONLY_IN_DEVELOPMENT.into());
+            }
+            if *migrate {
+                run(&Cli { config: cli.config.clone(), command: Command::Migrate })?;
             }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));

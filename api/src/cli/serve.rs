@@ -26,6 +26,9 @@ pub(super) fn run_with(
     read: impl Fn() -> Result<Config, ConfigError> + 'static,
 ) -> Result<(), Failure> {
     log(&config)?;
+    if let Some(warning) = config.clock_warning() {
+        tracing::warn!("{warning}");
+    }
     config.check_serving()?;
     crate::jobs::background::check_variables()?;
     if config.mail.is_on() {

@@ -12,6 +12,9 @@ pub const DEFAULTS: &str = include_str!("../../../../permanence.toml");
 /// Prefix of environment variables. Two underscores separate a section from its key.
 const PREFIX: &str = "PERMANENCE__";
 
+/// Prefix of variables that name a file with the value. The usual suffix `_FILE` would collide with keys such as `mail.ca_file`.
+const FILE_PREFIX: &str = "PERMANENCE_FILE__";
+
 impl Config {
     /// Combines the defaults, the file and the environment variables.
     pub fn load(
@@ -24,10 +27,7 @@ impl Config {
                 .map_err(|cause| ConfigError::Unreadable { path: path.to_owned(), cause })?;
             overlay(&mut whole, table(&text, &path.display().to_string())?);
         }
-        let mut overrides: Vec<_> =
-            environment.filter(|(name, _)| name.starts_with(PREFIX)).collect();
-        overrides.sort();
-        for (name, value) in overrides {
+        for (name, value) in overrides(environment)? {
             set(&mut whole, &name, &value)?;
         }
         let strict = whole.remove("strict").unwrap_or(Value::Boolean(false));
@@ -42,6 +42,30 @@ impl Config {
         config.check()?;
         Ok(config)
     }
+}
+
+/// The variables that set a key, in order. One that names a file is replaced by one with the text of that file.
+fn overrides(
+    environment: impl Iterator<Item = (String, String)>,
+) -> Result<Vec<(String, String)>, ConfigError> {
+    let (mut found, others): (Vec<_>, Vec<_>) =
+        environment.partition(|(name, _)| name.starts_with(PREFIX));
+    for (name, file) in others {
+        let Some(path) = name.strip_prefix(FILE_PREFIX) else { continue };
+        let (key, plain) = (path.to_lowercase().replace("__", "."), format!("{PREFIX}{path}"));
+        if found.iter().any(|(other, _)| *other == plain) {
+            return Err(bad(&key, format!("set either {plain} or {name}, not both")));
+        }
+        // The error does not quote the value, which may be the secret itself by mistake.
+        let text = std::fs::read_to_string(file)
+            .map_err(|cause| bad(&key, format!("the file in {name} cannot be read: {cause}")))?;
+        match text.trim_end_matches(['\r', '\n']) {
+            "" => return Err(bad(&key, format!("the file in {name} is empty"))),
+            text => found.push((plain, Value::from(text).to_string())),
+        }
+    }
+    found.sort();
+    Ok(found)
 }
 
 /// A top-level key at the end of a file belongs to the last section, which is easy to miss.

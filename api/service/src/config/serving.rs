@@ -1,5 +1,7 @@
 //! What a production server needs beyond a valid configuration.
 
+use std::path::PathBuf;
+
 use super::{Config, ConfigError, require};
 
 const NO_COUNCIL: &str = "no council's plugin is configured, so there is nothing to serve.
@@ -11,6 +13,8 @@ const NO_COUNCIL: &str = "no council's plugin is configured, so there is nothing
 const NO_ISSUER: &str = "no identity provider is configured, so no caller could be authenticated.
   Add yours to the configuration file under `[[auth.issuers]]`; docs/deployment.md has examples to copy.
   To see the API without one, run `permanence demo`";
+
+const FIXED_CLOCK: &str = "`clock.fixed` is set in production mode, so no further child becomes overdue and changes get the wrong time; remove it";
 
 impl Config {
     /// Checks the settings for mail, and that a production server has councils, and an identity provider for its callers.
@@ -26,5 +30,15 @@ impl Config {
         let has_list = !self.plugins.list.as_os_str().is_empty();
         require(has_list || !self.plugins.libraries.is_empty(), "plugins.libraries", NO_COUNCIL)?;
         require(!self.auth.issuers.is_empty(), "auth.issuers", NO_ISSUER)
+    }
+
+    /// A warning if the clock of a production server does not advance.
+    pub fn clock_warning(&self) -> Option<&'static str> {
+        (!self.is_development() && !self.clock.fixed.is_empty()).then_some(FIXED_CLOCK)
+    }
+
+    /// An empty file that was last modified when the newest backup was complete.
+    pub fn last_backup_file(&self) -> PathBuf {
+        self.database.reads_folder().join("last-backup")
     }
 }

@@ -10,5 +10,7 @@ mod installing;
 mod operating;
 mod plugin_authors;
 mod rulebook_commands;
+mod scheduled_backups;
 mod secrets;
 mod stories;
+mod unattended;

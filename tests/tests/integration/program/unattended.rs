@@ -1,0 +1,92 @@
+//! A server that no one watches: its health check, secrets from files, and a clock that was left fixed.
+//! `.ci/install-image` runs the container image itself.
+
+use std::net::TcpListener;
+use std::path::Path;
+
+use permanence_api::config::Config;
+
+use crate::support::{FaultyDisk, NOW, Process, wait_until};
+
+/// Runs a command, and returns all that it printed; as an error if it failed.
+pub(super) fn run(
+    home: &Path,
+    arguments: &[&str],
+    settings: &[(&str, &str)],
+) -> Result<String, String> {
+    let output = Process::command(home, arguments, settings).output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    if output.status.success() { Ok(text) } else { Err(text) }
+}
+
+pub(super) fn free_port() -> String {
+    TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port().to_string()
+}
+
+pub(super) async fn metric(port: &str, name: &str) -> u64 {
+    let response = reqwest::get(format!("http://127.0.0.1:{port}/metrics")).await.unwrap();
+    let text = response.text().await.unwrap();
+    text.lines().find_map(|line| line.strip_prefix(name)).expect(&text).trim().parse().unwrap()
+}
+
+#[tokio::test]
+async fn the_health_check_fails_while_the_server_is_not_ready() {
+    let disk = FaultyDisk::new();
+    let server = disk.serve();
+    let port = server.url().rsplit_once(':').unwrap().1;
+    let settings = [("PERMANENCE__SERVER__PORT", port), ("PERMANENCE__SERVER__HOST", "0.0.0.0")];
+    assert_eq!(run(disk.home(), &["health"], &settings).unwrap(), "{\"status\":\"ok\"}\n");
+    disk.fail("full");
+    let error =
+        wait_until(30, async || run(disk.home(), &["health"], &settings).map_or_else(Ok, Err))
+            .await;
+    assert!(error.contains("/health/ready returned 503"), "{error}");
+    run(disk.home(), &["health", "--live"], &settings).unwrap();
+}
+
+#[test]
+fn a_secret_is_read_from_a_file_as_it_is() {
+    const NAME: &str = "PERMANENCE_FILE__DATABASE__URL";
+    let file = tempfile::NamedTempFile::new().unwrap();
+    let named = (NAME, file.path().to_str().unwrap());
+    let url = |variables: &[(&str, &str)]| {
+        let variables = variables.iter().map(|&(name, value)| (name.to_owned(), value.to_owned()));
+        Config::load(None, variables).map(|it| it.database.url).map_err(|it| it.to_string())
+    };
+    assert!(url(&[named]).unwrap_err().contains("is empty"));
+    for secret in ["12345", "'quoted'", "\"a\" # b\\n ", "postgres://a:b@host/name"] {
+        std::fs::write(&file, format!("{secret}\r\n")).unwrap();
+        assert_eq!(url(&[named]).unwrap(), secret);
+    }
+    assert!(url(&[named, ("PERMANENCE__DATABASE__URL", "a.db")]).unwrap_err().contains("not both"));
+    let error = url(&[(NAME, "postgres://a:s3cret@host/name")]).unwrap_err();
+    assert!(error.contains(NAME) && !error.contains("s3cret"), "{error}");
+}
+
+#[test]
+fn a_fixed_clock_is_a_warning_only_in_production() {
+    let home = tempfile::tempdir().unwrap();
+    for (command, mode, fixed, warns) in [
+        (&["config", "check"][..], "production", NOW, true),
+        (&["config", "check"], "production", "", false),
+        (&["config", "check"], "development", NOW, false),
+        // It ends after the warning, because it has no identity provider.
+        (&["serve"], "production", NOW, true),
+    ] {
+        let settings = [("PERMANENCE__MODE", mode), ("PERMANENCE__CLOCK__FIXED", fixed)];
+        let (Ok(text) | Err(text)) = run(home.path(), command, &settings);
+        let is_warning = |line: &str| line.contains("warn") && line.contains("`clock.fixed`");
+        assert_eq!(text.to_lowercase().lines().any(is_warning), warns, "{text}");
+    }
+}
+
+#[tokio::test]
+async fn the_metrics_show_a_fixed_clock() {
+    for (fixed, expected) in [("", 0), (NOW, 1)] {
+        let (home, port) = (tempfile::tempdir().unwrap(), free_port());
+        let settings =
+            [("PERMANENCE__SERVER__METRICS_PORT", &*port), ("PERMANENCE__CLOCK__FIXED", fixed)];
+        let _server = Process::start(home.path(), &settings);
+        assert_eq!(metric(&port, "permanence_clock_fixed").await, expected);
+    }
+}
