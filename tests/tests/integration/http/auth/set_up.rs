@@ -72,6 +72,16 @@ fn every_example_is_a_valid_configuration() {
     }
 }
 
+#[test]
+fn every_example_maps_all_roles() {
+    for example in examples() {
+        let mapped = load(example, "production").auth.issuers.remove(0).roles;
+        for role in Role::ALL {
+            assert!(mapped.values().any(|it| it == role), "{role:?} is not in {example}");
+        }
+    }
+}
+
 #[tokio::test]
 async fn a_token_of_entra_id_gives_the_caller_roles_and_teams() {
     let caller = caller(ENTRA, ("", ""), &entra()).await;
