@@ -33,7 +33,8 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
         let status = CareValue::Code("short_breaks");
         facts.set("legal_status", status, Some(&latest.source));
     }
-    let Some(first) = series(&breaks, as_of, open) else {
+    let is_running = open || is_between_breaks(history.date_of_birth, latest, as_of);
+    let Some(first) = series(&breaks).filter(|_| is_running) else {
         return;
     };
     let years = &history.coverage.episodes;
@@ -61,8 +62,8 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     }
 }
 
-/// The first break of the series that is running on a day; `None` if the last series is over.
-fn series<'a>(breaks: &[&'a Episode], as_of: NaiveDate, open: bool) -> Option<&'a Episode> {
+/// The first break of the last series.
+fn series<'a>(breaks: &[&'a Episode]) -> Option<&'a Episode> {
     let joins = |earlier: &Episode, next: NaiveDate| {
         let ends = earlier.ended_on.unwrap_or(next);
         let over = ends.checked_add_months(SERIES_ENDS_AFTER);
@@ -70,9 +71,7 @@ fn series<'a>(breaks: &[&'a Episode], as_of: NaiveDate, open: bool) -> Option<&'
     };
     let mut latest_first = breaks.iter().rev().copied();
     let latest = latest_first.next()?;
-    if !open && !is_between_breaks(latest, as_of) {
-        return None;
-    }
+
     Some(latest_first.fold(latest, |first, earlier| match joins(earlier, first.started_on) {
         true => earlier,
         false => first,

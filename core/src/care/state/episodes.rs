@@ -222,7 +222,8 @@ impl<'a> Reading<'a> {
         };
         match last.end {
             _ if last.is_short_break()
-                && (!last.ends_care() || is_between_breaks(last, self.as_of)) =>
+                && (!last.ends_care()
+                    || is_between_breaks(self.history.date_of_birth, last, self.as_of)) =>
             {
                 CareState::ShortBreaks
             }
@@ -257,11 +258,16 @@ impl<'a> Reading<'a> {
 }
 
 /// Whether a child whose last single break has ended may have another one of the same series on this day.
-pub(in crate::care) fn is_between_breaks(last: &Episode, day: NaiveDate) -> bool {
+pub(in crate::care) fn is_between_breaks(
+    born: Option<NaiveDate>,
+    last: &Episode,
+    day: NaiveDate,
+) -> bool {
     let over_on = last.ended_on.and_then(|end| end.checked_add_months(SERIES_ENDS_AFTER));
     last.legal_status == Some(LegalStatus::ShortBreaksEach)
         && last.end.is_none_or(ends_only_a_break)
         && over_on.is_some_and(|over_on| day <= over_on)
+        && born.and_then(|born| day.years_since(born)) < Some(ADULT_AGE)
 }
 
 /// Whether a reason is one with which a single short break usually ends.
