@@ -80,6 +80,12 @@ pub fn back_up(
     let Some(keep) = options.keep else {
         return write_backup(&database, &path, encryption, config, out);
     };
+    if config.is_copy() {
+        return Err(
+            "`copy` is set, and --keep could remove backups of the live server; leave out --keep"
+                .into(),
+        );
+    }
     let mut series = series::Series::open(&database, &path)?;
     series.remove_unfinished()?;
     let target = series.reserve(Clock::System.now(), encryption.is_some())?;

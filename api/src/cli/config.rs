@@ -41,7 +41,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         ("read journal", reads(config)),
     ];
     warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
-    warnings.extend(config.clock_warning().map(str::to_owned));
+    warnings.extend(config.warnings().map(str::to_owned));
     let mut failed = 0;
     let mail = config.mail.is_on().then(|| ("mail", mail(config)));
     let has_database = parts.iter().any(|(part, outcome)| *part == "database" && outcome.is_ok());

@@ -103,7 +103,7 @@ fn logs(given: &[PathBuf], config: &Config, out: &mut impl Write) -> Result<Vec<
         files.extend(found);
     }
     if given.is_empty() {
-        let unset = "`database.checkpoints` is not set, so name the log's file or folder: `permanence redactions apply PATH`";
+        let unset = "`database.checkpoints` is not set, or `copy` is, so name the log's file or folder: `permanence redactions apply PATH`";
         let folder = config.database.checkpoints_folder().ok_or(unset)?;
         files = list(&folder)?;
         if files.is_empty() {
@@ -132,7 +132,7 @@ pub(super) async fn before_serving(
     services: &Services,
     repair: bool,
 ) -> Result<(), Failure> {
-    if services.checkpoints.is_none() && !config.is_development() {
+    if services.checkpoints.is_none() && !config.is_development() && !config.is_copy() {
         tracing::warn!("{NO_LOG}");
     }
     for council in services.store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
@@ -168,7 +168,7 @@ pub(super) async fn compare(
     warnings: &mut Vec<String>,
 ) -> Result<(), Failure> {
     let Some(folder) = config.database.checkpoints_folder() else {
-        warnings.extend((!config.is_development()).then(|| NO_LOG.to_owned()));
+        warnings.extend((!config.is_development() && !config.is_copy()).then(|| NO_LOG.to_owned()));
         return Ok(());
     };
     let mut missing = Vec::new();

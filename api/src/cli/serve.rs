@@ -26,7 +26,7 @@ pub(super) fn run_with(
     read: impl Fn() -> Result<Config, ConfigError> + 'static,
 ) -> Result<(), Failure> {
     log(&config)?;
-    if let Some(warning) = config.clock_warning() {
+    for warning in config.warnings() {
         tracing::warn!("{warning}");
     }
     config.check_serving()?;

@@ -54,7 +54,9 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     }
     actix_web::rt::spawn(write_checkpoints(services.clone()));
     actix_web::rt::spawn(rebuild_at(rebuild_hour()?, services.clone()));
-    actix_web::rt::spawn(deliver_forever(services.clone()));
+    if !config.is_copy() {
+        actix_web::rt::spawn(deliver_forever(services.clone()));
+    }
     if config.mail.is_on() {
         actix_web::rt::spawn(send_forever(services.clone()));
     }

@@ -30,14 +30,22 @@ impl Config {
         for (name, value) in overrides(environment)? {
             set(&mut whole, &name, &value)?;
         }
-        let strict = whole.remove("strict").unwrap_or(Value::Boolean(false));
+        let [strict, copy] = ["strict", "copy"].map(|key| {
+            whole
+                .remove(key)
+                .map_or(Some(false), |it| it.as_bool())
+                .ok_or_else(|| bad(key, "must be true or false"))
+        });
         let mut config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
                 // The whole error would quote the file.
                 refused(&error.path().to_string(), error.inner().message())
             })?;
-        if strict.as_bool().ok_or_else(|| bad("strict", "must be true or false"))? {
+        if strict? {
             config.make_strict();
+        }
+        if copy? {
+            config.make_copy();
         }
         config.check()?;
         Ok(config)
@@ -71,7 +79,7 @@ fn overrides(
 /// A top-level key at the end of a file belongs to the last section, which is easy to miss.
 fn refused(key: &str, cause: &str) -> ConfigError {
     match key.rsplit_once('.') {
-        Some((_, name @ ("strict" | "mode"))) if key != "access.strict" => {
+        Some((_, name @ ("strict" | "copy" | "mode"))) if key != "access.strict" => {
             bad(key, format!("put `{name}` above all sections of the file ({})", cause.trim_end()))
         }
         _ => bad(key, cause),

@@ -290,6 +290,9 @@ pub struct Access {
     /// The top-level key `strict`. It is here because a new field of [`Config`] would break code that builds one.
     #[serde(skip)]
     pub(crate) strict_mode: bool,
+    /// The top-level key `copy`, for the same reason.
+    #[serde(skip)]
+    pub(crate) is_copy: bool,
 }
 
 /// Rate limits for each caller.
@@ -347,7 +350,19 @@ impl Config {
 
     /// Turns on strict mode, which includes strict access.
     pub fn make_strict(&mut self) {
-        self.access = Access { strict: true, strict_mode: true };
+        self.access = Access { strict: true, strict_mode: true, ..self.access };
+    }
+
+    /// Whether the database is a copy, which must reach nothing that the live server uses.
+    pub fn is_copy(&self) -> bool {
+        self.access.is_copy
+    }
+
+    fn make_copy(&mut self) {
+        self.access.is_copy = true;
+        self.database.checkpoints.clear();
+        self.imports.folders.clear();
+        self.mail.url.clear();
     }
 
     pub fn clock(&self) -> Result<Clock, ConfigError> {

@@ -16,6 +16,8 @@ const NO_ISSUER: &str = "no identity provider is configured, so no caller could 
 
 const FIXED_CLOCK: &str = "`clock.fixed` is set in production mode, so no further child becomes overdue and changes get the wrong time; remove it";
 
+const COPY: &str = "`copy` is set, so mail, webhooks, watched folders and the destruction log are off; remove it if this is the live server";
+
 impl Config {
     /// Checks the settings for mail, and that a production server has councils, and an identity provider for its callers.
     ///
@@ -32,9 +34,10 @@ impl Config {
         require(!self.auth.issuers.is_empty(), "auth.issuers", NO_ISSUER)
     }
 
-    /// A warning if the clock of a production server does not advance.
-    pub fn clock_warning(&self) -> Option<&'static str> {
-        (!self.is_development() && !self.clock.fixed.is_empty()).then_some(FIXED_CLOCK)
+    /// Warns of settings that a live server must not have.
+    pub fn warnings(&self) -> impl Iterator<Item = &'static str> {
+        let is_fixed = !self.is_development() && !self.clock.fixed.is_empty();
+        is_fixed.then_some(FIXED_CLOCK).into_iter().chain(self.is_copy().then_some(COPY))
     }
 
     /// An empty file that was last modified when the newest backup was complete.

@@ -64,6 +64,20 @@ fn a_secret_is_read_from_a_file_as_it_is() {
 }
 
 #[test]
+fn a_copy_has_no_mail_and_watches_no_folder() {
+    let variables = [
+        ("PERMANENCE__COPY", "true"),
+        ("PERMANENCE__MAIL__URL", "smtp://mail.example.org:587"),
+        ("PERMANENCE__IMPORTS__FOLDERS", "[{ council = 'derby', path = 'inbox' }]"),
+    ];
+    let config =
+        Config::load(None, variables.map(|(name, value)| (name.into(), value.into())).into_iter())
+            .unwrap();
+    assert!(!config.mail.is_on() && config.imports.folders.is_empty());
+    assert!(config.warnings().any(|it| it.contains("`copy` is set")));
+}
+
+#[test]
 fn a_fixed_clock_is_a_warning_only_in_production() {
     let home = tempfile::tempdir().unwrap();
     for (command, mode, fixed, warns) in [

@@ -66,6 +66,30 @@ async fn is_held(server: &Process, case: &str) -> bool {
 }
 
 on_both_databases!(
+    async fn a_disposal_on_a_marked_copy_does_not_reach_the_live_database(database: &TestDatabase) {
+        let site = Site::on(database);
+        let server = site.start();
+        let (case, _) = server.child("CH-1").await;
+        let (copy, live) = site.snapshot(server).await;
+        let (home, shared) = (tempfile::tempdir().unwrap(), site.home.path().join("elsewhere"));
+        let settings = [
+            ("PERMANENCE__COPY", "true"),
+            ("PERMANENCE__DATABASE__CHECKPOINTS", shared.to_str().unwrap()),
+            ("PERMANENCE__DATABASE__URL", copy.url()),
+        ];
+        let training = Process::start(home.path(), &settings);
+        training.close(&case).await;
+        training.redact(&of_case(&case, "wrong_child")).await;
+        site.run(&["jobs", "run"], true);
+        assert_eq!(
+            [status(&training, HEAD, &case).await, status(&live, HEAD, &case).await],
+            [404, 200]
+        );
+        let mut pruning =
+            Process::command(home.path(), &["backup", "all", "--keep", "1"], &settings);
+        assert!(!pruning.output().unwrap().status.success());
+    }
+
     async fn the_checks_name_what_is_lost_and_the_start_applies_it(database: &TestDatabase) {
         let mut site = Site::on(database);
         let server = site.start();
