@@ -5,6 +5,7 @@ use permanence_core::CouncilCode;
 use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_service::access::claims::refuse_only_named;
+use permanence_service::access::sealed::sealed_up_to;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, set_refs};
 use permanence_service::external::service::claim_in_txn;
@@ -223,14 +224,20 @@ pub(crate) async fn update_with(
     caller: &Caller,
     id: CaseId,
     admits: Admits,
-    (changes, people): (CaseChanges, People),
+    (changes, mut people): (CaseChanges, People),
     why: Option<String>,
 ) -> Result<Case, ServiceError> {
     let (reference, today) = (changes.reference.clone().unwrap_or_default(), services.today());
-    let claimed = claimed_posts(services, caller, &people);
+    let (claimed, order_on) = (claimed_posts(services, caller, &people), sealed_up_to(id));
     let outcome = change(services, caller, id, admits, why, move |case| {
         refuse_new(&claimed, case)?;
         changes.apply(case);
+        // The caller cannot see these carers, so a list without them does not remove them.
+        if let Some(people) = &mut people {
+            let mut sealed = case_people::of(case);
+            sealed.retain(|it| it.was_carer_by(order_on) && !people.contains(it));
+            people.extend(sealed);
+        }
         name_people(case, people, today);
         Ok(())
     });
@@ -279,12 +286,12 @@ pub(super) async fn change(
     changed.await
 }
 
-/// Whether a change is to the status of a case, or to who works on it.
+/// Whether a change is to the status of a case, to who works on it, or to the birthday that ends care.
 fn closes_or_reallocates(case: &Case, before: &Case) -> bool {
     let [new, old] = [case, before].map(|case| {
         let staff: Vec<CasePerson> =
             case_people::of(case).into_iter().filter(|it| !it.is_carer()).collect();
-        (case.status, &case.team, &case.service, staff)
+        (case.status, case.date_of_birth, &case.team, &case.service, staff)
     });
     new != old
 }

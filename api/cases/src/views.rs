@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_http::{ETag, Operations, Reply, Tagged};
+use permanence_service::access::sealed::sealed_up_to;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
 use permanence_service::{Caller, CouncilContext, Services, case_people};
@@ -110,7 +111,7 @@ pub struct CaseView {
     pub retention: Option<CaseRetention>,
     /// The child's people, the social worker first.
     #[rule(items(0, 100))]
-    #[value(case_people::of(case).into_iter().map(Into::into).collect())]
+    #[value(unsealed_people(case))]
     pub people: Vec<CasePersonEntry>,
     /// Version, to send as `If-Match` when changing the case.
     #[rule(len(1, 100))]
@@ -122,6 +123,15 @@ pub struct CaseView {
     #[schema(example = json!(null))]
     #[value(None)]
     pub warnings: Option<Vec<RecordWarning>>,
+}
+
+fn unsealed_people(case: &Case) -> Vec<CasePersonEntry> {
+    let order_on = sealed_up_to(case.id);
+    case_people::of(case)
+        .into_iter()
+        .filter(|it| !it.was_carer_by(order_on))
+        .map(Into::into)
+        .collect()
 }
 
 impl CaseView {

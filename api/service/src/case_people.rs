@@ -46,6 +46,12 @@ pub struct CasePerson {
 }
 
 impl CasePerson {
+    /// Whether this is a carer who was named by a day, or on an unknown one.
+    #[must_use]
+    pub fn was_carer_by(&self, day: Option<NaiveDate>) -> bool {
+        day.is_some() && self.is_carer() && self.from <= day
+    }
+
     #[must_use]
     pub fn is_carer(&self) -> bool {
         is_about_carers(&Vocabulary::shared(), self.role.as_str())

@@ -7,10 +7,12 @@ use permanence_cases::record::Case;
 use permanence_cases::service::case_of;
 use permanence_cases::store::{case_get, case_is_visible, case_lock_in_txn, case_remaining};
 use permanence_core::care::Teller;
+use permanence_service::access::claims::refuse_only_named;
 use permanence_service::audit::access::{Named, record_refusal};
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::service::claim_together_in_txn;
 use permanence_service::external::store::external_ref_find;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
@@ -56,6 +58,9 @@ pub async fn merge(
             find(unit, &new.duplicate, "/duplicate").await?,
         ];
         let [stored, duplicate] = locked(unit, ids).await?;
+        for case in [&stored, &duplicate] {
+            refuse_only_named(unit.caller, case, local_day(unit.now))?;
+        }
         let mut case = stored.clone();
         if let [Name::External(kept), Name::External(gone)] = [&new.case, &new.duplicate]
             && kept.system == gone.system
@@ -156,6 +161,7 @@ pub async fn undo(
         let into = merged_into(&case_of(unit.tx, unit.caller, id).await?).ok_or_else(not_merged)?;
         lock(unit, [into, id]).await?;
         let case = case_of(unit.tx, unit.caller, into).await?;
+refuse_only_named(unit.caller, &case, local_day(unit.now))?;
         let duplicate = case_of(unit.tx, unit.caller, id).await?;
         if merged_into(&duplicate) != Some(into) {
             return Err(not_merged());

@@ -14,6 +14,7 @@ use permanence_panel::forms::service as forms;
 use permanence_panel::papers::files::may_read;
 use permanence_panel::papers::record::{Paper, PaperFile};
 use permanence_panel::sittings::page::date_text;
+use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, CouncilContext, ServiceError};
@@ -66,6 +67,14 @@ pub(super) async fn content(
         let name = paper.file_name(&file);
         return Ok(Ok((file, name)));
     }
+    // A record may have changed since the sitting, and a former member keeps only what they could read then.
+    let is_later =
+        Some(local_day(paper.updated_at)) > item.sitting.held_on.checked_add_days(SEAT_LASTS);
+    let context = match (is_later && paper.record().is_some(), &reader.panel_today) {
+        (false, _) => context,
+        (true, Some(today)) => today,
+        (true, None) => return Ok(Err(Gap::not_printed())),
+    };
     let mut page = Document::default();
     if paper.record() == Some(RecordKind::ExceptionReport) {
         report(context, paper).await?.iter().for_each(|it| add_report(&mut page, policy, it));

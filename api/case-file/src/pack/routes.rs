@@ -67,8 +67,10 @@ async fn get_sitting_pack(
     let turn = turn().await.ok_or_else(|| {
         Problem::new(ProblemCode::Unavailable, "Other packs are being built. Try again.")
     })?;
+    let again = who.if_permitted::<scope::PanelRead>().await?;
     let reader = Reader {
         panel: who.context()?,
+        panel_today: again.map(|it| it.without_past_seats().context()).transpose()?,
         cases: also::<scope::CasesRead>(&who).await?,
         drift: also::<scope::ExceptionsRead>(&who).await?,
         privilege: privilege(&who).await?,

@@ -31,6 +31,8 @@ const MAX_ENTRIES: u16 = 200;
 /// The caller under each permission; `None` without it.
 pub(super) struct Reader {
     pub panel: CouncilContext,
+    /// The same without the cases of a seat that has ended.
+    pub panel_today: Option<CouncilContext>,
     pub cases: Option<CouncilContext>,
     pub drift: Option<CouncilContext>,
     pub privilege: Privilege,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use permanence_cases::disposed::redacted::kind_and_day;
 use permanence_cases::owners::Owners;
 use permanence_core::CouncilCode;
 use permanence_panel::bookings::store::booking_list_of_sitting;
@@ -179,9 +180,11 @@ impl Gathered {
         self.pieces.iter().find(|it| it.is_record() && it.about == About::Child && it.id == id)
     }
 
-    /// The key under which a source sends a record of the child.
-    pub(super) fn source_key(&self, id: AnyId) -> Option<&str> {
-        self.record(id)?.document.get("sourceKey")?.as_str()
+    /// The key under which a source sends a record of the child, and its kind and day.
+    pub(super) fn source_marks(&self, id: AnyId) -> Option<[String; 2]> {
+        let text = |name: &str| self.record(id)?.document.get(name)?.as_str();
+        let day = text("startedOn").and_then(|it| it.parse().ok());
+        Some([text("sourceKey")?.to_owned(), kind_and_day(text("kind").unwrap_or_default(), day)])
     }
 
     /// Secrets of the database: the hash of the first event of each case, oldest first. Every backup with one of these cases has

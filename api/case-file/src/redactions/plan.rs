@@ -185,11 +185,16 @@ impl Gathered {
         self.texts(|it| it.about == About::Child && !is_copy(it) && of(it), is_typed)
     }
 
+    /// Those of the texts that no remaining record has.
+    pub(super) fn only_removed(&mut self, mut texts: Texts) -> Texts {
+        let kept = self.typed_texts(|it| it.state != State::Removed);
+        texts.retain(|text| !kept.iter().any(|kept| has(kept, text)));
+        texts
+    }
+
     /// Removes texts from letters, minutes and the facts of other records, unless a record that stays gave them too.
     pub(super) fn remove_copies(&mut self, removed: Texts) -> Texts {
-        let kept = self.typed_texts(|it| it.state != State::Removed);
-        let mut copied = removed.clone();
-        copied.retain(|text| !kept.iter().any(|kept| has(kept, text)));
+        let copied = self.only_removed(removed.clone());
         self.edit(&copied, |is_copy, leaf| {
             leaf.about == About::Child
                 && (is_copy || is_in_copy(leaf))

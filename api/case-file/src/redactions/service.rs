@@ -165,10 +165,13 @@ pub async fn decide(
             (Target::Case, Some(case)) => {
                 Some(disposed::fingerprint(unit.tx, unit.council, case).await?)
             }
-            (Target::Record { record_id }, _) => all.source_key(record_id).map(|source_key| {
+            (Target::Record { record_id }, _) => all.source_marks(record_id).map(|marks| {
                 // The texts are recognised too, in case the source gives the record another id.
-                let texts = texts.iter().map(String::as_str).filter(|it| it.contains(' '));
-                texts.chain([source_key]).map(|it| fingerprint(&key, it)).join(" ")
+                all.only_removed(texts)
+                    .iter()
+                    .chain(&marks)
+                    .map(|it| fingerprint(&key, it))
+                    .join(" ")
             }),
             _ => text.as_ref().map(|text| fingerprint(&key, text)),
         };

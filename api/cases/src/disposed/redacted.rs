@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::CaseId;
@@ -13,6 +14,12 @@ use super::text::{fingerprint, is_free, part_with, remove};
 use crate::care_history::origin::NOTE;
 use crate::merged::with_duplicates;
 use crate::record::Case;
+
+/// Marks a care event apart from its id.
+#[must_use]
+pub fn kind_and_day(kind: &str, day: Option<NaiveDate>) -> String {
+    format!("{kind}\n{}", day.map(|it| it.to_string()).unwrap_or_default())
+}
 
 /// The fingerprints of a council's redactions by case, each with a key that it may have been made with.
 #[derive(Debug, Clone, Default)]
@@ -44,7 +51,7 @@ impl Redacted {
         store.read(read).await
     }
 
-    /// Whether the record with this key of its source was removed from a case.
+    /// Whether the record with this key of its source, or this [`kind_and_day`], was removed from a case.
     #[must_use]
     pub fn has_record(&self, case: &Case, source_key: &str) -> bool {
         self.of(case).any(|(key, known)| fingerprint(key, source_key) == *known)

@@ -131,6 +131,12 @@ impl<S> Authz<S> {
         self
     }
 
+    /// For records that were written after a sitting: leaves out the cases of a seat that has ended.
+    #[must_use]
+    pub fn without_past_seats(self) -> Self {
+        Self { limits: self.limits.without_past_seats(), ..self }
+    }
+
     pub fn limits(&self) -> &Limits {
         &self.limits
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use chrono::{DateTime, Utc};
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::protections::access::service::RESTRICT;
+use permanence_cases::protections::service::logged;
 use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
@@ -144,6 +145,7 @@ async fn write(
         ids.extend(child.result.case_id.filter(|_| child.is_new_id).map(|case| (case, key)));
     }
     let (council, caller, system) = (caller.council.clone(), caller.clone(), sent.system.clone());
+    let protected = (!restricted.is_empty()).then(|| council.clone());
     let written = services.store.write_once(async move |tx: &mut Tx| {
         for (case, key) in &ids {
             external_ref_create_in_txn(tx, &council, (ReferredKind::Case, case.untyped()), key)
@@ -160,7 +162,10 @@ async fn write(
         }
         caller.record(tx, now, &import, None)
     });
-    written.await
+    match protected {
+        Some(council) => logged(services, &council, written).await,
+        None => written.await,
+    }
 }
 
 /// Restricts cases. The log names the usual operation, so that followers of the feed hide their copies.

@@ -8,6 +8,7 @@ use permanence_cases::care_events::history::{EPISODE, EventDraft, drafts, histor
 use permanence_cases::care_events::origin::{NOTE, SOURCE};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
+use permanence_cases::disposed::redacted::kind_and_day;
 use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Teller};
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
@@ -71,7 +72,10 @@ impl Update<'_> {
         source: &str,
         mut draft: EventDraft,
     ) -> Result<Option<&CareEvent>, ServiceError> {
-        if self.context.redacted.has_record(&self.case, &draft.source_key) {
+        let (removed, case) = (&self.context.redacted, &self.case);
+        let has_new_id = removed.has_record(case, &kind_and_day(draft.kind, draft.started_on))
+            && removed.remove_from_details(case, &mut draft.details.clone());
+        if has_new_id || removed.has_record(case, &draft.source_key) {
             self.changes.lines.push(redacted(
                 &self.child.reference,
                 draft.kind,

@@ -3,6 +3,7 @@
 //! Each child still has their own decision and follow-ups, so that scope, export, merge and disposal act on one case.
 
 use itertools::Itertools as _;
+use permanence_cases::disposed::text::{is_free, is_name};
 use permanence_cases::facts::stated::{Named, Stated};
 use permanence_cases::record::Case;
 use permanence_cases::store::{case_get, case_list_by_ids};
@@ -201,11 +202,13 @@ impl Item {
                     && own.all(|own| form_of(own) != form_of(it) || own.at < it.at)
             };
             let mut forms: Vec<Named> = forms.filter(is_new).cloned().collect();
-            // A restricted child's form counts as a paper, but its answers do not become another child's facts.
-            for form in forms.iter_mut().filter(|_| sibling.child.case.restricted) {
-                form.record
-                    .members
-                    .retain(|name, _| name == "form" || *name == camel(FIRST_SAVED_ON));
+            // A restricted child's form counts as a paper, but none of its answers becomes another child's fact.
+            for form in &mut forms {
+                form.record.members.retain(|name, value| {
+                    name == "form"
+                        || *name == camel(FIRST_SAVED_ON)
+                        || (!sibling.child.case.restricted && is_shared_answer(name, value))
+                });
             }
             item.child.stated.extend(forms.into_iter().map(Stated::Record));
         }
@@ -215,4 +218,17 @@ impl Item {
 
 fn form_of(named: &Named) -> Option<&str> {
     named.record.members.get("form")?.as_str()
+}
+
+/// A decision keeps the facts that it was made on, so free text stays with its child, except the carers' names.
+fn is_shared_answer(name: &str, value: &Value) -> bool {
+    let path = [name.to_owned()];
+    match value {
+        _ if name.starts_with("child") => false,
+        _ if is_name(&path) => name.to_lowercase().contains("carer"),
+        Value::String(text) => !is_free(&path, text),
+        Value::Array(items) => items.iter().all(|it| is_shared_answer(name, it)),
+        Value::Object(members) => members.iter().all(|(name, it)| is_shared_answer(name, it)),
+        _ => true,
+    }
 }

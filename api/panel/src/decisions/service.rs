@@ -4,8 +4,9 @@
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
-use permanence_core::Code;
+use permanence_core::contract::code::is_request_about_carers;
 use permanence_core::life_cycle::BookingMove;
+use permanence_core::{Code, Effect, Finding};
 use permanence_service::access::sealed::unsealed;
 use permanence_service::rights::Right;
 use permanence_service::{
@@ -13,7 +14,7 @@ use permanence_service::{
 };
 use permanence_store::ids::{BookingId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use super::awaited::{as_recommended, make_room_in_txn};
 use super::decision_maker::decided_in_txn;
@@ -173,7 +174,7 @@ async fn plan(
     };
     let siblings: Vec<BookingId> =
         item.others.iter().filter(heard_together).map(|other| other.id).collect();
-    let own = judge_item(context, as_recommended(item)?, new).await?;
+    let mut own = judge_item(context, as_recommended(item)?, new).await?;
     let mut planned = Vec::new();
     for id in siblings {
         let sibling = match load(context, id).await {
@@ -184,7 +185,31 @@ async fn plan(
         let of_sibling = async { judge_item(context, sibling?, new).await };
         planned.push(of_sibling.await.map_err(|error| about_sibling(error, id))?);
     }
+    warn_of_other_carers(context, &mut own, &planned).await?;
     Ok((own, planned))
+}
+
+/// Adds a finding if one decision about carers is recorded for children who may live apart.
+async fn warn_of_other_carers(
+    context: &CouncilContext,
+    (item, decision, ..): &mut Planned,
+    siblings: &[Planned],
+) -> Result<(), ServiceError> {
+    let vocabulary = context.policy(decision.decided_on)?.dictionary().vocabulary();
+    if siblings.is_empty()
+        || !is_request_about_carers(vocabulary, item.booking.request_type.as_str())
+    {
+        return Ok(());
+    }
+    let same = item.with_same_carers(context).await?;
+    if siblings.iter().any(|(other, ..)| same.iter().all(|it| it.id != other.booking.id))
+        && let (Value::Array(findings), Ok(code)) =
+            (&mut decision.findings, Code::new("decided_for_other_carers"))
+    {
+        let message = "The same reasons and facts were recorded for a sibling who may have other carers. Check each child's decision before you send its letter.";
+        findings.push(json!(Finding::new(code, Effect::Flag, message)));
+    }
+    Ok(())
 }
 
 /// Rejects a decision that the caller cannot make, unless it names the person who made it.

@@ -1,15 +1,37 @@
 //! Whether two siblings have the same carers. They share papers, letters and tasks only if that is known.
 
+use std::collections::BTreeSet;
+
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::CouncilCode;
-use permanence_service::case_people::{self, CasePerson};
+use permanence_service::case_people;
 use permanence_service::signs::moves::Moves;
 use permanence_service::signs::store::signs_of_cases;
 use permanence_store::ids::BookingId;
 use permanence_store::{Conn, StoreError};
 
 use crate::bookings::record::{Booking, StatedCarers};
+
+/// What records have in place of a carer's name, without spaces and punctuation.
+const NO_NAMES: &[&str] = &[
+    "",
+    "unknown",
+    "notknown",
+    "notrecorded",
+    "na",
+    "none",
+    "null",
+    "tbc",
+    "tba",
+    "confidential",
+    "withheld",
+    "removed",
+    "carer",
+    "carers",
+    "fostercarer",
+    "fostercarers",
+];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Household {
@@ -34,8 +56,12 @@ pub(crate) async fn household(
     let stay_together =
         |since: NaiveDate| own_moves.first_after(since) == their_moves.first_after(since);
     let (own, theirs) = (carers(one.0, own_moves), carers(other.0, their_moves));
-    let is_both = |it: &CasePerson| theirs.iter().any(|other| identity(other) == identity(it));
-    let named = (!own.is_empty() && !theirs.is_empty()).then(|| own.iter().any(is_both));
+    // If each case also names a carer whom the other lacks, the common one may give short breaks to both.
+    let named = match own.intersection(&theirs).count() {
+        _ if own.is_empty() || theirs.is_empty() => None,
+        0 => Some(false),
+        common => (common == own.len().min(theirs.len())).then_some(true),
+    };
     Ok(match (named, stated(one.1, other.1).or_else(|| stated(other.1, one.1))) {
         (Some(false), _) | (_, Some(false)) => Household::Different,
         (Some(true), _) => Household::Same,
@@ -56,15 +82,13 @@ fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
     }
 }
 
-fn carers(case: &Case, moves: &Moves) -> Vec<CasePerson> {
-    let mut people = case_people::stored(&case.details);
-    people.retain(|it| it.is_carer() && moves.end_of(it).is_none());
-    people
-}
-
-fn identity(carer: &CasePerson) -> (Option<&String>, Option<String>) {
-    (
-        carer.person.as_ref(),
-        carer.name.as_ref().map(|it| it.to_lowercase().split_whitespace().collect()),
-    )
+/// The reference and the name of each present carer.
+fn carers(case: &Case, moves: &Moves) -> BTreeSet<(Option<String>, Option<String>)> {
+    let plain = |name: String| name.to_lowercase().replace(|it: char| !it.is_alphanumeric(), "");
+    case_people::stored(&case.details)
+        .into_iter()
+        .filter(|it| it.is_carer() && moves.end_of(it).is_none())
+        .map(|it| (it.person, it.name.map(plain).filter(|name| !NO_NAMES.contains(&name.as_str()))))
+        .filter(|(person, name)| person.is_some() || name.is_some())
+        .collect()
 }

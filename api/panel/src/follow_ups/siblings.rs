@@ -84,11 +84,20 @@ pub(crate) async fn twins(
             if outcome(&other) == outcome(&own)
                 && (was_joint || household(conn, council, both).await? == Household::Same)
             {
-                found.push(other);
+                found.push((other, sibling, was_joint));
             }
         }
     }
-    Ok(found)
+    // One child may seem to live with each of two who live apart.
+    for (at, (first, booking, was_joint)) in found.iter().enumerate() {
+        for (second, sibling, _) in found.iter().take(at).filter(|_| !was_joint) {
+            let both = [(&first.case, *booking), (&second.case, *sibling)];
+            if household(conn, council, both).await? == Household::Different {
+                return Ok(Vec::new());
+            }
+        }
+    }
+    Ok(found.into_iter().map(|(twin, ..)| twin).collect())
 }
 
 async fn twin(

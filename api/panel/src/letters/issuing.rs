@@ -147,7 +147,16 @@ async fn for_siblings(
     let joint = text::letter(context, letter, &siblings, today).await?;
     let mut copies = Vec::new();
     for twin in siblings.into_iter().map(|it| it.follow_up) {
-        let own = FollowUp { details: letter.details.clone(), ..twin.clone() };
+        let mut own = FollowUp { details: letter.details.clone(), ..twin.clone() };
+        // What was typed stays with the child for whom it was typed.
+        own.set_details(|details| {
+            if let Some(draft) = &mut details.draft {
+                draft.facts.retain(|name, _| !name.starts_with("child"));
+                draft.text = draft.text.as_ref().map(|_| {
+                    "[This part of the letter is in the file of a brother or sister.]".to_owned()
+                });
+            }
+        });
         copies.push((twin, text::letter(context, &own, &[], today).await?));
     }
     Ok((Some(digest_of(&joint).map_err(StoreError::from)?), copies))

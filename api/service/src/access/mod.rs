@@ -18,7 +18,7 @@ use self::claims::Claim;
 use self::readers::{Ways, Withheld, withheld};
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
-use self::store_claims::{AsOf, OfPerson, claims_of_person, sitting_of_record};
+use self::store_claims::{AsOf, OfPerson, claims_of_person, sitting_of_record, still_heard};
 use crate::rights::{Principal, Reach, Right, Role};
 use crate::{ServiceError, Services};
 
@@ -80,7 +80,8 @@ impl Limits {
                     .claims
                     .iter()
                     .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
-                limits.heard = there.map(|it| it.case_id).collect();
+                let there: Vec<Claim> = there.cloned().collect();
+                limits.heard = Box::pin(still_heard(conn, council, there, as_of.today)).await?;
                 limits.claims.retain(|it| it.holds_on(as_of.today));
             }
             let scope = limits.scope(principal, principal.reach(right), right);
@@ -110,6 +111,12 @@ impl Limits {
             cases: distinct(self.claims.iter().filter(counts).map(|it| it.case_id).chain(heard)),
             hidden,
         }
+    }
+
+    /// The same without what the caller keeps from a seat that has ended.
+    #[must_use]
+    pub fn without_past_seats(self) -> Self {
+        Self { heard: Vec::new(), ..self }
     }
 
     /// Hides the whole case of these sealed records.

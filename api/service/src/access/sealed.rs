@@ -28,6 +28,7 @@ tokio::task_local! {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sealed {
     pub case_id: CaseId,
+    order_on: NaiveDate,
     pub records: BTreeSet<AnyId>,
     /// The sittings that heard the child then, and their minutes.
     pub(super) shared: BTreeSet<AnyId>,
@@ -65,6 +66,14 @@ pub fn is_sealed(id: AnyId) -> bool {
 #[must_use]
 pub fn is_sealed_note(case_id: CaseId, note: &str) -> bool {
     any_of_request(|it| it.case_id == case_id && it.notes.contains(note))
+}
+
+/// The day of the adoption order, if the case has records that are sealed for the caller.
+#[must_use]
+pub fn sealed_up_to(case_id: CaseId) -> Option<NaiveDate> {
+    OF_REQUEST
+        .try_with(|all| Some(all.borrow().iter().find(|it| it.case_id == case_id)?.order_on))
+        .ok()?
 }
 
 /// A loaded page without the sealed records. Its cursor stays, so the page may be short.
@@ -135,7 +144,7 @@ fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)])
             shared.extend(text("sittingId").and_then(|it| it.parse::<AnyId>().ok()));
         }
     }
-    Sealed { case_id, records, shared, notes }
+    Sealed { case_id, order_on, records, shared, notes }
 }
 
 /// The start of care that an imported list shows. Its episode may come months later, with the next return.

@@ -20,6 +20,7 @@ use super::store::AttendanceRow;
 use crate::case_people;
 use crate::records::Attendance;
 use crate::signs::moves::moves_of_cases;
+use crate::signs::store::signs_of_cases;
 
 /// The kind of person who can hold a post on a case.
 const STAFF: &str = "staff";
@@ -151,6 +152,23 @@ pub async fn claims_on_cases(
         all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
     }
     Ok(all)
+}
+
+/// The cases of these seats. An adoption takes a case from a seat that has ended, because the agenda would show the new name.
+pub(super) async fn still_heard(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    seats: Vec<Claim>,
+    today: NaiveDate,
+) -> Result<Vec<CaseId>, StoreError> {
+    let mut ids: Vec<CaseId> = seats.iter().map(|it| it.case_id).unique().collect();
+    if seats.iter().any(|it| !it.holds_on(today)) {
+        let signs = signs_of_cases(conn, council, &ids, &[], today).await?;
+        ids.retain(|id| {
+            signs.get(&Some(*id)).into_iter().flatten().all(|it| it.adopted().is_none())
+        });
+    }
+    Ok(ids)
 }
 
 /// The sitting that this id names, or that has the minutes, the booking or the paper with it.

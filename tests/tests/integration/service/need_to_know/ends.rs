@@ -57,6 +57,8 @@ on_both_databases!(
             member.get(&format!("/bookings/{booking}")).await.text.contains("child_chronology")
         );
         member.get(&format!("/sittings/{sitting}/pack")).await.expect(200);
+        day.sync("Wren", json!({ "familyName": "Adoptive", "careEvents": [admission(Some(("2026-05-07", "E11")))] })).await;
+        member.get(&format!("/bookings/{booking}")).await.expect(404);
     }
 
     async fn a_person_who_has_left_opens_nothing_until_that_is_corrected(database: &TestDatabase) {

@@ -1,5 +1,6 @@
 //! Siblings on one item share what is about their carers only if these are known to be the same.
 
+use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
 use super::{Derby, admission, episode};
@@ -33,6 +34,18 @@ on_both_databases!(
         assert_eq!(state(&day, &his).await, (true, false));
         let third = day.book(&day.child("Kit", json!({})).await, &sitting, stated).await;
         assert!(state(&day, &third).await.0);
+
+        let first = day
+            .book(&day.child("Fern", json!({ "carers": "Not known" })).await, &sitting, json!({}))
+            .await;
+        let second = day
+            .book(
+                &day.child("Moss", json!({ "carers": "Not known" })).await,
+                &sitting,
+                json!({ "withBookingId": first }),
+            )
+            .await;
+        assert_eq!(state(&day, &second).await, (false, true));
 
         let day = Derby::on(database, "2026-03-04").await;
         let moved = [admission(Some(("2026-03-03", "X1"))), episode("2026-03-03", "P", "U6", None)];
@@ -92,6 +105,47 @@ on_both_databases!(
                 .text
                 .contains("therapist")
         );
+    }
+
+    async fn one_decision_for_three_homes_warns_and_gives_no_letter_about_all(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let sitting = day.clerk.sitting("2026-03-25").id().await;
+        let middle = day.child("Kit", json!({})).await;
+        let first = day.book(&middle, &sitting, json!({})).await;
+        let mut last = String::new();
+        for (name, carer) in [("Wren", "Robin Heath"), ("Ash", "Jo Marsh")] {
+            let case = day.child(name, json!({ "carers": carer })).await;
+            last = day
+                .book(&case, &sitting, json!({ "withBookingId": first, "sameCarers": true }))
+                .await;
+            let content = json!({ "fosterCarerNames": [carer], "childName": name });
+            day.clerk
+                .post(
+                    &format!("/cases/{case}/form-submissions"),
+                    json!({ "form": "agency_ssw_report", "content": content }),
+                )
+                .created()
+                .await;
+        }
+        let day = Derby::on(database, "2026-03-25").await;
+        day.attend(&sitting, &[]).await;
+        let decision =
+            json!({ "outcome": "approved", "rationale": "Settled.", "forSiblings": true });
+        let made = day
+            .user("chair", Role::PanelChair)
+            .post(&format!("/bookings/{last}/decision"), decision)
+            .created()
+            .await;
+        assert!(has_finding(&made, "decided_for_other_carers"), "{made}");
+        let letters = day.clerk.all(&format!("/letters?caseId={middle}")).await;
+        for path in
+            [format!("/letters/{}/page", id(&letters[0])), format!("/cases/{middle}/export")]
+        {
+            let text = day.head.get(&path).await.expect(200).text;
+            assert!(!text.contains("Wren") && !text.contains("Ash"), "{path}: {text}");
+        }
     }
 
     async fn a_worker_attends_for_their_own_item_even_if_a_sibling_moves(database: &TestDatabase) {

@@ -26,7 +26,10 @@ on_both_databases!(
         };
         let episode = id(&ssw.all(&format!("{path}/care-events")).await[0]);
         let closure = json!({ "reason": "The carers have resigned." });
+        let own = day.child("Ash", json!({ "socialWorker": "ssw" })).await;
         for request in [
+            ssw.post("/case-merges", json!({ "caseId": own, "duplicateId": case, "reason": "One child.", "confirm": true })),
+            ssw.patch(&path, json!({ "dateOfBirth": "2006-05-04" })),
             ssw.put(&format!("{path}/closure"), &closure),
             ssw.patch(&path, json!({ "socialWorker": "ssw" })),
             ssw.patch(

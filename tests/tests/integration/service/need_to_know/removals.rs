@@ -37,7 +37,9 @@ on_both_databases!(
             result.to_string().contains("data_redacted") && reviews().await.is_empty(),
             "{result}"
         );
-        day.sync("Wren", with_review("r2", "About another child. Lives in Mill Lane.")).await;
+        day.sync("Wren", with_review("r2", "About another child.")).await;
+        assert!(reviews().await.is_empty());
+        day.sync("Wren", with_review("r2", "Lives in Mill Lane.")).await;
         redact(&day, &case, json!({ "scope": "text", "text": "Mill Lane" })).await;
         day.sync("Wren", with_review("r2", "About another child. Still lives in Mill Lane.")).await;
         assert_eq!(reviews().await[0]["details"]["note"], "[removed] Still lives in [removed].");

@@ -54,7 +54,7 @@ on_both_databases!(
 async fn a_sealed_past_is_not_in_the_pack_and_its_staff_do_not_find_the_child() {
     let database = &TestDatabase::postgres();
     let meeting = json!({ "id": "m", "kind": "planning_meeting", "startedOn": "2025-12-02", "details": { "outcome": "Keep the address SECRET." } });
-    let with = |events| json!({ "supervisingSocialWorker": "ssw", "familyFinder": "finder", "careEvents": events });
+    let with = |events| json!({ "supervisingSocialWorker": "ssw", "familyFinder": "finder", "carers": "Robin Heath", "careEvents": events });
     let case = Derby::on(database, "2025-12-02")
         .await
         .child("Wren", with(vec![admission(None), meeting.clone()]))
@@ -73,9 +73,35 @@ async fn a_sealed_past_is_not_in_the_pack_and_its_staff_do_not_find_the_child() 
     worker.booking(&case, &sitting, MATCH).create().await;
     let pack = async || worker.get(&format!("/sittings/{sitting}/pack")).download().await.1;
     assert!(!pages(&pack().await).concat().contains("SECRET"));
+    let path = format!("/cases/{case}");
+    assert!(!worker.patch(&path, json!({ "people": [] })).await.expect(200).text.contains("Robin"));
     day.head
         .post(&format!("/cases/{case}/access"), json!({ "person": "new", "reason": "Life story." }))
         .created()
         .await;
     assert!(pages(&pack().await).concat().contains("SECRET"));
+    assert!(worker.get(&path).await.text.contains("Robin"));
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL and pdftotext: run ./test --all"]
+async fn the_pack_of_a_former_member_has_no_form_that_was_written_later() {
+    let database = &TestDatabase::postgres();
+    let day = Derby::on(database, "2026-03-02").await;
+    let (case, sitting) =
+        (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+    let booking = day.book(&case, &sitting, json!({})).await;
+    day.report_on_carers(&case, "Robin Heath").await;
+    let day = Derby::on(database, "2026-03-25").await;
+    day.attend(&sitting, &[]).await;
+    day.approve(&booking, "She is settled.").await;
+
+    let day = Derby::on(database, "2026-06-01").await;
+    let member = day.user("member", Role::PanelMember);
+    let pack = async || {
+        pages(&member.get(&format!("/sittings/{sitting}/pack")).download().await.1).concat()
+    };
+    assert!(pack().await.contains("Robin Heath"));
+    day.report_on_carers(&case, "Jo Marsh").await;
+    assert!(!pack().await.contains("Jo Marsh"));
 }
