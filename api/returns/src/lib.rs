@@ -68,7 +68,7 @@ pub use merge::Child;
 pub use onto::{Years, onto};
 pub use reader::{Batch, Context, Reader, open, open_after, open_mapped};
 pub use refresh::{Declared, Holds, Merging, Refresh, Trial, is_majority, is_many, is_unusual};
-pub use released::open_claiming;
+pub use released::{left_care_on, never_ended, open_claiming};
 pub use told::{SourceFact, SourceFacts, reconcile};
 pub use years::YearFrom;
 
