@@ -132,7 +132,7 @@ pub struct CaseSync {
     #[schema(example = json!(null))]
     pub carers: Option<String>,
     /// Whether your system restricts the record. True restricts the case; only a person can lift that.
-    #[schema(example = json!(null))]
+    #[schema(example = false)]
     pub restricted: Option<bool>,
 }
 

@@ -32,6 +32,7 @@ impl CaseSystem {
 
     fn admit(&mut self) {
         let mut new = child(self.last_id + 1);
+        new["givenName"] = format!("Linnet {}", self.last_id).into();
         new["careEvents"] =
             json!([episode(&self.id(), "2025-10-01"), review(&self.id(), "2025-10-20")]);
         new["socialWorker"] = format!("sw-{}", self.random.below(6)).into();
@@ -102,7 +103,10 @@ impl CaseSystem {
             .env("PERMANENCE_TOKEN", app.token("east-riding", Role::IntegrationClient));
         let ended = tokio::task::spawn_blocking(move || python.output()).await.unwrap().unwrap();
         assert!(ended.stderr.is_empty(), "{}", String::from_utf8_lossy(&ended.stderr));
-        (ended.status.success(), String::from_utf8(ended.stdout).unwrap())
+        // Random days put some reviews within a week, and the sync rightly warns of those.
+        let is_doubt = |line: &str| line.contains("Two reviews are at most a week apart.");
+        let printed = String::from_utf8(ended.stdout).unwrap();
+        (ended.status.success(), printed.split_inclusive('\n').filter(|it| !is_doubt(it)).collect())
     }
 }
 
