@@ -2,9 +2,11 @@
 
 use permanence_core::Code;
 pub use permanence_core::panel::BookingStatus;
-use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use permanence_store::ids::{CaseId, DecisionId, SittingId};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use sha2::{Digest as _, Sha256};
+use uuid::Uuid;
 
 pub use permanence_service::records::Booking;
 
@@ -17,18 +19,24 @@ pub struct BookingFilter {
     pub request_type: Vec<Code>,
 }
 
-/// What a booking says about the carers of the siblings with these bookings.
+/// What a booking says about the carers of siblings, whose bookings it names by [`Self::alias`].
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct StatedCarers {
     #[serde(rename = "sameAsIds")]
-    pub same_as: Vec<BookingId>,
+    pub same_as: Vec<Uuid>,
     #[serde(rename = "otherThanIds")]
-    pub other_than: Vec<BookingId>,
+    pub other_than: Vec<Uuid>,
 }
 
 impl StatedCarers {
     const FIELD: &str = "siblingCarers";
+
+    /// A digest in place of the id, because a child's history and export must not lead to a sibling's records.
+    pub(crate) fn alias(booking: &Booking) -> Uuid {
+        let digest = Sha256::digest(booking.id.to_string());
+        Uuid::from_u128(digest.iter().take(16).fold(0, |all, byte| (all << 8) | u128::from(*byte)))
+    }
 
     /// A statement that cannot be read is none, so nothing is shared because of it.
     pub(crate) fn of(booking: &Booking) -> Self {
@@ -42,7 +50,7 @@ impl StatedCarers {
     /// Notes in a new booking whether it has the carers of a sibling, and so of those who have that sibling's.
     pub(super) fn note(booking: &mut Booking, sibling: &Booking, is_same: bool) {
         let mut theirs = Self::of(sibling);
-        theirs.same_as.push(sibling.id);
+        theirs.same_as.push(Self::alias(sibling));
         let own =
             if is_same { theirs } else { Self { same_as: Vec::new(), other_than: theirs.same_as } };
         if let Value::Object(details) = &mut booking.details {

@@ -4,7 +4,7 @@
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
-use permanence_core::contract::code::is_request_about_carers;
+use permanence_core::contract::code::is_about_carers;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::access::sealed::unsealed;
@@ -189,15 +189,14 @@ async fn plan(
     Ok((own, planned))
 }
 
-/// Adds a finding if one decision about carers is recorded for children who may live apart.
+/// Adds a finding if one decision with a letter or a task about the carers is recorded for children who may live apart.
 async fn warn_of_other_carers(
     context: &CouncilContext,
-    (item, decision, ..): &mut Planned,
+    (item, decision, drafts, _): &mut Planned,
     siblings: &[Planned],
 ) -> Result<(), ServiceError> {
     let vocabulary = context.policy(decision.decided_on)?.dictionary().vocabulary();
-    if siblings.is_empty()
-        || !is_request_about_carers(vocabulary, item.booking.request_type.as_str())
+    if siblings.is_empty() || !drafts.iter().any(|it| is_about_carers(vocabulary, it.code.as_str()))
     {
         return Ok(());
     }

@@ -8,8 +8,8 @@ use permanence_core::CouncilCode;
 use permanence_service::case_people;
 use permanence_service::signs::moves::Moves;
 use permanence_service::signs::store::signs_of_cases;
-use permanence_store::ids::BookingId;
 use permanence_store::{Conn, StoreError};
+use uuid::Uuid;
 
 use crate::bookings::record::{Booking, StatedCarers};
 
@@ -75,7 +75,7 @@ pub(crate) async fn household(
 /// What one booking says about another.
 fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
     let (own, theirs) = (StatedCarers::of(booking), StatedCarers::of(other));
-    let is_other = |id: &BookingId| *id == other.id || theirs.same_as.contains(id);
+    let is_other = |id: &Uuid| *id == StatedCarers::alias(other) || theirs.same_as.contains(id);
     match own.other_than.iter().any(is_other) {
         true => Some(false),
         false => own.same_as.iter().any(is_other).then_some(true),

@@ -149,14 +149,14 @@ async fn for_siblings(
     for twin in siblings.into_iter().map(|it| it.follow_up) {
         let mut own = FollowUp { details: letter.details.clone(), ..twin.clone() };
         // What was typed stays with the child for whom it was typed.
-        own.set_details(|details| {
-            if let Some(draft) = &mut details.draft {
-                draft.facts.retain(|name, _| !name.starts_with("child"));
-                draft.text = draft.text.as_ref().map(|_| {
-                    "[This part of the letter is in the file of a brother or sister.]".to_owned()
-                });
+        if let Some(mut draft) = letter.details().draft {
+            draft.facts.retain(|name, _| !name.starts_with("child"));
+            if twin.details().draft.is_none_or(|it| it.text != draft.text) {
+                let note = "This part of the letter is in the file of a brother or sister.";
+                draft.text = draft.text.map(|_| note.to_owned());
             }
-        });
+            own.set_details(|details| details.draft = Some(draft));
+        }
         copies.push((twin, text::letter(context, &own, &[], today).await?));
     }
     Ok((Some(digest_of(&joint).map_err(StoreError::from)?), copies))

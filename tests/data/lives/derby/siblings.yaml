@@ -42,7 +42,7 @@ steps:
 - panel_chair completeTask: { followUpId: $of_wren.decision_letter, sentTo: [social_worker] }
   name: letter
   has: { completedOn: null, details: { missingRecipients: [foster_carer] } }
-- panel_chair completeTask: { followUpId: $letter }
+- panel_chair completeTask: { followUpId: $letter, text: Wren may keep her room. }
   has: { completedOn: 2026-03-26 }
 - panel_administrator listTasks: {}
   omits: [decision_letter]
