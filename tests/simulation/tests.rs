@@ -100,6 +100,8 @@ const CORRECTED: &[(&str, &str)] = &[
     ("law", "Life(A, Enters); Damage(A); Life(A, GoesHome); Life(A, Enters); Damage(A)"),
     ("law", "Use(A, Sync); Life(A, Enters); Life(A, Review); Life(A, CareOrder); Damage(A)"),
     ("law", "Use(A, Files); Life(A, Enters); Life(A, Review); Life(A, CareOrder); Damage(A)"),
+    // Another child's sitting moves the next panel.
+    ("derby", "Life(A, Enters); Life(B, Enters); Book(A); Life(B, Plan(Fostering))"),
     // Short breaks end at 18 without a question.
     ("law", "Use(C, Sync); Wait(860); Life(C, ShortBreak); Wait(60)"),
     // A sync is known up to its day, and the newest source wins.

@@ -57,7 +57,7 @@ pub struct Records {
     typed: BTreeMap<Child, (Value, Vec<Value>)>,
     facts: Facts,
     holds: BTreeMap<Child, Value>,
-    sitting: String,
+    pub sitting: String,
     bookings: BTreeMap<Child, String>,
 }
 

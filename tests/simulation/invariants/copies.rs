@@ -29,6 +29,9 @@ const ABOUT_THE_PAST: &[&str] = &[
 /// The clauses that name the end of a long-term foster placement: a disruption meeting, and a new clock for the next match.
 const AFTER_A_MATCH: &[&str] = &["BRA-CHECKPOINT-07", "DER-BOOKING-01"];
 
+/// The findings that are due at the council's next sitting. The second server has no sittings, and uses the policy's pattern.
+const BY_THE_SITTINGS: &[&str] = &["permanent_fostering_not_booked"];
+
 pub struct Copies {
     server: Server,
     facts: Facts,
@@ -74,7 +77,12 @@ impl Copies {
                     .filter(|it| it["caseId"] == *id)
                     .filter_map(|it| day(&it["completedOn"]));
                 if let Some(symptom) = meaning_of_a_difference(driver, child, completed.max()) {
-                    faults.extend(differences(symptom, child, both, |it| !is_in_truth(it)));
+                    let has_sittings = !driver.records.sitting.is_empty();
+                    let may_differ =
+                        |it: &Value| has_sittings && BY_THE_SITTINGS.contains(&text(&it["code"]));
+                    faults.extend(differences(symptom, child, both, |it| {
+                        !is_in_truth(it) && !may_differ(it)
+                    }));
                 }
             }
         }
