@@ -103,8 +103,10 @@ impl CaseSystem {
             .env("PERMANENCE_TOKEN", app.token("east-riding", Role::IntegrationClient));
         let ended = tokio::task::spawn_blocking(move || python.output()).await.unwrap().unwrap();
         assert!(ended.stderr.is_empty(), "{}", String::from_utf8_lossy(&ended.stderr));
-        // Random days put some reviews within a week, and the sync rightly warns of those.
-        let is_doubt = |line: &str| line.contains("Two reviews are at most a week apart.");
+        // Random days put some reviews close together or outside a time in care, and the sync rightly warns of those.
+        let is_doubt = |line: &str| {
+            [" None Two reviews ", " None A review "].iter().any(|it| line.contains(it))
+        };
         let printed = String::from_utf8(ended.stdout).unwrap();
         (ended.status.success(), printed.split_inclusive('\n').filter(|it| !is_doubt(it)).collect())
     }
