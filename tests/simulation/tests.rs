@@ -72,7 +72,7 @@ fn a_seed_passes_in_somerset_in_strict_mode() {
 
 /// The steps that a short seed seldom reaches.
 const RARE_STEPS: &str = "Use(C, Files); Life(A, Enters); Life(C, Enters); Remark(A); UndoImport(C); EnterTwice(A); Life(C, GoesHome); \
-    BackUp; Hold(A); Redact(A); Release(A); Redact(A); Dispose(C); Restore";
+    BackUp; Hold(A); Rehearse(A); Redact(A); Release(A); Redact(A); Dispose(C); Restore";
 
 #[test]
 fn undos_and_removals_pass_on_sqlite() {

@@ -20,6 +20,7 @@ use crate::facts::of_case::note_transfer;
 use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
+use crate::protections::returned::protected_in_txn;
 use crate::record::{Case, CaseStatus, with_others};
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
@@ -165,7 +166,7 @@ pub(crate) async fn create_with(
             let of = (ReferredKind::Case, case.id.untyped());
             claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
         }
-        Ok(case)
+        protected_in_txn(unit, case).await
     });
     name_duplicate(services, caller, &reference, made.await).await
 }
@@ -281,7 +282,11 @@ pub(super) async fn change(
         if refs != before.external_refs() {
             claim_in_txn(unit.tx, unit.caller, (ReferredKind::Case, id.untyped()), &refs).await?;
         }
-        Ok(case)
+        if case.reference == before.reference {
+            Ok(case)
+        } else {
+            protected_in_txn(unit, case).await
+        }
     });
     changed.await
 }

@@ -44,6 +44,22 @@ pub struct Health {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(example = json!([]))]
     pub missing: Vec<String>,
+    /// What needs an operator, although requests are served.
+    #[rule(items(0, 10))]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(example = json!([]))]
+    pub alerts: Vec<HealthAlert>,
+}
+
+/// A problem of the destruction log.
+#[dto(code)]
+pub enum HealthAlert {
+    /// It has entries that the database lacks. `permanence redactions review` shows them.
+    LogEntriesWaiting,
+    /// It cannot be read or written.
+    LogFailing,
+    /// It was lost, and this server has written it anew.
+    LogLost,
 }
 
 /// Status of the service.
@@ -52,7 +68,7 @@ pub enum HealthStatus {
     /// Healthy.
     Ok,
     /// Healthy, but at least one council is `missing`: its plugin was rejected at the start, or is out of service after repeated
-    /// failures.
+    /// failures. Or there are `alerts`.
     Degraded,
 }
 
@@ -62,7 +78,7 @@ pub enum HealthStatus {
 /// It does not depend on the database, so a slow database is no reason for a restart.
 #[op(get "/health/live", tag = "Service", public)]
 async fn get_liveness() -> Reply<Json<Health>> {
-    Ok(Json(Health { status: HealthStatus::Ok, missing: Vec::new() }))
+    Ok(Json(Health { status: HealthStatus::Ok, missing: Vec::new(), alerts: Vec::new() }))
 }
 
 /// Check that the service is ready
@@ -90,8 +106,19 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
         .chain(not_loaded)
         .chain(failing.map(|council| council.code().to_string()))
         .collect();
-    let status = if missing.is_empty() { HealthStatus::Ok } else { HealthStatus::Degraded };
-    Ok(Json(Health { status, missing }))
+    let log = services.logs().alerts();
+    let alerts = [
+        (log.waiting > 0).then_some(HealthAlert::LogEntriesWaiting),
+        log.is_failing.then_some(HealthAlert::LogFailing),
+        log.was_lost.then_some(HealthAlert::LogLost),
+    ];
+    let alerts: Vec<HealthAlert> = alerts.into_iter().flatten().collect();
+    let status = if missing.is_empty() && alerts.is_empty() {
+        HealthStatus::Ok
+    } else {
+        HealthStatus::Degraded
+    };
+    Ok(Json(Health { status, missing, alerts }))
 }
 
 /// Get the API description

@@ -1,11 +1,12 @@
-//! Metrics of how the server is set up and looked after: its clock and its backups.
+//! Metrics of how the server is set up and looked after: its clock, its backups and its destruction log.
 
 use std::os::unix::fs::MetadataExt as _;
 
 use permanence_service::config::Config;
+use permanence_service::destruction_log::state::Alerts;
 
 /// The metrics in the Prometheus text format.
-pub(crate) fn render(config: &Config) -> String {
+pub(crate) fn render(config: &Config, log: Alerts) -> String {
     let gauges = [
         (
             "permanence_backup_last_success_timestamp_seconds",
@@ -16,6 +17,21 @@ pub(crate) fn render(config: &Config) -> String {
             "permanence_clock_fixed",
             "Whether `clock.fixed` is set, so that no further child becomes overdue.",
             i64::from(!config.clock.fixed.is_empty()),
+        ),
+        (
+            "permanence_destruction_log_waiting",
+            "Entries and doubts that wait for `permanence redactions review`.",
+            i64::try_from(log.waiting).unwrap_or(i64::MAX),
+        ),
+        (
+            "permanence_destruction_log_failing",
+            "Whether the destruction log cannot be read or written.",
+            i64::from(log.is_failing),
+        ),
+        (
+            "permanence_destruction_log_lost",
+            "Whether this process found the destruction log lost, and wrote it anew.",
+            i64::from(log.was_lost),
         ),
     ];
     gauges

@@ -134,6 +134,6 @@ async fn render_metrics(
         let about = "Approved redactions whose traces may still be in the SQLite file.";
         text = format!("{text}# HELP {name} {about}\n# TYPE {name} gauge\n{name} {count}\n");
     }
-    text += &installation_metrics::render(&state.config);
+    text += &installation_metrics::render(&state.config, services.logs().alerts());
     HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
 }

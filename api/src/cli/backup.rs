@@ -22,7 +22,7 @@ use permanence_store::clock::Clock;
 use permanence_store::{Location, Store, Tx, copies, private};
 
 use self::encrypted::PlainCopy;
-use super::{Failure, hints, runtime, verify};
+use super::{Failure, hints, in_use, runtime, verify};
 
 pub(super) use self::encrypted::encryption;
 pub use super::verify::verify;
@@ -191,6 +191,7 @@ pub fn restore(
         return record_recovery(config, out);
     };
     let database = file_of(config)?;
+    in_use::refuse_shared_folder(config)?;
     let decrypt = || encrypted::decrypt(given, options.identity.as_deref(), config);
     let plain = given.is_file().then(decrypt).transpose()?;
     let backup = plain.as_ref().map_or(given, PlainCopy::path);

@@ -14,7 +14,7 @@ use permanence_store::audit::read_journal::ReadJournal;
 use permanence_store::causes::with_causes;
 use permanence_store::{Store, StoreError};
 
-use super::{Failure, backup, hints, redactions, rulebooks, runtime, secrets};
+use super::{Failure, backup, hints, losses, rulebooks, runtime, secrets};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -136,7 +136,7 @@ fn database(
                 warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
             }
         }
-        redactions::compare(config, &store, warnings).await?;
+        losses::compare(config, &store, true, warnings).await?;
         Ok("it can be read and written".to_owned())
     })
 }

@@ -8,9 +8,11 @@ pub mod evaluate;
 mod health;
 mod hints;
 pub mod import;
+mod in_use;
 pub mod invent;
 mod isolated;
 pub mod jobs;
+mod losses;
 pub mod migrate;
 pub mod openapi;
 pub mod plugin;
@@ -71,7 +73,11 @@ enum Command {
         migrate: bool,
     },
     /// Update the database schema to this version
-    Migrate,
+    Migrate {
+        /// Create an empty database, although these settings have had one before
+        #[arg(long)]
+        new: bool,
+    },
     /// Create an access token with the development key
     Token(token::Options),
     /// Import files into a running service
@@ -100,7 +106,7 @@ enum Command {
     Verify(verify::Options),
     /// Print a checkpoint of each council's audit trail, to keep elsewhere
     Checkpoint,
-    /// Write the destruction log, or apply it again after a restore
+    /// Write the destruction log, apply it after a restore, or review the entries that the database lacks
     Redactions(redactions::Options),
     /// Work on the secrets that `secrets.key_file` protects
     Secrets(secrets::Options),
@@ -188,15 +194,19 @@ fn run(cli: &Cli) -> Result<(), Failure> {
                 return Err(rulebooks::ONLY_IN_DEVELOPMENT.into());
             }
             if *migrate {
-                run(&Cli { config: cli.config.clone(), command: Command::Migrate })?;
+                run(&Cli { config: cli.config.clone(), command: Command::Migrate { new: false } })?;
             }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
             serve::run_with(rulebooks.apply(config), *repair, read)
         }
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
-        Command::Migrate => {
-            Ok(migrate::run(config()?.database.url_for_migrations(), &mut stdout())?)
+        Command::Migrate { new } => {
+            let config = config()?;
+            if !new {
+                losses::refuse_missing_database(&config)?;
+            }
+            Ok(migrate::run(config.database.url_for_migrations(), &mut stdout())?)
         }
         Command::Openapi(options) => openapi::run(options),
         Command::Plugin(options) => plugin::run(options, &mut stdout()),

@@ -1,27 +1,29 @@
-//! `permanence redactions`: writes the destruction log, and applies it again after a restore. Other commands check it here.
+//! `permanence redactions`: writes the destruction log, and applies it again after a restore.
+
+mod review;
 
 use std::collections::BTreeSet;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use chrono::{DateTime, Utc};
 use clap::{Args, Subcommand};
-use permanence_case_file::redactions::log::{self, Line};
+use permanence_case_file::redactions::log::{self, Log};
 use permanence_case_file::redactions::overwrite::overwrite;
-use permanence_case_file::redactions::restore::{Log, Outcome};
+use permanence_case_file::redactions::restore::Outcome;
+use permanence_case_file::redactions::review::{Review, notice_recovery};
+use permanence_case_file::redactions::waiting::Waiting;
+use permanence_case_file::redactions::watch::TO_REVIEW;
+use permanence_core::CouncilCode;
 use permanence_service::config::Config;
-use permanence_service::{ServiceError, Services};
+use permanence_service::destruction_log::ENDING;
+use permanence_service::destruction_log::lineage::Origin;
 use permanence_store::audit::audit_councils;
-use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
 use permanence_store::ids::RedactionId;
 use permanence_store::{Conn, Moment, Store};
 
 use super::Failure;
-use super::backup::explain;
-
-const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would bring removed data back and lift later restrictions and holds";
-const TO_REPAIR: &str =
-    "To correct the records, start with `permanence serve --repair`; see docs/data-protection.md.";
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -34,7 +36,7 @@ pub(crate) struct Options {
 enum Command {
     /// Write the approved redactions, the restrictions and the holds of every council, one line of JSON for each
     Export,
-    /// Repeat the redactions, restrictions and holds of these logs that the database lacks; run it after a restore
+    /// Repeat the redactions, restrictions and holds of these logs that a restore has lost
     Apply {
         /// Output of `export`, a file `COUNCIL.destruction.jsonl`, or a folder of such files. Default: `database.checkpoints`
         #[arg(value_name = "PATH")]
@@ -43,150 +45,221 @@ enum Command {
         #[arg(long, value_name = "ID")]
         accept_missing: Vec<RedactionId>,
     },
+    /// Show the entries that the database lacks and who wrote them, and apply or reject each
+    Review(review::Options),
 }
 
 pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     actix_web::rt::System::new().block_on(async {
         let store = Store::connect(&config.database.url).await?;
         let councils = store.read(async |conn: &mut Conn| audit_councils(conn).await).await?;
-        let Command::Apply { files, accept_missing } = &options.command else {
-            for council in &councils {
-                for entry in log::export(&store, council).await? {
-                    writeln!(out, "{}", serde_json::to_string(&entry)?)?;
+        let files = match &options.command {
+            Command::Apply { files, .. } => files,
+            Command::Review(options) => &options.files,
+            Command::Export => {
+                for council in &councils {
+                    for entry in log::export(&store, council).await? {
+                        writeln!(out, "{}", serde_json::to_string(&entry)?)?;
+                    }
                 }
+                return Ok(());
             }
-            return Ok(());
         };
-        let (mut lines, mut outcomes) = (Vec::new(), Vec::new());
-        let failure = |name: String, why: &str| (name, Outcome::Failed(why.to_owned()));
-        for file in &logs(files, config, out)? {
-            let bytes = std::fs::read(file).map_err(|fault| format!("{}: {fault}", file.display()))?;
-            let (read, damaged) = log::parse(file, &String::from_utf8_lossy(&bytes));
-            lines.extend(read);
-            let why = "it is not an entry of a destruction log";
-            outcomes.extend(damaged.into_iter().map(|place| failure(place, why)));
+        let source = Source::of(files, config)?;
+        let mut logs = Logs { store: &store, councils, source, failed: 0 };
+        logs.report_unusable_lines(out)?;
+        notice_recovery(&store).await?;
+        match &options.command {
+            Command::Apply { accept_missing, .. } => apply(&mut logs, accept_missing, out).await?,
+            Command::Review(options) => review::run(options, &mut logs, out).await?,
+            Command::Export => {}
         }
-        let now = || Moment::new(Clock::System.now()).utc();
-        for council in lines.iter().map(Line::council).collect::<BTreeSet<_>>() {
-            let log = Log::new(council, &lines);
-            let applied = match councils.contains(council) {
-                true => log.apply(&store, now(), accept_missing).await.map_err(|it| with_causes(&it)),
-                false => Err("the database has no records of this council".to_owned()),
-            };
-            outcomes.extend(applied.unwrap_or_else(|why| vec![failure(council.to_string(), &why)]));
-        }
-        for (name, outcome) in &outcomes {
-            writeln!(out, "{name}: {outcome}")?;
-        }
-        let failed = outcomes.iter().filter(|(_, it)| matches!(it, Outcome::Failed(_))).count();
-        for council in &councils {
-            if !overwrite(&store, council, true, now()).await? {
-                writeln!(out, "{council}: the database is in use; the daily work will overwrite the last traces")?;
-            }
-        }
-        match failed {
+        match logs.failed {
             0 => Ok(()),
-            _ => Err(format!("{failed} entries were not applied; remove the causes and run the command again").into()),
+            failed => Err(format!(
+                "{failed} entries were not applied; remove the causes and run the command again"
+            )
+            .into()),
         }
     })
 }
 
-/// The given files and the logs in the given folders. Without any, the server's own logs.
-fn logs(given: &[PathBuf], config: &Config, out: &mut impl Write) -> Result<Vec<PathBuf>, Failure> {
-    let list = |folder: &Path| logs_in(folder).map_err(|it| format!("{}: {it}", folder.display()));
-    let mut files = Vec::new();
-    for path in given {
-        let found = if path.is_dir() { list(path)? } else { vec![path.clone()] };
-        if found.is_empty() {
-            return Err(format!("{} has no destruction log", path.display()).into());
-        }
-        files.extend(found);
-    }
-    if given.is_empty() {
-        let unset = "`database.checkpoints` is not set, or `copy` is, so name the log's file or folder: `permanence redactions apply PATH`";
-        let folder = config.database.checkpoints_folder().ok_or(unset)?;
-        files = list(&folder)?;
-        if files.is_empty() {
-            let advice = "If data was removed, restricted or put on hold, put the log back.";
-            writeln!(out, "Warning: {} has no destruction log. {advice}", folder.display())?;
-        }
-    }
-    Ok(files)
-}
-
-fn logs_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let entries = match folder.read_dir() {
-        Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
-        entries => entries?,
-    };
-    let mut files =
-        entries.map(|entry| entry.map(|it| it.path())).collect::<io::Result<Vec<_>>>()?;
-    files.retain(|file| file.to_string_lossy().ends_with(".destruction.jsonl"));
-    files.sort();
-    Ok(files)
-}
-
-/// Applies the server's own log before the first request. With `repair`, an entry that fails does not stop the start.
-pub(super) async fn before_serving(
-    config: &Config,
-    services: &Services,
-    repair: bool,
+/// The command says that there was a restore, so it applies more than a start. It leaves out whatever a copy can have written.
+async fn apply(
+    logs: &mut Logs<'_>,
+    accepted: &[RedactionId],
+    out: &mut impl Write,
 ) -> Result<(), Failure> {
-    if services.checkpoints.is_none() && !config.is_development() && !config.is_copy() {
-        tracing::warn!("{NO_LOG}");
-    }
-    for council in services.store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
-        let what = "the destruction log is not applied, so removed data may be back";
-        if let Some(folder) = services.checkpoints.as_ref().filter(|_| !repair)
-            && let Ok(log) = Log::read(folder, &council)
-            && let Some(why) = log.doubt(&services.store).await?
-        {
-            return Err(format!("{why}\n{TO_REPAIR}").into());
+    let is_named = logs.folder().is_none();
+    let to_review = format!("{TO_REVIEW}{}", if is_named { " with the same paths" } else { "" });
+    for review in logs.reviews().await? {
+        for name in &review.present {
+            writeln!(out, "{name}: {}", Outcome::Before)?;
         }
-        match log::apply_own(services, &council).await {
-            Ok(warnings) => warnings.iter().for_each(|warning| tracing::warn!("{warning}")),
-            Err(cause) if repair => tracing::error!("{}", explain(what, &cause)),
-            Err(ServiceError::Conflict(why)) => {
-                return Err(format!("{what}: {why}\n{TO_REPAIR}").into());
+        let (mut chosen, is_restored) = (Vec::new(), review.database.has_recovered);
+        for entry in &review.waiting {
+            let is_trusted = match entry.origin {
+                Origin::Own => true,
+                Origin::SamePlace => is_restored,
+                Origin::Unlabelled => is_restored || is_named,
+                Origin::Unclear => false,
+                Origin::Other => {
+                    writeln!(
+                        out,
+                        "{}: left out, because a copy wrote it; {to_review}",
+                        entry.name
+                    )?;
+                    continue;
+                }
+            };
+            if !is_trusted {
+                logs.fail(&entry.name, &format!("a copy may have written it; {to_review}"), out)?;
+            } else if entry.is_disposal() && logs.needs_confirmation(&review, entry).await? {
+                logs.fail(
+                    &entry.name,
+                    &format!("the child is in care or on hold; {to_review}"),
+                    out,
+                )?;
+            } else {
+                chosen.push(entry);
             }
-            Err(cause) => return Err(explain(what, &cause).into()),
         }
-        if let Err(cause) = log::keep(services, &council).await {
-            tracing::error!("{}", explain("the destruction log could not be written", &cause));
+        logs.apply(&review, &chosen, accepted, out).await?;
+        for doubt in &review.doubts {
+            logs.fail(review.council.as_str(), &format!("{doubt}; or {to_review}"), out)?;
         }
+    }
+    for council in &logs.councils {
+        logs.overwrite(council, out).await?;
     }
     Ok(())
 }
 
-/// Compares the database with the server's own log, and changes nothing.
-///
-/// # Errors
-/// If the database lacks entries, or the log cannot be read.
-pub(super) async fn compare(
-    config: &Config,
-    store: &Store,
-    warnings: &mut Vec<String>,
-) -> Result<(), Failure> {
-    let Some(folder) = config.database.checkpoints_folder() else {
-        warnings.extend((!config.is_development() && !config.is_copy()).then(|| NO_LOG.to_owned()));
-        return Ok(());
-    };
-    let mut missing = Vec::new();
-    for council in store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
-        let log = Log::read(&folder, &council).map_err(|it| explain("the destruction log", &it))?;
-        if let Some(why) = log.doubt(store).await? {
-            return Err(why.into());
+fn now() -> DateTime<Utc> {
+    Moment::new(Clock::System.now()).utc()
+}
+
+enum Source {
+    /// The server's own folder.
+    Own(PathBuf),
+    Named(Log),
+}
+
+impl Source {
+    fn of(given: &[PathBuf], config: &Config) -> Result<Self, Failure> {
+        if given.is_empty() {
+            let unset = "`database.checkpoints` is not set, or `copy` is, so name the log's file or folder: `permanence redactions apply PATH`";
+            return Ok(Self::Own(config.database.checkpoints_folder().ok_or(unset)?));
         }
-        warnings.extend_from_slice(&log.damaged);
-        if log.is_ahead(store).await? {
-            warnings
-                .push(format!("the audit trail of {council} has lost events, as after a restore"));
+        let mut log = Log::default();
+        for path in given {
+            let files = if path.is_dir() { logs_in(path) } else { Ok(vec![path.clone()]) };
+            let files = files.map_err(|fault| format!("{}: {fault}", path.display()))?;
+            if files.is_empty() {
+                return Err(format!("{} has no destruction log", path.display()).into());
+            }
+            for file in &files {
+                let bytes =
+                    std::fs::read(file).map_err(|fault| format!("{}: {fault}", file.display()))?;
+                log.add(file, &String::from_utf8_lossy(&bytes));
+            }
         }
-        missing.extend(log.missing(store).await?);
+        Ok(Self::Named(log))
     }
-    if missing.is_empty() {
-        return Ok(());
+}
+
+fn logs_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut files = folder
+        .read_dir()?
+        .map(|entry| entry.map(|it| it.path()))
+        .collect::<io::Result<Vec<_>>>()?;
+    files.retain(|file| file.to_string_lossy().ends_with(ENDING));
+    files.sort();
+    Ok(files)
+}
+
+/// The database and the logs of one command.
+struct Logs<'a> {
+    store: &'a Store,
+    councils: Vec<CouncilCode>,
+    source: Source,
+    /// The number of entries that were not applied.
+    failed: usize,
+}
+
+impl Logs<'_> {
+    fn folder(&self) -> Option<&Path> {
+        if let Source::Own(folder) = &self.source { Some(folder) } else { None }
     }
-    let missing = missing.join("\n");
-    Err(format!("the database lacks these entries of the destruction log; run `permanence redactions apply`:\n{missing}").into())
+
+    fn report_unusable_lines(&mut self, out: &mut impl Write) -> io::Result<()> {
+        let log = match &self.source {
+            Source::Named(log) => log,
+            Source::Own(folder) if logs_in(folder).is_ok_and(|it| !it.is_empty()) => return Ok(()),
+            Source::Own(folder) => {
+                return writeln!(out, "Warning: {} has no destruction log.", folder.display());
+            }
+        };
+        let damaged = log
+            .damaged
+            .iter()
+            .map(|(_, place)| (place.clone(), "it is not an entry of a destruction log"));
+        let unknown =
+            log.lines.iter().map(|it| it.line.council()).filter(|it| !self.councils.contains(it));
+        let unknown =
+            unknown.map(|it| (it.to_string(), "the database has no records of this council"));
+        let all: BTreeSet<_> = damaged.chain(unknown).collect();
+        all.iter().try_for_each(|(name, why)| self.fail(name, why, out))
+    }
+
+    async fn review(&self, council: &CouncilCode) -> Result<Review, Failure> {
+        let log = match &self.source {
+            Source::Own(folder) => &Log::read(folder, council)?,
+            Source::Named(log) => log,
+        };
+        Ok(Review::of(log, self.store, council, false).await?)
+    }
+
+    async fn reviews(&self) -> Result<Vec<Review>, Failure> {
+        let mut all = Vec::new();
+        for council in &self.councils {
+            all.push(self.review(council).await?);
+        }
+        Ok(all)
+    }
+
+    async fn needs_confirmation(&self, review: &Review, entry: &Waiting) -> Result<bool, Failure> {
+        let today = Clock::System.today();
+        Ok(entry.origin != Origin::Own
+            && entry.needs_confirmation(self.store, &review.council, today).await?)
+    }
+
+    async fn apply(
+        &mut self,
+        review: &Review,
+        chosen: &[&Waiting],
+        accepted: &[RedactionId],
+        out: &mut impl Write,
+    ) -> Result<(), Failure> {
+        for (name, outcome) in review.apply(self.store, now(), chosen, accepted).await? {
+            self.failed += usize::from(matches!(outcome, Outcome::Failed(_)));
+            writeln!(out, "{name}: {outcome}")?;
+        }
+        Ok(())
+    }
+
+    async fn overwrite(&self, council: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
+        if !overwrite(self.store, council, true, now()).await? {
+            writeln!(
+                out,
+                "{council}: the database is in use; the daily work will overwrite the last traces"
+            )?;
+        }
+        Ok(())
+    }
+
+    fn fail(&mut self, name: &str, why: &str, out: &mut impl Write) -> io::Result<()> {
+        self.failed += 1;
+        writeln!(out, "{name}: {}", Outcome::Failed(why.to_owned()))
+    }
 }

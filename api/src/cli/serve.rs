@@ -10,7 +10,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 use super::rulebooks::compile;
-use super::{Failure, hints, redactions, reload, secrets};
+use super::{Failure, hints, in_use, losses, reload, secrets};
 use crate::server::build_server;
 
 /// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
@@ -51,13 +51,15 @@ pub(super) fn run_with(
             }
         }
         let services = state.services.clone();
-        redactions::before_serving(&state.config, &services, repair).await?;
+        losses::before_serving(&state.config, &services, repair).await?;
+let _in_use = in_use::mark(&state.config)?;
         secrets::protect(&state.config, &services).await?;
         actix_web::rt::spawn(reload::on_signal(hangup, services.clone(), state.config.clone(), read));
         let server = build_server(state, listener)?;
         permanence_service::return_free_memory();
         tracing::info!(%address, docs = format!("http://{address}/docs/"), "serving");
         server.await?;
+losses::check_logs(&services).await;
         release_all(&services).await;
         // The folder may end with this process, as that of a container does.
         if let Err(cause) = services.reads.drain(&services.store).await {

@@ -16,7 +16,7 @@ use permanence_store::clock::Clock;
 use permanence_store::{Conn, Location, Store, StoreError, contents};
 
 use super::backup::explain;
-use super::{Failure, hints, redactions, runtime};
+use super::{Failure, hints, losses, runtime};
 
 /// The file in a backup with the checkpoints of that moment.
 const CHECKPOINTS: &str = "checkpoints.txt";
@@ -50,8 +50,9 @@ pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
 pub(super) fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let faults = check(options, config, out)?;
     let mut warnings = Vec::new();
-    let compared =
-        with_store(config, async |store| redactions::compare(config, store, &mut warnings).await);
+    let compared = with_store(config, async |store| {
+        losses::compare(config, store, false, &mut warnings).await
+    });
     // Only `config check` and the start warn that there is no log.
     for warning in warnings.iter().filter(|_| config.database.checkpoints_folder().is_some()) {
         writeln!(out, "Warning: {warning}.")?;
@@ -117,8 +118,16 @@ fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Fau
             writeln!(out, "{council}: has a checkpoint, but is not in the database")?;
         }
         for council in &councils {
-            let checkpoints: Vec<_> =
+            let mut checkpoints: Vec<_> =
                 kept.iter().filter(|it| it.council == *council).cloned().collect();
+            if let count @ 1.. =
+                losses::drop_those_of_copies(config, store, council, &mut checkpoints).await?
+            {
+                writeln!(
+                    out,
+                    "{council}: {count} checkpoint(s) are of a copy of the database, and were not compared"
+                )?;
+            }
             let (count, records) = (checkpoints.len(), options.continued.is_none());
             let from = earlier.iter().rfind(|it| it.council == *council).cloned();
             let found =

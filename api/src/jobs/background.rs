@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use chrono::Timelike as _;
 use permanence_case_file::redactions::overwrite;
+use permanence_case_file::redactions::watch;
 use permanence_core::calendar::london;
 use permanence_drift::exceptions::service::count_exceptions;
 use permanence_events::mail::send_forever;
@@ -52,6 +53,7 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
         let every = Duration::from_secs(config.jobs.run_every_minutes.saturating_mul(60));
         actix_web::rt::spawn(run_jobs(services.clone(), every, memory));
     }
+    actix_web::rt::spawn(watch::forever(services.clone()));
     actix_web::rt::spawn(write_checkpoints(services.clone()));
     actix_web::rt::spawn(rebuild_at(rebuild_hour()?, services.clone()));
     if !config.is_copy() {
@@ -104,6 +106,9 @@ async fn write_checkpoints(services: Services) {
     loop {
         let mut pause = CHECKPOINT_EVERY;
         for council in services.latest().councils.iter() {
+            if services.log_folder(council.code()).is_none() {
+                watch::check(&services, council.code()).await;
+            }
             if let Err(cause) = write_checkpoint(&services, council.code()).await {
                 pause = CHECKPOINT_AGAIN_AFTER;
                 tracing::error!(council = %council.code(), error = &cause as &dyn std::error::Error, "the checkpoint could not be written; check database.checkpoints");

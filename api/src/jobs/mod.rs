@@ -74,8 +74,11 @@ pub(crate) async fn run_for(
     as_of: NaiveDate,
 ) -> Result<Report, ServiceError> {
     let context = services.context(Caller::of_jobs(council))?;
-    // First, so that no work is done on records that a restore has brought back.
-    let logged = redactions::log::tidy(services, council).await;
+    // No work is done on records that a restore may have brought back.
+    let logged = match redactions::watch::tidy(services, council).await {
+        Err(lost @ ServiceError::Conflict(_)) => return Err(lost),
+        other => other,
+    };
     let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await;
     let forgotten = forget_keys(&context).await;
     let uploads = content::tidy(&services.store, council).await;

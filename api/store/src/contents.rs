@@ -22,8 +22,23 @@ pub async fn has_cases(url: &str) -> Result<bool, StoreError> {
     }
 }
 
+/// Whether the database does not exist, or has no tables.
+pub async fn is_missing(url: &str) -> Result<bool, StoreError> {
+    match Location::parse(url)? {
+        Location::Postgres(url) => typed(PgPool::new(&url)?.read(Box::new(is_empty)).await),
+        Location::Sqlite(path) if path.exists() && path.metadata()?.len() > 0 => {
+            is_empty(&mut Conn::Sqlite(sqlite::connect(&path)?)).await
+        }
+        Location::Sqlite(_) => Ok(true),
+    }
+}
+
+async fn is_empty(conn: &mut Conn) -> Result<bool, StoreError> {
+    Ok(migrations::applied(conn).await?.is_empty())
+}
+
 async fn find(conn: &mut Conn) -> Result<bool, StoreError> {
-    if migrations::applied(conn).await?.is_empty() {
+    if is_empty(conn).await? {
         return Ok(false);
     }
     let found: Vec<String> = on!(conn, load(cases::table.select(cases::council).limit(1)))?;

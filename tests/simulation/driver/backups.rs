@@ -7,6 +7,9 @@ use super::server::Server;
 use super::{Driver, Records};
 use crate::fault::{Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
+use crate::model::step::Child;
+
+pub(super) const LOG: &str = "PERMANENCE__DATABASE__CHECKPOINTS";
 
 pub(super) struct Backup {
     copy: Saved,
@@ -22,19 +25,58 @@ enum Saved {
 impl Driver {
     pub(super) async fn back_up(&mut self) -> Outcome {
         let snapshot = Snapshot::take(self).await?;
+        let copy = self.save().await?;
+        self.backup = Some(Backup { copy, records: self.records.clone(), snapshot });
+        Ok(())
+    }
+
+    async fn save(&mut self) -> Outcome<Saved> {
         let database = self.server.app.database().clone();
-        let copy = if database.is_postgres() {
+        if database.is_postgres() {
             self.server.app.stop();
             let copy = database.copy();
             self.restart(database).await;
-            Saved::Database(copy)
-        } else {
-            let name = format!("backup-{}", self.server.now());
-            self.command(&database, &["backup", &name])?;
-            Saved::Folder(name)
+            return Ok(Saved::Database(copy));
+        }
+        let name = format!("backup-{}", self.server.now());
+        self.command(&database, &["backup", &name])?;
+        Ok(Saved::Folder(name))
+    }
+
+    fn put_back(&self, copy: Saved) -> Outcome<TestDatabase> {
+        let (database, argument) = match copy {
+            Saved::Folder(name) => (TestDatabase::empty_sqlite(), name),
+            Saved::Database(database) => (database, "--record-only".to_owned()),
         };
-        self.backup = Some(Backup { copy, records: self.records.clone(), snapshot });
-        Ok(())
+        self.command(&database, &["restore", &argument]).map(|_| database)
+    }
+
+    /// The copy is not marked as one.
+    pub(super) async fn rehearse(&mut self, child: Child) -> Outcome {
+        let snapshot = Snapshot::take(self).await?;
+        let saved = self.save().await?;
+        let (Server { council, clock, is_strict, .. }, log) = (&self.server, self.log_folder());
+        let copy =
+            Server::start(council, self.put_back(saved)?, clock, *is_strict, &[(LOG, &log)]).await;
+        let live = std::mem::replace(&mut self.server, copy);
+        self.dispose_at_any_cost(child).await?;
+        let copy = std::mem::replace(&mut self.server, live);
+        for server in [&copy, &self.server] {
+            server
+                .app
+                .run_jobs()
+                .await
+                .map_err(|cause| Symptom::Failed.of(child, "daily work", cause))?;
+        }
+        let shown = self.command(self.server.app.database(), &["redactions", "review", &log])?;
+        if !shown.contains(&format!("{}\n  It DESTROYS", self.records.cases[&child])) {
+            return Err(Symptom::Failed.of(child, "redactions review", shown));
+        }
+        snapshot.compare(self, "a rehearsal").await
+    }
+
+    pub(super) fn log_folder(&self) -> String {
+        self.folder.path().join("log").display().to_string()
     }
 
     pub(super) async fn restore(&mut self) -> Outcome {
@@ -43,15 +85,18 @@ impl Driver {
         // The model takes restrictions and holds back with the other records, so only the redactions are applied.
         let log: String =
             log.split_inclusive('\n').filter(|it| it.contains("\"target\"")).collect();
-        let (database, argument) = match copy {
-            Saved::Folder(name) => (TestDatabase::empty_sqlite(), name),
-            Saved::Database(database) => (database, "--record-only".to_owned()),
-        };
-        self.command(&database, &["restore", &argument])?;
+        let database = self.put_back(copy)?;
+        self.server.app.stop();
         if !log.is_empty() {
             std::fs::write(self.folder.path().join("destruction.jsonl"), log).expect("a file");
-            self.command(&database, &["redactions", "apply", "destruction.jsonl"])?;
+            let mut review = vec!["redactions", "review", "destruction.jsonl"];
+            let shown = self.command(&database, &review)?;
+            let entries = shown.lines().filter(|it| it.contains(" of case "));
+            review.extend(entries.flat_map(|it| ["--confirm", &it[..12]]));
+            self.command(&database, &review)?;
         }
+        std::fs::remove_dir_all(self.log_folder()).expect("the log");
+        self.command(&database, &["redactions", "review", "--accept-loss"])?;
         self.restart(database).await;
         self.records = records;
         snapshot.compare(self, "restore").await
@@ -63,7 +108,7 @@ impl Driver {
             database,
             self.server.clock,
             self.server.is_strict,
-            &self.mailbox.settings(),
+            &[&self.mailbox.settings()[..], &[(LOG, &self.log_folder())]].concat(),
         )
         .await;
     }
@@ -73,6 +118,7 @@ impl Driver {
         let settings = [
             ("PERMANENCE__DATABASE__URL", database.url()),
             ("PERMANENCE__CLOCK__FIXED", &self.server.now()),
+            (LOG, &self.log_folder()),
         ];
         let done =
             Process::command(self.folder.path(), arguments, &settings).output().expect("it starts");

@@ -101,6 +101,28 @@ impl Driver {
                 .then_some(())
                 .ok_or_else(|| Symptom::HoldIgnored.of(child, scope, response.text));
         }
+        self.approve(request).await
+    }
+
+    /// Lifts every protection first.
+    pub(super) async fn dispose_at_any_cost(&self, child: Child) -> Outcome {
+        if self.world.stored.cases[&child].work.is_held {
+            self.release(child).await?;
+        }
+        let open = json!({ "restricted": false, "reason": "An exercise." });
+        self.server
+            .put(Officer, &(self.path(child) + "/restriction"), open)
+            .version("*")
+            .send()
+            .await?;
+        if self.server.get(Officer, &self.path(child)).send().await?["status"] == "open" {
+            self.close(child, self.world.today).await?;
+        }
+        let body = json!({ "caseId": self.records.cases[&child], "scope": "case", "reason": "entered_in_error" });
+        self.approve(self.server.post(Officer, "/redactions", body)).await
+    }
+
+    async fn approve(&self, request: super::server::Request<'_>) -> Outcome {
         let path = format!("/redactions/{}/decision", text(&request.send().await?["id"]));
         self.server
             .post(SecondOfficer, &path, json!({ "status": "approved" }))

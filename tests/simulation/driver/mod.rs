@@ -68,8 +68,10 @@ impl Driver {
         is_strict: bool,
     ) -> Outcome<Self> {
         let (world, mailbox) = (World::new(), Mailbox::open().await);
-        let server =
-            Server::start(council, database, new_clock(), is_strict, &mailbox.settings()).await;
+        let folder = tempfile::tempdir().expect("a folder");
+        let log = folder.path().join("log").display().to_string();
+        let settings = [&mailbox.settings()[..], &[(backups::LOG, &log)]].concat();
+        let server = Server::start(council, database, new_clock(), is_strict, &settings).await;
         let mut driver = Self {
             records: Records { facts: Facts::of(&server).await?, ..Records::default() },
             server,
@@ -79,7 +81,7 @@ impl Driver {
             faults: Vec::new(),
             before_merge: None,
             backup: None,
-            folder: tempfile::tempdir().expect("a folder"),
+            folder,
         };
         driver.send_staff().await?;
         Ok(driver)
@@ -119,6 +121,7 @@ impl Driver {
             Step::Redact(child) => self.remove(child, "text").await?,
             Step::Dispose(child) => self.remove(child, "case").await?,
             Step::BackUp => self.back_up().await?,
+            Step::Rehearse(child) => self.rehearse(child).await?,
             Step::Restore => self.restore().await?,
             // The server learns of the others through the routes.
             _ => {}

@@ -85,6 +85,11 @@ impl World {
             CloseEarly(child) => self.is_current(child) && self.can_take(child, Turn::GoesHome),
             Remark(child) => is_open(child) && self.is_current(child),
             DoTasks => !self.stored.cases.is_empty(),
+            Rehearse(child) => {
+                self.stored.cases.contains_key(&child)
+                    && !self.disposed.contains_key(&child)
+                    && self.stored.merge.is_none()
+            }
             BackUp => !self.stored.cases.is_empty() && self.stored.merge.is_none(),
             Book(child) => is_open(child) && !self.stored.agenda.contains(&child),
             UseOffers(child) => is_plain(child) && self.stored.agenda.contains(&child),

@@ -96,6 +96,7 @@ fn weight(world: &World, step: Step) -> u32 {
         | Merge(..)
         | EnterTwice(_)
         | WorkerLeaves(_)
+        | Rehearse(_)
         | Hold(_) => 2,
         Use(_, Route::Files) | Life(_, Turn::Dies | Turn::Transfers) => 2,
         Life(_, Turn::Remand | Turn::Sentenced) => 20,

@@ -90,6 +90,8 @@ pub enum Step {
     /// The closed case is removed, unless it is held.
     Dispose(Child),
     BackUp,
+    /// A copy of the database shares the destruction log. There the case is opened to all, and then disposed of.
+    Rehearse(Child),
     /// The backup is restored, the destruction log is applied, and the routes deliver again.
     Restore,
 }
@@ -103,7 +105,8 @@ impl Step {
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
         let of_records = [Application, EndPlan, AddFiles, Damage, UndoImport, EnterTwice];
         let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
-        let of_privacy = [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose];
+        let of_privacy =
+            [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose, Rehearse];
         let mistakes = [Turn::Review, Turn::GoesHome, Turn::Moves(Placement::Relative)];
         for child in CHILDREN {
             all.extend(Turn::ALL.iter().chain(Turn::RARE).map(|turn| Life(child, *turn)));
@@ -126,7 +129,7 @@ impl Step {
             | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
             Pause(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | UseOffers(_)
             | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_) | Merge(..)
-            | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp => false,
+            | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_) => false,
         }
     }
 }

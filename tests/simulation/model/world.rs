@@ -271,8 +271,8 @@ impl World {
             Dispose(child) => _ = self.disposed.insert(child, self.stored.cases[&child].clone()),
             BackUp => self.backup = Some(self.stored.clone()),
             Restore => self.stored = self.backup.take().expect("a backup"),
-            Wait(_) | Repeat | Mistake(..) | Damage(_) | UndoImport(_) | DoTasks | UseOffers(_)
-            | Hear => {}
+            Wait(_) | Rehearse(_) | Repeat | Mistake(..) | Damage(_) | UndoImport(_) | DoTasks
+            | UseOffers(_) | Hear => {}
         }
         // What was removed stays removed, also after a restore.
         self.stored.cases.retain(|child, _| !self.disposed.contains_key(child));

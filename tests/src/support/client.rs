@@ -49,7 +49,7 @@ impl Client {
 
     /// A request without a body or a version.
     pub fn request(&self, method: Method, path: &str) -> Asked {
-        let url = if path.starts_with("/v1/") {
+        let url = if path.starts_with("/v1/") || path.starts_with("/health/") {
             format!("{}{path}", self.address)
         } else {
             format!("{}/v1/councils/{}{path}", self.address, self.council)

@@ -6,15 +6,15 @@ use std::path::Path;
 use permanence_cases::protections::record::Protections;
 use permanence_cases::protections::service as protections;
 use permanence_core::CouncilCode;
-use permanence_service::audit::checkpoint::write_checkpoint;
-use permanence_service::destruction_log::LogFile;
-use permanence_service::{ServiceError, Services};
+use permanence_service::Services;
+use permanence_service::audit::checkpoint::{Checkpoint, write_checkpoint};
+use permanence_service::destruction_log::lineage::Period;
+use permanence_service::destruction_log::{Labelled, LogFile, read_or_empty};
 use permanence_store::{ALL_ROWS, Conn, Store, StoreError};
 use serde::{Deserialize, Serialize};
 
 use super::overwrite;
 use super::record::{Redaction, RedactionFilter, RedactionStatus};
-use super::restore::{Log, Outcome};
 use super::store::redaction_list;
 
 const LOG_TARGET: &str = "permanence_api::redactions";
@@ -24,6 +24,7 @@ const LOG_TARGET: &str = "permanence_api::redactions";
 pub enum Line {
     Redaction(Box<Entry>),
     Protections(Protections),
+    Period(Period),
 }
 
 /// An approved redaction.
@@ -42,6 +43,7 @@ impl Line {
         match self {
             Self::Redaction(entry) => &entry.council,
             Self::Protections(line) => &line.council,
+            Self::Period(period) => &period.council,
         }
     }
 }
@@ -56,22 +58,56 @@ impl Entry {
     }
 }
 
-/// The lines of a file, and the places of the damaged ones.
-#[must_use]
-pub fn parse(file: &Path, text: &str) -> (Vec<Line>, Vec<String>) {
-    let (mut lines, mut damaged) = (Vec::new(), Vec::new());
-    let is_valid = |line: &Line| match line {
-        Line::Redaction(entry) => entry.redaction.status == RedactionStatus::Approved,
-        Line::Protections(_) => true,
-    };
-    for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
-        match serde_json::from_str(line).ok().filter(is_valid) {
-            Some(line) => lines.push(line),
-            None if line.trim().is_empty() => {}
-            None => damaged.push(format!("{}, line {number}", file.display())),
+/// What is known outside the database.
+#[derive(Default)]
+pub struct Log {
+    /// In the order in which they were written.
+    pub lines: Vec<Labelled<Line>>,
+    /// The place of each damaged line, after the number of good ones before it.
+    pub damaged: Vec<(usize, String)>,
+    /// The checkpoints beside it. `None` if an operator named the files, which need not be the whole log.
+    pub(super) checkpoints: Option<Vec<Checkpoint>>,
+}
+
+impl Log {
+    /// Reads a council's files in the folder of checkpoints.
+    pub fn read(folder: &Path, council: &CouncilCode) -> Result<Self, StoreError> {
+        // The server may be allowed only to add to this file, and no entry depends on it.
+        let checkpoints =
+            read_or_empty(&folder.join(format!("{council}.checkpoints"))).unwrap_or_default();
+        let checkpoints = Some(checkpoints.lines().filter_map(|it| it.parse().ok()).collect());
+        let (mut log, file) =
+            (Self { checkpoints, ..Self::default() }, LogFile::read(folder, council)?);
+        log.add(&file.path, &file.text);
+        Ok(log)
+    }
+
+    /// Adds the lines of a file.
+    pub fn add(&mut self, file: &Path, text: &str) {
+        let is_valid = |it: &Labelled<Line>| match &it.line {
+            Line::Redaction(entry) => entry.redaction.status == RedactionStatus::Approved,
+            Line::Protections(_) | Line::Period(_) => true,
+        };
+        for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
+            match serde_json::from_str(line).ok().filter(is_valid) {
+                Some(line) => self.lines.push(line),
+                None if line.trim().is_empty() => {}
+                None => self
+                    .damaged
+                    .push((self.lines.len(), format!("{}, line {number}", file.display()))),
+            }
         }
     }
-    (lines, damaged)
+
+    /// A council's periods, each with the number of its line.
+    #[must_use]
+    pub fn periods(&self, council: &CouncilCode) -> Vec<(usize, Period)> {
+        let period = |(number, it): (usize, &Labelled<Line>)| match &it.line {
+            Line::Period(period) if period.council == *council => Some((number, period.clone())),
+            _ => None,
+        };
+        self.lines.iter().enumerate().filter_map(period).collect()
+    }
 }
 
 /// The whole log of a council, as the database has it.
@@ -100,56 +136,45 @@ pub(super) async fn entries(
     Ok(approved.into_iter().map(entry).collect())
 }
 
-/// Applies the entries of the server's own log that the database lacks. Returns the warnings that every later run would repeat.
-///
-/// # Errors
-/// [`ServiceError::Conflict`] with the entries that cannot be applied.
-pub async fn apply_own(
-    services: &Services,
+/// The lines that the server's own log lacks.
+pub(super) async fn unwritten(
+    store: &Store,
     council: &CouncilCode,
-) -> Result<Vec<String>, ServiceError> {
-    let Some(folder) = &services.checkpoints else { return Ok(Vec::new()) };
-    let (log, mut failed) = (Log::read(folder, council)?, Vec::new());
-    let mut warnings = log.damaged.clone();
-    for (name, outcome) in log.apply(&services.store, services.now(), &[]).await? {
-        match outcome {
-            Outcome::Before => {}
-            Outcome::Failed(_) => failed.push(format!("{name}: {outcome}")),
-            Outcome::NoCase => warnings.push(format!("{name}: {outcome}")),
-            _ => tracing::warn!(target: LOG_TARGET, "lost in a restore: {name}: {outcome}"),
-        }
-    }
-    if failed.is_empty() { Ok(warnings) } else { Err(ServiceError::Conflict(failed.join("\n"))) }
-}
-
-/// Adds the lines that the server's own log lacks.
-pub async fn keep(services: &Services, council: &CouncilCode) -> Result<(), StoreError> {
-    let Some(folder) = &services.checkpoints else { return Ok(()) };
-    let file = LogFile::read(folder, council)?;
-    let known: BTreeSet<_> = file.lines().map(|entry: Entry| entry.redaction.id).collect();
-    let mut new = entries(&services.store, council).await?;
+    file: &LogFile,
+) -> Result<Vec<Line>, StoreError> {
+    let known: BTreeSet<_> =
+        file.own_lines::<Entry>(store).await?.iter().map(|it| it.redaction.id).collect();
+    let mut new = entries(store, council).await?;
     new.retain(|entry| !known.contains(&entry.redaction.id));
-    file.append(&new)?;
-    protections::keep(services, council).await
+    let protections = protections::newer_than(store, council, file.own_lines(store).await?).await?;
+    let redactions = new.into_iter().map(Box::new).map(Line::Redaction);
+    Ok(redactions.chain(protections.into_iter().map(Line::Protections)).collect())
 }
 
-/// What the daily work does for the log: a crash can leave the file behind, and a failover the database.
-pub async fn tidy(services: &Services, council: &CouncilCode) -> Result<(), ServiceError> {
-    let applied = apply_own(services, council).await;
-    keep(services, council).await?;
-    applied.map(drop)
+/// Adds them.
+pub(super) async fn keep(
+    store: &Store,
+    council: &CouncilCode,
+    folder: &Path,
+) -> Result<(), StoreError> {
+    let file = LogFile::read(folder, council)?;
+    let lines = unwritten(store, council, &file).await?;
+    file.add(store, &lines).await
 }
 
 /// Follows an approval. The redaction is committed, so a failure here is only logged.
 pub(super) async fn finish(services: &Services, council: &CouncilCode) {
     let kept = async {
-        keep(services, council).await?;
+        if let Some(folder) = services.log_folder(council) {
+            keep(&services.store, council, folder).await?;
+        }
         write_checkpoint(services, council).await
     };
     if let Err(fault) = kept.await {
+        services.logs().with(council, |it| it.alerts.is_failing = services.checkpoints.is_some());
         tracing::error!(
             target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
-            "the work after a redaction failed; the daily work will repeat it"
+            "the work after a redaction failed; the server will repeat it"
         );
     }
     overwrite::attempt(services, council, false).await;

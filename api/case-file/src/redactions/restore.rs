@@ -1,39 +1,25 @@
-//! Compares a database with its destruction log, and applies what a restore or a failover has lost.
-//!
-//! The server does this when it starts: the entries are already approved, and a warning would leave a removed child readable.
+//! Applies or rejects the entries of a destruction log that a database lacks.
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
 
 use chrono::{DateTime, Utc};
 use permanence_cases::protections::lost::{self, Lost};
-use permanence_cases::protections::record::{Protected, Protections};
-use permanence_core::CouncilCode;
-use permanence_service::audit::checkpoint::{Checkpoint, Found};
-use permanence_service::destruction_log::{LogFile, read_or_empty};
-use permanence_service::{Caller, ServiceError, Unit};
-use permanence_store::audit::audit_head;
+use permanence_cases::protections::returned::{APPLY_LOG, log_caller, remember_in_txn};
+use permanence_service::destruction_log::LogFile;
+use permanence_service::destruction_log::lineage::{Database, Origin};
+use permanence_service::destruction_log::store::{decided_create_in_txn, decided_list};
+use permanence_service::{ServiceError, Unit};
 use permanence_store::audit::recovery::recovery_record_in_txn;
 use permanence_store::audit::redaction::{REDACTED_BY, audit_lock_in_txn};
 use permanence_store::causes::with_causes;
 use permanence_store::ids::RedactionId;
-use permanence_store::{Conn, Store, StoreError, Tx};
+use permanence_store::{Store, StoreError, Tx};
 
 use super::again;
-use super::log::{Entry, Line, entries, parse};
-use super::record::Target;
-
-/// What is known of one council outside the database.
-pub struct Log {
-    council: CouncilCode,
-    redactions: Vec<Entry>,
-    protections: Vec<Protections>,
-    checkpoint: Option<Checkpoint>,
-    /// A warning for each line that cannot be read, or for a log that is not there.
-    pub damaged: Vec<String>,
-    has_damaged_line: bool,
-}
+use super::log::{Entry, keep};
+use super::review::{Doubt, Review};
+use super::waiting::Waiting;
 
 /// What applying an entry did.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -45,6 +31,8 @@ pub enum Outcome {
     NothingFound,
     /// The protected case is newer than the database.
     NoCase,
+    /// The same, and the line cannot recognise the child.
+    UnknownCase,
     Failed(String),
 }
 
@@ -54,112 +42,47 @@ impl fmt::Display for Outcome {
             Self::Before => write!(out, "already applied"),
             Self::Now => write!(out, "applied"),
             Self::NothingFound => write!(out, "nothing to remove"),
-            Self::NoCase => write!(out, "the case is lost; protect it when it is entered again"),
+            Self::NoCase => {
+                write!(out, "the case is lost; it is protected again when the child is entered")
+            }
+            Self::UnknownCase => {
+                write!(out, "the case is lost; protect it when it is entered again")
+            }
             Self::Failed(why) => write!(out, "NOT APPLIED: {why}"),
         }
     }
 }
 
-impl Log {
-    /// Those of the lines that belong to the council.
-    #[must_use]
-    pub fn new(council: &CouncilCode, lines: &[Line]) -> Self {
-        let (mut redactions, mut protections) = (Vec::<Entry>::new(), Vec::new());
-        for line in lines.iter().filter(|line| line.council() == council).cloned() {
-            match line {
-                Line::Redaction(entry) => redactions.push(*entry),
-                Line::Protections(line) => protections.push(line),
-            }
-        }
-        redactions.sort_by_key(|entry| entry.redaction.decided_at);
-        Self {
-            council: council.clone(),
-            redactions,
-            protections,
-            checkpoint: None,
-            damaged: vec![],
-            has_damaged_line: false,
-        }
-    }
-
-    /// Reads the council's files in the folder of checkpoints.
-    pub fn read(folder: &Path, council: &CouncilCode) -> Result<Self, StoreError> {
-        let file = LogFile::read(folder, council)?;
-        let (lines, damaged) = parse(&file.path, &file.text);
-        let has_damaged_line = !damaged.is_empty();
-        let mut damaged: Vec<String> =
-            damaged.iter().map(|place| format!("{place} is damaged")).collect();
-        // The server may be allowed only to add to this file, and no entry depends on it.
-        let checkpoints = read_or_empty(&folder.join(format!("{council}.checkpoints")));
-        if file.text.is_empty() && checkpoints.as_ref().is_ok_and(String::is_empty) {
-            damaged.push(format!("{} has no log of {council}; unless the folder is new, put it back, or data that was removed after a backup stays", folder.display()));
-        }
-        let checkpoint =
-            checkpoints.unwrap_or_default().lines().rev().find_map(|it| it.parse().ok());
-        Ok(Self { checkpoint, damaged, has_damaged_line, ..Self::new(council, &lines) })
-    }
-
-    /// Names the entries that the database lacks.
-    pub async fn missing(&self, store: &Store) -> Result<Vec<String>, StoreError> {
-        let (lost, known) = (self.lost(store).await?, self.known(store).await?);
-        let protections = lost.changes.into_keys().map(|of| self.name(of));
-        let redactions = self.redactions.iter().filter(|it| !known.contains(&it.redaction.id));
-        Ok(protections.chain(redactions.map(Entry::name)).collect())
-    }
-
-    /// Why a restore cannot be undone for certain: a line that cannot be read may be the one that it lost.
-    pub async fn doubt(&self, store: &Store) -> Result<Option<String>, StoreError> {
-        Ok((self.has_damaged_line && self.is_ahead(store).await?).then(|| {
-            format!(
-                "the database has lost events and {}, so removed data may be back; put in the line from a copy of the log, or repeat that change",
-                self.damaged.join(", ")
-            )
-        }))
-    }
-
-    /// Whether the database has lost events, and has not recorded a recovery.
-    pub async fn is_ahead(&self, store: &Store) -> Result<bool, StoreError> {
-        if let Some(checkpoint) = &self.checkpoint
-            && checkpoint.find(store).await? == Found::End
-        {
-            return Ok(true);
-        }
-        let head =
-            store.read(async |conn: &mut Conn| audit_head(conn, &self.council).await).await?;
-        let redacted = self.redactions.iter().filter_map(|it| it.redaction.removed.first_position);
-        let last = self.protections.iter().map(|it| it.position).chain(redacted).max();
-        Ok(last > head.map(|head| head.seq))
-    }
-
+impl Review {
     /// Returns the name and the outcome of each entry. The data of the `accepted` ones need not be found.
     pub async fn apply(
         &self,
         store: &Store,
         now: DateTime<Utc>,
+        chosen: &[&Waiting],
         accepted: &[RedactionId],
     ) -> Result<Vec<(String, Outcome)>, ServiceError> {
-        if self.is_ahead(store).await? {
-            // A database that knows of its restore records it with the first write. A snapshot does not.
-            let council = self.council.clone();
-            store.write(async move |tx: &mut Tx| audit_lock_in_txn(tx, &council).await).await?;
-            if self.is_ahead(store).await? {
-                store.write(async |tx: &mut Tx| recovery_record_in_txn(tx).await).await?;
-            }
+        let shows_loss = |it: &&Waiting| {
+            it.origin != Origin::Other
+                && (it.position() > Some(self.database.head)
+                    || self.doubts.contains(&Doubt::Behind))
+        };
+        if chosen.iter().any(shows_loss) {
+            self.record_recovery(store).await?;
         }
         // First, because a redaction of a hold or an access would make the database seem newer.
-        let mut outcomes = self.protect(store, now).await?;
+        let mut outcomes = self.protect(store, now, chosen).await?;
         let redact = async |entry: &Entry| {
-            let (entry, caller) = (entry.clone(), self.caller(REDACTED_BY));
+            let (entry, caller) = (entry.clone(), log_caller(&self.council, REDACTED_BY));
             let is_accepted = accepted.contains(&entry.redaction.id);
             let done = store.write(async move |tx: &mut Tx| {
                 again::redact(&mut Unit::new(tx, &caller, now), entry, is_accepted).await
             });
             done.await.unwrap_or_else(|fault| Outcome::Failed(with_causes(&fault)))
         };
-        let (known, mut failed) = (self.known(store).await?, Vec::new());
-        for entry in &self.redactions {
-            let is_known = known.contains(&entry.redaction.id);
-            match if is_known { Outcome::Before } else { redact(entry).await } {
+        let mut failed = Vec::new();
+        for entry in chosen.iter().filter_map(|it| it.redaction()) {
+            match redact(entry).await {
                 Outcome::Failed(_) => failed.push(entry),
                 outcome => outcomes.push((entry.name(), outcome)),
             }
@@ -175,46 +98,85 @@ impl Log {
         &self,
         store: &Store,
         now: DateTime<Utc>,
+        chosen: &[&Waiting],
     ) -> Result<Vec<(String, Outcome)>, ServiceError> {
-        let lost = self.lost(store).await?;
-        if !lost.changes.is_empty() {
-            let (lines, caller) = (self.protections.clone(), self.caller("applyDestructionLog"));
-            // Another server may be doing the same.
-            let write = async move |tx: &mut Tx| {
-                audit_lock_in_txn(tx, &caller.council).await?;
-                for change in lost::find(tx, &caller.council, &lines).await?.changes.into_values() {
-                    change.apply(&mut Unit::new(tx, &caller, now)).await?;
-                }
-                Ok::<_, ServiceError>(())
+        let (mut outcomes, mut lines, mut entries) = (Vec::new(), Vec::new(), Vec::new());
+        for entry in chosen {
+            let Some((of, lost)) = entry.protections() else { continue };
+            // Applying this one would make the database newer than that one.
+            let is_undecided =
+                |it: &&Waiting| it.follows(entry) && chosen.iter().all(|one| one.id != it.id);
+            if let Some(later) = self.waiting.iter().find(is_undecided) {
+                let why = format!("apply or reject the later entry {} with it", later.id);
+                outcomes.push((entry.name.clone(), Outcome::Failed(why)));
+                continue;
+            }
+            let outcome = match lost.change {
+                Some(_) => Outcome::Now,
+                None if lost.lines.iter().all(|it| it.fingerprint.is_some()) => Outcome::NoCase,
+                None => Outcome::UnknownCase,
             };
-            store.write(write).await?;
+            outcomes.push((entry.name.clone(), outcome));
+            lines.extend_from_slice(&lost.lines);
+            entries.push((entry.id.clone(), of));
         }
-        let disposals = self.redactions.iter().filter(|it| it.redaction.target == Target::Case);
-        let disposed: BTreeSet<_> = disposals.flat_map(|it| it.redaction.cases()).collect();
-        let absent = lost.cases.into_iter().filter(|id| !disposed.contains(id));
-        let applied = lost.changes.into_keys().map(|of| (self.name(of), Outcome::Now));
-        Ok(applied.chain(absent.map(|id| (self.name(Some(id)), Outcome::NoCase))).collect())
-    }
-
-    async fn lost(&self, store: &Store) -> Result<Lost, StoreError> {
-        let (council, lines) = (self.council.clone(), self.protections.clone());
-        store.list(async move |conn: &mut Conn| lost::find(conn, &council, &lines).await).await
-    }
-
-    async fn known(&self, store: &Store) -> Result<BTreeSet<RedactionId>, StoreError> {
-        Ok(entries(store, &self.council).await?.iter().map(|it| it.redaction.id).collect())
-    }
-
-    fn name(&self, of: Protected) -> String {
-        match of {
-            Some(case) => format!("{} restriction, access and holds of case {case}", self.council),
-            None => format!("{} holds of the council", self.council),
+        if entries.is_empty() {
+            return Ok(outcomes);
         }
+        let caller = log_caller(&self.council, APPLY_LOG);
+        let write = async move |tx: &mut Tx| {
+            // Another server may be doing the same.
+            audit_lock_in_txn(tx, &caller.council).await?;
+            let decided = decided_list(tx, &caller.council).await?;
+            let (mut found, mut absent) =
+                (lost::find(tx, &caller.council, &lines).await?, Vec::new());
+            let unit = &mut Unit::new(tx, &caller, now);
+            for (id, of) in entries.iter().filter(|(id, _)| !decided.contains(id)) {
+                match found.remove(of) {
+                    Some(Lost { change: Some(change), .. }) if !change.is_empty() => {
+                        change.apply(unit).await?
+                    }
+                    Some(Lost { change: None, lines }) => absent.extend(lines),
+                    _ => {}
+                }
+                decided_create_in_txn(unit.tx, unit.council, id, true, now).await?;
+            }
+            for line in &absent {
+                remember_in_txn(unit, line).await?;
+            }
+            Ok::<_, ServiceError>(())
+        };
+        store.write(write).await.map(|()| outcomes)
     }
 
-    fn caller(&self, operation: &'static str) -> Caller {
-        let mut caller = Caller { operation, ..Caller::of_jobs(&self.council) };
-        "system:destruction-log".clone_into(&mut caller.actor.id);
-        caller
+    /// Rejects an entry for good.
+    pub async fn reject(
+        &mut self,
+        store: &Store,
+        id: &str,
+        now: DateTime<Utc>,
+    ) -> Result<(), StoreError> {
+        self.waiting.retain(|it| it.id != id);
+        let (council, id) = (self.council.clone(), id.to_owned());
+        store
+            .write(async move |tx: &mut Tx| {
+                decided_create_in_txn(tx, &council, &id, false, now).await
+            })
+            .await
+    }
+
+    /// For a snapshot, which does not know that it was put back.
+    pub async fn record_recovery(&self, store: &Store) -> Result<(), StoreError> {
+        // That of another council covers this one.
+        if Database::read(store, &self.council, false).await?.has_recovered {
+            return Ok(());
+        }
+        store.write(async |tx: &mut Tx| recovery_record_in_txn(tx).await).await
+    }
+
+    /// Adds to the log in this folder what it lacks.
+    pub async fn write_log(&self, store: &Store, folder: &Path) -> Result<(), StoreError> {
+        LogFile::read(folder, &self.council)?.add_periods(store).await?;
+        keep(store, &self.council, folder).await
     }
 }

@@ -76,7 +76,7 @@ pub async fn fingerprint(
 }
 
 /// A secret that every backup has, and the destruction log has not: the council's first event.
-async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8>, StoreError> {
+pub(crate) async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8>, StoreError> {
     let first = audit_list(conn, council, &AuditFilter::default(), None, false, 1).await?.pop();
     Ok(first
         .map(|it| [it.id.as_uuid().as_bytes().as_slice(), &it.hash].concat())
@@ -84,7 +84,7 @@ async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8>, StoreErr
 }
 
 /// The mark of a date of birth is one byte: enough to tell children apart, and too little to find the date.
-fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
+pub(crate) fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
     let digest = Sha256::new().chain_update(key).chain_update(reference_key(reference));
     let birth =
         born_on.map(|day| hex::encode(digest.clone().chain_update(day.to_string()).finalize()));

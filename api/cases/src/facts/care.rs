@@ -31,7 +31,10 @@ impl Sheet<'_> {
         if merged_into(case).is_some() || case.closed_reason.as_deref() == Some(IMPORT_UNDONE) {
             return CareState::NoRecord;
         }
-        let details = details_of(case).unwrap_or_default();
+        // They can hold the only sign that the child is still in care.
+        let Ok(details) = details_of(case) else {
+            return CareState::InDoubt(Doubt::InCareElsewhere);
+        };
         let mut evidence = Evidence::default();
         evidence.sources.clone_from(&self.states);
         // Such a row keeps an open case open, and closing the case must not end that question.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use permanence_core::CouncilCode;
 use permanence_service::{Caller, ServiceError, Unit};
-use permanence_store::ids::{CaseAccessId, CaseId, HoldId};
+use permanence_store::ids::{CaseAccessId, HoldId};
 use permanence_store::{Conn, StoreError};
 
 use super::record::{Protected, Protections, latest};
@@ -20,11 +20,11 @@ use crate::store::case_of;
 
 const REASON: &str = "Brought back after a restore, which lost the reason.";
 
-#[derive(Default)]
+/// The newest lines of a case, which are newer than the database.
 pub struct Lost {
-    pub changes: BTreeMap<Protected, Change>,
-    /// Protected cases that the database does not have.
-    pub cases: Vec<CaseId>,
+    pub lines: Vec<Protections>,
+    /// `None` if the database does not have the case.
+    pub change: Option<Change>,
 }
 
 /// What the database has, and what it should have.
@@ -41,19 +41,30 @@ pub async fn find(
     conn: &mut Conn,
     council: &CouncilCode,
     lines: &[Protections],
-) -> Result<Lost, StoreError> {
+) -> Result<BTreeMap<Protected, Lost>, StoreError> {
     let positions = protection_positions(conn, council).await?;
-    let (latest, mut lost) = (latest(lines), Lost::default());
+    let (latest, mut lost) = (latest(lines), BTreeMap::new());
     for (of, line) in latest.iter().filter(|(of, it)| positions.get(*of) < Some(&it.position)) {
         let Some(stored) = stored(conn, council, &positions, *of).await? else {
-            lost.cases.extend(of.filter(|_| !line.is_empty()));
+            if !line.is_empty() {
+                lost.insert(*of, Lost { lines: vec![(*line).clone()], change: None });
+            }
             continue;
         };
         if stored.position >= line.position {
             continue;
         }
         // If the undo of a merge was lost, one case has the records of two children, and needs the protections of both.
-        let lines: Vec<_> = stored.protects.iter().filter_map(|it| latest.get(it)).collect();
+        let lines: Vec<_> =
+            stored.protects.iter().filter_map(|it| latest.get(it).copied()).cloned().collect();
+        lost.insert(stored.case_id(), Lost { change: Some(Change::new(stored, &lines)), lines });
+    }
+    Ok(lost)
+}
+
+impl Change {
+    /// The change to the protections of all these lines together.
+    pub(super) fn new(stored: Protections, lines: &[Protections]) -> Self {
         let mut replaced = stored.named.clone();
         replaced.retain(|person| {
             let has_part = |it: &Protections| {
@@ -61,22 +72,39 @@ pub async fn find(
             };
             lines.iter().any(|it| it.restricted && !has_part(it))
         });
-        let change = Change {
+        Self {
             replaced,
             restricted: lines.iter().any(|it| it.restricted),
             holds: lines.iter().flat_map(|it| &it.holds).map(|it| (it.id, it.clone())).collect(),
             access: lines.iter().flat_map(|it| &it.access).map(|it| (it.id, it.clone())).collect(),
             stored,
-        };
-        if !change.is_empty() {
-            lost.changes.insert(change.stored.case_id(), change);
         }
     }
-    Ok(lost)
-}
 
-impl Change {
-    fn is_empty(&self) -> bool {
+    /// The ways in which it weakens the protections, in words.
+    #[must_use]
+    pub fn openings(&self) -> Vec<&'static str> {
+        let Protections { restricted, holds, access, .. } = &self.stored;
+        let has_ended =
+            |it: &CaseAccess| self.access.get(&it.id).is_none_or(|it| it.revoked_at.is_some());
+        let is_new = |new: &CaseAccess| access.iter().all(|it| it.id != new.id);
+        let gives =
+            self.access.values().any(|it| !it.excluded && it.revoked_at.is_none() && is_new(it));
+        let all = [
+            ("lifts the restriction", *restricted && !self.restricted),
+            ("releases a hold", holds.iter().any(|it| !self.holds.contains_key(&it.id))),
+            (
+                "ends an exclusion",
+                access.iter().any(|it| it.excluded && it.revoked_at.is_none() && has_ended(it)),
+            ),
+            // A new restriction comes with its list of people.
+            ("gives access", gives && (*restricted || !self.restricted)),
+        ];
+        all.into_iter().filter_map(|(words, applies)| applies.then_some(words)).collect()
+    }
+
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
         let state = |it: &CaseAccess| (it.id, it.revoked_at.is_some());
         self.restricted == self.stored.restricted
             && self.holds.keys().eq(self.stored.holds.iter().map(|it| &it.id))

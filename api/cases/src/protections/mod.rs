@@ -7,5 +7,6 @@ pub mod access;
 pub mod holds;
 pub mod lost;
 pub mod record;
+pub mod returned;
 pub mod service;
 mod store;

@@ -30,11 +30,24 @@ pub struct Protections {
     /// The ids of the staff whom the case names.
     #[serde(default)]
     pub(super) named: Vec<String>,
+    /// Recognises the child if a restore loses the case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fingerprint: Option<String>,
 }
 
 impl Protections {
     pub(super) fn case_id(&self) -> Option<CaseId> {
         self.protects.first().copied().flatten()
+    }
+
+    /// Whether it has the same restriction, holds and access.
+    #[must_use]
+    pub fn is_like(&self, other: &Self) -> bool {
+        let state = |it: &CaseAccess| (it.id, it.revoked_at.is_some());
+        self.protects == other.protects
+            && self.restricted == other.restricted
+            && self.holds.iter().map(|it| it.id).eq(other.holds.iter().map(|it| it.id))
+            && self.access.iter().map(state).eq(other.access.iter().map(state))
     }
 
     pub(super) fn is_empty(&self) -> bool {

@@ -11,6 +11,7 @@ use permanence_store::{ALL_ROWS, CaseScope, Conn, Store, StoreError};
 
 use super::record::{Positions, Protected, Protections, latest};
 use super::store::protection_positions;
+use crate::disposed::fingerprint;
 use crate::merged::with_duplicates;
 use crate::protections::access::record::AccessFilter;
 use crate::protections::access::store::case_access_list;
@@ -29,9 +30,10 @@ pub async fn logged<T, E>(
 ) -> Result<T, E> {
     let done = change.await?;
     if let Err(fault) = keep(services, council).await {
+        services.logs().with(council, |it| it.alerts.is_failing = true);
         tracing::error!(
             target: LOG_TARGET, %council, error = &fault as &dyn std::error::Error,
-            "the destruction log could not be written; the daily work will try again"
+            "the destruction log could not be written; the server will try again"
         );
     }
     Ok(done)
@@ -39,21 +41,25 @@ pub async fn logged<T, E>(
 
 /// Adds the changes that the file of the log lacks.
 pub async fn keep(services: &Services, council: &CouncilCode) -> Result<(), StoreError> {
-    let Some(folder) = &services.checkpoints else { return Ok(()) };
-    let file = LogFile::read(folder, council)?;
-    let lines = newer_than(&services.store, council, file.lines().collect()).await?;
-    file.append(&lines)
+    let Some(folder) = services.log_folder(council) else { return Ok(()) };
+    let (file, store) = (LogFile::read(folder, council)?, &services.store);
+    let lines = newer_than(store, council, file.own_lines(store).await?).await?;
+    file.add(store, &lines).await
 }
 
 /// The lines that follow these. They have no reasons, because no redaction could reach a text in the log.
 pub async fn newer_than(
     store: &Store,
     council: &CouncilCode,
-    known: Vec<Protections>,
+    mut known: Vec<Protections>,
 ) -> Result<Vec<Protections>, StoreError> {
     let council = council.clone();
     let read = async move |conn: &mut Conn| {
         let positions = protection_positions(conn, &council).await?;
+        // A line that this database lacks must not hide its own changes.
+        known.retain(|line| {
+            line.protects.iter().any(|of| positions.get(of) == Some(&line.position))
+        });
         let (known, mut lines) = (latest(&known), BTreeMap::new());
         for (of, position) in &positions {
             if known.get(of).is_none_or(|line| line.position < *position)
@@ -62,6 +68,11 @@ pub async fn newer_than(
                 line.holds.iter_mut().for_each(|hold| hold.reason.clear());
                 line.access.iter_mut().for_each(|access| access.reason.clear());
                 line.named.retain(|_| line.restricted);
+                if let Some(id) = line.case_id().filter(|_| !line.is_empty())
+                    && let Some(case) = case_get(conn, &council, &CaseScope::all(), id).await?
+                {
+                    line.fingerprint = Some(fingerprint(conn, &council, &case).await?);
+                }
                 lines.insert(line.position, line);
             }
         }
@@ -102,5 +113,6 @@ pub(super) async fn stored(
         holds,
         access,
         named,
+        fingerprint: None,
     }))
 }

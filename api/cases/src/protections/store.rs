@@ -1,12 +1,13 @@
-//! Finds the last change of each case's protections in the audit log.
+//! Finds the last change of each case's protections in the audit log, and stores those of lost cases.
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::{CASE_ACCESS, HOLD};
-use permanence_store::schema::audit_events;
-use permanence_store::{Conn, StoreError, on};
+use permanence_store::ids::CaseId;
+use permanence_store::schema::{audit_events, cases, lost_protections};
+use permanence_store::{Conn, Document, StoreError, Tx, on};
 
-use super::record::{Positions, Protected};
+use super::record::{Positions, Protected, Protections};
 use crate::merged::{MERGE, UNDO_MERGE};
 use crate::protections::access::service::RESTRICT;
 
@@ -27,4 +28,54 @@ pub(super) async fn protection_positions(
     let mut events: Vec<(Protected, i64)> = on!(conn, load(of_records.union_all(of_cases)))?;
     events.sort_unstable();
     Ok(events.into_iter().collect())
+}
+
+pub(super) async fn case_references(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<(CaseId, String)>, StoreError> {
+    let all = cases::table.filter(cases::council.eq(council.as_str()));
+    Ok(on!(conn, load(all.select((cases::id, cases::reference))))?)
+}
+
+/// Each with the digest of a reference.
+pub(super) async fn lost_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<(String, Protections)>, StoreError> {
+    let all = lost_protections::table
+        .filter(lost_protections::council.eq(council.as_str()))
+        .select((lost_protections::digest, lost_protections::protections));
+    let rows: Vec<(String, Document)> = on!(conn, load(all))?;
+    rows.into_iter().map(|(digest, line)| Ok((digest, serde_json::from_value(line.0)?))).collect()
+}
+
+pub(super) async fn lost_create_in_txn(
+    tx: &mut Tx,
+    digest: &str,
+    line: &Protections,
+) -> Result<(), StoreError> {
+    let row = (
+        lost_protections::council.eq(line.council.as_str()),
+        lost_protections::digest.eq(digest),
+        lost_protections::position.eq(line.position),
+        lost_protections::protections.eq(Document(serde_json::to_value(line)?)),
+    );
+    on!(
+        tx,
+        execute(diesel::insert_into(lost_protections::table).values(row).on_conflict_do_nothing())
+    )?;
+    Ok(())
+}
+
+pub(super) async fn lost_remove_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    digest: &str,
+) -> Result<(), StoreError> {
+    let rows = lost_protections::table
+        .filter(lost_protections::council.eq(council.as_str()))
+        .filter(lost_protections::digest.eq(digest));
+    on!(tx, execute(diesel::delete(rows)))?;
+    Ok(())
 }

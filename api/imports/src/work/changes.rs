@@ -18,6 +18,7 @@ use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::facts::store_sources::source_facts_replace_in_txn;
 use permanence_cases::imported::{IMPORT_UNDONE, IN_CARE, details_of, is_imported};
 use permanence_cases::owners::sent_for;
+use permanence_cases::protections::returned::protect_in_txn;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
@@ -201,6 +202,11 @@ impl Changes {
         source_facts_replace_in_txn(tx, council, &self.listed).await?;
         self.plain.store(tx, council).await?;
         self.history.into_iter().for_each(|case| audit_record_changes_in_txn(tx, case));
+        let cases = self.new_cases.iter().chain(&self.changed_cases);
+        if let Some(now) = cases.clone().map(|it| it.updated_at).max() {
+            let references: Vec<_> = cases.map(|it| (it.id, it.reference.as_str())).collect();
+            protect_in_txn(tx, council, &references, now).await?;
+        }
         Ok(())
     }
 }

@@ -12,8 +12,10 @@ use chrono::{DateTime, SecondsFormat, Utc};
 use permanence_core::CouncilCode;
 use permanence_store::audit::record::{AuditEvent, AuditHead};
 use permanence_store::audit::{AuditFilter, audit_head, audit_list};
+use permanence_store::ids::AnyId;
 use permanence_store::{Conn, Store, StoreError, private};
 
+use crate::destruction_log::store::period_list;
 use crate::{ServiceError, Services};
 
 const LOG_TARGET: &str = "permanence_api::audit::checkpoint";
@@ -33,6 +35,8 @@ pub struct Checkpoint {
     /// In hexadecimal.
     pub hash: String,
     pub at: Option<DateTime<Utc>>,
+    /// In the folder of checkpoints, which copies of the database can share: the period in which it was written.
+    pub period: Option<AnyId>,
 }
 
 /// What a chain has in the place of a checkpoint.
@@ -52,7 +56,7 @@ impl Checkpoint {
     #[must_use]
     pub fn of(council: &CouncilCode, head: &AuditHead, at: DateTime<Utc>) -> Self {
         let (position, hash) = (Some(head.seq), hex::encode(&head.hash));
-        Self { council: council.clone(), position, hash, at: Some(at) }
+        Self { council: council.clone(), position, hash, at: Some(at), period: None }
     }
 
     /// Compares it with the stored hash of its event. Only a verification of the chain shows that this hash is right.
@@ -110,8 +114,10 @@ impl fmt::Display for Checkpoint {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let position = self.position.map_or_else(|| "-".to_owned(), |seq| seq.to_string());
         write!(out, "{WORD} {} {position} {}", self.council, self.hash)?;
-        self.at
-            .map_or(Ok(()), |at| write!(out, " {}", at.to_rfc3339_opts(SecondsFormat::Secs, true)))
+        self.at.map_or(Ok(()), |at| {
+            write!(out, " {}", at.to_rfc3339_opts(SecondsFormat::Secs, true))
+        })?;
+        self.period.map_or(Ok(()), |period| write!(out, " # {period}"))
     }
 }
 
@@ -138,7 +144,8 @@ impl FromStr for Checkpoint {
         }
         let at = words.next().map(str::parse).transpose();
         let at = at.map_err(|_| "the time must have the form 2027-01-31T06:00:00Z")?;
-        Ok(Self { council, position: number, hash: hash.to_ascii_lowercase(), at })
+        let period = words.nth(1).and_then(|it| it.parse().ok());
+        Ok(Self { council, position: number, hash: hash.to_ascii_lowercase(), at, period })
     }
 }
 
@@ -151,7 +158,10 @@ pub async fn write_checkpoint(
     let Some(head) = head.filter(|head| head.seq > 0) else { return Ok(()) };
     let checkpoint = Checkpoint::of(council, &head, services.now());
     tracing::info!(target: LOG_TARGET, "{checkpoint}");
-    let Some(folder) = &services.checkpoints else { return Ok(()) };
+    let Some(folder) = services.log_folder(council) else { return Ok(()) };
+    let mut periods =
+        services.store.read(async |conn: &mut Conn| period_list(conn, council).await).await?;
+    let checkpoint = Checkpoint { period: periods.pop().map(|it| it.begins), ..checkpoint };
     let file = folder.join(format!("{council}.checkpoints"));
     Ok(crate::data_files::prepare_file(&file)
         .and_then(|()| checkpoint.append_to(&file))

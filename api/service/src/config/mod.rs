@@ -361,6 +361,9 @@ impl Config {
     fn make_copy(&mut self) {
         self.access.is_copy = true;
         self.database.checkpoints.clear();
+        if !self.database.reads.is_empty() {
+            self.database.reads += "/copy";
+        }
         self.imports.folders.clear();
         self.mail.url.clear();
     }

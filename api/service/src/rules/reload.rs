@@ -13,6 +13,7 @@ use permanence_store::ids::BookingId;
 use super::dropped::dropped;
 use super::kept::record;
 use crate::board::Board;
+use crate::destruction_log::state::LogStates;
 use crate::kept::Kept;
 use crate::{BookingVersion, ServiceError, Services};
 
@@ -21,6 +22,8 @@ pub struct Reloads {
     /// `None` before the first reload.
     last: Mutex<Option<Rules>>,
     has_failed: AtomicBool,
+    /// It outlives each reload. A new field of [`Services`] would break code that builds one.
+    pub(crate) logs: LogStates,
 }
 
 /// The councils, and everything that is computed from their rules.

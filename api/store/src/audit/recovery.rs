@@ -20,6 +20,9 @@ const LOG_TARGET: &str = "permanence_api::audit::store_recovery";
 /// The type of record of these events. They are the only ones before which positions are left out.
 pub(crate) const RECOVERY: &str = "recovery";
 
+/// Their operation.
+pub const RECOVER: &str = "recoverDatabase";
+
 /// No copy is put back within this many microseconds after the recovery of another one.
 const BETWEEN_RECOVERIES: i64 = 100_000;
 
@@ -42,13 +45,13 @@ pub async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError> {
         tracing::warn!(
             target: LOG_TARGET, %council,
             last_kept_seq,
-            "the database was restored, has failed over or has crashed; later changes may be lost, see docs/operations.md"
+            "the database was restored, has failed over or has crashed; later changes may be lost, see docs/restoring.md"
         );
         let event = Event {
             council,
             occurred_at: now,
             actor: Actor { id: "system:database".to_owned(), role: None },
-            operation: "recoverDatabase".to_owned(),
+            operation: RECOVER.to_owned(),
             subject_kind: RECOVERY,
             subject_id: Some(AnyId::generate()),
             subject_version: Some(1),

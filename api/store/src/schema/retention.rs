@@ -42,3 +42,40 @@ diesel::table! {
         updated_at -> Stamp,
     }
 }
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::Uid;
+
+    log_periods (council, number) {
+        council -> Text,
+        number -> BigInt,
+        id -> Uid,
+        place -> Text,
+        position -> BigInt,
+    }
+}
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::Stamp;
+
+    log_decisions (council, entry) {
+        council -> Text,
+        entry -> Text,
+        applied -> Bool,
+        decided_at -> Stamp,
+    }
+}
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::JsonDoc;
+
+    lost_protections (council, digest, position) {
+        council -> Text,
+        digest -> Text,
+        position -> BigInt,
+        protections -> JsonDoc,
+    }
+}

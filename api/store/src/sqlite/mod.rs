@@ -42,7 +42,7 @@ const TEMPORARY: &str =
 
 pub(crate) struct SqlitePool {
     pub(crate) is_temporary: bool,
-    path: PathBuf,
+    pub(crate) path: PathBuf,
     file: FileId,
     readers: Mutex<Vec<SqliteConn>>,
     /// The write connection; `None` after a failure.

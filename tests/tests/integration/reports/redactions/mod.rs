@@ -4,13 +4,16 @@ mod crashes;
 mod disposed;
 mod imported;
 mod later_changes;
+mod losses;
 mod overwriting;
 mod papers;
 mod people;
 mod records;
 mod refusals;
+mod rehearsals;
 mod released;
 mod restores;
+mod site;
 mod snapshots;
 
 use std::collections::BTreeMap;

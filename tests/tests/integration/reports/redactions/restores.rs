@@ -29,8 +29,8 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     server.redact(&of_text(&later, NOTE)).await;
     let log = "elsewhere/derby.destruction.jsonl";
     let kept = std::fs::read_to_string(home.path().join(log)).expect("the log");
-    assert_eq!(run(&["redactions", "export"]).1, kept);
-    assert!(kept.lines().count() == 4 && !kept.contains("Quibble") && !kept.contains("GONE"));
+    assert_eq!(run(&["redactions", "export"]).1.lines().count(), 4);
+    assert!(kept.lines().count() >= 5 && !kept.contains("Quibble") && !kept.contains("GONE"));
 
     server.kill();
     std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
@@ -38,10 +38,10 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     assert!(is_restored && said.contains("`permanence redactions apply`"), "{said}");
     assert!(bytes_in(&home.path().join("data")).contains("quibble"));
 
-    std::fs::write(home.path().join(log), &kept[9..]).expect("a damaged first line");
+    std::fs::write(home.path().join(log), kept.replacen("\n{", "\n", 1)).expect("a damaged line");
     for command in ["verify", "serve"] {
         let (is_done, said) = run(&[command]);
-        assert!(!is_done && said.contains("line 1 is damaged, so removed data"), "{said}");
+        assert!(!is_done && said.contains("line 2 is damaged, so removed data"), "{said}");
     }
     std::fs::write(home.path().join(log), &kept).expect("the whole log");
 
@@ -69,6 +69,8 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     }
     let (is_intact, said) = run(&["verify"]);
     assert!(is_intact, "{said}");
+
+    Process::start(home.path(), &settings).kill();
 
     // Only root can work in another user's folder.
     let owner = |name: &str| home.path().join(name).metadata().expect("it exists").uid();

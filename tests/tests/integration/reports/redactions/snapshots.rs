@@ -1,95 +1,10 @@
 //! A database that was put back without any command is compared with the log outside it.
 
+use super::site::{LOG, Site, is_held, status};
 use super::*;
 use crate::on_both_databases;
 
-const LOG: &str = "elsewhere/derby.destruction.jsonl";
-
-/// An installation whose database can be replaced by an earlier copy.
-struct Site {
-    home: tempfile::TempDir,
-    database: TestDatabase,
-}
-
-impl Site {
-    fn on(database: &TestDatabase) -> Self {
-        Self { home: tempfile::tempdir().expect("a folder"), database: database.clone() }
-    }
-
-    fn settings(&self) -> [(&str, &str); 2] {
-        [
-            ("PERMANENCE__DATABASE__CHECKPOINTS", "elsewhere"),
-            ("PERMANENCE__DATABASE__URL", self.database.url()),
-        ]
-    }
-
-    fn start(&self) -> Process {
-        Process::start(self.home.path(), &self.settings())
-    }
-
-    #[track_caller]
-    fn run(&self, arguments: &[&str], succeeds: bool) -> String {
-        let mut command = Process::command(self.home.path(), arguments, &self.settings());
-        let done = command.output().expect("it starts");
-        let said = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
-        assert_eq!(done.status.success(), succeeds, "{said}");
-        said
-    }
-
-    /// Returns the copy, and the server after its restart.
-    async fn snapshot(&self, server: Process) -> (TestDatabase, Process) {
-        server.kill();
-        if self.database.is_postgres() {
-            return (self.database.copy(), self.start());
-        }
-        let copy = TestDatabase::empty_sqlite();
-        self.database.run(&format!("VACUUM INTO '{}'", copy.url())).await;
-        (copy, self.start())
-    }
-
-    fn put_back(&mut self, server: Process, copy: TestDatabase) {
-        server.kill();
-        self.database = copy;
-    }
-
-    fn log(&self) -> String {
-        std::fs::read_to_string(self.home.path().join(LOG)).expect("the log")
-    }
-}
-
-async fn status(server: &Process, role: Role, case: &str) -> u16 {
-    server.by(role).get(&format!("/cases/{case}")).await.status
-}
-
-async fn is_held(server: &Process, case: &str) -> bool {
-    server.by(HEAD).get(&format!("/cases/{case}")).ok().await["retention"]["onHold"] == true
-}
-
 on_both_databases!(
-    async fn a_disposal_on_a_marked_copy_does_not_reach_the_live_database(database: &TestDatabase) {
-        let site = Site::on(database);
-        let server = site.start();
-        let (case, _) = server.child("CH-1").await;
-        let (copy, live) = site.snapshot(server).await;
-        let (home, shared) = (tempfile::tempdir().unwrap(), site.home.path().join("elsewhere"));
-        let settings = [
-            ("PERMANENCE__COPY", "true"),
-            ("PERMANENCE__DATABASE__CHECKPOINTS", shared.to_str().unwrap()),
-            ("PERMANENCE__DATABASE__URL", copy.url()),
-        ];
-        let training = Process::start(home.path(), &settings);
-        training.close(&case).await;
-        training.redact(&of_case(&case, "wrong_child")).await;
-        site.run(&["jobs", "run"], true);
-        assert_eq!(
-            [status(&training, HEAD, &case).await, status(&live, HEAD, &case).await],
-            [404, 200]
-        );
-        let mut pruning =
-            Process::command(home.path(), &["backup", "all", "--keep", "1"], &settings);
-        assert!(!pruning.output().unwrap().status.success());
-    }
-
     async fn the_checks_name_what_is_lost_and_the_start_applies_it(database: &TestDatabase) {
         let mut site = Site::on(database);
         let server = site.start();
@@ -123,6 +38,8 @@ on_both_databases!(
                 assert!(said.contains(case), "{said}");
             }
         }
+        assert!(site.run(&["serve"], false).contains("`permanence redactions review`"));
+        site.run(&["restore", "--record-only"], true);
         let server = site.start();
         for case in [&restricted, &excluded, &revoked, &gone] {
             assert_eq!(status(&server, ADMINISTRATOR, case).await, 404);
@@ -185,15 +102,20 @@ on_both_databases!(
         let (copy, server) = site.snapshot(server).await;
         server.redact(&of_text(&case, "Zillah")).await;
         server.redact(&of_text(&case, "Quibble")).await;
-        site.put_back(server, copy);
+        site.restore(server, copy);
 
         // The first entry gets the form of a released log, and the second a fingerprint that finds nothing.
-        let mut entries: Vec<Value> = site.log().lines().map(|it| it.parse().unwrap()).collect();
-        entries[0]["removed"].as_object_mut().unwrap().remove("firstPosition").unwrap();
-        entries[1]["fingerprint"] = json!("7:00");
-        let lines = format!("{}\n{}\n", entries[0], entries[1]);
-        std::fs::write(site.home.path().join(LOG), lines).expect("a file");
-        let unfound = entries[1]["id"].as_str().unwrap();
+        let mut ids = Vec::new();
+        site.rewrite(|line| {
+            ids.extend(line["id"].as_str().map(str::to_owned));
+            match ids.len() {
+                0 => {}
+                1 => drop(line["removed"].as_object_mut().unwrap().remove("firstPosition")),
+                _ => line["fingerprint"] = json!("7:00"),
+            }
+            true
+        });
+        let unfound = &ids[1];
         for command in [&["redactions", "apply", LOG][..], &["serve"]] {
             let said = site.run(command, false);
             assert!(said.contains(&format!("{unfound} of case {case}: NOT APPLIED")), "{said}");

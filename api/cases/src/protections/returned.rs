@@ -1,0 +1,83 @@
+//! Keeps the protections of a case that a restore has lost, and gives them to the child's new case.
+//!
+//! The reference alone decides. If it is another child's, a person can lift them.
+
+use chrono::{DateTime, Utc};
+use permanence_core::CouncilCode;
+use permanence_service::{Caller, ServiceError, Unit};
+use permanence_store::Tx;
+use permanence_store::ids::CaseId;
+
+use super::lost::Change;
+use super::record::{Positions, Protections};
+use super::service::stored;
+use super::store::{case_references, lost_create_in_txn, lost_list, lost_remove_in_txn};
+use crate::disposed::{digests, key};
+use crate::record::Case;
+
+/// The operation in the audit log that brings protections back.
+pub const APPLY_LOG: &str = "applyDestructionLog";
+
+/// The author of what the destruction log changes.
+#[must_use]
+pub fn log_caller(council: &CouncilCode, operation: &'static str) -> Caller {
+    let mut caller = Caller { operation, ..Caller::of_jobs(council) };
+    "system:destruction-log".clone_into(&mut caller.actor.id);
+    caller
+}
+
+/// Keeps the line of a lost case. The child may have been entered again already.
+pub async fn remember_in_txn(unit: &mut Unit<'_>, line: &Protections) -> Result<(), ServiceError> {
+    let words = line.fingerprint.iter().flat_map(|it| it.split(' '));
+    for (digest, _) in words.filter_map(|word| word.split_once('/')) {
+        lost_create_in_txn(unit.tx, digest, line).await?;
+    }
+    let all = case_references(unit.tx, unit.council).await?;
+    let all: Vec<_> = all.iter().map(|(id, reference)| (*id, reference.as_str())).collect();
+    protect_in_txn(unit.tx, unit.council, &all, unit.now).await.map(drop)
+}
+
+/// Call it for a case that has just got its reference. Returns the case as it is afterwards.
+pub(crate) async fn protected_in_txn(
+    unit: &mut Unit<'_>,
+    case: Case,
+) -> Result<Case, ServiceError> {
+    match protect_in_txn(unit.tx, unit.council, &[(case.id, &case.reference)], unit.now).await? {
+        true => crate::store::case_of(unit.tx, &Caller::of_jobs(unit.council), case.id).await,
+        false => Ok(case),
+    }
+}
+
+/// Protects those of these cases that have the reference of a lost one, and returns whether there were any.
+pub async fn protect_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    cases: &[(CaseId, &str)],
+    now: DateTime<Utc>,
+) -> Result<bool, ServiceError> {
+    let lost = lost_list(tx, council).await?;
+    if lost.is_empty() {
+        return Ok(false);
+    }
+    let (key, caller, mut is_any) =
+        (key(tx, council).await?, log_caller(council, APPLY_LOG), false);
+    for (id, reference) in cases {
+        let (digest, _) = digests(&key, reference, None);
+        let mut lines: Vec<_> =
+            lost.iter().filter(|it| it.0 == digest).map(|it| it.1.clone()).collect();
+        if lines.is_empty() {
+            continue;
+        }
+        lost_remove_in_txn(tx, council, &digest).await?;
+        // A duplicate that the backup has gets the line by its id.
+        lines.retain(|it| !it.protects.contains(&Some(*id)));
+        if let Some(own) = stored(tx, council, &Positions::new(), Some(*id)).await? {
+            // The source has just named these people, so their posts have not ended.
+            lines.iter_mut().for_each(|it| it.named.clone_from(&own.named));
+            lines.push(own.clone());
+            Change::new(own, &lines).apply(&mut Unit::new(tx, &caller, now)).await?;
+            is_any = true;
+        }
+    }
+    Ok(is_any)
+}

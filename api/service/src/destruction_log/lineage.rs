@@ -1,0 +1,205 @@
+//! Decides whose a line of the destruction log is: this database's own past, or the work of a copy.
+//!
+//! A process begins a *period* before it writes to the log, and each line names its period. The database keeps its own
+//! periods, and the log has those of all copies, each with the one that it follows. So they form a tree, in which a copy is a
+//! branch. A running server that sees a new branch begins a period too, which proves that the branch did not replace it.
+//!
+//! An id in the database would not do, because a clone of the machine has it too.
+
+use std::collections::BTreeMap;
+
+use permanence_core::CouncilCode;
+use permanence_store::ids::AnyId;
+use serde::{Deserialize, Serialize};
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Period {
+    pub council: CouncilCode,
+    /// Its id.
+    pub begins: AnyId,
+    pub follows: Option<AnyId>,
+    /// Where the database was.
+    pub place: String,
+    /// The end of the audit trail at that time.
+    pub position: i64,
+}
+
+/// What a database knows of itself, for one council.
+#[derive(Debug, Clone)]
+pub struct Database {
+    pub periods: Vec<Period>,
+    pub place: String,
+    /// The end of the audit trail.
+    pub head: i64,
+    /// Whether it recorded a restore, a failover or a crash of PostgreSQL in its last period.
+    pub has_recovered: bool,
+    /// Whether this process has served it since an earlier comparison, so that nobody can have put back a snapshot.
+    pub is_running: bool,
+}
+
+impl Database {
+    #[must_use]
+    pub fn has_moved(&self) -> bool {
+        self.periods.last().is_some_and(|it| it.place != self.place)
+    }
+
+    /// Whether nothing suggests that it is an older state.
+    #[must_use]
+    pub fn is_intact(&self) -> bool {
+        !self.has_recovered && (self.is_running || !self.has_moved())
+    }
+}
+
+/// Who wrote a line that the database lacks, the best known first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Origin {
+    /// This database, before a restore or a failover.
+    Own,
+    /// This database before a snapshot was put back, or an exact clone of the machine.
+    SamePlace,
+    /// The line does not say.
+    Unlabelled,
+    /// A branch that may have been the live database.
+    Unclear,
+    /// A copy.
+    Other,
+}
+
+/// The periods of a log, seen from one database.
+pub struct Lineage<'a> {
+    database: &'a Database,
+    /// Each with the number of its first line.
+    logged: BTreeMap<AnyId, (usize, &'a Period)>,
+    /// The database's periods, and those that continue them in the same place.
+    trunk: BTreeMap<AnyId, Origin>,
+    /// The number of the line on which the last of these begins.
+    end: Option<usize>,
+}
+
+impl<'a> Lineage<'a> {
+    #[must_use]
+    pub fn new(database: &'a Database, periods: &'a [(usize, Period)]) -> Self {
+        let logged: BTreeMap<_, _> =
+            periods.iter().rev().map(|(number, it)| (it.begins, (*number, it))).collect();
+        // A period ends only when the database has all its own lines.
+        let mut trunk: BTreeMap<_, _> =
+            database.periods.iter().map(|it| (it.begins, Origin::Other)).collect();
+        let mut next =
+            database.periods.last().filter(|_| !(database.is_running && database.is_intact()));
+        let mut is_proved = database.has_recovered;
+        while let Some(period) = next {
+            let continues =
+                |it: &&Period| it.follows == Some(period.begins) && it.place == period.place;
+            let mut following = logged.values().map(|(_, it)| *it).filter(continues);
+            next = following.next().filter(|it| !trunk.contains_key(&it.begins));
+            if following.next().is_some() {
+                trunk.insert(period.begins, Origin::Unclear);
+                break;
+            }
+            trunk.insert(period.begins, if is_proved { Origin::Own } else { Origin::SamePlace });
+            // A crash is a recovery too, and a clone can have run since.
+            is_proved &= database.has_moved();
+        }
+        let end = trunk.keys().filter_map(|id| Some(logged.get(id)?.0)).max();
+        Self { database, logged, trunk, end }
+    }
+
+    /// The origin of the line with this number, and the first period of its branch.
+    #[must_use]
+    pub fn origin(&self, period: Option<AnyId>, number: usize) -> (Origin, Option<AnyId>) {
+        let Database { periods, place, is_running, .. } = self.database;
+        let Some(id) = period else {
+            return (if periods.is_empty() { Origin::Unlabelled } else { Origin::Other }, None);
+        };
+        if let Some(origin) = self.trunk.get(&id) {
+            return (*origin, None);
+        }
+        let (root, is_intact) = (self.root(id), self.database.is_intact());
+        let own_place = periods.last().map_or(place, |it| &it.place);
+        let is_elsewhere = root.is_some_and(|(_, it)| it.place != *own_place);
+        let is_copy = self.end > Some(root.map_or(number, |(number, _)| number))
+            || if is_elsewhere { is_intact || *is_running } else { is_intact && *is_running };
+        (
+            if is_copy { Origin::Other } else { Origin::Unclear },
+            Some(root.map_or(id, |(_, it)| it.begins)),
+        )
+    }
+
+    /// Whether a branch has begun since the last period of the trunk.
+    #[must_use]
+    pub fn has_new_branch(&self) -> bool {
+        let is_root = |it: &Period| it.follows.is_none_or(|id| self.trunk.contains_key(&id));
+        self.logged.values().any(|(number, it)| Some(*number) > self.end && is_root(it))
+    }
+
+    /// The number of the line that begins the database's last period in this log. `None` if the log has none of them.
+    #[must_use]
+    pub fn last_own_line(&self) -> Option<usize> {
+        self.database.periods.iter().rev().find_map(|it| Some(self.logged.get(&it.begins)?.0))
+    }
+
+    /// Whether the log itself shows that a period is of a copy in another place. A change of the database cannot feign that.
+    #[must_use]
+    pub fn is_of_copy_elsewhere(&self, id: AnyId) -> bool {
+        let Some((number, root)) = self.root(id) else { return false };
+        let mut own = self.trunk.keys().filter_map(|id| self.logged.get(id)).peekable();
+        own.peek().is_some()
+            && own.all(|(_, it)| it.place != root.place)
+            && self.origin(Some(id), number).0 == Origin::Other
+    }
+
+    fn root(&self, id: AnyId) -> Option<(usize, &'a Period)> {
+        let of_branch =
+            |id: AnyId| self.logged.get(&id).copied().filter(|_| !self.trunk.contains_key(&id));
+        // The limit ends a circle in a damaged log.
+        std::iter::successors(of_branch(id), |(_, it)| of_branch(it.follows?))
+            .take(self.logged.len())
+            .last()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Origin::*;
+    use super::*;
+
+    /// Each period of the log is its name, the one that it follows, and its place. The database has `a`, from the place `1`.
+    #[test]
+    fn only_an_undisputed_past_is_the_databases_own() {
+        let id = |name: u8| format!("{name:032}").parse::<AnyId>().expect("an id");
+        for (log, state, expected) in [
+            ("a-1 ba1", "recovered moved", &[Own, Own][..]),
+            ("a-1 ba1", "recovered", &[Own, SamePlace]),
+            ("a-1 ba1", "", &[SamePlace, SamePlace]),
+            ("a-1 ba1", "moved", &[SamePlace, SamePlace]),
+            ("a-1 ba1", "running", &[Other, Other]),
+            ("a-1 ba2 cb2", "", &[SamePlace, Other, Other]),
+            ("a-1 ba2", "running recovered moved", &[Own, Other]),
+            ("a-1 ba2", "recovered moved", &[Own, Unclear]),
+            ("a-1 ba2 ca1 db2", "recovered moved", &[Own, Other, Own, Other]),
+            ("a-1 ba1 ca1", "recovered moved", &[Unclear, Unclear, Unclear]),
+            ("a-1 bc1 cb1", "recovered moved", &[Own, Unclear, Unclear]),
+        ] {
+            let period = |word: &[u8]| Period {
+                council: CouncilCode::new("anytown").expect("a code"),
+                begins: id(word[0]),
+                follows: (word[1] != b'-').then(|| id(word[1])),
+                place: char::from(word[2]).to_string(),
+                position: 0,
+            };
+            let periods: Vec<_> =
+                log.split(' ').map(|it| period(it.as_bytes())).enumerate().collect();
+            let database = Database {
+                periods: vec![period(b"a-1")],
+                place: if state.contains("moved") { "9" } else { "1" }.to_owned(),
+                head: 0,
+                has_recovered: state.contains("recovered"),
+                is_running: state.contains("running"),
+            };
+            let lineage = Lineage::new(&database, &periods);
+            let found: Vec<_> =
+                periods.iter().map(|(_, it)| lineage.origin(Some(it.begins), 99).0).collect();
+            assert_eq!(found, expected, "{log}, {state}");
+        }
+    }
+}

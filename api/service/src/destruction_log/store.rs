@@ -1,0 +1,127 @@
+//! What a database remembers of the destruction log: its periods, and the decisions on entries that it lacked.
+
+use chrono::{DateTime, Utc};
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
+use permanence_store::audit::recovery::RECOVER;
+use permanence_store::audit::redaction::audit_lock_in_txn;
+use permanence_store::audit::{AuditFilter, audit_head, audit_list};
+use permanence_store::ids::AnyId;
+use permanence_store::schema::{log_decisions, log_periods};
+use permanence_store::{Conn, Moment, Store, StoreError, Tx, on};
+
+use super::lineage::{Database, Period};
+
+/// More events than a migration and the log add between a restore and the start.
+const EVENTS_BEFORE_A_START: i64 = 2_000;
+
+/// Oldest first.
+pub async fn period_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<Period>, StoreError> {
+    let all = log_periods::table
+        .filter(log_periods::council.eq(council.as_str()))
+        .order(log_periods::number)
+        .select((log_periods::id, log_periods::place, log_periods::position));
+    let rows: Vec<(AnyId, String, i64)> = on!(conn, load(all))?;
+    let mut last = None;
+    let period = |(begins, place, position): (AnyId, String, i64)| Period {
+        council: council.clone(),
+        begins,
+        follows: last.replace(begins),
+        place,
+        position,
+    };
+    Ok(rows.into_iter().map(period).collect())
+}
+
+impl Database {
+    /// Read the log first, so that the database has every change that it wrote there.
+    pub async fn read(
+        store: &Store,
+        council: &CouncilCode,
+        is_running: bool,
+    ) -> Result<Self, StoreError> {
+        let (place, council) = (store.place().await?, council.clone());
+        let read = async move |conn: &mut Conn| {
+            let head = audit_head(conn, &council).await?.map_or(0, |head| head.seq);
+            let periods = period_list(conn, &council).await?;
+            let has_recovered = has_recovered(conn, &council, periods.last()).await?;
+            Ok(Self { periods, place, head, has_recovered, is_running })
+        };
+        store.list(read).await
+    }
+
+    /// Begins a period in the state that was read, so that a later recovery lies within it.
+    pub async fn begin_period(
+        &self,
+        store: &Store,
+        council: &CouncilCode,
+    ) -> Result<(), StoreError> {
+        let (council, place, position) = (council.clone(), self.place.clone(), self.head);
+        let write = async move |tx: &mut Tx| {
+            audit_lock_in_txn(tx, &council).await?;
+            let of_council = log_periods::council.eq(council.as_str());
+            let number: i64 = on!(tx, get_result(log_periods::table.filter(of_council).count()))?;
+            let row = (
+                of_council,
+                log_periods::number.eq(number),
+                log_periods::id.eq(AnyId::generate()),
+                log_periods::place.eq(place.as_str()),
+                log_periods::position.eq(position),
+            );
+            on!(tx, execute(diesel::insert_into(log_periods::table).values(row)))?;
+            Ok(())
+        };
+        store.write(write).await
+    }
+}
+
+/// Whether a recovery was recorded in this period. Without one: whether nobody has worked since the last recovery.
+async fn has_recovered(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    period: Option<&Period>,
+) -> Result<bool, StoreError> {
+    let recoveries = AuditFilter { operations: vec![RECOVER.to_owned()], ..AuditFilter::default() };
+    let Some(last) = audit_list(conn, council, &recoveries, None, true, 1).await?.pop() else {
+        return Ok(false);
+    };
+    if let Some(period) = period {
+        return Ok(last.seq > period.position);
+    }
+    let changes = AuditFilter { changes_only: true, ..AuditFilter::default() };
+    let since =
+        audit_list(conn, council, &changes, Some(last.seq), false, EVENTS_BEFORE_A_START).await?;
+    Ok(since.iter().all(|event| event.actor.id.starts_with("system:")))
+}
+
+/// The entries that were applied or rejected.
+pub async fn decided_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<String>, StoreError> {
+    let all = log_decisions::table.filter(log_decisions::council.eq(council.as_str()));
+    Ok(on!(conn, load(all.select(log_decisions::entry)))?)
+}
+
+pub async fn decided_create_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    entry: &str,
+    applied: bool,
+    now: DateTime<Utc>,
+) -> Result<(), StoreError> {
+    let row = (
+        log_decisions::council.eq(council.as_str()),
+        log_decisions::entry.eq(entry),
+        log_decisions::applied.eq(applied),
+        log_decisions::decided_at.eq(Moment::new(now)),
+    );
+    on!(
+        tx,
+        execute(diesel::insert_into(log_decisions::table).values(row).on_conflict_do_nothing())
+    )?;
+    Ok(())
+}

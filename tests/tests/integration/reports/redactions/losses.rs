@@ -1,0 +1,109 @@
+//! After a real loss, nothing comes back open, and nothing looks healthy.
+
+use super::site::{LOG, Site, expect_alerts, is_held, lift, status};
+use super::*;
+use crate::on_both_databases;
+
+on_both_databases!(
+    async fn a_child_whose_case_was_lost_comes_back_restricted(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let (backup, server) = site.snapshot(site.start()).await;
+        let enter = async |server: &Process| {
+            let child = json!({ "id": "7", "reference": "CH7", "dateOfBirth": "2018-02-03" });
+            let body = json!({ "children": [child] });
+            server.by(Role::IntegrationClient).post("/external/lcs/cases", body).success().await;
+            server.by(ADMINISTRATOR).case("CH-8").id().await;
+            let all = server.by(HEAD).get("/cases").ok().await;
+            [0, 1].map(|at| all["items"][at]["id"].as_str().expect("a case").to_owned())
+        };
+        for case in enter(&server).await {
+            server.hold(Some(&case)).await;
+            server.restrict(&case, &[HEAD.as_str()]).await;
+        }
+
+        site.restore(server, backup);
+        let server = site.start();
+        for case in enter(&server).await {
+            assert_eq!(status(&server, ADMINISTRATOR, &case).await, 404);
+            assert!(is_held(&server, &case).await);
+            lift(&server, &case).await;
+            assert_eq!(status(&server, ADMINISTRATOR, &case).await, 200);
+        }
+        assert!(!site.run(&["verify"], true).contains("Warning"));
+    }
+
+    async fn a_lost_log_shows_at_once_and_stops_the_start_after_a_restore(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let (case, _) = server.child("CH-1").await;
+        let (backup, server) = site.snapshot(server).await;
+        let log = site.home.path().join(LOG);
+        // Nobody can open a link to itself, not even root.
+        std::os::unix::fs::symlink(&log, log.with_extension("link")).expect("a link");
+        std::fs::rename(log.with_extension("link"), &log).expect("it replaces the log");
+        server.restrict(&case, &[HEAD.as_str()]).await;
+        expect_alerts(&server, json!(["log_failing"])).await;
+        std::fs::remove_file(&log).expect("the link");
+        expect_alerts(&server, Value::Null).await;
+        assert!(site.log().contains(&case));
+        std::fs::remove_file(&log).expect("the log");
+        expect_alerts(&server, json!(["log_lost"])).await;
+
+        site.restore(server, backup);
+        std::fs::remove_dir_all(log.parent().unwrap()).expect("the disk is lost");
+        for command in [&["serve"][..], &["verify"], &["redactions", "apply"], &["serve"]] {
+            let said = site.run(command, false);
+            assert!(
+                said.contains("log is missing") && said.contains("redactions review"),
+                "{said}"
+            );
+        }
+        site.review(&["--accept-loss"], true);
+        expect_alerts(&site.start(), Value::Null).await;
+    }
+
+    async fn a_backup_and_a_log_of_1_0_0_are_restored(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let ((kept, _), (gone, _)) = (server.child("CH-1").await, server.child("CH-2").await);
+        let (backup, server) = site.snapshot(server).await;
+        server.redact(&of_text(&kept, "Quibble")).await;
+        server.restrict(&kept, &[HEAD.as_str()]).await;
+        server.close(&gone).await;
+        server.redact(&of_case(&gone, "wrong_child")).await;
+        site.restore(server, backup);
+        // That version had no periods.
+        site.database.run("DELETE FROM log_periods").await;
+        site.rewrite(|line| line.as_object_mut().unwrap().remove("period").is_some());
+
+        site.run(&["serve"], false);
+        let said = site.run(&["redactions", "apply"], false);
+        assert_eq!(said.matches(": applied").count(), 2, "{said}");
+        site.review(&["--confirm", &site.entry(&gone)], true);
+        let server = site.start();
+        assert_eq!(
+            [status(&server, ADMINISTRATOR, &kept).await, status(&server, HEAD, &gone).await],
+            [404; 2]
+        );
+    }
+
+    async fn a_missing_database_is_not_replaced_by_an_empty_one(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let (case, _) = server.child("CH-1").await;
+        server.redact(&of_text(&case, "Quibble")).await;
+        let empty = if database.is_postgres() {
+            TestDatabase::empty_postgres()
+        } else {
+            TestDatabase::empty_sqlite()
+        };
+        site.put_back(server, empty);
+        for command in [&["migrate"][..], &["serve", "--migrate"]] {
+            assert!(site.run(command, false).contains("`permanence migrate --new`"));
+        }
+        site.run(&["migrate", "--new"], true);
+        assert!(site.run(&["serve"], false).contains("an old or a wrong database"));
+        site.review(&["--reject", "all", "--accept-loss"], true);
+        expect_alerts(&site.start(), Value::Null).await;
+    }
+);
