@@ -66,7 +66,7 @@ impl FactSheet {
         let known = members.iter().filter(|(name, _)| dictionary.by_wire_name(name).is_some());
         for (name, value) in known {
             let one = Map::from_iter([(name.clone(), value.clone())]);
-            if let Ok(facts) = Facts::read(&one, dictionary) {
+            if let Ok(facts) = Facts::read_stored(&one, dictionary) {
                 for (name, value) in facts.iter() {
                     self.0.insert(name.clone(), value.clone());
                 }
@@ -107,7 +107,7 @@ pub fn read_accepted(
     dictionary: &Dictionary,
 ) -> (Facts, BTreeSet<FactName>) {
     members.retain(|name, _| dictionary.by_wire_name(name).is_some());
-    if let Ok(facts) = Facts::read(&members, dictionary) {
+    if let Ok(facts) = Facts::read_stored(&members, dictionary) {
         return (facts, BTreeSet::new());
     }
     let mut sheet = FactSheet::default();

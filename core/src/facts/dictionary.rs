@@ -87,7 +87,7 @@ impl FactType {
         }
     }
 
-    fn add_member(&mut self, name: &FactName, kind: &Self) {
+    pub(super) fn add_member(&mut self, name: &FactName, kind: &Self) {
         match self {
             Self::Entries { members, .. } | Self::Keyed { members, .. } | Self::Record(members) => {
                 members.entry(name.clone()).or_insert_with(|| kind.clone());
@@ -132,6 +132,8 @@ pub struct Dictionary {
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
     derived: HashMap<FactName, Vec<FactName>>,
+    /// Further types for the stored facts that a rulebook declares again.
+    fallbacks: BTreeMap<FactName, Vec<FactType>>,
     pub(crate) wanted: BTreeSet<FactName>,
     pub(crate) after_care: BTreeSet<FactName>,
 }
@@ -238,6 +240,22 @@ impl Dictionary {
         if let (Some(known), Ok(name)) = (self.facts.get_mut(list), FactName::new(name)) {
             known.fact.kind.add_member(&name, kind);
         }
+    }
+
+    /// Lets stored values of these facts have their shared types.
+    pub(crate) fn keep_shared_types<'a>(&mut self, names: impl Iterator<Item = &'a FactName>) {
+        for name in names {
+            if let Some((own, shared)) =
+                self.get(name.as_str()).zip(self.vocabulary.facts().get(name))
+            {
+                self.fallbacks.insert(name.clone(), own.kind.fallbacks(&shared.kind));
+            }
+        }
+        self.fallbacks.retain(|_, kinds| !kinds.is_empty());
+    }
+
+    pub(super) fn fallbacks(&self, name: &FactName) -> &[FactType] {
+        self.fallbacks.get(name).map_or(&[], Vec::as_slice)
     }
 
     fn index(&mut self) {

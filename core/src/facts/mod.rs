@@ -11,6 +11,7 @@ mod entries;
 mod older;
 mod read;
 pub(crate) mod schema;
+mod stored;
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -14,6 +14,7 @@ use serde_json::{Map, Value};
 use self::day::{date, day_of_moment, month, month_end, time};
 use self::place::{At, Members};
 use super::closest::closest;
+use super::older::translate;
 use super::{Dictionary, FactError, FactType, FactValue, Facts, OlderForms};
 use crate::calendar::london;
 use crate::code::{Code, FactName};
@@ -31,20 +32,28 @@ pub(super) fn facts(
     members: &Map<String, Value>,
     dictionary: &Dictionary,
 ) -> Result<Facts, Vec<FactError>> {
-    let read = read(members, dictionary, 0);
+    let read = read(members, dictionary, 0, false);
     match &read {
         // Suggestions are only computed if there are errors to report.
         Err(errors) if errors.iter().any(|error| error.code == UNKNOWN) => {
-            self::read(members, dictionary, MAX_SUGGESTIONS)
+            self::read(members, dictionary, MAX_SUGGESTIONS, false)
         }
         _ => read,
     }
+}
+
+pub(super) fn stored(
+    members: &Map<String, Value>,
+    dictionary: &Dictionary,
+) -> Result<Facts, Vec<FactError>> {
+    read(members, dictionary, 0, true)
 }
 
 fn read(
     members: &Map<String, Value>,
     dictionary: &Dictionary,
     suggestions: u8,
+    is_stored: bool,
 ) -> Result<Facts, Vec<FactError>> {
     let suggestions = Cell::new(suggestions);
     let mut reader =
@@ -67,7 +76,17 @@ fn read(
                 told.extend(reader.told_facts(&at, value, &fact.kind));
             }
             Some((name, fact, forms)) => {
-                if let Some(value) = reader.fact(&at, value, &fact.kind, forms) {
+                let before = reader.errors.len();
+                let mut found = reader.fact(&at, value, &fact.kind, forms);
+                if is_stored
+                    && reader.errors.len() > before
+                    && let Some(shared) =
+                        reader.attempt().one_of(&at, value, dictionary.fallbacks(name))
+                {
+                    reader.errors.truncate(before);
+                    found = Some(translate(shared, &fact.kind));
+                }
+                if let Some(value) = found {
                     facts.insert(name.clone(), value);
                 }
             }

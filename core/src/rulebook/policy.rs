@@ -109,6 +109,10 @@ impl Rulebook {
                 dictionary.add_member(fact::ATTENDED, name, &kind);
             }
         }
+        // A rulebook from before these were shared has given their names a meaning of its own.
+        let is_own =
+            |name: &str| fact::OF_TIMELINE.contains(&name) || fact::ON_DEMAND.contains(&name);
+        dictionary.keep_shared_types(self.facts.keys().filter(|name| !is_own(name.as_str())));
         dictionary
     }
 }
@@ -262,7 +266,9 @@ impl Policy {
     /// that every rule may read. Undeclared facts are hidden from it, so a clause's schema is a complete list of its
     /// inputs.
     pub fn facts_for(&self, coded: &Coded, facts: &Facts) -> Facts {
-        self.coded_reads.get(&coded.name).map_or_else(Facts::default, |reads| facts.only(reads))
+        self.coded_reads
+            .get(&coded.name)
+            .map_or_else(Facts::default, |reads| facts.only(reads).into_declared(&self.dictionary))
     }
 
     /// The panel of that code, or the first one.

@@ -48,6 +48,7 @@ const SOURCES: &[&str] = &[
     "parent_placement_conditions",
     "pathway_assessment_completed_on",
     "placed_for_adoption_on",
+    accommodation::CONFIRMED,
     "placement_order_on",
     "placement_order_revocation_decided_on",
     "placement_order_revoked_on",

@@ -679,9 +679,9 @@ rules:
       all:
         - *child
         - {fact: match_broke_on, known: true}
-        - {fact: last_match_approved_on, known: true}
+        - {fact: any_match_approved_on, known: true}
         - not: {fact: disrupted_on, on_or_after: match_broke_on}
-        - not: {fact: permanent_placement_broke_on, on_or_after: last_match_approved_on}
+        - not: {fact: permanent_placement_broke_on, on_or_after: any_match_approved_on}
     rule:
       must_be_recorded:
         requires: {all: [{fact: disruption_meeting_on, yes: true}, {not: {fact: disruption_meeting_on, before: match_broke_on}}]}

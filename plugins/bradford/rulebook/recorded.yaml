@@ -12,6 +12,7 @@ facts:
   last_review_on: {type: date, means: Day of the last statutory review.}
   foster_care_ended_on: {type: date, scope: child, means: Day on which the last foster placement ended.}
   permanent_placement_broke_on: {type: date, scope: time_in_care, means: Day on which a long-term foster placement or an adoptive one last broke down.}
+  lives_with_connected_people: {type: boolean, scope: placement, means: Whether the child is fostered by a relative or friend.}
   fostering_for_adoption_from: {type: date, scope: early_permanence_placement, means: First day of the present episode with carers who may adopt.}
   gateway_agreed_care_on: {type: date, means: Day on which the Legal Gateway Panel decided that the child will become looked after.}
   initial_meeting_on: {type: date, means: Day of the first planning meeting since the threshold for the PLO was found to be met.}
@@ -27,7 +28,8 @@ facts:
   ways_recorded_on: {type: date, means: Day on which it was recorded which routes to permanence a review considered.}
   review_after_annual_meeting_on: {type: date, planned: true, scope: placement, means: The statutory review that the last yearly meeting prepared.}
   last_match_approved_on: {type: date, scope: time_in_care, means: 'Day on which the panel last approved a fostering match, in this period of care.'}
-  match_broke_on: {type: date, scope: time_in_care, means: Day on which a foster placement first broke down after that approval.}
+  any_match_approved_on: {type: date, scope: time_in_care, means: 'Day on which the panel last approved a fostering or residential match, in this period of care.'}
+  match_broke_on: {type: date, scope: time_in_care, means: Day on which a foster or residential placement first broke down after that approval.}
   residential_match_heard_on: {type: date, scope: residential_placement, means: Day on which the panel last decided on a residential match.}
   residential_match_approved_on: {type: date, scope: residential_placement, means: Day on which the panel last approved a residential match.}
   discharge_heard_on: {type: date, means: 'Day on which the panel first heard a request to end the Care Order, in this period of care.'}
@@ -60,6 +62,7 @@ recorded:
   - {fact: last_review_on, from: care_event, where: {kind: review}, since: became_looked_after_on, member: date}
   - {fact: foster_care_ended_on, from: care_event, where: {kind: episode, placement: [U1, U2, U3, U4, U5, U6]}, member: ended_on}
   - {fact: fostering_for_adoption_from, from: care_event, where: {kind: episode, placement: [U2, U5], ended_on: null}, member: date}
+  - {fact: lives_with_connected_people, from: care_event, where: {kind: episode, placement: [U1, U2, U3], ended_on: null}, value: true}
   - fact: permanent_placement_broke_on
     from: care_event
     where:
@@ -132,7 +135,9 @@ recorded:
   # What the panel heard and decided.
   - {fact: match_approved_on, from: decision, where: &match {request_type: permanent_fostering_match, outcome: approved, outside_panel: false}, take: first, member: date}
   - {fact: last_match_approved_on, from: decision, where: *match, member: date}
-  - {fact: match_broke_on, from: care_event, where: {placement: [U3, U6], placement_change: *breakdown}, dated_by: ended_on, since: last_match_approved_on, take: first, member: ended_on}
+  - {fact: any_match_approved_on, from: decision, where: *match, member: date}
+  - {fact: any_match_approved_on, from: decision, where: {request_type: residential_match, outcome: approved, outside_panel: false}, member: date}
+  - {fact: match_broke_on, from: care_event, where: {placement: [U3, U6, K1, K2, R1, S1], placement_change: *breakdown}, dated_by: ended_on, since: any_match_approved_on, take: first, member: ended_on}
   - {fact: residential_match_heard_on, from: decision, where: {request_type: residential_match, postponed: false, outside_panel: false}, member: date}
   - {fact: residential_match_approved_on, from: decision, where: {request_type: residential_match, outcome: approved, outside_panel: false}, member: date}
   - {fact: discharge_heard_on, from: decision, where: {request_type: care_order_discharge, outside_panel: false}, take: first, member: panel_date}

@@ -15,7 +15,8 @@ clauses:
     kind: rule
     says: One of four scenarios applies, depending on the child's age and on whether connected people are available. Each
       scenario lists who to invite, what to consider and the most likely outcomes in order.
-    reading: These are the most likely routes, and others remain possible.
+    reading: These are the most likely routes, and others remain possible. Connected people are available to a child who
+      lives with them, unless staff say otherwise.
   - id: BRA-ROUTE-12
     at: App. 2, Scenarios (headings)
     topic: route
@@ -28,6 +29,12 @@ clauses:
     topic: route
     kind: rule
     says: Adoption is possible at any age, even if the scenario does not list it.
+
+derived:
+  has_connected_people:
+    means: Whether connected people are available, as staff have said or else as the placement shows.
+    first_of: [{when: {fact: connected_people_available, absent: false}, fact: connected_people_available}, lives_with_connected_people]
+    if_unknown: ignore
 
 rules:
   - clauses: [BRA-ROUTE-11, BRA-ROUTE-12]
@@ -45,7 +52,7 @@ rules:
                 - any:
                     - all: [{fact: date_of_birth, on_or_before: {fact: as_of, offset: -7 years}}, {fact: date_of_birth, after: {fact: as_of, offset: -8 years}}]
                     - all: [{fact: date_of_birth, known: false}, {fact: age, at_least: 7}, {fact: age, at_most: 7}]
-                - {fact: connected_people_available, is: false}
+                - {fact: has_connected_people, is: false}
             gives:
               scenario: 1
               invited_roles: [team_manager, social_worker, one_adoption_representative]
@@ -59,7 +66,7 @@ rules:
                 - any:
                     - all: [{fact: date_of_birth, on_or_before: {fact: as_of, offset: -7 years}}, {fact: date_of_birth, after: {fact: as_of, offset: -8 years}}]
                     - all: [{fact: date_of_birth, known: false}, {fact: age, at_least: 7}, {fact: age, at_most: 7}]
-                - {fact: connected_people_available, is: true}
+                - {fact: has_connected_people, is: true}
             gives:
               scenario: 2
               invited_roles: [team_manager, social_worker, connected_carer_supervising_social_worker]
@@ -73,7 +80,7 @@ rules:
                 - any:
                     - all: [{fact: date_of_birth, after: {fact: as_of, offset: -8 years}}]
                     - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 7}]
-                - {fact: connected_people_available, is: false}
+                - {fact: has_connected_people, is: false}
             gives:
               scenario: 1
               invited_roles: [team_manager, social_worker, one_adoption_representative]
@@ -86,7 +93,7 @@ rules:
                 - any:
                     - all: [{fact: date_of_birth, after: {fact: as_of, offset: -8 years}}]
                     - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 7}]
-                - {fact: connected_people_available, is: true}
+                - {fact: has_connected_people, is: true}
             gives:
               scenario: 2
               invited_roles: [team_manager, social_worker, connected_carer_supervising_social_worker]
@@ -99,7 +106,7 @@ rules:
                 - any:
                     - all: [{fact: date_of_birth, on_or_before: {fact: as_of, offset: -8 years}}, {fact: date_of_birth, after: {fact: as_of, offset: -17 years}}]
                     - all: [{fact: date_of_birth, known: false}, {fact: age, at_least: 8}, {fact: age, at_most: 16}]
-                - {fact: connected_people_available, is: false}
+                - {fact: has_connected_people, is: false}
             gives:
               scenario: 3
               invited_roles: [team_manager, social_worker, fostering_team_representative, residential_service_representative]
@@ -112,7 +119,7 @@ rules:
                 - any:
                     - all: [{fact: date_of_birth, on_or_before: {fact: as_of, offset: -8 years}}, {fact: date_of_birth, after: {fact: as_of, offset: -17 years}}]
                     - all: [{fact: date_of_birth, known: false}, {fact: age, at_least: 8}, {fact: age, at_most: 16}]
-                - {fact: connected_people_available, is: true}
+                - {fact: has_connected_people, is: true}
             gives:
               scenario: 4
               invited_roles: [team_manager, social_worker, connected_carers_sgo_team]
@@ -136,7 +143,7 @@ rules:
         - all:
             - any: [{fact: date_of_birth, absent: false}, {fact: age, absent: false}]
             # Every stored child has an age: the reminder waits until a scenario can be chosen.
-            - any: [{fact: facts_known_to, absent: true}, {fact: connected_people_available, known: true}]
+            - any: [{fact: facts_known_to, absent: true}, {fact: has_connected_people, known: true}]
     severity: information
     rule:
       lookup:
@@ -149,7 +156,7 @@ rules:
                     - any:
                         - all: [{fact: date_of_birth, after: {fact: as_of, offset: -8 years}}]
                         - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 7}]
-                    - {fact: connected_people_available, is: false}
+                    - {fact: has_connected_people, is: false}
             gives: {available_options: [early_permanence, adoption, special_guardianship, permanent_fostering], adoption_in_outcomes_in_order: true, message: null}
           - when:
               any:
@@ -159,7 +166,7 @@ rules:
                     - any:
                         - all: [{fact: date_of_birth, after: {fact: as_of, offset: -8 years}}]
                         - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 7}]
-                    - {fact: connected_people_available, is: true}
+                    - {fact: has_connected_people, is: true}
             gives:
               available_options: [special_guardianship, child_arrangements, care_order_with_move_to_sgo_or_cao, adoption]
               adoption_in_outcomes_in_order: false
@@ -173,7 +180,7 @@ rules:
                     - any:
                         - all: [{fact: date_of_birth, on_or_before: {fact: as_of, offset: -8 years}}, {fact: date_of_birth, after: {fact: as_of, offset: -17 years}}]
                         - all: [{fact: date_of_birth, known: false}, {fact: age, at_least: 8}, {fact: age, at_most: 16}]
-                    - {fact: connected_people_available, is: false}
+                    - {fact: has_connected_people, is: false}
             gives:
               available_options: [special_guardianship, child_arrangements, permanent_fostering, residential, adoption]
               adoption_in_outcomes_in_order: false
@@ -187,7 +194,7 @@ rules:
                     - any:
                         - all: [{fact: date_of_birth, on_or_before: {fact: as_of, offset: -8 years}}, {fact: date_of_birth, after: {fact: as_of, offset: -17 years}}]
                         - all: [{fact: date_of_birth, known: false}, {fact: age, at_least: 8}, {fact: age, at_most: 16}]
-                    - {fact: connected_people_available, is: true}
+                    - {fact: has_connected_people, is: true}
             gives:
               available_options: [special_guardianship, child_arrangements, care_order_with_move_to_sgo_or_cao, adoption]
               adoption_in_outcomes_in_order: false

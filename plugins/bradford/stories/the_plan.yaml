@@ -25,7 +25,6 @@ steps:
   clears: [BRA-CHECKPOINT-03, BRA-CHECKPOINT-04]
 
 # The child is seven, which neither band of the scenarios names.
-- social_worker putCaseFact: { fact: connectedPeopleAvailable, value: true }
 - social_worker putCaseFact: { fact: meetsLongTermNeeds, value: false }
 - team_manager getCaseOverview:
   finds:

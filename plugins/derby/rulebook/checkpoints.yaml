@@ -23,7 +23,7 @@ clauses:
   reading: >-
     The flag is raised from the day after the second anniversary. Once the exploration is recorded, a review on or after
     that date must record the discussion, even if the start of the placement is not known. The rule does not apply once
-    the order is made, or to a child who lives with a connected person.
+    the order is made, or to a child who lives with a connected person, unless that person is their long-term foster carer.
   values:
     anchor: placement_started_on
     threshold: { offset: 24, unit: calendar_months, comparison: more_than }
@@ -60,7 +60,8 @@ clauses:
     made within twelve months of the start of the placement.
   reading: >-
     The policy expects this in the great majority of cases, so the flag is a warning. A good reason does not remove it.
-    A child in long-term fostering with these carers has a permanent home and is not listed as overdue. The order must
+    A child in long-term fostering with these carers has a permanent home and is not listed as overdue; after two years,
+    DER-CHECKPOINT-01 asks about an order. The order must
     be made: an application does not count. An order without a recorded date is assumed to have been made on time.
   values:
     deadline: { anchor: placement_started_on, offset: 12, unit: calendar_months }
@@ -372,7 +373,10 @@ rules:
     when:
       all:
         - { fact: special_guardianship_explored_on, yes: false }
-        - not: { fact: placement_type, is_not: foster_placement }
+        - &with_foster_carers
+          any:
+            - not: { fact: placement_type, is_not: foster_placement }
+            - &with_long_term_relatives { all: [{ fact: placement_type, is: connected_person }, { fact: matched, is: true }] }
         - { fact: special_guardianship_order_on, yes: false }
     settled_by: [placement_type, special_guardianship_explored_on]
     responsible: social_worker
@@ -382,7 +386,7 @@ rules:
     rule:
       threshold:
         anchor: placement_started_on
-        started_when: { fact: placement_type, is: foster_placement }
+        started_when: { any: [{ fact: placement_type, is: foster_placement }, *with_long_term_relatives] }
         limit: *time_before_exploration
         comparison: more_than
         flag: sgo_exploration_due
@@ -397,7 +401,7 @@ rules:
         - any:
             - { fact: placement_started_on, absent: true }
             - { fact: as_of, after: { fact: placement_started_on, offset: *time_before_exploration } }
-        - not: { fact: placement_type, is_not: foster_placement }
+        - *with_foster_carers
         - { fact: special_guardianship_order_on, yes: false }
     settled_by: [placement_started_on, guardianship_discussions_if_needed, explorations_after_discussion]
     step: once

@@ -83,7 +83,7 @@ facts:
   present:
     type: &present { entries: { key: role, list: roles, members: { name: text, attendance_type: { code: null },
       mode: { code: null }, attended: { one_of: [boolean, { code: null }] }, attended_on: date, present: boolean,
-      status: { code: null }, sent: boolean, sent_on: date } } }
+      status: { code: null }, sent: boolean, sent_on: date, substitute_for: { code: roles } } } }
     means: Who is at the sitting, by role.
   attended: { type: *present, means: "Who came for the child or to the meeting, by role." }
   notified_at: { type: { one_of: [date_time, date] }, planned: true, means: "When notice of the panel is given." }

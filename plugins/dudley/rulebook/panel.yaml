@@ -47,14 +47,14 @@ clauses:
     at: Achieving early permanence panel (silent)
     topic: quorum
     says: The panel has no quorum. A sitting is never refused because of attendance, but absent roles are listed.
-    reading: The guide is silent, so attendance is only reported.
+    reading: The guide is silent, so attendance is only reported. A deputy represents the member for whom they came.
     values:
       quorum_number: null
     rules:
       - concerns: {not: {fact: panel, is: fostering_panel}}
         rule:
           checklist:
-            given: [present, attended]
+            given: [present, attended, represented_by_deputy]
             required: *members
             returns: {there: represented, missing: missing_roles}
         states: {quorum_number: null}
@@ -68,6 +68,9 @@ clauses:
       - operation: {operation: recordAttendance, member: /chair}
       - form: {form: early_permanence_record, fields: [chair]}
     values: {field: chair, type: role}
+
+derived:
+  represented_by_deputy: {means: The roles for which a deputy came., all: substitute_for, of: present, if_unknown: ignore}
 
 panels:
   - code: early_permanence_panel

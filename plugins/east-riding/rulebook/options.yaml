@@ -70,6 +70,18 @@ clauses:
           allowed: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence]
           error: option_not_in_policy
           returns: { accepted: accepted, error: error }
+    # A care event is stored whatever the policy says, so the child stays listed until the plan is corrected.
+    - also: [exceptions]
+      concerns: { all: [{ fact: has_recorded_plan, is: true }, { fact: looked_after, is: true }, { fact: option, known: true }] }
+      responsible: social_worker
+      message: The permanence plan names none of the policy's six options.
+      matter: permanence_plan
+      next_step: Record a plan with one of the six options, and name a carer's order among its orders.
+      rule:
+        must_be_recorded:
+          requires: { fact: option, is: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence] }
+          flag: plan_option_not_in_policy
+          since: latest_plan_on
 
 - id: ERY-ORDER-01
   at: "List B, item 4"

@@ -4,7 +4,11 @@ steps:
 - include: in_care
 - social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-03-02, details: { option: staying_put } }
   finds: { ERY-OPTION-07: option_not_in_policy }
+- team_manager listExceptions:
+  finds: { ERY-OPTION-07: plan_option_not_in_policy }
 - social_worker updateCareEvent: { details: { option: permanent_fostering, orders: [care_order], timescale: By the autumn } }
+  clears: [ERY-OPTION-07]
+- team_manager listExceptions:
   clears: [ERY-OPTION-07]
 
 - team_manager listCheckpoints:

@@ -101,7 +101,7 @@ pub struct CareEventDetails {
     /// Previous permanence or plan: permanence option, a code.
     #[rule(len(1, 80))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "long_term_fostering")]
+    #[schema(example = "permanent_fostering")]
     pub option: Option<String>,
     /// Previous permanence: date of the order, as far as it is known.
     #[rule(nested)]

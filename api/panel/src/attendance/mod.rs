@@ -1,5 +1,6 @@
 //! Attendance at sittings, and quorum.
 
+mod chair;
 mod correction;
 pub mod quorum;
 pub mod record;

@@ -8,6 +8,7 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::BookingId;
 
+use super::chair::not_present;
 use super::record::Attendance;
 use super::terms::InOffice;
 use crate::bookings::item::present;
@@ -57,6 +58,7 @@ pub(super) async fn quorum(
         let facts = in_office.facts(policy, sitting, session.as_ref(), &there);
         let mut answer = context.ask(Capability::Quorum, as_of, facts.into_facts()).await?;
         in_office.explain(&mut answer);
+        answer.findings.extend(not_present(sitting, session.as_ref(), attendance));
         answers.push((session, answer));
     }
     let mut items = Vec::new();

@@ -24,7 +24,7 @@ pub struct AttendanceRecord {
     /// Everyone who attends.
     #[rule(items(0, 500), nested)]
     pub present: Vec<PresentInput>,
-    /// Role that chairs the sitting.
+    /// Role that chairs the sitting. Default: the planned chair if present, otherwise their deputy.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
     pub chair: Option<String>,

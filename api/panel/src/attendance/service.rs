@@ -14,6 +14,7 @@ use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
 
+use super::chair::name_deputies;
 use super::correction::{correct_in_txn, corrected};
 use super::quorum::{ItemQuorum, quorum, quorum_facts};
 use super::record::{Apology, Attendance, Capacity, Interest};
@@ -113,6 +114,8 @@ pub async fn record(
             details.chairs = list.session_chairs.iter().cloned().collect();
             details.apologies.clone_from(&list.apologies);
         })
+        .map_err(StoreError::from)?;
+    name_deputies(context.policy(after.held_on)?, &mut after, &attendance)
         .map_err(StoreError::from)?;
     // Rejects substitutes whom the policy does not allow.
     let there: Vec<&Attendance> = attendance.iter().collect();

@@ -76,7 +76,7 @@ pub(super) async fn drafted(
         MinutesPerson { role: one.role, name, booking_id: None, capacity: None }
     });
     Ok(MinutesContent {
-        chair: sitting.chaired_by(None).or_else(|| sitting.chair_role.clone()),
+        chair: crate::sittings::record::chair_role(sitting, None),
         present: present.collect(),
         apologies: apologies.collect(),
         opening: before.and_then(|before| before.opening.clone()),

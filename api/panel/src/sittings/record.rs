@@ -34,8 +34,15 @@ pub struct SittingPage<'a> {
     pub limit: i64,
 }
 
-/// The role that chairs a session: as the attendance list says, otherwise as planned.
+/// The role that chairs a session: as the attendance list says, otherwise as planned, unless they sent apologies.
 pub(crate) fn chair_role(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
-    let planned = || sitting.session(session).and_then(|it| it.chair_role.clone());
-    sitting.chaired_by(session).or_else(planned).or_else(|| sitting.chair_role.clone())
+    let is_expected = |post: &Code| sitting.apologies().iter().all(|it| it.role != *post);
+    sitting.chaired_by(session).or_else(|| planned_chair(sitting, session).filter(is_expected))
+}
+
+pub(crate) fn planned_chair(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
+    sitting
+        .session(session)
+        .and_then(|it| it.chair_role.clone())
+        .or_else(|| sitting.chair_role.clone())
 }

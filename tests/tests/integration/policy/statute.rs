@@ -19,6 +19,7 @@ on_both_servers!(
         let ids: Vec<&str> = rules.iter().map(|rule| rule["id"].as_str().expect("an id")).collect();
         let expected = [
             "ENG-ACCOMMODATION-01",
+            "ENG-ACCOMMODATION-02",
             "ENG-ADOPTION-01",
             "ENG-ADOPTION-02",
             "ENG-ADOPTION-03",
