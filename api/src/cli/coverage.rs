@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use super::rulebooks::Rulebooks;
 use super::{Failure, hints};
-use crate::stories::{self, Book, Outcome, Report};
+use crate::stories::{self, Book, Outcome, Report, Variation};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -37,6 +37,9 @@ pub struct Options {
     /// Run no story, and show only how the clauses are implemented
     #[arg(long, conflicts_with_all = ["stories", "verbose"])]
     no_stories: bool,
+    /// Run each story again with every variation that fits, or with those named [default: moved]
+    #[arg(long, value_name = "NAME", num_args = 0.., value_delimiter = ',', conflicts_with = "no_stories")]
+    variations: Option<Vec<Variation>>,
     /// Show every request of the stories with its response
     #[arg(long, conflicts_with = "json")]
     verbose: bool,
@@ -98,9 +101,12 @@ fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> 
     // The cause of a response with status 500 is only in the server's log. Setting this fails if a log is set up already.
     let log = tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(stderr);
     let _ = log.try_init();
+    let chosen = options.variations.as_deref().unwrap_or(&[Variation::Moved]);
     let reports = match options.no_stories {
         true => Vec::new(),
-        false => stories::run(&books, options.verbose)?,
+        false => stories::run_varied(&books, options.verbose, &|_, it| {
+            chosen.is_empty() || chosen.contains(&it)
+        })?,
     };
     let mut reports = reports.into_iter();
     let covered = books.iter().filter_map(|book| {

@@ -14,7 +14,7 @@ mod records;
 mod script;
 mod stage;
 mod step;
-mod varied;
+mod variations;
 
 use std::any::Any;
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,6 +33,7 @@ use tokio::signal::unix::{SignalKind, signal};
 use play::Run;
 use script::Story;
 use stage::Stage;
+pub use variations::Variation;
 
 /// A council, and the stories to run for it.
 #[derive(Debug, Clone)]
@@ -61,7 +62,7 @@ pub struct Outcome {
     pub story: String,
     /// The file, the line and the step at which it failed, and why.
     pub failure: Option<String>,
-    /// The same for a story that fails only with an earlier time in care, or with a moved sitting and a sibling.
+    /// The same for a story that fails only with an earlier time in care, or with a variation.
     pub warning: Option<String>,
     /// Every request with its response, if that was asked for.
     pub transcript: String,
@@ -72,6 +73,9 @@ pub struct Outcome {
 
 /// Creates a migrated, empty database. Returns its URL, and what removes it when it is dropped.
 pub type NewDatabase<'a> = dyn Fn() -> Result<(String, Box<dyn Any>), String> + Sync + 'a;
+
+/// Whether the story with this name runs again with a variation that fits it.
+pub type Varies<'a> = dyn Fn(&str, Variation) -> bool + Sync + 'a;
 
 /// What all runs of one story share.
 struct Job<'a> {
@@ -114,6 +118,15 @@ impl Book {
 ///
 /// If no database can be created, or the process is asked to stop. A story that fails is part of its report.
 pub fn run(books: &[Book], verbose: bool) -> Result<Vec<Report>, String> {
+    run_varied(books, verbose, &|_, variation| variation == Variation::Moved)
+}
+
+/// Like [`run`], with a choice of variations.
+pub fn run_varied(
+    books: &[Book],
+    verbose: bool,
+    varies: &Varies<'_>,
+) -> Result<Vec<Report>, String> {
     let mut empty: Vec<u8> = Vec::new();
     if books.iter().any(|book| !book.files.is_empty()) {
         let folder = temporary_folder()?;
@@ -127,23 +140,23 @@ pub fn run(books: &[Book], verbose: bool) -> Result<Vec<Report>, String> {
         fs::write(&file, &empty).map_err(|cause| cause.to_string())?;
         Ok((file.display().to_string(), Box::new(folder)))
     };
-    run_all(books, verbose, &copy, true)
+    run_all(books, verbose, &copy, varies)
 }
 
-/// Like [`run`], on the databases that `database` creates, and without moved sittings and siblings.
+/// Like [`run`], on the databases that `database` creates, and without variations.
 pub fn run_on(
     books: &[Book],
     verbose: bool,
     database: &NewDatabase<'_>,
 ) -> Result<Vec<Report>, String> {
-    run_all(books, verbose, database, false)
+    run_all(books, verbose, database, &|_, _| false)
 }
 
 fn run_all(
     books: &[Book],
     verbose: bool,
     database: &NewDatabase<'_>,
-    varies: bool,
+    varies: &Varies<'_>,
 ) -> Result<Vec<Report>, String> {
     let mut jobs: Vec<(usize, &Book, Story)> = Vec::new();
     for (index, book) in books.iter().enumerate() {
@@ -180,9 +193,9 @@ fn run_all(
     Ok(reports.collect())
 }
 
-/// Runs a story, again with an earlier time in care if its clauses are about a plan or a placement, and again with a moved
-/// sitting and a sibling if it has a booking.
-fn run_with_variants(job: &Job<'_>, verbose: bool, varies: bool) -> Result<Outcome, String> {
+/// Runs a story, again with an earlier time in care if its clauses are about a plan or a placement, and again with each
+/// variation.
+fn run_with_variants(job: &Job<'_>, verbose: bool, varies: &Varies<'_>) -> Result<Outcome, String> {
     let Job { book, story, .. } = *job;
     let mut outcome = run_story(job, verbose, Run::Plain)?;
     let clauses: Vec<ClauseId> =
@@ -192,13 +205,16 @@ fn run_with_variants(job: &Job<'_>, verbose: bool, varies: bool) -> Result<Outco
         let failure = run_story(job, false, Run::Earlier(&clauses))?.failure;
         outcome.warning = failure.map(|it| format!("after an earlier time in care, {it}"));
     }
-    if varies && outcome.failure.is_none() && story.steps.as_deref().is_ok_and(varied::has_booking)
+    let steps =
+        story.steps.as_deref().ok().filter(|_| outcome.failure.is_none()).unwrap_or_default();
+    for variation in
+        Variation::all().iter().filter(|it| varies(&story.name, **it) && it.fits(steps))
     {
-        let run = run_story(job, verbose, Run::Varied)?;
+        let run = run_story(job, verbose, Run::Varied(*variation))?;
         if let Some(failure) = run.failure {
-            let warning = format!("with a moved sitting and a sibling, {failure}");
+            let warning = format!("{}, {failure}", variation.words());
             let all: Vec<String> = outcome.warning.into_iter().chain([warning]).collect();
-            outcome.warning = Some(all.join("; "));
+            outcome.warning = Some(all.join(";\n"));
             outcome.transcript.push_str(&run.transcript);
             outcome.claims = Claims::default();
         }

@@ -16,7 +16,7 @@ use super::records::{FOLLOW_UP, Records};
 use super::script::{Act, Step};
 use super::stage::{Response, Stage};
 use super::step::{Call, TEAM, several};
-use super::varied::{BOOK, Siblings, move_sitting};
+use super::variations::{Variation, Varied};
 use super::{Outcome, fair};
 
 /// Sent if the person cannot read the version of a record; the server then says what is wrong.
@@ -28,8 +28,7 @@ pub(super) enum Run<'a> {
     Plain,
     /// Its children have been in care before, with the facts of these clauses.
     Earlier(&'a [ClauseId]),
-    /// Each booking has a sitting that was moved, and a sibling.
-    Varied,
+    Varied(Variation),
 }
 
 struct Player<'a> {
@@ -40,7 +39,7 @@ struct Player<'a> {
     run: Run<'a>,
     /// The children who have an episode.
     in_care: BTreeSet<String>,
-    siblings: Siblings,
+    varied: Varied,
 }
 
 /// Plays the steps until one fails.
@@ -58,7 +57,7 @@ pub(super) async fn play(
         transcript: verbose.then(String::new),
         run,
         in_care: BTreeSet::new(),
-        siblings: Siblings::default(),
+        varied: Varied::new(if let Run::Varied(variation) = run { Some(variation) } else { None }),
     };
     for step in steps {
         if let Err(cause) = player.step(step).await {
@@ -93,7 +92,8 @@ impl Player<'_> {
         if operation.returns == FOLLOW_UP || self.records.fill_members(&call.members).is_err() {
             self.list_follow_ups(call).await?;
         }
-        let members = self.completed(call)?;
+        let mut members = self.completed(call)?;
+        self.varied.before(self.stage, call, &mut members).await?;
         if let Some(policy) = self.stage.policy() {
             fair::facts(operation, &members, policy)?;
         }
@@ -129,12 +129,9 @@ impl Player<'_> {
             let (label, status, text) = (&call.label, response.status, &response.text);
             transcript.push_str(&format!("{place}: {label} {query}{sent}\n  {status} {text}\n"));
         }
-        if matches!(self.run, Run::Varied) && response.is_success() {
-            self.siblings.repeat(self.stage, call, &members, &response).await?;
-            if operation.id == BOOK {
-                move_sitting(self.stage, &response).await?;
-            }
-            self.siblings.hide_in(&mut response.json);
+        if response.is_success() {
+            self.varied.after(self.stage, call, &members, &response).await?;
+            self.varied.hide_in(&mut response.json);
         }
         self.records.learn(operation, &response, call.name.as_deref());
         let mut ids = members.values().filter_map(Value::as_str);
@@ -148,7 +145,7 @@ impl Player<'_> {
             super::earlier::add(self.stage, &call.person, &members, born, clauses).await?;
         }
         // A report counts the siblings too.
-        if matches!(self.run, Run::Varied) && operation.id == "getReport" {
+        if self.varied.has_siblings() && operation.id == "getReport" {
             return Ok(());
         }
         let child = child.or_else(|| own(&response.json, "caseId").map(str::to_owned));
@@ -173,10 +170,9 @@ impl Player<'_> {
         }
         if operation.returns == "CaseView" && operation.method != Method::PATCH {
             let own = call.person.role == Role::SocialWorker;
-            let worker =
-                if own { call.person.subject.as_str() } else { Role::SocialWorker.as_str() };
+            let worker = if own { self.stage.subject(&call.person) } else { self.stage.worker() };
             let team = if own { call.person.team.as_str() } else { TEAM };
-            for (name, value) in [("socialWorker", worker), ("team", team)] {
+            for (name, value) in [("socialWorker", worker.as_str()), ("team", team)] {
                 if operation.in_body.iter().any(|it| it == name) && !members.contains_key(name) {
                     members.insert(name.to_owned(), value.into());
                 }
@@ -196,7 +192,7 @@ impl Player<'_> {
             widen(&mut url, list);
             let mut response =
                 Response::to(self.stage.request(&call.person, Method::GET, url)?).await?;
-            self.siblings.hide_in(&mut response.json);
+            self.varied.hide_in(&mut response.json);
             self.records.learn(list, &response, None);
         }
         Ok(())

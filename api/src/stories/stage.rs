@@ -1,5 +1,6 @@
 //! The server of one story, with its clock, and the client that calls it.
 
+use std::cell::Cell;
 use std::net::TcpListener;
 use std::path::Path;
 use std::sync::Arc;
@@ -11,7 +12,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::rulebook::Policy;
 use permanence_host::plugins::{Council, Councils};
 use permanence_http::app::AppState;
-use permanence_http::auth::{Authenticator, DevelopmentKey, Minted};
+use permanence_http::auth::{Authenticator, DevelopmentKey, Minted, Role};
 use permanence_http::server::build_server_with;
 use permanence_service::config::Config;
 use permanence_store::Store;
@@ -37,6 +38,8 @@ pub(super) struct Stage {
     key: DevelopmentKey,
     client: Client,
     now: &'static AtomicI64,
+    /// How often the social worker has been replaced.
+    workers: Cell<u32>,
     server: ServerHandle,
     running: JoinHandle<std::io::Result<()>>,
 }
@@ -78,7 +81,17 @@ impl Stage {
         let handle = server.handle();
         let running = actix_web::rt::spawn(server);
         let council = Arc::clone(&book.council);
-        Ok(Self { council, address, audience, key, client, now, server: handle, running })
+        Ok(Self {
+            council,
+            address,
+            audience,
+            key,
+            client,
+            now,
+            workers: Cell::new(0),
+            server: handle,
+            running,
+        })
     }
 
     pub async fn close(self) {
@@ -90,6 +103,26 @@ impl Stage {
 
     pub fn move_to(&self, moment: DateTime<Utc>) {
         self.now.store(moment.timestamp(), Ordering::SeqCst);
+    }
+
+    /// The subject of the person whom a story calls `social_worker`.
+    pub fn worker(&self) -> String {
+        match self.workers.get() {
+            0 => Role::SocialWorker.as_str().to_owned(),
+            count => format!("new_worker_{count}"),
+        }
+    }
+
+    pub fn replace_worker(&self) {
+        self.workers.set(self.workers.get() + 1);
+    }
+
+    pub fn subject(&self, person: &Person) -> String {
+        if person.subject == Role::SocialWorker.as_str() {
+            self.worker()
+        } else {
+            person.subject.clone()
+        }
     }
 
     pub fn today(&self) -> NaiveDate {
@@ -132,7 +165,7 @@ impl Stage {
         // Tokens use real time, whatever the day of the story.
         let now = Clock::System.now().timestamp();
         let token = self.key.mint(&Minted {
-            subject: &person.subject,
+            subject: &self.subject(person),
             councils: &[self.council.code().to_string()],
             roles: &[person.role],
             teams: std::slice::from_ref(&person.team),

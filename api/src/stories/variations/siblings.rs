@@ -1,24 +1,15 @@
-//! Varies a story: each booking's sitting is moved, and a sibling joins its item. The story must give the same results.
+//! Gives each child of a story a sibling on the same item.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
-use chrono::{Days, NaiveDate};
-use permanence_core::contract::record::day;
-use permanence_http::auth::Role;
 use permanence_http::openapi::{list, text};
 use reqwest::Method;
-use reqwest::header::{CONTENT_TYPE, IF_MATCH};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
-use super::operations::API;
-use super::play::widen;
-use super::records::FOLLOW_UP;
-use super::script::{Act, Step};
-use super::stage::{Response, Stage};
-use super::step::{Call, Person, TEAM};
-
-/// The operation whose stories are varied.
-pub(super) const BOOK: &str = "createBooking";
+use super::{BOOK, administrator, send};
+use crate::stories::records::FOLLOW_UP;
+use crate::stories::stage::{Response, Stage};
+use crate::stories::step::Call;
 
 /// What a story does for its children, and this run for their siblings as well.
 const REPEATED: [&str; 15] = [
@@ -39,10 +30,6 @@ const REPEATED: [&str; 15] = [
     "recordUrgentDecision",
 ];
 
-pub(super) fn has_booking(steps: &[Step]) -> bool {
-    steps.iter().any(|step| matches!(&step.act, Act::Call(call) if call.operation.id == BOOK))
-}
-
 /// The id of the sibling's record for each case and booking of the story.
 #[derive(Default)]
 pub(super) struct Siblings(BTreeMap<String, String>);
@@ -55,6 +42,7 @@ impl Siblings {
         call: &Call,
         sent: &Map<String, Value>,
         response: &Response,
+        same_carers: bool,
     ) -> Result<(), String> {
         let id = call.operation.id.as_str();
         if call.operation.returns == FOLLOW_UP && call.operation.method == Method::POST {
@@ -76,7 +64,7 @@ impl Siblings {
                 "withBookingId".to_owned(),
                 response.json.pointer("/booking/id").cloned().into(),
             );
-            members.extend((id == BOOK).then(|| ("sameCarers".to_owned(), true.into())));
+            members.extend((id == BOOK).then(|| ("sameCarers".to_owned(), same_carers.into())));
         }
         let repeated = send(stage, &call.person, id, &members).await?;
         if let Some(made) = made {
@@ -153,68 +141,4 @@ fn made_by<'a>(operation: &str, response: &'a Response) -> Option<&'a str> {
         BOOK => response.json.pointer("/booking/id")?.as_str(),
         _ => None,
     }
-}
-
-/// Postpones the sitting of a new booking by a day, and brings it forward again. The booking has to stay as it was.
-pub(super) async fn move_sitting(stage: &Stage, booked: &Response) -> Result<(), String> {
-    let person = administrator();
-    let member = |name: &str| booked.json.get("booking").and_then(|it| it.get(name)).cloned();
-    let held_on: Option<NaiveDate> = booked.json.get("heldOn").and_then(day);
-    let later = held_on.filter(|it| *it >= stage.today()).map(|it| it + Days::new(1));
-    let mut members = Map::new();
-    members.insert("bookingId".to_owned(), member("id").into());
-    members.insert("sittingId".to_owned(), member("sittingId").into());
-    let before = state(&send(stage, &person, "getBooking", &members).await?);
-    for day in later.into_iter().chain(later.and(held_on)) {
-        let mut change = members.clone();
-        change.insert("heldOn".to_owned(), json!(day));
-        change.insert("reason".to_owned(), "The chair is away.".into());
-        let moved = send(stage, &person, "updateSitting", &change).await?;
-        // The panel sits on that day too, or this sitting has been held.
-        if moved.status == 409 && Some(day) == later {
-            return Ok(());
-        }
-        if !moved.is_success() {
-            return Err(format!("the sitting cannot move to {day}: {}", moved.text));
-        }
-        let now = state(&send(stage, &person, "getBooking", &members).await?);
-        let new: Vec<&String> = now.difference(&before).collect();
-        if !new.is_empty() {
-            return Err(format!("after its sitting has moved to {day}, it has {new:?}"));
-        }
-    }
-    Ok(())
-}
-
-/// The status of a booking, and the codes of its findings.
-fn state(booking: &Response) -> BTreeSet<String> {
-    let codes = list(booking.json.get("findings")).filter_map(|it| text(it, "code"));
-    let status = booking.json.pointer("/booking/status").and_then(Value::as_str);
-    codes.chain(status).map(str::to_owned).collect()
-}
-
-fn administrator() -> Person {
-    let role = Role::PanelAdministrator;
-    Person { role, subject: role.as_str().to_owned(), team: TEAM.to_owned() }
-}
-
-async fn send(
-    stage: &Stage,
-    person: &Person,
-    operation: &str,
-    members: &Map<String, Value>,
-) -> Result<Response, String> {
-    let operation = API.operations.get(operation).ok_or("an operation is missing")?;
-    let mut url = stage.url(&operation.path, members);
-    widen(&mut url, operation);
-    let mut request = stage.request(person, operation.method.clone(), url)?;
-    if let Some(media) = &operation.sends {
-        let mut body = members.clone();
-        body.retain(|name, _| operation.in_body.contains(name));
-        request = request.header(CONTENT_TYPE, media.as_str()).body(json!(body).to_string());
-    }
-    if operation.method != Method::GET && operation.if_match == Some(true) {
-        request = request.header(IF_MATCH, "*");
-    }
-    Response::to(request).await
 }

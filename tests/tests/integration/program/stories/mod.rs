@@ -6,7 +6,7 @@ mod wrong;
 use std::any::Any;
 use std::path::PathBuf;
 
-use permanence_api::stories::{self, Book, Report};
+use permanence_api::stories::{self, Book, Report, Variation};
 use permanence_core::story::Standing;
 
 use crate::databases::TestDatabase;
@@ -35,7 +35,12 @@ fn assert_pass(books: &[Book], reports: &[Report]) {
 #[test]
 fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
     let books = books();
-    let reports = stories::run(&books, false).unwrap();
+    // Each story has the usual variation and one of the other eight. `coverage --variations` runs them all.
+    let share = |story: &str, it: Variation| {
+        it == Variation::Moved
+            || it == Variation::all()[1 + story.bytes().map(usize::from).sum::<usize>() % 8]
+    };
+    let reports = stories::run_varied(&books, false, &share).unwrap();
     assert_pass(&books, &reports);
     let mut untrue = Vec::new();
     for (book, report) in books.iter().zip(&reports) {

@@ -1,0 +1,215 @@
+//! Ordinary things that happen beside the steps of a story. With each of them, the story must give the same results.
+
+mod child;
+mod mistakes;
+mod siblings;
+mod sittings;
+
+use clap::ValueEnum;
+use permanence_http::auth::Role;
+use permanence_http::openapi::members;
+use reqwest::Method;
+use reqwest::header::{CONTENT_TYPE, IF_MATCH};
+use serde_json::{Map, Value, json};
+
+use self::child::Hospital;
+use self::siblings::Siblings;
+use super::operations::API;
+use super::play::widen;
+use super::script::{Act, Step};
+use super::stage::{Response, Stage};
+use super::step::{Call, Person, TEAM};
+
+const ATTEND: &str = "recordAttendance";
+const BOOK: &str = "createBooking";
+const DECIDE: &str = "recordDecision";
+const EVENT: &str = "createCareEvent";
+
+/// The entries that a story edits later. Of two, a user edits the newer one.
+const EDITED: [&str; 2] = [EVENT, "submitForm"];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum Variation {
+    /// The sitting moves, and a sibling is on the item
+    Moved,
+    /// A deputy attends
+    Deputy,
+    /// The sitting is cancelled
+    Cancelled,
+    /// The item is deferred and comes back
+    Deferred,
+    /// The social worker changes
+    NewWorker,
+    /// An entry is wrong and then corrected
+    Corrected,
+    /// An entry is made twice
+    Twice,
+    /// The child spends a week in hospital
+    Hospital,
+    /// A sibling on the item lives elsewhere
+    SiblingElsewhere,
+}
+
+impl Variation {
+    #[must_use]
+    pub fn all() -> &'static [Self] {
+        Self::value_variants()
+    }
+
+    pub(super) const fn words(self) -> &'static str {
+        match self {
+            Self::Moved => "with a moved sitting and a sibling",
+            Self::Deputy => "with a deputy",
+            Self::Cancelled => "with a cancelled sitting",
+            Self::Deferred => "with a deferred item",
+            Self::NewWorker => "with a new social worker",
+            Self::Corrected => "with corrected entries",
+            Self::Twice => "with entries made twice",
+            Self::Hospital => "with a week in hospital",
+            Self::SiblingElsewhere => "with a sibling who lives elsewhere",
+        }
+    }
+
+    /// The operations around which it happens.
+    const fn operations(self) -> &'static [&'static str] {
+        match self {
+            Self::Moved | Self::Cancelled | Self::Deferred | Self::SiblingElsewhere => &[BOOK],
+            Self::Deputy => &[ATTEND],
+            Self::NewWorker => &[EVENT, BOOK, DECIDE, "recordUrgentDecision"],
+            Self::Corrected => &mistakes::CORRECTED,
+            Self::Twice => &mistakes::DOUBLED,
+            Self::Hospital => &[EVENT],
+        }
+    }
+
+    fn concerns(self, call: &Call) -> bool {
+        self.operations().contains(&call.operation.id.as_str())
+    }
+
+    pub(super) fn fits(self, steps: &[Step]) -> bool {
+        steps.iter().any(|step| matches!(&step.act, Act::Call(call) if self.concerns(call)))
+    }
+}
+
+/// One run's variation, with what it has added so far.
+#[derive(Default)]
+pub(super) struct Varied {
+    variation: Option<Variation>,
+    siblings: Siblings,
+    hospital: Hospital,
+}
+
+impl Varied {
+    pub fn new(variation: Option<Variation>) -> Self {
+        Self { variation, ..Self::default() }
+    }
+
+    pub fn has_siblings(&self) -> bool {
+        matches!(self.variation, Some(Variation::Moved | Variation::SiblingElsewhere))
+    }
+
+    /// Removes what the story does not know from a response.
+    pub fn hide_in(&self, value: &mut Value) {
+        self.siblings.hide_in(value);
+    }
+
+    /// Comes before a step, and can change what it sends.
+    pub async fn before(
+        &mut self,
+        stage: &Stage,
+        call: &Call,
+        members: &mut Map<String, Value>,
+    ) -> Result<(), String> {
+        self.hospital.admit(stage).await?;
+        self.hospital.redirect(members);
+        match self.variation.filter(|it| it.concerns(call) && !call.expects_failure()) {
+            Some(Variation::Deputy) => sittings::send_deputy(stage, members).await,
+            Some(Variation::Corrected) => mistakes::withdraw_one(stage, call, members).await,
+            Some(Variation::Twice) if EDITED.contains(&call.operation.id.as_str()) => {
+                mistakes::repeat(stage, call, members).await
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Follows a step that has succeeded.
+    pub async fn after(
+        &mut self,
+        stage: &Stage,
+        call: &Call,
+        sent: &Map<String, Value>,
+        response: &Response,
+    ) -> Result<(), String> {
+        if self.has_siblings() {
+            self.siblings
+                .repeat(stage, call, sent, response, self.variation == Some(Variation::Moved))
+                .await?;
+        }
+        let id = call.operation.id.as_str();
+        match self.variation.filter(|it| it.concerns(call)) {
+            Some(Variation::Moved) => sittings::move_sitting(stage, response).await?,
+            Some(Variation::Cancelled) => sittings::cancel(stage, response).await?,
+            Some(Variation::Deferred) => sittings::defer(stage, response).await?,
+            Some(Variation::NewWorker) => child::change_worker(stage).await?,
+            Some(Variation::Corrected) if id == EVENT => {
+                mistakes::misdate(stage, sent, response).await?
+            }
+            Some(Variation::Twice) if !EDITED.contains(&id) => {
+                mistakes::repeat(stage, call, sent).await?
+            }
+            Some(Variation::Hospital) => self.hospital.note(sent, response),
+            _ => {}
+        }
+        Ok(())
+    }
+}
+
+/// These members with further ones, except those that are null.
+fn with(given: &Map<String, Value>, more: &Value) -> Map<String, Value> {
+    let more = members(Some(more)).filter(|(_, it)| !it.is_null());
+    given.iter().chain(more).map(|(name, it)| (name.clone(), it.clone())).collect()
+}
+
+fn person(role: Role) -> Person {
+    Person { role, subject: role.as_str().to_owned(), team: TEAM.to_owned() }
+}
+
+fn administrator() -> Person {
+    person(Role::PanelAdministrator)
+}
+
+/// Sends a request that has to succeed.
+async fn must(
+    stage: &Stage,
+    person: &Person,
+    operation: &str,
+    members: &Map<String, Value>,
+) -> Result<Response, String> {
+    let response = send(stage, person, operation, members).await?;
+    if response.is_success() {
+        Ok(response)
+    } else {
+        Err(format!("{operation} is refused: {}", response.text))
+    }
+}
+
+async fn send(
+    stage: &Stage,
+    person: &Person,
+    operation: &str,
+    members: &Map<String, Value>,
+) -> Result<Response, String> {
+    let operation = API.operations.get(operation).ok_or("an operation is missing")?;
+    let mut url = stage.url(&operation.path, members);
+    widen(&mut url, operation);
+    let mut request = stage.request(person, operation.method.clone(), url)?;
+    if let Some(media) = &operation.sends {
+        let mut body = members.clone();
+        body.retain(|name, _| operation.in_body.contains(name));
+        request = request.header(CONTENT_TYPE, media.as_str()).body(json!(body).to_string());
+    }
+    if operation.method != Method::GET && operation.if_match == Some(true) {
+        request = request.header(IF_MATCH, "*");
+    }
+    Response::to(request).await
+}
