@@ -282,7 +282,7 @@ pub(super) async fn change(
         if refs != before.external_refs() {
             claim_in_txn(unit.tx, unit.caller, (ReferredKind::Case, id.untyped()), &refs).await?;
         }
-        if case.reference == before.reference {
+        if case.reference == before.reference && refs == before.external_refs() {
             Ok(case)
         } else {
             protected_in_txn(unit, case).await

@@ -20,13 +20,13 @@ const TO_REPAIR: &str =
     "To correct the records, start with `permanence serve --repair`; see docs/restoring.md.";
 
 /// Fails if the database is missing, and other files show that there was one.
-pub(super) fn refuse_missing_database(config: &Config) -> Result<(), Failure> {
+pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), Failure> {
     let logs = config.database.checkpoints_folder().and_then(|folder| folder.read_dir().ok());
     let mut logs = logs.into_iter().flatten().flatten().map(|entry| entry.path());
     let log = logs
         .find(|it| [ENDING, ".checkpoints"].iter().any(|end| it.to_string_lossy().ends_with(end)));
     let Some(sign) = log.or_else(|| in_use::signs(config).next()) else { return Ok(()) };
-    if !runtime()?.block_on(contents::is_missing(config.database.url_for_migrations()))? {
+    if !runtime()?.block_on(contents::is_missing(url))? {
         return Ok(());
     }
     Err(format!(

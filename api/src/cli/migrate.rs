@@ -2,12 +2,13 @@
 
 use std::io::Write;
 
+use permanence_service::config::Config;
 use permanence_panel::follow_ups::upgraded;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
 use permanence_store::{Location, Moment, Store, StoreError, migrations};
 
-use super::runtime;
+use super::{Failure, runtime};
 
 /// Applies pending migrations and prints one line for each. With nothing to do it only reads.
 pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
@@ -43,6 +44,15 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     match recorded.unwrap_or(Err(StoreError::Abandoned))? {
         0 => {}
         count => writeln!(out, "Recorded the change of {count} notice(s) in the audit trail.")?,
+    }
+    Ok(())
+}
+
+/// Keeps a copy from migrating the live database, whose `migration_url` it may still have.
+pub(super) fn refuse_other_database(config: &Config) -> Result<(), Failure> {
+    let digest = |url: &str| Ok::<_, Failure>(Location::parse(url)?.digest()?);
+    if config.is_copy() && digest(&config.database.url)? != digest(config.database.url_for_migrations())? {
+        return Err("`copy` is set, and `database.migration_url` names another server or database than `database.url`".into());
     }
     Ok(())
 }

@@ -203,8 +203,9 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate { new } => {
             let config = config()?;
+migrate::refuse_other_database(&config)?;
             if !new {
-                losses::refuse_missing_database(&config)?;
+                losses::refuse_missing_database(&config, config.database.url_for_migrations())?;
             }
             Ok(migrate::run(config.database.url_for_migrations(), &mut stdout())?)
         }

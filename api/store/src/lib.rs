@@ -31,7 +31,7 @@ mod location;
 mod locked;
 pub mod migrations;
 pub mod of_cases;
-mod place;
+pub mod place;
 pub mod postgres;
 pub mod prepared;
 pub mod private;

@@ -1,5 +1,6 @@
 //! Tells a database from its copies by where it is.
 
+use std::path::Path;
 use std::os::unix::fs::MetadataExt as _;
 use std::time::UNIX_EPOCH;
 
@@ -10,31 +11,34 @@ use sha2::{Digest as _, Sha256};
 use crate::conn::on;
 use crate::{Backend, Conn, Location, Store, StoreError};
 
-const IN_POSTGRES: &str = "concat_ws(' ', inet_server_addr(), current_setting('port'), \
-    (SELECT oid FROM pg_database WHERE datname = current_database()), '__continuity'::regclass::oid)";
+const SERVER_AND_NAME: &str = "concat_ws(' ', inet_server_addr(), current_setting('port'), current_database())";
+const OBJECT_IDS: &str = "concat_ws(' ', (SELECT oid FROM pg_database WHERE datname = current_database()), '__continuity'::regclass::oid)";
 
 impl Store {
-    /// A digest that a restart keeps and a copy does not. Only an exact clone of the machine has the same one.
-    pub async fn place(&self) -> Result<String, StoreError> {
-        let place: String = match &self.backend {
+    /// Two digests: one that also a restore to the same name keeps, and one that only a restart keeps. An exact clone of the
+    /// machine has both.
+    pub async fn address_and_place(&self) -> Result<(String, String), StoreError> {
+        let (address, object): (String, String) = match &self.backend {
             Backend::Pg(_) => {
-                let query = diesel::select(sql::<Text>(IN_POSTGRES));
-                self.read(async |conn: &mut Conn| {
-                    Ok::<_, StoreError>(on!(conn, get_result(query))?)
-                })
-                .await?
+                let query = diesel::select((sql::<Text>(SERVER_AND_NAME), sql::<Text>(OBJECT_IDS)));
+                self.read(async |conn: &mut Conn| Ok::<_, StoreError>(on!(conn, get_result(query))?)).await?
             }
             Backend::Sqlite(pool) => {
-                let (path, file) = (pool.path.canonicalize()?, pool.path.metadata()?);
-                // A container has no id, and some file systems no time of creation.
-                let machine = std::fs::read_to_string("/etc/machine-id").unwrap_or_default();
+                let file = pool.path.metadata()?;
+                // Some file systems have no time of creation.
                 let created = file.created().ok().and_then(|it| it.duration_since(UNIX_EPOCH).ok());
-                let created = created.unwrap_or_default().as_nanos();
-                format!("{machine} {} {} {created}", path.display(), file.ino())
+                (address_of(&pool.path)?, format!("{} {}", file.ino(), created.unwrap_or_default().as_nanos()))
             }
         };
-        Ok(digest(&place))
+        Ok((digest(&address), digest(&(address + &object))))
     }
+}
+
+/// A digest of a file's machine and path.
+pub fn address_of(file: &Path) -> std::io::Result<String> {
+    // A container has no id.
+    let machine = std::fs::read_to_string("/etc/machine-id").unwrap_or_default();
+    Ok(digest(&format!("{machine} {}", file.canonicalize()?.display())))
 }
 
 impl Location {

@@ -3,6 +3,7 @@ CREATE TABLE log_periods (
   council text NOT NULL,
   number bigint NOT NULL,
   id uuid NOT NULL,
+  address text NOT NULL,
   place text NOT NULL,
   position bigint NOT NULL,
   PRIMARY KEY (council, number)

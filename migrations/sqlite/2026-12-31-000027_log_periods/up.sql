@@ -3,6 +3,7 @@ CREATE TABLE log_periods (
   council TEXT NOT NULL,
   number INTEGER NOT NULL,
   id BLOB NOT NULL,
+  address TEXT NOT NULL,
   place TEXT NOT NULL,
   position INTEGER NOT NULL,
   PRIMARY KEY (council, number)

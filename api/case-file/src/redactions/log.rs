@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use permanence_service::destruction_log::store::rejected_list;
 use permanence_cases::protections::record::Protections;
 use permanence_cases::protections::service as protections;
 use permanence_core::CouncilCode;
@@ -25,6 +26,14 @@ pub enum Line {
     Redaction(Box<Entry>),
     Protections(Protections),
     Period(Period),
+    Rejection(Rejection),
+}
+
+/// An operator's rejection of an entry, so that a restore does not ask again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Rejection {
+    council: CouncilCode,
+    pub(super) rejects: String,
 }
 
 /// An approved redaction.
@@ -44,6 +53,7 @@ impl Line {
             Self::Redaction(entry) => &entry.council,
             Self::Protections(line) => &line.council,
             Self::Period(period) => &period.council,
+Self::Rejection(it) => &it.council,
         }
     }
 }
@@ -86,7 +96,7 @@ impl Log {
     pub fn add(&mut self, file: &Path, text: &str) {
         let is_valid = |it: &Labelled<Line>| match &it.line {
             Line::Redaction(entry) => entry.redaction.status == RedactionStatus::Approved,
-            Line::Protections(_) | Line::Period(_) => true,
+            Line::Protections(_) | Line::Period(_) | Line::Rejection(_) => true,
         };
         for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             match serde_json::from_str(line).ok().filter(is_valid) {
@@ -147,7 +157,11 @@ pub(super) async fn unwritten(
     let mut new = entries(store, council).await?;
     new.retain(|entry| !known.contains(&entry.redaction.id));
     let protections = protections::newer_than(store, council, file.own_lines(store).await?).await?;
-    let redactions = new.into_iter().map(Box::new).map(Line::Redaction);
+let logged: Vec<Rejection> = file.own_lines(store).await?;
+let rejected = store.read(async |conn: &mut Conn| rejected_list(conn, council).await).await?;
+let rejections = rejected.into_iter().map(|rejects| Rejection { council: council.clone(), rejects });
+let rejections = rejections.filter(|it| !logged.contains(it)).map(Line::Rejection);
+    let redactions = new.into_iter().map(Box::new).map(Line::Redaction).chain(rejections);
     Ok(redactions.chain(protections.into_iter().map(Line::Protections)).collect())
 }
 

@@ -113,7 +113,7 @@ impl Review {
             }
             let outcome = match lost.change {
                 Some(_) => Outcome::Now,
-                None if lost.lines.iter().all(|it| it.fingerprint.is_some()) => Outcome::NoCase,
+                None if lost.lines.iter().all(|it| !it.digests.is_empty()) => Outcome::NoCase,
                 None => Outcome::UnknownCase,
             };
             outcomes.push((entry.name.clone(), outcome));

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use permanence_store::clock::Clock;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::facts::child::child_load;
@@ -13,7 +14,6 @@ use permanence_cases::store::{case_get, case_remaining};
 use permanence_core::CouncilCode;
 use permanence_core::facts::Dictionary;
 use permanence_core::vocabulary::Vocabulary;
-use permanence_service::ServiceError;
 use permanence_service::destruction_log::lineage::{Lineage, Origin};
 use permanence_service::destruction_log::store::decided_list;
 use permanence_store::ids::{AnyId, CaseId};
@@ -83,7 +83,7 @@ impl Waiting {
         store: &Store,
         council: &CouncilCode,
         today: NaiveDate,
-    ) -> Result<bool, ServiceError> {
+    ) -> Result<bool, StoreError> {
         let cases = match &self.content {
             _ if self.only_protects() => return Ok(false),
             Content::Redaction(entry) => entry.redaction.cases(),
@@ -128,15 +128,13 @@ async fn is_held_or_in_care(
     council: &CouncilCode,
     id: CaseId,
     today: NaiveDate,
-) -> Result<bool, ServiceError> {
+) -> Result<bool, StoreError> {
     let own = case_get(conn, council, &CaseScope::all(), id).await?;
     let Some(case) = case_remaining(conn, council, own).await? else { return Ok(false) };
     if case.status != CaseStatus::Closed || is_on_hold(conn, council, case.id, today).await? {
         return Ok(true);
     }
-    let child = child_load(conn, council, &CaseScope::all(), case.id)
-        .await?
-        .ok_or(ServiceError::NotFound)?;
+    let Some(child) = child_load(conn, council, &CaseScope::all(), case.id).await? else { return Ok(false) };
     let shared = Dictionary::new(Vocabulary::shared(), &BTreeMap::new());
     // Records that cannot be read do not show that the child has left.
     Ok(!child.open_work(&shared, today).is_ok_and(|it| !it.care(today).may_be_in_care()))
@@ -149,19 +147,26 @@ pub(super) async fn find(
     store: &Store,
     council: &CouncilCode,
 ) -> Result<(Vec<Waiting>, Vec<String>), StoreError> {
+let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
+let mut rejected = BTreeSet::new();
+let mut witnessed = BTreeSet::new();
     let (mut redactions, mut branches) = (Vec::new(), Branches::new());
     for (number, it) in log.lines.iter().enumerate().filter(|(_, it)| it.line.council() == council)
     {
         let (origin, branch) = match it.period {
             None if log.checkpoints.is_none() => (Origin::Unlabelled, None),
-            period => lineage.origin(period, number),
+            period => lineage.origin(period, Some(number)),
         };
         match &it.line {
-            Line::Redaction(entry) => redactions.push((origin, entry)),
+            Line::Redaction(entry) => {
+witnessed.extend(it.period.filter(|id| lineage.has(*id)).map(|_| entry.redaction.id));
+redactions.push((origin, entry));
+}
             Line::Protections(line) => {
                 branches.entry((origin, branch)).or_default().push(line.clone())
             }
-            Line::Period(_) => {}
+            Line::Rejection(line) if it.period.is_some_and(|id| lineage.is_at_own_address(id)) => { rejected.insert(&line.rejects); }
+Line::Period(_) | Line::Rejection(_) => {}
         }
     }
     redactions.sort_by_key(|(origin, it)| (it.redaction.decided_at, *origin));
@@ -193,8 +198,14 @@ pub(super) async fn find(
             )),
         }
     }
-    let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
-    all.retain(|it| !decided.contains(&it.id));
+    // Only a known copy's entry: an exact clone can have rejected the real ones.
+all.retain(|it| !(decided.contains(&it.id) || (it.origin == Origin::Other && rejected.contains(&it.id))));
+// A later period in the same place can be that of an exact clone. That is too little proof to destroy such a child.
+for entry in all.iter_mut().filter(|it| it.origin == Origin::Own && it.is_disposal()) {
+ if entry.redaction().is_some_and(|it| !witnessed.contains(&it.redaction.id)) && entry.needs_confirmation(store, council, Clock::System.today()).await? {
+ entry.origin = Origin::SamePlace;
+ }
+}
     Ok((all, present))
 }
 

@@ -7,9 +7,10 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
+use permanence_store::ids::AnyId;
 use permanence_core::CouncilCode;
 use permanence_service::destruction_log::LogFile;
-use permanence_service::destruction_log::lineage::Origin;
+use permanence_service::destruction_log::lineage::{Origin, Period};
 use permanence_service::{ServiceError, Services};
 use permanence_store::StoreError;
 
@@ -40,6 +41,12 @@ pub async fn start(
         failed = repeat(services, &found, &found.lost().collect::<Vec<_>>()).await?;
         found = review(services, council, folder).await?;
     }
+let is_disputed = found.database.is_intact() && found.lost().any(|it| it.origin == Origin::SamePlace);
+if let Some(last) = found.database.periods.last().filter(|_| is_disputed) {
+ // A second branch in this place, so that a restore does not take the first one for the past.
+ let empty = Period { begins: AnyId::generate(), follows: Some(last.begins), ..last.clone() };
+ LogFile::read(folder, council)?.append(&[empty])?;
+}
     Ok((failed, found))
 }
 
@@ -53,7 +60,7 @@ pub async fn check(services: &Services, council: &CouncilCode) {
     if let (Err(cause), false) = (done, was_failing) {
         tracing::error!(
             target: LOG_TARGET, %council, error = &cause as &dyn std::error::Error,
-            "the destruction log could not be written; check database.checkpoints"
+            "the destruction log could not be written or compared with the database"
         );
     }
 }

@@ -64,15 +64,26 @@ pub async fn fingerprint(
     council: &CouncilCode,
     case: &Case,
 ) -> Result<String, StoreError> {
-    let (key, imported) = (key(conn, council).await?, details_of(case)?.imported);
+    let key = key(conn, council).await?;
+    let all = references(case)?.into_iter().map(|it| digests(&key, &it, case.date_of_birth));
+    Ok(all.map(|(reference, birth)| format!("{reference}/{birth}")).join(" "))
+}
+
+/// The digests of a case's references, and of its ids in other systems.
+pub(crate) fn digests_of(key: &[u8], case: &Case) -> Result<Vec<String>, StoreError> {
+    let ids = case.external_refs().into_iter().map(|it| format!("{} {}", it.system, it.id));
+    Ok(references(case)?.into_iter().chain(ids).map(|it| digests(key, &it, None).0).collect())
+}
+
+fn references(case: &Case) -> Result<Vec<String>, StoreError> {
+    let imported = details_of(case)?.imported;
     let others = imported.former_references.iter().chain(&imported.other_reference);
     let synced = imported
         .synced
         .keys()
         .filter_map(|it| imported.last_sent.get(Sender::System(it), "reference")?);
     let references = others.chain(synced.filter(|it| **it != case.reference));
-    let all = references.chain([&case.reference]).map(|it| digests(&key, it, case.date_of_birth));
-    Ok(all.map(|(reference, birth)| format!("{reference}/{birth}")).join(" "))
+Ok(references.chain([&case.reference]).cloned().collect())
 }
 
 /// A secret that every backup has, and the destruction log has not: the council's first event.
@@ -84,7 +95,7 @@ pub(crate) async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8
 }
 
 /// The mark of a date of birth is one byte: enough to tell children apart, and too little to find the date.
-pub(crate) fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
+fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
     let digest = Sha256::new().chain_update(key).chain_update(reference_key(reference));
     let birth =
         born_on.map(|day| hex::encode(digest.clone().chain_update(day.to_string()).finalize()));

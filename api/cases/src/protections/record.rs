@@ -30,9 +30,9 @@ pub struct Protections {
     /// The ids of the staff whom the case names.
     #[serde(default)]
     pub(super) named: Vec<String>,
-    /// Recognises the child if a restore loses the case.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub fingerprint: Option<String>,
+    /// They recognise the child if a restore loses the case.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub digests: Vec<String>,
 }
 
 impl Protections {

@@ -1,22 +1,24 @@
 //! Keeps the protections of a case that a restore has lost, and gives them to the child's new case.
 //!
-//! The reference alone decides. If it is another child's, a person can lift them.
+//! A reference or an id in another system decides. If it is another child's, a person can lift them.
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::Tx;
-use permanence_store::ids::CaseId;
 
+use crate::store::{case_list_by_ids, case_of};
 use super::lost::Change;
 use super::record::{Positions, Protections};
 use super::service::stored;
-use super::store::{case_references, lost_create_in_txn, lost_list, lost_remove_in_txn};
-use crate::disposed::{digests, key};
+use super::store::{case_ids, lost_create_in_txn, lost_list, lost_remove_in_txn};
+use crate::disposed::{digests_of, key};
 use crate::record::Case;
 
 /// The operation in the audit log that brings protections back.
 pub const APPLY_LOG: &str = "applyDestructionLog";
+
+const CASES_AT_ONCE: usize = 1_000;
 
 /// The author of what the destruction log changes.
 #[must_use]
@@ -28,13 +30,14 @@ pub fn log_caller(council: &CouncilCode, operation: &'static str) -> Caller {
 
 /// Keeps the line of a lost case. The child may have been entered again already.
 pub async fn remember_in_txn(unit: &mut Unit<'_>, line: &Protections) -> Result<(), ServiceError> {
-    let words = line.fingerprint.iter().flat_map(|it| it.split(' '));
-    for (digest, _) in words.filter_map(|word| word.split_once('/')) {
+    for digest in &line.digests {
         lost_create_in_txn(unit.tx, digest, line).await?;
     }
-    let all = case_references(unit.tx, unit.council).await?;
-    let all: Vec<_> = all.iter().map(|(id, reference)| (*id, reference.as_str())).collect();
-    protect_in_txn(unit.tx, unit.council, &all, unit.now).await.map(drop)
+    for ids in case_ids(unit.tx, unit.council).await?.chunks(CASES_AT_ONCE) {
+        let cases = case_list_by_ids(unit.tx, unit.council, ids).await?;
+        protect_in_txn(unit.tx, unit.council, &cases.iter().collect::<Vec<_>>(), unit.now).await?;
+    }
+    Ok(())
 }
 
 /// Call it for a case that has just got its reference. Returns the case as it is afterwards.
@@ -42,8 +45,8 @@ pub(crate) async fn protected_in_txn(
     unit: &mut Unit<'_>,
     case: Case,
 ) -> Result<Case, ServiceError> {
-    match protect_in_txn(unit.tx, unit.council, &[(case.id, &case.reference)], unit.now).await? {
-        true => crate::store::case_of(unit.tx, &Caller::of_jobs(unit.council), case.id).await,
+    match protect_in_txn(unit.tx, unit.council, &[&case], unit.now).await? {
+        true => case_of(unit.tx, &Caller::of_jobs(unit.council), case.id).await,
         false => Ok(case),
     }
 }
@@ -52,7 +55,7 @@ pub(crate) async fn protected_in_txn(
 pub async fn protect_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    cases: &[(CaseId, &str)],
+    cases: &[&Case],
     now: DateTime<Utc>,
 ) -> Result<bool, ServiceError> {
     let lost = lost_list(tx, council).await?;
@@ -61,14 +64,16 @@ pub async fn protect_in_txn(
     }
     let (key, caller, mut is_any) =
         (key(tx, council).await?, log_caller(council, APPLY_LOG), false);
-    for (id, reference) in cases {
-        let (digest, _) = digests(&key, reference, None);
-        let mut lines: Vec<_> =
-            lost.iter().filter(|it| it.0 == digest).map(|it| it.1.clone()).collect();
+    for case in cases {
+        let (id, digests) = (&case.id, digests_of(&key, case)?);
+        let mut lines: Vec<_> = lost.iter().filter(|it| digests.contains(&it.0)).map(|it| it.1.clone()).collect();
         if lines.is_empty() {
             continue;
         }
-        lost_remove_in_txn(tx, council, &digest).await?;
+        // The merged duplicates of a lost case can come back one by one.
+        for digest in lines.iter().filter(|it| it.protects.len() == 1).flat_map(|it| &it.digests).chain(&digests) {
+            lost_remove_in_txn(tx, council, digest).await?;
+        }
         // A duplicate that the backup has gets the line by its id.
         lines.retain(|it| !it.protects.contains(&Some(*id)));
         if let Some(own) = stored(tx, council, &Positions::new(), Some(*id)).await? {

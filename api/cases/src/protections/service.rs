@@ -11,7 +11,7 @@ use permanence_store::{ALL_ROWS, CaseScope, Conn, Store, StoreError};
 
 use super::record::{Positions, Protected, Protections, latest};
 use super::store::protection_positions;
-use crate::disposed::fingerprint;
+use crate::disposed::{digests_of, key};
 use crate::merged::with_duplicates;
 use crate::protections::access::record::AccessFilter;
 use crate::protections::access::store::case_access_list;
@@ -71,7 +71,7 @@ pub async fn newer_than(
                 if let Some(id) = line.case_id().filter(|_| !line.is_empty())
                     && let Some(case) = case_get(conn, &council, &CaseScope::all(), id).await?
                 {
-                    line.fingerprint = Some(fingerprint(conn, &council, &case).await?);
+                    line.digests = digests_of(&key(conn, &council).await?, &case)?;
                 }
                 lines.insert(line.position, line);
             }
@@ -113,6 +113,6 @@ pub(super) async fn stored(
         holds,
         access,
         named,
-        fingerprint: None,
+        digests: Vec::new(),
     }))
 }

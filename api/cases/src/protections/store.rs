@@ -30,12 +30,8 @@ pub(super) async fn protection_positions(
     Ok(events.into_iter().collect())
 }
 
-pub(super) async fn case_references(
-    conn: &mut Conn,
-    council: &CouncilCode,
-) -> Result<Vec<(CaseId, String)>, StoreError> {
-    let all = cases::table.filter(cases::council.eq(council.as_str()));
-    Ok(on!(conn, load(all.select((cases::id, cases::reference))))?)
+pub(super) async fn case_ids(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<CaseId>, StoreError> {
+    Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
 }
 
 /// Each with the digest of a reference.

@@ -15,7 +15,7 @@ use permanence_store::audit::{AuditFilter, audit_head, audit_list};
 use permanence_store::ids::AnyId;
 use permanence_store::{Conn, Store, StoreError, private};
 
-use crate::destruction_log::store::period_list;
+use crate::destruction_log::store::{period_list, redaction_count};
 use crate::{ServiceError, Services};
 
 const LOG_TARGET: &str = "permanence_api::audit::checkpoint";
@@ -37,6 +37,8 @@ pub struct Checkpoint {
     pub at: Option<DateTime<Utc>>,
     /// In the folder of checkpoints, which copies of the database can share: the period in which it was written.
     pub period: Option<AnyId>,
+/// There also the number of approved redactions, which shows an old copy of the destruction log.
+pub redactions: i64,
 }
 
 /// What a chain has in the place of a checkpoint.
@@ -56,7 +58,7 @@ impl Checkpoint {
     #[must_use]
     pub fn of(council: &CouncilCode, head: &AuditHead, at: DateTime<Utc>) -> Self {
         let (position, hash) = (Some(head.seq), hex::encode(&head.hash));
-        Self { council: council.clone(), position, hash, at: Some(at), period: None }
+        Self { council: council.clone(), position, hash, at: Some(at), period: None, redactions: 0 }
     }
 
     /// Compares it with the stored hash of its event. Only a verification of the chain shows that this hash is right.
@@ -117,7 +119,7 @@ impl fmt::Display for Checkpoint {
         self.at.map_or(Ok(()), |at| {
             write!(out, " {}", at.to_rfc3339_opts(SecondsFormat::Secs, true))
         })?;
-        self.period.map_or(Ok(()), |period| write!(out, " # {period}"))
+        self.period.map_or(Ok(()), |period| write!(out, " # {period} {}", self.redactions))
     }
 }
 
@@ -145,7 +147,8 @@ impl FromStr for Checkpoint {
         let at = words.next().map(str::parse).transpose();
         let at = at.map_err(|_| "the time must have the form 2027-01-31T06:00:00Z")?;
         let period = words.nth(1).and_then(|it| it.parse().ok());
-        Ok(Self { council, position: number, hash: hash.to_ascii_lowercase(), at, period })
+let redactions = words.next().and_then(|it| it.parse().ok()).unwrap_or(0);
+ Ok(Self { council, position: number, hash: hash.to_ascii_lowercase(), at, period, redactions })
     }
 }
 
@@ -161,7 +164,8 @@ pub async fn write_checkpoint(
     let Some(folder) = services.log_folder(council) else { return Ok(()) };
     let mut periods =
         services.store.read(async |conn: &mut Conn| period_list(conn, council).await).await?;
-    let checkpoint = Checkpoint { period: periods.pop().map(|it| it.begins), ..checkpoint };
+let redactions = services.store.read(async |conn: &mut Conn| redaction_count(conn, council).await).await?;
+    let checkpoint = Checkpoint { redactions, period: periods.pop().map(|it| it.begins), ..checkpoint };
     let file = folder.join(format!("{council}.checkpoints"));
     Ok(crate::data_files::prepare_file(&file)
         .and_then(|()| checkpoint.append_to(&file))

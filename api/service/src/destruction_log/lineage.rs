@@ -18,7 +18,8 @@ pub struct Period {
     /// Its id.
     pub begins: AnyId,
     pub follows: Option<AnyId>,
-    /// Where the database was.
+    /// Where the database was: see `Store::address_and_place`.
+    pub address: String,
     pub place: String,
     /// The end of the audit trail at that time.
     pub position: i64,
@@ -28,6 +29,7 @@ pub struct Period {
 #[derive(Debug, Clone)]
 pub struct Database {
     pub periods: Vec<Period>,
+pub address: String,
     pub place: String,
     /// The end of the audit trail.
     pub head: i64,
@@ -41,6 +43,16 @@ impl Database {
     #[must_use]
     pub fn has_moved(&self) -> bool {
         self.periods.last().is_some_and(|it| it.place != self.place)
+    }
+
+    /// Whether it has been restored or has failed over since it was last served.
+    fn is_restored(&self) -> bool {
+        self.has_recovered && self.has_moved() && !self.is_running
+    }
+
+    /// Whether it is a backup from before a move, and a period began at its new address.
+    fn has_moved_to(&self, period: &Period) -> bool {
+        self.is_restored() && period.address == self.address && self.periods.last().is_some_and(|it| it.address != self.address)
     }
 
     /// Whether nothing suggests that it is an older state.
@@ -74,6 +86,8 @@ pub struct Lineage<'a> {
     trunk: BTreeMap<AnyId, Origin>,
     /// The number of the line on which the last of these begins.
     end: Option<usize>,
+/// The first line that was written at the address to which it has moved.
+moved_at: Option<usize>,
 }
 
 impl<'a> Lineage<'a> {
@@ -101,28 +115,47 @@ impl<'a> Lineage<'a> {
             is_proved &= database.has_moved();
         }
         let end = trunk.keys().filter_map(|id| Some(logged.get(id)?.0)).max();
-        Self { database, logged, trunk, end }
+        let there = logged.values().filter(|(_, it)| database.has_moved_to(it) && !trunk.contains_key(&it.begins));
+let moved_at = there.map(|(number, _)| *number).min();
+Self { database, logged, trunk, end, moved_at }
     }
 
-    /// The origin of the line with this number, and the first period of its branch.
+    /// The origin of a checkpoint, or of the line with this number, and the first period of its branch.
     #[must_use]
-    pub fn origin(&self, period: Option<AnyId>, number: usize) -> (Origin, Option<AnyId>) {
+    pub fn origin(&self, period: Option<AnyId>, number: Option<usize>) -> (Origin, Option<AnyId>) {
         let Database { periods, place, is_running, .. } = self.database;
         let Some(id) = period else {
             return (if periods.is_empty() { Origin::Unlabelled } else { Origin::Other }, None);
         };
         if let Some(origin) = self.trunk.get(&id) {
-            return (*origin, None);
+// After a move, the old machine may have been the copy.
+let is_disputed = *origin == Origin::Own && self.moved_at.is_some() && self.moved_at < number;
+return (if is_disputed { Origin::Unclear } else { *origin }, None);
         }
         let (root, is_intact) = (self.root(id), self.database.is_intact());
         let own_place = periods.last().map_or(place, |it| &it.place);
         let is_elsewhere = root.is_some_and(|(_, it)| it.place != *own_place);
-        let is_copy = self.end > Some(root.map_or(number, |(number, _)| number))
+        // An old server can run on for a while after a move, so after a restore the trunk must have outlived the line itself.
+let since = number.filter(|_| self.database.is_restored()).or(root.map(|it| it.0)).or(number);
+let is_outlived = since.is_some() && self.end > since && !root.is_some_and(|(_, it)| self.database.has_moved_to(it));
+let is_copy = is_outlived
             || if is_elsewhere { is_intact || *is_running } else { is_intact && *is_running };
         (
             if is_copy { Origin::Other } else { Origin::Unclear },
             Some(root.map_or(id, |(_, it)| it.begins)),
         )
+    }
+
+    /// Whether the database itself has a period.
+    #[must_use]
+    pub fn has(&self, id: AnyId) -> bool {
+        self.database.periods.iter().any(|it| it.begins == id)
+    }
+
+    /// Whether a period began at an address that the database has had.
+    #[must_use]
+    pub fn is_at_own_address(&self, id: AnyId) -> bool {
+        self.logged.get(&id).is_some_and(|(_, it)| self.database.periods.iter().any(|own| own.address == it.address))
     }
 
     /// Whether a branch has begun since the last period of the trunk.
@@ -141,11 +174,11 @@ impl<'a> Lineage<'a> {
     /// Whether the log itself shows that a period is of a copy in another place. A change of the database cannot feign that.
     #[must_use]
     pub fn is_of_copy_elsewhere(&self, id: AnyId) -> bool {
-        let Some((number, root)) = self.root(id) else { return false };
+        let Some((_, root)) = self.root(id) else { return false };
         let mut own = self.trunk.keys().filter_map(|id| self.logged.get(id)).peekable();
         own.peek().is_some()
             && own.all(|(_, it)| it.place != root.place)
-            && self.origin(Some(id), number).0 == Origin::Other
+            && self.origin(Some(id), None).0 == Origin::Other
     }
 
     fn root(&self, id: AnyId) -> Option<(usize, &'a Period)> {
@@ -176,7 +209,8 @@ mod tests {
             ("a-1 ba2 cb2", "", &[SamePlace, Other, Other]),
             ("a-1 ba2", "running recovered moved", &[Own, Other]),
             ("a-1 ba2", "recovered moved", &[Own, Unclear]),
-            ("a-1 ba2 ca1 db2", "recovered moved", &[Own, Other, Own, Other]),
+            ("a-1 ba2 ca1 db2", "recovered moved", &[Own, Other, Own, Unclear]),
+("a-1 ba9 ca1", "recovered moved", &[Own, Unclear, Unclear]),
             ("a-1 ba1 ca1", "recovered moved", &[Unclear, Unclear, Unclear]),
             ("a-1 bc1 cb1", "recovered moved", &[Own, Unclear, Unclear]),
         ] {
@@ -184,21 +218,23 @@ mod tests {
                 council: CouncilCode::new("anytown").expect("a code"),
                 begins: id(word[0]),
                 follows: (word[1] != b'-').then(|| id(word[1])),
-                place: char::from(word[2]).to_string(),
+address: char::from(word[2]).to_string(),
+ place: char::from(word[2]).to_string(),
                 position: 0,
             };
             let periods: Vec<_> =
                 log.split(' ').map(|it| period(it.as_bytes())).enumerate().collect();
             let database = Database {
                 periods: vec![period(b"a-1")],
-                place: if state.contains("moved") { "9" } else { "1" }.to_owned(),
+address: if state.contains("moved") { "9" } else { "1" }.to_owned(),
+ place: if state.contains("moved") { "9" } else { "1" }.to_owned(),
                 head: 0,
                 has_recovered: state.contains("recovered"),
                 is_running: state.contains("running"),
             };
             let lineage = Lineage::new(&database, &periods);
             let found: Vec<_> =
-                periods.iter().map(|(_, it)| lineage.origin(Some(it.begins), 99).0).collect();
+                periods.iter().map(|(at, it)| lineage.origin(Some(it.begins), Some(*at)).0).collect();
             assert_eq!(found, expected, "{log}, {state}");
         }
     }

@@ -83,7 +83,7 @@ impl LogFile {
         opened.map(drop).map_err(|cause| StoreError::from(cause).in_path(&self.path))
     }
 
-    fn append(&self, entries: &[impl Serialize]) -> Result<(), StoreError> {
+    pub fn append(&self, entries: &[impl Serialize]) -> Result<(), StoreError> {
         if entries.is_empty() {
             return Ok(());
         }

@@ -7,7 +7,7 @@ use permanence_store::audit::recovery::RECOVER;
 use permanence_store::audit::redaction::audit_lock_in_txn;
 use permanence_store::audit::{AuditFilter, audit_head, audit_list};
 use permanence_store::ids::AnyId;
-use permanence_store::schema::{log_decisions, log_periods};
+use permanence_store::schema::{log_decisions, log_periods, redactions};
 use permanence_store::{Conn, Moment, Store, StoreError, Tx, on};
 
 use super::lineage::{Database, Period};
@@ -23,14 +23,14 @@ pub async fn period_list(
     let all = log_periods::table
         .filter(log_periods::council.eq(council.as_str()))
         .order(log_periods::number)
-        .select((log_periods::id, log_periods::place, log_periods::position));
-    let rows: Vec<(AnyId, String, i64)> = on!(conn, load(all))?;
+        .select((log_periods::id, log_periods::address, log_periods::place, log_periods::position));
+    let rows: Vec<(AnyId, String, String, i64)> = on!(conn, load(all))?;
     let mut last = None;
-    let period = |(begins, place, position): (AnyId, String, i64)| Period {
+    let period = |(begins, address, place, position): (AnyId, String, String, i64)| Period {
         council: council.clone(),
         begins,
         follows: last.replace(begins),
-        place,
+address, place,
         position,
     };
     Ok(rows.into_iter().map(period).collect())
@@ -43,12 +43,12 @@ impl Database {
         council: &CouncilCode,
         is_running: bool,
     ) -> Result<Self, StoreError> {
-        let (place, council) = (store.place().await?, council.clone());
+        let ((address, place), council) = (store.address_and_place().await?, council.clone());
         let read = async move |conn: &mut Conn| {
             let head = audit_head(conn, &council).await?.map_or(0, |head| head.seq);
             let periods = period_list(conn, &council).await?;
             let has_recovered = has_recovered(conn, &council, periods.last()).await?;
-            Ok(Self { periods, place, head, has_recovered, is_running })
+            Ok(Self { periods, address, place, head, has_recovered, is_running })
         };
         store.list(read).await
     }
@@ -60,6 +60,7 @@ impl Database {
         council: &CouncilCode,
     ) -> Result<(), StoreError> {
         let (council, place, position) = (council.clone(), self.place.clone(), self.head);
+let address = self.address.clone();
         let write = async move |tx: &mut Tx| {
             audit_lock_in_txn(tx, &council).await?;
             let of_council = log_periods::council.eq(council.as_str());
@@ -68,7 +69,7 @@ impl Database {
                 of_council,
                 log_periods::number.eq(number),
                 log_periods::id.eq(AnyId::generate()),
-                log_periods::place.eq(place.as_str()),
+                log_periods::address.eq(address.as_str()),log_periods::place.eq(place.as_str()),
                 log_periods::position.eq(position),
             );
             on!(tx, execute(diesel::insert_into(log_periods::table).values(row)))?;
@@ -124,4 +125,15 @@ pub async fn decided_create_in_txn(
         execute(diesel::insert_into(log_decisions::table).values(row).on_conflict_do_nothing())
     )?;
     Ok(())
+}
+
+pub async fn rejected_list(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<String>, StoreError> {
+    let all = log_decisions::table.filter(log_decisions::council.eq(council.as_str())).filter(log_decisions::applied.eq(false));
+    Ok(on!(conn, load(all.select(log_decisions::entry)))?)
+}
+
+/// The number of approved redactions.
+pub async fn redaction_count(conn: &mut Conn, council: &CouncilCode) -> Result<i64, StoreError> {
+    let all = redactions::table.filter(redactions::council.eq(council.as_str())).filter(redactions::status.eq("approved"));
+    Ok(on!(conn, get_result(all.count()))?)
 }

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 use chrono::{DateTime, NaiveDateTime, TimeDelta, Utc};
 use permanence_service::data_files;
-use permanence_store::private;
+use permanence_store::{place, private};
 
 use super::{at, unfinished};
 use crate::cli::Failure;
@@ -25,6 +25,8 @@ pub(super) struct Series {
     /// Locked, so that two commands take turns.
     list: File,
     list_path: PathBuf,
+    /// The start of each of its lines. A copy of the data folder has the list too.
+    owner: String,
     /// Oldest first, including those that failed or are gone.
     backups: Vec<PathBuf>,
 }
@@ -36,10 +38,11 @@ impl Series {
         let list_path = database.with_added_extension("backups");
         let list = open_locked(&list_path).map_err(at(&list_path))?;
         let text = io::read_to_string(&list).map_err(at(&list_path))?;
-        let listed = text.lines().map(PathBuf::from);
+        let owner = format!("{} ", place::address_of(database).map_err(at(database))?);
+let listed = text.lines().filter_map(|it| it.strip_prefix(&owner)).map(PathBuf::from);
         let backups =
             listed.filter(|it| it.parent() == Some(folder.as_path()) && is_dated(it)).collect();
-        Ok(Self { folder, list, list_path, backups })
+        Ok(Self { folder, list, list_path, owner, backups })
     }
 
     /// Removes the parts that killed commands have left, which could fill the disk.
@@ -62,7 +65,7 @@ impl Series {
             time += TimeDelta::seconds(1);
         };
         // The line break comes first, because a crash can have cut the last line short.
-        let written = write!(self.list, "\n{}", path.display());
+        let written = write!(self.list, "\n{}{}", self.owner, path.display());
         written.and_then(|()| self.list.sync_all()).map_err(at(&self.list_path))?;
         self.backups.push(path.clone());
         Ok(path)

@@ -102,36 +102,34 @@ pub(super) async fn run(
             logs.overwrite(&review.council, out).await?;
         }
         // If the entries were those of a clone, so are the checkpoints.
-        let was_clone = rejected.iter().any(|(.., origin)| *origin == Origin::SamePlace);
-        if options.accept_loss || (was_clone && review.doubts == [Doubt::Behind]) {
-            end_doubts(options, logs, &review, out).await?;
+        let was_clone = rejected.iter().any(|(.., origin)| *origin != Origin::Other);
+        let is_explained = |it: &Doubt| was_clone && matches!(it, Doubt::Behind | Doubt::OldLog);
+        if options.accept_loss || (!rejected.is_empty() && review.doubts.iter().all(is_explained)) {
+            conclude(options, logs, &review, out).await?;
         }
     }
     show(logs, out).await
 }
 
-async fn end_doubts(
-    options: &Options,
-    logs: &Logs<'_>,
-    review: &Review,
-    out: &mut impl Write,
-) -> Result<(), Failure> {
+/// Begins a period, which ends the doubts, and logs the rejections in it.
+async fn conclude(options: &Options, logs: &mut Logs<'_>, review: &Review, out: &mut impl Write) -> Result<(), Failure> {
     let (store, council) = (logs.store, &review.council);
     let left = logs.review(council).await?;
-    let Some(folder) = logs.folder().filter(|_| !left.doubts.is_empty()) else { return Ok(()) };
     // What the start would apply counts too, because a new period ends the proof.
     if left.lost().next().is_some() {
-        return Ok(writeln!(
-            out,
-            "{council}: the doubts stay until each entry is applied or rejected"
-        )?);
+        if options.accept_loss {
+            logs.fail("--accept-loss", "decide on each entry with it, such as with `--apply all`", out)?;
+        }
+        return Ok(());
     }
+    let Some(folder) = logs.folder() else { return Ok(()) };
     if options.accept_loss && left.doubts.contains(&Doubt::Behind) {
         left.record_recovery(store).await?;
     }
     logs.review(council).await?.database.begin_period(store, council).await?;
     left.write_log(store, folder).await?;
-    Ok(writeln!(out, "{council}: this database is accepted as it is")?)
+    if !left.doubts.is_empty() { writeln!(out, "{council}: this database is accepted as it is")?; }
+Ok(())
 }
 
 async fn show(logs: &Logs<'_>, out: &mut impl Write) -> Result<(), Failure> {
@@ -148,7 +146,7 @@ async fn show(logs: &Logs<'_>, out: &mut impl Write) -> Result<(), Failure> {
             let origin = match entry.origin {
                 Origin::Own => "this database, before a restore or a failover",
                 Origin::SamePlace => {
-                    "this database before a snapshot was put back, or a clone of the machine"
+                    "this database before it was put back, or an exact clone of the machine"
                 }
                 Origin::Unlabelled => {
                     "an unknown database: the line is from version 1.0.0 or an export"

@@ -51,6 +51,7 @@ diesel::table! {
         council -> Text,
         number -> BigInt,
         id -> Uid,
+        address -> Text,
         place -> Text,
         position -> BigInt,
     }

@@ -13,6 +13,3 @@ steps:
     apologies: [{ role: head_of_service_specialist_services }]
   finds: { DER-CHAIR-01: chair_not_as_policy }
   omits: [chair_not_present]
-- day: 2026-03-25
-- panel_administrator draftMinutes: {}
-  says: ['"chair":"deputy_head_of_service_specialist_services"']

@@ -8,22 +8,22 @@ on_both_databases!(
     async fn a_child_whose_case_was_lost_comes_back_restricted(database: &TestDatabase) {
         let mut site = Site::on(database);
         let (backup, server) = site.snapshot(site.start()).await;
-        let enter = async |server: &Process| {
-            let child = json!({ "id": "7", "reference": "CH7", "dateOfBirth": "2018-02-03" });
-            let body = json!({ "children": [child] });
+        let enter = async |server: &Process, reference: &str| {
+            let child = json!({ "id": "7", "reference": reference, "dateOfBirth": "2018-02-03" });
+            let body = json!({ "cases": [child] });
             server.by(Role::IntegrationClient).post("/external/lcs/cases", body).success().await;
             server.by(ADMINISTRATOR).case("CH-8").id().await;
             let all = server.by(HEAD).get("/cases").ok().await;
             [0, 1].map(|at| all["items"][at]["id"].as_str().expect("a case").to_owned())
         };
-        for case in enter(&server).await {
+        for case in enter(&server, "CH7").await {
             server.hold(Some(&case)).await;
             server.restrict(&case, &[HEAD.as_str()]).await;
         }
 
         site.restore(server, backup);
         let server = site.start();
-        for case in enter(&server).await {
+        for case in enter(&server, "NEW7").await {
             assert_eq!(status(&server, ADMINISTRATOR, &case).await, 404);
             assert!(is_held(&server, &case).await);
             lift(&server, &case).await;
@@ -60,6 +60,15 @@ on_both_databases!(
         }
         site.review(&["--accept-loss"], true);
         expect_alerts(&site.start(), Value::Null).await;
+    }
+
+    async fn an_old_copy_of_the_log_stops_the_start(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let (backup, server) = site.snapshot(site.start()).await;
+        server.redact(&of_text(&server.child("CH-1").await.0, "Quibble")).await;
+        site.restore(server, backup);
+        site.rewrite(|line| line["begins"].is_string());
+        assert!(site.run(&["serve"], false).contains("may be an old copy"));
     }
 
     async fn a_backup_and_a_log_of_1_0_0_are_restored(database: &TestDatabase) {

@@ -40,6 +40,8 @@ on_both_databases!(
         }
         assert!(site.run(&["serve"], false).contains("`permanence redactions review`"));
         site.run(&["restore", "--record-only"], true);
+        // In the copy, this child is still in care.
+        site.review(&["--confirm", &site.entry(&gone)], true);
         let server = site.start();
         for case in [&restricted, &excluded, &revoked, &gone] {
             assert_eq!(status(&server, ADMINISTRATOR, case).await, 404);
