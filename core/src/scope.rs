@@ -62,7 +62,7 @@ pub enum Scoped {
     Forms,
     /// Types of request, with their bookings, papers and decisions.
     Requests,
-    /// Tasks. An action without a scope has that of its request.
+    /// Tasks. An action of a decision ends with a placement only if it has such a scope.
     Tasks,
 }
 

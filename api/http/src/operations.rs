@@ -39,6 +39,13 @@ impl Operations {
         self.0.push((name, right, None));
     }
 
+    /// Takes back the offer of an operation that the policy would refuse.
+    pub fn refuse(&mut self, name: &str, why: &'static str) {
+        for (.., reason) in self.0.iter_mut().filter(|it| it.0 == name) {
+            reason.get_or_insert(Cow::Borrowed(why));
+        }
+    }
+
     /// The other operations, with their reasons.
     #[must_use]
     pub fn not_offered(&self) -> NotOffered {

@@ -14,7 +14,7 @@ const LEFT_OUT: [&str; 2] = ["etag", "operations"];
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 7] = [
+const APPENDED: [(&str, &str); 8] = [
     ("BookingSummary", "heldOn"),
     ("CareEventView", "counts"),
     ("CareEventView", "warnings"),
@@ -22,6 +22,7 @@ const APPENDED: [(&str, &str); 7] = [
     ("CaseView", "people"),
     ("CaseView", "warnings"),
     ("TaskView", "schema"),
+    ("TaskView", "openDays"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

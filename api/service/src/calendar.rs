@@ -61,6 +61,52 @@ impl Calendar {
     }
 }
 
+/// The days on which the panels sit, for work that waits for a sitting.
+#[derive(Debug, Default)]
+pub struct SittingDays(BTreeMap<Code, PanelDays>);
+
+#[derive(Debug)]
+struct PanelDays {
+    /// In order.
+    held: Vec<NaiveDate>,
+    /// The days for which a sitting was planned, each with its day now; `None` if it is cancelled.
+    planned: BTreeMap<NaiveDate, Option<NaiveDate>>,
+}
+
+impl SittingDays {
+    /// Reads those from a day on.
+    pub async fn since(context: &CouncilContext, from: NaiveDate) -> Result<Self, ServiceError> {
+        let today = context.services.today();
+        let read =
+            context.work().list(async move |conn, it| planned_days(conn, &it.council, from).await);
+        let days = read.await?;
+        let of_panel = |panel: &Panel| {
+            let own: Vec<&PlannedDay> = days.iter().filter(|it| panel.code == *it.panel).collect();
+            let held = facts_of(panel, &own, from, today)
+                .list(fact::PANEL_DATES)
+                .iter()
+                .filter_map(FactValue::as_date)
+                .collect();
+            let planned = own.iter().map(|it| (it.planned_on, it.held_on)).collect();
+            (panel.code.clone(), PanelDays { held, planned })
+        };
+        Ok(Self(context.policy(today)?.rulebook.panels.iter().map(of_panel).collect()))
+    }
+
+    /// The first sitting on or after a day.
+    #[must_use]
+    pub fn first_from(&self, panel: &str, day: NaiveDate) -> Option<NaiveDate> {
+        self.0.get(panel)?.held.iter().copied().find(|it| *it >= day)
+    }
+
+    /// The sitting that takes the place of one that was moved from this day, or cancelled.
+    #[must_use]
+    pub fn in_place_of(&self, panel: &str, day: NaiveDate) -> Option<NaiveDate> {
+        let own = self.0.get(panel).filter(|it| !it.held.contains(&day))?;
+        own.planned.get(&day)?.or_else(|| self.first_from(panel, day))
+    }
+}
+
 fn facts_of(panel: &Panel, days: &[&PlannedDay], from: NaiveDate, as_of: NaiveDate) -> Facts {
     let mut dates: Vec<NaiveDate> = days.iter().filter_map(|it| it.held_on).collect();
     // A day from which a sitting was moved, or on which it was cancelled, is not free for the pattern.

@@ -48,7 +48,7 @@ pub async fn changes_since(
         return Ok(Mark { seq, coverage, changed: Changed::All });
     }
     let mut cases: Vec<CaseId> = rows.iter().filter_map(|(case, ..)| *case).collect();
-    if cache == Cache::Bookings && !cases.is_empty() {
+    if cache != Cache::Findings && !cases.is_empty() {
         // Siblings on one item share papers.
         let together = bookings::table
             .filter(bookings::council.eq(council.as_str()))

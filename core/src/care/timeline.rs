@@ -9,7 +9,7 @@
 //! - List 8 shows only the present. If no list has the end of a span, it ends with the last list that showed it.
 //!
 //! A fact without a scope has that of the shared fact with its name, or else that of the record that gives it. An
-//! action has the scope of its request or occasion. Episodes and relatives belong to the child. Scopes never apply to a
+//! action has the scope of its occasion. Episodes and relatives belong to the child. Scopes never apply to a
 //! question that sends its own facts.
 
 mod moves;

@@ -31,6 +31,9 @@ pub const TRANSFERRED: &str = "transferred";
 /// The outcome of a move off a tracker.
 pub const ARCHIVED: &str = "archived";
 
+/// The finding that a postponed request has missed the sitting that should have heard it.
+pub const REQUEST_OVERDUE: &str = "postponed_request_overdue";
+
 /// The tasks that the server creates under every policy.
 pub mod task {
     /// A sitting is over, and an item on its list has no decision.
@@ -43,6 +46,10 @@ pub mod task {
     pub const SEND_RECOMMENDATION: &str = "send_recommendation";
     /// A recommendation has no decision.
     pub const OBTAIN_DECISION: &str = "obtain_decision";
+    /// A booking lacks required papers. Reports do not count it.
+    pub const SUBMIT_PAPERS: &str = "submit_missing_papers";
+    /// The chair has a draft of the minutes. Reports do not count it.
+    pub const APPROVE_MINUTES: &str = "approve_minutes";
     /// A social worker's task is open, and the child has none.
     pub const ALLOCATE_WORKER: &str = "allocate_social_worker";
     /// A child was adopted, and their case is not restricted.

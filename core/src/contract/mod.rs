@@ -14,6 +14,7 @@ mod reading;
 pub mod record;
 pub mod source;
 mod supplied;
+pub mod tasks;
 mod values;
 
 pub use days::{NamedDay, named_days};

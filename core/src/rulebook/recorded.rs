@@ -47,7 +47,7 @@ pub struct Recorded {
     /// or a placement needs only a scope.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<FactName>,
-    /// The member that dates a record for `since`, `first` and `last`, such as the day of a meeting on its form. A record
+    /// The member that dates a record for `since`, `first`, `last` and `completes`, such as the day of a meeting on its form. A record
     /// does not count without that day, or before it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub dated_by: Option<FactName>,

@@ -65,7 +65,7 @@ clauses:
     kind: rule
     says: The tracking sheet shows whether each decision is carried out on time.
     reading: The due dates are the timescale of the decision and the due dates of its actions. A target date on the tracking
-      sheet replaces the timescale.
+      sheet replaces the timescale. A completion on the sheet is for the decision whose day it names, or else for all earlier ones.
 
 forms:
   - code: decision_summary
@@ -257,6 +257,18 @@ rules:
         met_by: [completed_on, decision_carried_out_on]
         returns: {status: status, due: due_date}
 
+  # Each timescale has its own task, so a later decision does not hide it.
+  - clauses: [BRA-ACTION-02]
+    concerns: &timed
+      all:
+        - {fact: action_plan_timescale, on_or_after: decided_on}
+        - not: {fact: outcome, one_of: [deferred, returned_for_further_work]}
+    when: *timed
+    rule:
+      create_actions:
+        actions:
+          - {action: carry_out_decision, responsible: team_manager, due: {on: action_plan_timescale}, with: {set_by_panel: true}}
+
   # Rules for stored records: see recorded.yaml. The summary is on a to-do list already, so it is not drift.
   - clauses: [BRA-RECORD-01]
     also: [checkpoints]
@@ -292,6 +304,7 @@ rules:
         - *child
         - {fact: decision_target_on, known: true}
         - not: {any: [{fact: tracked_target_on, known: true}, {fact: decision_carried_out_on, known: true}]}
+        - not: {fact: overdue_action_due_on, on_or_before: decision_target_on}
     rule:
       due_date:
         from: [{fact: decision_target_on, offset: 0 calendar_days}]
@@ -300,11 +313,11 @@ rules:
   - clauses: [BRA-ACTION-02]
     also: [exceptions]
     responsible: team_manager
-    message: An action that the panel set is overdue.
+    message: A decision of the panel, or an action that it set, is overdue.
     matter: panel_decision
-    next_step: Carry the action out, and complete it.
+    next_step: Carry it out, and complete its task.
     when: {all: [*child, {fact: open_action_due_on, known: true}, {not: {fact: tracked_target_on, known: true}}]}
     rule:
       due_date:
-        from: [{fact: open_action_due_on, offset: 0 calendar_days}]
+        from: [{fact: overdue_action_due_on, offset: 0 calendar_days}, {fact: open_action_due_on, offset: 0 calendar_days}]
         flag: decision_not_carried_out

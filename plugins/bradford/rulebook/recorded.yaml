@@ -49,6 +49,8 @@ facts:
   tracked_target_on: {type: date, planned: true, means: Day by which the decision on the tracking sheet is still to be carried out.}
   open_action_due_on: {type: date, planned: true, means: Day on which the next open action that a decision set is due.}
   last_decided_on: {type: date, means: Day of the last decision on the child that did not defer the case.}
+  overdue_action_due_on: {type: date, means: The earliest due date that an open action of any decision has reached.}
+  timescale_set_on: {type: date, means: Day of the last decision that has a timescale or is history.}
   decision_target_on: {type: date, planned: true, means: 'The timescale of that decision, if it is a day.'}
   decision_carried_out_on: {type: date, means: Day on which the tracking sheet says that it was carried out.}
   on_tracker_from: {type: date, means: Day on which the child joined the permanence tracker; only while the child is on it.}
@@ -158,8 +160,13 @@ recorded:
   - {completes: [panel_decision_tracker], from: tracker_entry, where: {tracker: panel_decision_tracker}}
   - {fact: tracked_target_on, from: tracker_entry, where: {tracker: panel_decision_tracker, completed_on: null, left_on: null}, member: target_date}
   - {fact: last_decided_on, from: decision, where: &settled {postponed: false}, member: date}
-  - {fact: decision_target_on, from: decision, where: *settled, since: last_decided_on, member: timescale}
-  - {fact: decision_carried_out_on, from: tracker_entry, where: {tracker: panel_decision_tracker}, dated_by: completed_on, since: last_decided_on, member: completed_on}
+  - {fact: timescale_set_on, from: decision, where: *settled, unless: {timescale: null}, member: date}
+  - {fact: timescale_set_on, from: decision, where: {postponed: false, history: true}, member: date}
+  - {fact: decision_target_on, from: decision, where: *settled, since: timescale_set_on, member: timescale}
+  - {fact: decision_carried_out_on, from: tracker_entry, where: {tracker: panel_decision_tracker}, dated_by: completed_on, since: timescale_set_on, member: completed_on}
+  - {fact: decision_carried_out_on, from: follow_up, where: {code: carry_out_decision}, since: timescale_set_on, member: date}
+  - {completes: [carry_out_decision], from: tracker_entry, where: {tracker: panel_decision_tracker}, dated_by: completed_on}
+  - {fact: overdue_action_due_on, from: decision, dated_by: open_action_due_on, take: first, member: open_action_due_on}
   - {fact: open_action_due_on, from: decision, unless: {open_action_due_on: null}, take: first}
   - {fact: advice_panel_on, from: legal_advice, unless: {kind: lawyer_says_not_required}, member: panel_date}
   - {fact: advice_confirmed_panel_on, from: legal_advice, unless: {confirmed_on: null}, member: panel_date}

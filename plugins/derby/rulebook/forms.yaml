@@ -471,7 +471,7 @@ forms:
         carersViewsOnPermanence:
           type: string
           maxLength: 4000
-          description: What the carers think of offering it to this child
+          description: What the carers think of offering permanence to this child
         supervisingSocialWorkerViews:
           type: string
           maxLength: 4000

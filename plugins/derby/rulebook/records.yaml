@@ -26,7 +26,7 @@ facts:
   long_term_needs_assessed_on: { type: date, means: "When the child's long-term placement needs were last assessed." }
   permanence_heard_on: { type: date, scope: time_in_care, means: "When the panel last approved or rejected a match or a Special Guardianship case." }
   minuted_panel_on: { type: date, scope: time_in_care, means: "The last sitting whose decision on the child has to be minuted." }
-  minutes_finished_for_chair_on: { type: date, scope: time_in_care, means: "When the minutes of that sitting were completed or approved." }
+  minutes_finished_for_chair_on: { type: date, scope: time_in_care, means: "When the minutes of that sitting reached the Chair." }
 
 derived:
   match_awaited_from:

@@ -52,9 +52,9 @@ steps:
   gives: { DUD-ROUTE-05: { nextStep: match_ratified, by: [head_of_service] } }
 - panel_chair recordDecision: { outcome: ratified, rationale: A good match., decidedBy: service_manager }
   refused: { DUD-DECISION-04: decision_maker_not_authorised }
-- head_of_service recordDecision: { outcome: ratified, rationale: A good match., decidedBy: head_of_service }
+- head_of_service recordDecision: { outcome: ratified, rationale: A good match. }
   clears: [DUD-DECISION-04]
-  has: { findings: [] }
+  has: { findings: [], decidedBy: head_of_service }
 - panel_administrator listTasks: {}
   lacks: { items: [{ followUp: { clauses: [DUD-ROUTE-05] } }] }
 # Nothing that was done for the first match counts for the second.

@@ -1,9 +1,8 @@
-//! Invariant 5: each open task is on the list of a person who can complete it, and completing it clears its finding.
+//! Invariant 5: each open task is on the list of a member of staff who can complete it, and completing it clears its finding.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use permanence_core::contract::code::task::{ALLOCATE_WORKER, GIVE_ACCESS};
 use permanence_tests::support::{Operation, Spec};
 use serde_json::{Value, json};
 
@@ -91,31 +90,7 @@ pub async fn have_owners(driver: &Driver) -> Outcome<Vec<Fault>> {
         false => task.fault(driver, Symptom::TaskCannotBeCompleted, "without the permission"),
     };
     let tasks = open_tasks(driver).await?;
-    // The task to give access stands for the others of its case, until all staff have access.
-    let is_asked_for = |task: &Task| {
-        let case = &task.follow_up["caseId"];
-        let work = driver.child_of(case).map(|child| &driver.world.stored.cases[&child].work);
-        work.is_some_and(|it| driver.world.staff().iter().any(|one| !it.granted.contains(one)))
-            && tasks.iter().any(|it| {
-                it.follow_up["code"] == GIVE_ACCESS
-                    && it.follow_up["caseId"] == *case
-                    && it.owner.is_some()
-            })
-    };
-    // So does the task to find a social worker, for those of the one who has left.
-    let awaits_worker = |task: &Task| {
-        task.follow_up["responsibleRole"] == "social_worker"
-            && tasks.iter().any(|it| {
-                it.follow_up["code"] == ALLOCATE_WORKER
-                    && it.follow_up["caseId"] == task.follow_up["caseId"]
-                    && it.owner.is_some()
-            })
-    };
-    Ok(tasks
-        .iter()
-        .filter(|task| task.owner.is_none() && !is_asked_for(task) && !awaits_worker(task))
-        .map(fault)
-        .collect())
+    Ok(tasks.iter().filter(|task| task.owner.is_none()).map(fault).collect())
 }
 
 /// Each owner completes the tasks that need no other record.

@@ -205,14 +205,22 @@ async fn get_care_event(
 /// Update a care event
 ///
 /// Applies a JSON merge patch. Events cannot be deleted: to withdraw an incorrect one, set `withdrawnOn`.
+/// An independent reviewing officer can correct a `review` without the permission.
 #[op(patch "/v1/councils/{council}/cases/{caseId}/care-events/{careEventId}", tag = "Care history", also(409))]
 async fn update_care_event(
-    who: Authz<scope::CasesWrite>,
+    who: Authz<RecordsEvents>,
     path: Path<CareEventPath>,
     version: IfMatch,
     body: Changes<CareEventUpdate>,
 ) -> Reply<Tagged<CareEventView>> {
     let (case_id, id) = (path.case_id.into(), path.care_event_id.into());
+    if !who.caller().rights.has(Right::CasesWrite)
+        && service::get_event(who.services(), &who.caller(), case_id, id).await?.kind
+            != CareEventKind::Review.as_str()
+    {
+        let detail = "Without the permission cases.write you can change only a review.";
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
     let stored = async |_: &_| {
         CareEventView::of(&service::get_event(who.services(), &who.caller(), case_id, id).await?)
     };

@@ -15,7 +15,7 @@ use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
 use crate::exceptions::listing::exception_page;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
-use crate::weekly::outlook::{Whom, calendar, evaluate};
+use crate::weekly::outlook::{OfPanels, Whom, evaluate};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewReport {
@@ -72,9 +72,10 @@ async fn plan(
     let question = ExceptionQuestion::first(100, filter, today);
     let (found, _) =
         exception_page(&context.services, &context.council, &context.caller, question).await?;
-    let (calendar, window) = (calendar(context, today).await?, Window { as_of: today, weeks: 0 });
+    let (panels, window) =
+        (OfPanels::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
     let seen =
-        evaluate(context, &calendar, std::slice::from_ref(&child), (window, today), Whom::All)?;
+        evaluate(context, &panels, std::slice::from_ref(&child), (window, today), Whom::All)?;
     let warnings = seen.into_iter().flat_map(|it| it.warnings).filter(|it| {
         it.code == new.code && new.clause.as_ref().is_none_or(|id| it.clauses.contains(id))
     });

@@ -8,6 +8,7 @@ use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::posts::record::OnBehalf;
 use permanence_panel::posts::service::Posts;
 use permanence_service::ask::refuse_blocked;
@@ -55,14 +56,19 @@ pub async fn record(
     once: Idempotent<TrackerEntry>,
 ) -> Result<Creation<TrackerEntry>, ServiceError> {
     let work = context.work();
+    let case_id = new.case_id;
     let planned = plan(context, new, work.now).await;
-    work.create(once, async move |unit| {
-        let entry = planned?;
-        refuse_closed_in_txn(unit.tx, unit.council, entry.case_id).await?;
-        unit.create(&entry, None).await?;
-        Ok(entry)
-    })
-    .await
+    let created = work
+        .create(once, async move |unit| {
+            let entry = planned?;
+            refuse_closed_in_txn(unit.tx, unit.council, entry.case_id).await?;
+            unit.create(&entry, None).await?;
+            Ok(entry)
+        })
+        .await?;
+    // An entry can complete a task, which the weekly list reads.
+    catch_up(context, About::Case(case_id), Extent::Status).await?;
+    Ok(created)
 }
 
 async fn plan(
@@ -145,7 +151,9 @@ pub async fn update(
     }
     fits(context, policy, What::Tracker, &tracker.code, &after.content)?;
     after.judged_by = context.judged_by(policy);
-    context.work().write(async move |unit| unit.update(after, why).await).await
+    let entry = context.work().write(async move |unit| unit.update(after, why).await).await?;
+    catch_up(context, About::Case(entry.case_id), Extent::Status).await?;
+    Ok(entry)
 }
 
 /// Records feedback on a child in a section.

@@ -22,7 +22,7 @@ use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
 use super::lists::Compared;
-use super::outlook::{Evaluated, Whom, calendar, evaluate};
+use super::outlook::{Evaluated, OfPanels, Whom, evaluate};
 use super::store::{Past, past_at};
 use super::tracked::Tracked;
 use crate::weekly::caseload::entry::Entry;
@@ -51,12 +51,12 @@ pub(crate) async fn compare(
         Ok::<_, StoreError>((children, false))
     });
     let (children, is_rewound) = load.await?;
-    let calendar = calendar(context, day).await?;
+    let panels = OfPanels::load(context, &children, day).await?;
     let compute = context.off_the_async_threads(move |context| {
         let children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         let window = Window { as_of: day, weeks: 0 };
         let today = if is_rewound { day } else { context.services.today() };
-        let seen = evaluate(context, &calendar, &children, (window, today), Whom::Listed)?;
+        let seen = evaluate(context, &panels, &children, (window, today), Whom::Listed)?;
         let before: HashMap<CaseId, Evaluated> =
             children.iter().map(|child| child.case.id).zip(seen).collect();
         let compared = |entry: &Arc<Entry>| {

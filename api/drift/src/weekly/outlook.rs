@@ -11,6 +11,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Assessment, Outlook, Practice, Progress, Situation, Window};
 use permanence_core::{Answer, Capability, FactName, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_panel::due_work::postponed::{OverdueRequests, overdue_requests};
 use permanence_service::calendar::Calendar;
 use permanence_service::fact_sheet::not_accepted;
 use permanence_service::{CouncilContext, ServiceError};
@@ -45,12 +46,29 @@ impl Evaluated {
     }
 }
 
-/// The sittings that the questions of a day need.
-pub(crate) async fn calendar(
-    context: &CouncilContext,
-    as_of: chrono::NaiveDate,
-) -> Result<Calendar, ServiceError> {
-    Calendar::of(context, context.policy(as_of)?, &[Capability::Exceptions], as_of).await
+/// What the panels' records add to the questions of a day.
+pub(crate) struct OfPanels {
+    calendar: Calendar,
+    overdue: OverdueRequests,
+}
+
+impl OfPanels {
+    pub(crate) async fn load(
+        context: &CouncilContext,
+        children: &[Child],
+        as_of: NaiveDate,
+    ) -> Result<Self, ServiceError> {
+        Ok(Self {
+            calendar: Calendar::of(
+                context,
+                context.policy(as_of)?,
+                &[Capability::Exceptions],
+                as_of,
+            )
+            .await?,
+            overdue: overdue_requests(context, children, as_of).await?,
+        })
+    }
 }
 
 /// Whom the rules are asked about.
@@ -64,7 +82,7 @@ pub(crate) enum Whom {
 /// One for each child, in the same order, as it is seen on the day `today`. It is computed on the current thread.
 pub(crate) fn evaluate(
     context: &CouncilContext,
-    calendar: &Calendar,
+    OfPanels { calendar, overdue }: &OfPanels,
     children: &[Child],
     (window, today): (Window, NaiveDate),
     whom: Whom,
@@ -81,7 +99,7 @@ pub(crate) fn evaluate(
     let wanted = [(Capability::Exceptions, Extent::Findings)];
     let mut now = council.evaluate_several_here(wanted, &now)?.into_iter();
     let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
-    let seen = asked.into_iter().map(|child| {
+    let seen = asked.into_iter().zip(children).map(|(child, Child { case, .. })| {
         let of = |answer: Option<[Answer; 1]>| answer.map(|[it]| it.findings).unwrap_or_default();
         let (mut findings, ahead) = match is_asked(&child) {
             true => (of(now.next()), of(ahead.next())),
@@ -89,6 +107,9 @@ pub(crate) fn evaluate(
         };
         findings.extend(not_accepted(policy, Capability::Exceptions, &child.rejected));
         let unchecked = child.unchecked(&findings, policy);
+        findings.extend(
+            overdue.get(&case.id).filter(|_| child.is_listed).into_iter().flatten().cloned(),
+        );
         let (facts, timeline) = (&child.now.question.facts, child.timeline);
         let progress = Progress::of(facts, &timeline, window.as_of);
         let warnings =

@@ -11,7 +11,7 @@ use super::item::Item;
 use super::record::{Booking, BookingStatus};
 use super::service::{load_as_stored, unknown_booking_at};
 use crate::legal_advice::record::LegalAdvice;
-use crate::papers::record::Paper;
+use crate::papers::record::{AFTER_DECISION, Paper};
 
 /// What a booking takes over from an earlier one.
 #[derive(Debug, Clone, Default)]
@@ -51,7 +51,10 @@ pub(super) async fn carried_over(
         let earlier = paper.id;
         // An id belongs to one paper, and the earlier one keeps it.
         set_refs(&mut paper.details, Vec::new());
-        paper.edit_details(|details| details.carried_from = Some(earlier))?;
+        paper.edit_details(|details| {
+            details.carried_from = Some(earlier);
+            details.other.shift_remove(AFTER_DECISION);
+        })?;
         Ok(Paper {
             id: PaperworkId::generate(),
             booking_id: booking.id,

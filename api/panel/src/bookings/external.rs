@@ -7,7 +7,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 
 use super::moves::move_to;
 use super::record::Booking;
-use super::service::{Judged, NewBooking, create_with_sibling, get, load_as_stored};
+use super::service::{Judged, NewBooking, SentWith, create_with, get, load_as_stored};
 use crate::sittings::places::Place;
 
 /// Reads a booking by its id in another system.
@@ -30,23 +30,22 @@ pub async fn put(
     admits: Option<Admits>,
     new: NewBooking,
 ) -> Result<Judged, ServiceError> {
-    put_with_sibling(context, key, admits, new, None).await
+    put_with(context, key, admits, new, &SentWith::default()).await
 }
 
-/// The same, with the statement on the carers for a new booking.
-pub(super) async fn put_with_sibling(
+/// The same, with what else the request says about a new booking.
+pub(super) async fn put_with(
     context: &CouncilContext,
     key: &ExternalRef,
     admits: Option<Admits>,
     new: NewBooking,
-    same_carers: Option<bool>,
+    with: &SentWith,
 ) -> Result<Judged, ServiceError> {
     let existing = async || visible(context, key).await;
     let update = async |booking, admits| update(context, key, booking, admits, &new).await;
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
-        create_with_sibling(context, NewBooking { external_refs, ..new.clone() }, same_carers, once)
-            .await
+        create_with(context, NewBooking { external_refs, ..new.clone() }, with, once).await
     };
     update_or_create(admits, existing, update, create).await
 }

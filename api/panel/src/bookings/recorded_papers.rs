@@ -29,6 +29,12 @@ impl Item {
         let policy = self.edition(context)?;
         let mut item =
             self.with_siblings(context, policy).await?.map_or(Cow::Borrowed(self), Cow::Owned);
+        if self.decision_id.is_some()
+            && self.awaited.is_none()
+            && item.papers.iter().any(Paper::is_after_decision)
+        {
+            item.to_mut().papers.retain(|it| !it.is_after_decision());
+        }
         let mut offered = item.offered(policy, as_of)?;
         if offered.is_empty() {
             return Ok(item);

@@ -6,7 +6,7 @@ use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Role, scope};
 use permanence_http::filters::Filters;
 use permanence_http::outcome::admits;
-use permanence_http::values::{Reason, code, optional_code, time};
+use permanence_http::values::{Reason, code, codes, optional_code, time};
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
@@ -119,6 +119,18 @@ pub struct BookingCreate {
     /// `same_carers_unknown`.
     #[schema(example = false)]
     pub same_carers: Option<bool>,
+    /// Papers that are handed in with a new booking, as codes of the list `documents`. For a paper with approvals or further
+    /// details, use `submitPaperwork`.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(null))]
+    pub papers: Option<Vec<String>>,
+}
+
+impl BookingCreate {
+    pub(super) fn sent_with(&self) -> Reply<service::SentWith> {
+        let papers = codes("/papers", self.papers.as_deref().unwrap_or_default())?;
+        Ok(service::SentWith { same_carers: self.same_carers, papers })
+    }
 }
 
 /// New place of a booking.
@@ -202,8 +214,8 @@ async fn create_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
-    let (same_carers, new) = (body.0.same_carers, new_booking(&context.caller, body.0)?);
-    let create = async |once| service::create_with_sibling(&context, new, same_carers, once).await;
+    let (with, new) = (body.0.sent_with()?, new_booking(&context.caller, body.0)?);
+    let create = async |once| service::create_with(&context, new, &with, once).await;
     BookingView::created_by(&context, &key, create).await
 }
 
@@ -244,7 +256,7 @@ async fn get_booking(
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
     let judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
-    BookingView::with_outcomes(&context, &judged)
+    BookingView::with_outcomes(&context, &judged).await
 }
 
 /// Withdraw a booking

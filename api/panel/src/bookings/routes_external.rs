@@ -23,7 +23,7 @@ async fn get_external_booking(
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
     let judged = external::get_by(&context, &path.key()?).await?;
-    BookingView::with_outcomes(&context, &judged)
+    BookingView::with_outcomes(&context, &judged).await
 }
 
 /// Create or move a booking by its id in another system
@@ -38,9 +38,8 @@ async fn put_external_booking(
     body: Json<BookingCreate>,
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
-    let same_carers = body.0.same_carers;
+    let with = body.0.sent_with()?;
     let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
-    let judged =
-        external::put_with_sibling(&context, &key, version.admits(), new, same_carers).await?;
+    let judged = external::put_with(&context, &key, version.admits(), new, &with).await?;
     Ok(BookingView::tagged(&judged))
 }

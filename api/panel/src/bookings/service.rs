@@ -1,6 +1,7 @@
 //! Creating and reading bookings.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_cases::child::Child;
 use permanence_core::contract::Output;
 use permanence_core::panel::Due;
@@ -14,7 +15,7 @@ use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, s
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
-use permanence_store::ids::{BookingId, CaseId, ItemId};
+use permanence_store::ids::{BookingId, CaseId, ItemId, PaperworkId};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
@@ -25,6 +26,7 @@ use super::record::{Booking, BookingStatus, StatedCarers};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::service::{Draft, Origin, create_in_txn};
+use crate::papers::record::{Paper, PaperDetails};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
     Place, as_slot_taken, check_place_in_txn, citing_hours, join_in_txn, load_for_place,
@@ -43,6 +45,15 @@ pub struct NewBooking {
     /// The earlier booking that it continues; its papers and legal advice are taken over.
     pub continues: Option<BookingId>,
     pub external_refs: Vec<ExternalRef>,
+}
+
+/// What a request says beside the booking itself.
+#[derive(Debug, Default)]
+pub(super) struct SentWith {
+    /// Whether the child has the carers of the sibling in its place.
+    pub(super) same_carers: Option<bool>,
+    /// The types of the papers that are handed in with it.
+    pub(super) papers: Vec<Code>,
 }
 
 #[derive(Debug, Clone)]
@@ -72,39 +83,39 @@ pub async fn create(
     new: NewBooking,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    create_with_sibling(context, new, None, once).await
+    create_with(context, new, &SentWith::default(), once).await
 }
 
-/// The same, with the statement whether the child has the carers of the sibling in its place.
-pub(super) async fn create_with_sibling(
+/// The same, with what else the request says.
+pub(super) async fn create_with(
     context: &CouncilContext,
     new: NewBooking,
-    same_carers: Option<bool>,
+    with: &SentWith,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    if same_carers == Some(true) && new.place.with.is_none() {
+    if with.same_carers == Some(true) && new.place.with.is_none() {
         let message = "`sameCarers` needs the booking of the brother or sister.";
         return Err(ServiceError::invalid("/withBookingId", "required", message));
     }
-    let attempt = async || create_once(context, new.clone(), same_carers, once.clone()).await;
+    let attempt = async || create_once(context, new.clone(), with, once.clone()).await;
     retry_lost_place(&new.place, attempt).await
 }
 
 async fn create_once(
     context: &CouncilContext,
     new: NewBooking,
-    same_carers: Option<bool>,
+    with: &SentWith,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
     // Errors are returned only after the idempotency check: a repeated request must get its first response, even if the
     // slot has been taken since.
-    let with = new.place.with;
-    let planned = plan(context, new, same_carers, work.now).await;
+    let sibling = new.place.with;
+    let planned = plan(context, new, with, work.now).await;
     work.create(once, async move |unit| {
         let (mut judged, due, asked) = planned?;
         let booking = &judged.item.booking;
-        join_in_txn(unit, booking, with).await?;
+        join_in_txn(unit, booking, sibling).await?;
         check_place_in_txn(unit, booking, &judged.item.sitting, today).await?;
         unit.create(booking, None).await.map_err(as_slot_taken)?;
         let refs = refs_in(&booking.details);
@@ -124,7 +135,7 @@ async fn create_once(
 async fn plan(
     context: &CouncilContext,
     new: NewBooking,
-    same_carers: Option<bool>,
+    with: &SentWith,
     now: DateTime<Utc>,
 ) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
@@ -161,18 +172,40 @@ async fn plan(
     place(&mut booking, &new.place, service, &sitting, &mut others, ItemId::generate())
         .map_err(|rejection| citing_hours(context, &sitting, &new.place, rejection))?;
     if let Some((sibling, is_same)) =
-        others.iter().find(|it| Some(it.id) == new.place.with).zip(same_carers)
+        others.iter().find(|it| Some(it.id) == new.place.with).zip(with.same_carers)
     {
         StatedCarers::note(&mut booking, sibling, is_same);
     }
-    let carried = match new.continues {
+    let mut carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &booking).await?,
         None => Carried::default(),
     };
+    for (index, document) in with.papers.iter().enumerate().unique_by(|(_, it)| *it) {
+        known_code(policy, "documents", &format!("/papers/{index}"), document)?;
+        carried.papers.push(handed_in(&booking, document.clone()));
+    }
     let judged = admit(context, booking, (child, sitting, others), carried).await?;
     let due = due(&judged.item, &judged.judgement);
     let asked = asked_for(judged.item.edition(context)?, &judged.judgement.booking);
     Ok((judged, due, asked))
+}
+
+fn handed_in(booking: &Booking, document: Code) -> Paper {
+    Paper {
+        id: PaperworkId::generate(),
+        booking_id: booking.id,
+        case_id: booking.case_id,
+        document,
+        received_at: booking.created_at,
+        submitted_by: Some(booking.booked_by.clone()),
+        approvals: Vec::new(),
+        contents: Vec::new(),
+        details: json!(PaperDetails::default()),
+        version: 1,
+        created_at: booking.created_at,
+        updated_at: booking.created_at,
+        withdrawn_on: None,
+    }
 }
 
 /// Asks the policy whether it allows the booking at this place.

@@ -28,7 +28,7 @@ use super::moves::Target;
 use super::offers::{Check, has_begun, takes_advice, takes_recommendation, withdrawn};
 use super::record::{Booking, BookingStatus};
 use super::service::Judged;
-use crate::decisions::judgement::not_before_sitting;
+use crate::decisions::judgement::{lacks_quorum, not_before_sitting};
 use crate::decisions::outcomes::outcomes_of;
 use crate::follow_ups::views::FollowUpView;
 use crate::papers::service::open;
@@ -374,9 +374,17 @@ impl BookingView {
     }
 
     /// The same with the outcomes and the forms of papers, which are derived only for a request that reads one booking.
-    pub(super) fn with_outcomes(context: &CouncilContext, judged: &Judged) -> Reply<Tagged<Self>> {
+    pub(super) async fn with_outcomes(
+        context: &CouncilContext,
+        judged: &Judged,
+    ) -> Reply<Tagged<Self>> {
         let Judged { item, judgement } = judged;
         let mut view = Self { outcomes: Some(outcomes_of(context, item)?), ..Self::from(judged) };
+        if lacks_quorum(context, item).await? {
+            view.outcomes.iter_mut().for_each(|all| all.retain(|it| it.postpones));
+            view.booking.operations.refuse("recordRecommendation", "The panel is not quorate.");
+            view.not_offered = view.booking.operations.not_offered();
+        }
         let (policy, as_of) = (item.edition(context)?, judgement.as_of);
         let question = context.council.ask(as_of, item.facts(policy, as_of)?.into_facts()).question;
         for (view, entry) in view.checklist.iter_mut().zip(&judgement.checklist) {

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::PANEL;
+use permanence_core::contract::tasks::effective_outcome;
 use permanence_core::contract::{Quorum, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, FactName, Facts};
+use permanence_core::{Answer, Capability, Effect, FactName, Facts};
 use permanence_service::ask::fault;
 use permanence_service::codes::{known_code, postpones};
 use permanence_service::fact_sheet::{FactSheet, read_sent, record};
@@ -21,6 +22,7 @@ use super::outcomes::refuse_unknown;
 use super::preparation::prepare;
 use super::ratification::{RatificationState, note_ratified};
 use super::record::Decision;
+use super::recorder::deciding_post;
 use super::service::NewDecision;
 use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
@@ -71,7 +73,16 @@ pub(crate) async fn judge_item(
     if !postpones(policy, &new.outcome) {
         refuse_without_quorum(&quorum)?;
     }
-    let judged = judge(context, policy, &item, new, decided_on).await?;
+    let (mut judged, mut new) =
+        (judge(context, policy, &item, new, decided_on).await?, new.clone());
+    // A policy that asks who decided gets the caller's post.
+    if judged.answer.findings.iter().any(|it| it.effect == Effect::Block)
+        && let Some(post) = deciding_post(context, &item, &new, decided_on).await?
+    {
+        new.decided_by = Some(post);
+        judged = judge(context, policy, &item, &new, decided_on).await?;
+    }
+    let new = &new;
     let lacks_views = new.chair_decision.is_some() && new.member_views.is_empty();
     let mut members: Vec<Member> = MEMBERS.to_vec();
     members.push((AFTER_DISSENT, if lacks_views { "/memberViews" } else { "/chairDecision" }));
@@ -79,7 +90,9 @@ pub(crate) async fn judge_item(
     refuse_unknown(context, decided_on, &judged.facts, &new.outcome)?;
     let (mut decision, drafts) =
         prepare(context, policy, &item, new, decided_on, judged, quorum).await?;
-    let state = note_ratified(context, &item, &mut decision).await?;
+    let sent = read_sent("/facts", &new.facts, policy.dictionary())?;
+    let outcome = effective_outcome(policy, &new.outcome, &sent);
+    let state = note_ratified(context, &item, &mut decision, outcome).await?;
     Ok((item, decision, drafts, state))
 }
 
@@ -162,6 +175,20 @@ pub(super) async fn quorum(
     let mut judged = ask(context, Capability::Quorum, as_of, facts.into_facts()).await?;
     in_office.explain(&mut judged.answer);
     Ok(judged)
+}
+
+/// Whether the attendance list shows that the panel can only postpone an item.
+pub(crate) async fn lacks_quorum(
+    context: &CouncilContext,
+    item: &Item,
+) -> Result<bool, ServiceError> {
+    if !item.booking.is_listed()
+        || item.attendance.is_empty()
+        || item.sitting.held_on > context.services.today()
+    {
+        return Ok(false);
+    }
+    Ok(!Quorum::of(&quorum(context, item, item.sitting.held_on).await?.answer).allows_decisions())
 }
 
 /// Rejects the decision unless the panel is quorate, or the policy has no quorum.

@@ -6,10 +6,10 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::stated::Stated;
-use permanence_core::Answer;
 use permanence_core::contract::code::is_favourable;
 use permanence_core::life_cycle::{DecisionMove, FollowUpMove};
 use permanence_core::rulebook::Policy;
+use permanence_core::{Answer, Code};
 use permanence_service::codes::postpones;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
@@ -130,6 +130,7 @@ pub(super) async fn note_ratified(
     context: &CouncilContext,
     item: &Item,
     decision: &mut Decision,
+    outcome: &Code,
 ) -> Result<RatificationState, ServiceError> {
     let policy = context.policy(decision.decided_on)?;
     if item.child.stated.iter().any(|it| matches!(it, Stated::Decision(it) if it.outside_panel)) {
@@ -147,7 +148,7 @@ pub(super) async fn note_ratified(
         });
         decision.note(|details| details.ratifies = urgent.map(|it| it.id));
     }
-    Ok(match &decision.outcome {
+    Ok(match outcome {
         outcome if postpones(policy, outcome) => RatificationState::Awaited,
         outcome if is_favourable(policy.dictionary(), outcome) => RatificationState::Ratified,
         _ => RatificationState::Refused,

@@ -50,6 +50,22 @@ pub(super) async fn own_post(
     Ok(deciders.find(|post| posts.holds(post.as_str(), case)).map(String::from))
 }
 
+/// The caller's post among those that may give an outcome, if the request names no one. Chairing the sitting gives none.
+pub(super) async fn deciding_post(
+    context: &CouncilContext,
+    item: &Item,
+    new: &NewDecision,
+    on: NaiveDate,
+) -> Result<Option<Code>, ServiceError> {
+    if new.decided_by.is_some() || new.on_behalf_of.is_some() {
+        return Ok(None);
+    }
+    let posts = Posts::of(context, on).await?.on_panel(&item.sitting.panel);
+    let outcome = outcomes_of(context, item)?.into_iter().find(|it| it.code == new.outcome);
+    let mut deciders = outcome.into_iter().flat_map(|it| it.decided_by);
+    Ok(deciders.find(|post| *post != *PANEL && posts.holds(post.as_str(), Some(&item.child.case))))
+}
+
 /// Notes the posts that decided and ratified, where the caller does not hold them. A decision outside panel has no `item`.
 pub(super) async fn note_posts(
     context: &CouncilContext,

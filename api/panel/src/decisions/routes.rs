@@ -9,6 +9,7 @@ use permanence_http::values::{code, optional_code};
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
+use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
@@ -19,8 +20,11 @@ use super::record::{
 };
 use super::service;
 use super::service::{Decided, NewDecision};
-use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
+use super::views::{
+    ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord, operations,
+};
 use super::views_note::CaseNoteView;
+use super::withdrawal::is_own_slip;
 use crate::bookings::routes::BookingPath;
 use crate::follow_ups::creation::NewAction;
 use crate::people::names::Names;
@@ -253,6 +257,9 @@ async fn get_decision(
         .map_or_else(|| context.policy(today), Ok)?;
     let (booking, panel) = service::heard_at(&context, &decided.decision).await?;
     let case_note = Some(CaseNoteView::new(policy, &decided, booking.as_ref(), panel));
-    let view = DecisionView { case_note, ..DecisionView::new(&decided, today) };
+    let mut view = DecisionView { case_note, ..DecisionView::new(&decided, today) };
+    if !context.caller.rights.has(Right::PanelDecide) && is_own_slip(&context, &decided).await? {
+        view.operations = operations(&decided.decision, Right::PanelRecord);
+    }
     Ok(Tagged::computed(view, decided.decision.version))
 }

@@ -4,8 +4,9 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
-use permanence_http::values::code;
+use permanence_http::values::{code, optional_code};
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
+use permanence_service::CouncilContext;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
@@ -14,6 +15,7 @@ use super::service::NewDecision;
 use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
+use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_urgent_decision).add(ratify_urgent_decision);
@@ -32,10 +34,10 @@ pub struct UrgentDecisionRecord {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "permanence_panel")]
     pub panel: Option<String>,
-    /// Role that decided.
+    /// Role that decided. Default: the caller's role.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
-    pub decided_by: String,
+    pub decided_by: Option<String>,
     /// Reason why the decision could not wait for the panel.
     #[rule(len(1, 2000))]
     #[schema(example = "The court decides before the next panel.")]
@@ -77,8 +79,9 @@ pub struct RatificationRecord {
 }
 
 impl UrgentDecisionRecord {
-    fn read(self) -> Reply<NewUrgentDecision> {
-        let decided_by = code("/decidedBy", &self.decided_by)?;
+    fn read(self, context: &CouncilContext) -> Reply<NewUrgentDecision> {
+        let decided_by =
+            sent_or_own(context, optional_code("/decidedBy", self.decided_by.as_ref())?)?;
         Ok(NewUrgentDecision {
             case_id: self.case_id.into(),
             request_type: code("/requestType", &self.request_type)?,
@@ -117,7 +120,7 @@ async fn record_urgent_decision(
     body: Json<UrgentDecisionRecord>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
-    let new = body.0.read()?;
+    let new = body.0.read(&context)?;
     let record = |once| urgent::record(&context, new, once);
     record_once(&context, &key, record).await
 }

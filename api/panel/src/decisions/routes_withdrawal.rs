@@ -1,17 +1,29 @@
-//! Withdrawing and correcting decisions. Permission: `panel.decide`, within the caller's scope.
+//! Withdrawing and correcting decisions. Permission: `panel.decide`, within the caller's scope. An administrator can put
+//! right what they recorded themselves.
 
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, Right, scope};
+use permanence_http::auth::{Authz, Right, Role, Scope};
 use permanence_http::outcome::admits;
+use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_store::ids::DecisionId;
 
 use super::routes::{DecisionPath, DecisionRecord, record_once};
+use super::service::get;
 use super::views::DecisionView;
 use super::withdrawal;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(withdraw_decision).add(correct_decision);
+}
+
+/// The permission to correct decisions, which an administrator does not need for their own slip.
+struct CorrectsDecisions;
+
+impl Scope for CorrectsDecisions {
+    const RIGHT: Right = Right::PanelDecide;
+    const OR_ROLE: Option<Role> = Some(Role::PanelAdministrator);
 }
 
 /// The correction of a decision.
@@ -31,16 +43,18 @@ pub struct DecisionCorrection {
 /// For a decision that was recorded by mistake. It stays on record with the reason. Its booking is on the agenda again, its
 /// open follow-ups are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Follow-ups
 /// that are already completed stay completed.
+///
+/// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
 async fn withdraw_decision(
-    who: Authz<scope::PanelDecide>,
+    who: Authz<CorrectsDecisions>,
     path: Path<DecisionPath>,
     version: IfMatch,
     body: Json<Reason>,
 ) -> Reply<Tagged<DecisionView>> {
     let context = who.context()?;
     let id = path.decision_id.into();
-    withdrawal::refuse_stranger(&context, id, &who.scope_of(Right::CasesRead)).await?;
+    permitted(&who, id).await?;
     let decided = withdrawal::withdraw(&context, id, admits(version), body.0.reason).await?;
     let view = DecisionView::new(&decided, context.services.today());
     Ok(Tagged::computed(view, decided.decision.version))
@@ -53,9 +67,11 @@ async fn withdraw_decision(
 ///
 /// The correction of a decision that is `history` is history too, and is not checked. It keeps the date, the panel and the type
 /// of request, unless it has `decidedOn`, `facts.panel` or `facts.requestType`.
+///
+/// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/correction", tag = "Panel", also(409, 503))]
 async fn correct_decision(
-    who: Authz<scope::PanelDecide>,
+    who: Authz<CorrectsDecisions>,
     path: Path<DecisionPath>,
     version: IfMatch,
     key: Idempotency,
@@ -64,7 +80,18 @@ async fn correct_decision(
     let context = who.context()?;
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
     let new = decision.read()?;
-    withdrawal::refuse_stranger(&context, id, &who.scope_of(Right::CasesRead)).await?;
+    permitted(&who, id).await?;
     let record = |once| withdrawal::correct(&context, id, admits(version), reason, new, once);
     record_once(&context, &key, record).await
+}
+
+async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<()> {
+    let context = who.context()?;
+    if !context.caller.rights.has(Right::PanelDecide)
+        && !withdrawal::is_own_slip(&context, &get(&context, id).await?).await?
+    {
+        let detail = "Without the permission panel.decide you can change only a decision that you recorded, until its minutes are approved or a letter is issued. Ask the chair.";
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
+    Ok(withdrawal::refuse_stranger(&context, id, &who.scope_of(Right::CasesRead)).await?)
 }

@@ -147,7 +147,7 @@ pub struct DecisionSummary {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["withdrawDecision"]))]
-    #[value(operations(decision))]
+    #[value(operations(decision, Right::PanelDecide))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
@@ -255,18 +255,18 @@ pub struct DecisionView {
     pub created_at: DateTime<Utc>,
 }
 
-fn operations(decision: &Decision) -> Operations {
+/// `to_change` is the permission with which the caller can withdraw or correct it.
+pub(super) fn operations(decision: &Decision, to_change: Right) -> Operations {
     let in_force = decision.allows(DecisionMove::Withdraw);
     let is_panels = matches!(decision.kind, DecisionKind::Panel | DecisionKind::Chair);
     let details = decision.details();
     let state = details.ratification.map(|it| it.state);
     let is_awaited = state == Some(RatificationState::Awaited);
     let is_settled = state.is_some() && !is_awaited;
-    let decide = Right::PanelDecide;
     Operations::of([
-        ("withdrawDecision", decide, in_force && !is_settled),
-        ("correctDecision", decide, in_force && is_panels && details.ratifies.is_none()),
-        ("ratifyUrgentDecision", decide, in_force && is_awaited),
+        ("withdrawDecision", to_change, in_force && !is_settled),
+        ("correctDecision", to_change, in_force && is_panels && details.ratifies.is_none()),
+        ("ratifyUrgentDecision", Right::PanelDecide, in_force && is_awaited),
     ])
 }
 
@@ -316,7 +316,7 @@ impl DecisionView {
             on_behalf: OnBehalfView::all_in(&decision.details),
             child: ChildName::from(&decided.case),
             case_note: None,
-            operations: operations(decision),
+            operations: operations(decision, Right::PanelDecide),
             follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
             created_at: decision.created_at,
         }

@@ -7,6 +7,7 @@ use permanence_core::life_cycle::{BookingMove, DecisionMove};
 use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
+use permanence_service::rights::Right;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
@@ -18,7 +19,7 @@ use super::history::{corrected, is_history};
 use super::judgement::{Planned, judge_item};
 use super::ratification::await_again_in_txn;
 use super::recommendation::forget;
-use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, Ratification};
+use super::record::{DECISION_WITHDRAWN, Decision, DecisionKind, Ratification, on_behalf_of};
 use super::recorder::recorder;
 use super::service::{Decided, NewDecision, create_in_txn, get, write_in_txn};
 use super::store::decision_get;
@@ -26,7 +27,12 @@ use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::corrections::put_right_in_txn;
+use crate::follow_ups::judgement::is_approved;
+use crate::follow_ups::record::{FollowUp, FollowUpKind};
 use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::letters::record::ISSUED_DIGEST;
+use crate::minutes::record::MinutesItem;
+use crate::minutes::store::minutes_list_of_sitting;
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_lock_in_txn;
 
@@ -98,7 +104,13 @@ pub async fn correct(
         item.booking.version += 1;
         // A correction does not make the decision maker late.
         let same_day = decides_later(context, &item, &new)?.then_some(decision.decided_on);
-        let new = NewDecision { decided_on: new.decided_on.or(same_day), ..new.clone() };
+        let mut new = NewDecision { decided_on: new.decided_on.or(same_day), ..new.clone() };
+        if !context.caller.rights.has(Right::PanelDecide) {
+            new.on_behalf_of = new
+                .on_behalf_of
+                .filter(|it| !it.trim().is_empty())
+                .or_else(|| on_behalf_of(&decision));
+        }
         let mut planned =
             judge_item(context, item, &new).await.map_err(|error| error.below("/decision"))?;
         planned.1.note(|details| details.corrects = Some(id));
@@ -124,6 +136,37 @@ pub async fn correct(
         }
     })
     .await
+}
+
+/// Whether the caller recorded a decision, and no approved minutes or letter have made it known.
+pub(super) async fn is_own_slip(
+    context: &CouncilContext,
+    Decided { decision, follow_ups, .. }: &Decided,
+) -> Result<bool, ServiceError> {
+    let is_own = decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id);
+    // A letter that is opened again was issued all the same.
+    let is_known = |it: &FollowUp| {
+        is_approved(it)
+            || (it.kind == FollowUpKind::Letter
+                && (it.details().sent_to.is_some() || it.details.get(ISSUED_DIGEST).is_some()))
+    };
+    let Some(id) = decision.sitting_id.filter(|_| is_own && !follow_ups.iter().any(is_known))
+    else {
+        return Ok(false);
+    };
+    let revisions = context
+        .read(async |conn, council| minutes_list_of_sitting(conn, council, id).await)
+        .await?;
+    // A decision maker decides after the minutes of the recommendation.
+    let is_minuted = |it: &MinutesItem| {
+        Some(it.booking_id) == decision.booking_id
+            && it.decision.as_ref().is_some_and(|it| {
+                it.kind != DecisionKind::Recommendation || decision.kind == it.kind
+            })
+    };
+    Ok(!revisions
+        .iter()
+        .any(|it| it.approved_on.is_some() && it.content.items.iter().any(is_minuted)))
 }
 
 /// Rejects the change of a decision on a case outside `readable`. The person who recorded it can put it right for as long as a seat

@@ -8,8 +8,9 @@ mod bookings;
 mod children;
 pub(crate) mod closed;
 mod memory;
-mod minutes;
+pub(crate) mod minutes;
 pub(crate) mod overdue;
+pub mod postponed;
 mod status;
 pub(crate) mod store;
 
@@ -85,7 +86,7 @@ pub async fn catch_up(
     }
     if extent != Extent::Status {
         if case_id.is_none() {
-            minutes::update_tasks(context).await?;
+            minutes::update_tasks(context, sitting_id).await?;
         }
         let filter = match about {
             About::FollowUps(filter) => filter.clone(),

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::code::task::SUBMIT_PAPERS;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, FollowUpId};
 use permanence_store::{CaseScope, Conn};
@@ -15,6 +17,7 @@ use crate::follow_ups::record::{
 };
 use crate::follow_ups::service::{Origin, notice_about};
 use crate::follow_ups::siblings::once;
+use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
 use crate::follow_ups::store::{
     follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
 };
@@ -57,7 +60,17 @@ pub(super) async fn notify(
             after = page.last().map(|last| (last.due_key, last.id));
             let claimed: BTreeSet<(String, NaiveDate)> = claimed.into_iter().collect();
             let all = super::own_work(context);
-            let page = all.list(async move |conn, caller| once(conn, caller, page).await).await?;
+            let mut page = all
+                .list(async move |conn, caller| {
+                    let page = minutes_once(conn, caller, page, MinutesOf::Sitting).await?;
+                    let page = reviews_once(conn, caller, page).await?;
+                    once(conn, caller, page).await
+                })
+                .await?;
+            // Papers have their own reminders. The work for one child does not know whether the sitting has a task for the minutes.
+            page.retain(|it| {
+                it.code != *SUBMIT_PAPERS && !(about.is_of_one_child() && it.code == *MINUTES)
+            });
             // The action for the next period reminds of a duty. A notice about access would be hidden with its case.
             for late in page
                 .into_iter()

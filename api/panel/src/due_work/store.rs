@@ -11,11 +11,12 @@ use permanence_core::panel::DecisionDetails;
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::of_cases::distinct;
-use permanence_store::schema::{bookings, cases, decisions, sittings};
+use permanence_store::schema::{bookings, cases, decisions, follow_ups, sittings};
 use permanence_store::{Conn, Document, Filters as _, Prepared, StoreError, load, of_cases};
 
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
+use crate::follow_ups::record::{FollowUpKind, FollowUpState, ON_MINUTES, TASKS};
 use crate::sittings::record::SittingStatus;
 
 /// The day and the status of a sitting.
@@ -60,6 +61,46 @@ pub(crate) async fn sitting_days(
         Some((id, (on, SittingStatus::from_code(&status)?)))
     };
     Ok(rows.into_iter().filter_map(read).collect())
+}
+
+/// The panel and the day of these sittings.
+pub(super) async fn sitting_panels(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[SittingId],
+) -> Result<HashMap<SittingId, (String, NaiveDate)>, StoreError> {
+    let panels = sittings::table
+        .filter(sittings::council.eq(council.as_str()))
+        .filter(sittings::id.eq_any(ids))
+        .select((sittings::id, (sittings::panel, sittings::held_on)));
+    let rows: Vec<(SittingId, (String, NaiveDate))> = load!(conn, panels)?;
+    Ok(rows.into_iter().collect())
+}
+
+/// The sittings that have an open task on minutes.
+pub(super) async fn sittings_with_open_minutes(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<SittingId>, StoreError> {
+    let open = follow_ups::table
+        .filter(follow_ups::council.eq(council.as_str()))
+        .filter(follow_ups::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
+        .filter(follow_ups::status.eq(FollowUpState::Open.as_str()))
+        .filter(follow_ups::code.eq_any(ON_MINUTES))
+        .filter(follow_ups::sitting_id.is_not_null());
+    load!(conn, open.select(follow_ups::sitting_id.assume_not_null()).distinct())
+}
+
+/// The sitting, the type of request and the status of the bookings on these sittings.
+pub(super) async fn requests_of_sittings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[SittingId],
+) -> Result<Vec<(SittingId, String, String)>, StoreError> {
+    let booked = bookings::table
+        .filter(bookings::council.eq(council.as_str()))
+        .filter(bookings::sitting_id.eq_any(ids));
+    load!(conn, booked.select((bookings::sitting_id, bookings::request_type, bookings::status)))
 }
 
 /// The dates of the decisions on these cases that are not withdrawn.

@@ -13,6 +13,7 @@ use permanence_store::ids::FollowUpId;
 use super::cancellation::cancel_overdue_in_txn;
 use super::completion::complete_by_record;
 use super::judgement::{Known, insert, is_approved, known, load};
+use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin, create_in_txn};
 use crate::posts::chair::for_chair;
@@ -35,7 +36,24 @@ pub async fn approve(
     if context.services.is_strict() {
         for_chair(context, approval.minutes.sitting_id, on, false).await?;
     }
-    context.work().write(async move |unit| approval.store_in_txn(unit).await).await
+    let mut of_children = Vec::new();
+    if let Some(id) = approval.minutes.sitting_id.filter(|_| approval.minutes.case_id.is_none()) {
+        let progress =
+            context.read(async |conn, council| Progress::load(conn, council, id).await).await?;
+        for own in progress.of_children(Step::Write).filter(|it| approvable(it).is_ok()) {
+            match load(context, (own.kind, own.id)).await {
+                Err(ServiceError::NotFound) => {}
+                seen => of_children.push(Approval::of(context, seen?, on).await?),
+            }
+        }
+    }
+    let write = context.work().write(async move |unit| {
+        for own in of_children {
+            own.store_in_txn(unit).await?;
+        }
+        approval.store_in_txn(unit).await
+    });
+    write.await
 }
 
 /// The approval of one record, with the follow-ups that the policy requires after it.

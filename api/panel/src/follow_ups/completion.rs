@@ -16,9 +16,11 @@ use super::cancellation::cancel_overdue_in_txn;
 use super::distribution::Sending;
 use super::for_post::check_change;
 use super::judgement::{load, refuse_forbidden};
+use super::minutes_steps::{Step, pass_to_children_in_txn};
 use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
 use super::siblings::{complete_twins_in_txn, was_done_with_sibling};
+use crate::sittings::store::sitting_lock_in_txn;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Completion {
@@ -130,8 +132,16 @@ pub async fn complete_distribution(
         Disclosure::of(&done).check(context, (on, follow_up.sitting_id), &sent_to).await?;
     }
     let done = done.for_post(context, &follow_up).await?;
+    let sitting = follow_up.sitting_id;
     let sending = Sending::of(context, follow_up, done, &sent_to).await?;
-    context.work().write(async move |unit| sending.store_in_txn(unit, today).await).await
+    let write = context.work().write(async move |unit| {
+        // Of two last distributions, one must see the other.
+        if let Some(id) = sitting {
+            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+        }
+        sending.store_in_txn(unit, today).await
+    });
+    write.await
 }
 
 /// Marks a notice as sent. Without recipients it was sent to the role for which it is.
@@ -169,6 +179,11 @@ async fn complete_allowed(
     let today = context.services.today();
     let follow_up = load(context, (kind, id)).await?;
     let on = done.on.unwrap_or(today);
+    if Step::of(&follow_up) == Some(Step::Approve) {
+        return Err(ServiceError::Conflict(
+            "The chair's approval completes this. Use approveSittingMinutes.".into(),
+        ));
+    }
     // Anything else that is wrong with the request is reported first.
     if admits(follow_up.version) && follow_up.status == FollowUpState::Open && on <= today {
         refuse_forbidden(context, &follow_up, on).await?;
@@ -270,6 +285,7 @@ pub(crate) async fn store_change_in_txn(
     why: Option<String>,
 ) -> Result<FollowUp, ServiceError> {
     let follow_up = unit.update(follow_up, why).await?;
+    pass_to_children_in_txn(unit, &follow_up).await?;
     if follow_up.status != FollowUpState::Open {
         cancel_overdue_in_txn(unit, &follow_up).await?;
         complete_twins_in_txn(unit, &follow_up).await?;

@@ -81,7 +81,7 @@ pub(crate) async fn corrected_in_txn(
 ) -> Result<(), ServiceError> {
     let Some(on) = minutes.approved_on else { return Ok(()) };
     let (sittings, code) = ([minutes.sitting_id], task::CORRECT_MINUTES);
-    for one in follow_up_list_of_sittings(unit.tx, unit.council, &sittings, code).await? {
+    for one in follow_up_list_of_sittings(unit.tx, unit.council, &sittings, &[code]).await? {
         complete_by_record_in_txn(unit, one, RecordKind::MinutesApproval, on).await?;
     }
     Ok(())

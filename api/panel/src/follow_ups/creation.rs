@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::tasks::default_due_on;
 use permanence_core::contract::{Output, Reading};
 use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
 use permanence_core::rulebook::Policy;
@@ -44,6 +45,11 @@ pub async fn arising(
     let mut drafts = drafts(&without, &with);
     let policy = context.policy(as_of)?;
     drafts.extend(set.iter().map(|action| set_by_panel(action, policy, &with)));
+    for action in
+        drafts.iter_mut().filter(|it| it.kind == FollowUpKind::Action && it.due_on.is_none())
+    {
+        action.due_on = default_due_on(policy, &with, &action.code, &action.clauses);
+    }
     Ok(marked(policy, drafts))
 }
 

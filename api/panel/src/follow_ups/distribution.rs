@@ -14,7 +14,8 @@ use serde_json::{Map, Value, json};
 
 use super::completion::Completion;
 use super::judgement::{Known, known};
-use super::record::{Disclosure, FollowUp, FollowUpDetails, joined};
+use super::minutes_steps::{MINUTES_VERSION, pass_to_minutes_in_txn};
+use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, joined};
 use crate::sittings::record::chair_role;
 use crate::sittings::service::get as sitting;
 
@@ -96,6 +97,7 @@ fn is_of_panel(policy: &Policy, panel: Option<&Code>, role: &Code) -> bool {
 pub(crate) struct Sending {
     follow_up: FollowUp,
     done: Completion,
+    sent_to: Vec<Code>,
     is_complete: bool,
 }
 
@@ -120,7 +122,7 @@ impl Sending {
             done.details.insert("error".to_owned(), Value::Null);
         }
         done.note = done.note.or_else(|| follow_up.note.clone());
-        Ok(Self { follow_up, done, is_complete })
+        Ok(Self { follow_up, done, sent_to: sent_to.to_vec(), is_complete })
     }
 
     /// Stores it if the follow-up has not changed since.
@@ -129,12 +131,28 @@ impl Sending {
         unit: &mut Unit<'_>,
         today: NaiveDate,
     ) -> Result<FollowUp, ServiceError> {
-        let Self { follow_up, done, is_complete } = self;
+        let Self { follow_up, mut done, sent_to, is_complete } = self;
         if is_complete {
+            let sent = (done.on.unwrap_or(today), sent_to.as_slice(), Disclosure::of(&done));
+            let version = pass_to_minutes_in_txn(unit, &follow_up, sent).await?;
+            done.details.extend(version.map(|it| (MINUTES_VERSION.to_owned(), json!(it))));
             return done.store_in_txn(unit, follow_up, today).await;
         }
         done.store_partial_in_txn(unit, follow_up).await
     }
+}
+
+/// The roles to which the policy sends a letter, a document or a notice.
+pub(crate) fn recipients(task: &FollowUp) -> Vec<Code> {
+    if task.kind == FollowUpKind::Notice {
+        return task.responsible_role.iter().cloned().collect();
+    }
+    let named = task.details.get("recipients").and_then(Value::as_array).into_iter().flatten();
+    let mut roles: Vec<Code> = named.filter_map(|role| Code::new(role.as_str()?).ok()).collect();
+    for output in [Output::Addressees, Output::Copies, Output::MissingRecipients] {
+        roles = joined(roles, &roles_in(&task.details, output));
+    }
+    roles
 }
 
 /// The roles that a result of the policy lists in the details of a follow-up.

@@ -103,8 +103,10 @@ fn is_signature(task: &FollowUp) -> bool {
 fn right_for_work(task: &FollowUp) -> Option<Right> {
     Some(match task.details().operation?.as_str() {
         "updateCase" => Right::CasesWrite,
-        "createBooking" | "withdrawBooking" => Right::PanelBook,
-        "recordDecision" | "draftMinutes" | "distributeMinutes" => Right::PanelRecord,
+        "createBooking" | "withdrawBooking" | "submitPaperwork" => Right::PanelBook,
+        "recordDecision" | "draftMinutes" | "approveSittingMinutes" | "distributeMinutes" => {
+            Right::PanelRecord
+        }
         // The others change sittings, people or access.
         _ => Right::PanelManage,
     })

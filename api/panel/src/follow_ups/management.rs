@@ -4,6 +4,7 @@ use chrono::NaiveDate;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::task::SUBMIT_PAPERS;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::Escalation;
 use permanence_service::codes::known_code;
@@ -46,7 +47,7 @@ pub(crate) fn is_cancellable(one: &FollowUp) -> bool {
 fn has_date_of_policy(one: &FollowUp) -> bool {
     let details = one.details();
     one.due_on.is_some()
-        && !one.clauses.is_empty()
+        && (!one.clauses.is_empty() || one.code == *SUBMIT_PAPERS)
         && details.set_by_panel != Some(true)
         && details.due_set_by.is_none()
 }

@@ -2,6 +2,7 @@
 
 pub mod approval;
 pub(crate) mod cancellation;
+mod chairs;
 pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;
@@ -10,6 +11,7 @@ mod for_post;
 pub(crate) mod household;
 pub(crate) mod judgement;
 pub mod management;
+pub(crate) mod minutes_steps;
 pub mod own;
 pub(crate) mod owner;
 pub mod record;
@@ -20,6 +22,7 @@ pub mod routes_management;
 pub mod routes_notices;
 pub mod service;
 pub(crate) mod siblings;
+pub(crate) mod stand_ins;
 pub mod store;
 pub(crate) mod store_job_runs;
 pub mod upgraded;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::Code;
-use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER};
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::{Guards, Ways, all_guards};
 use permanence_service::access::store_claims::claims_on_cases;
@@ -18,12 +18,15 @@ use permanence_store::ids::{CaseId, PersonId};
 use permanence_store::of_cases::by_case;
 use permanence_store::{ALL_ROWS, StoreError};
 
+use super::chairs::Chairs;
+use super::for_post::right_to_change;
 use super::own::is_own;
 use super::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
-use super::store::cases_with_personal_tasks;
+use super::store::{cases_with_personal_tasks, sittings_with_tasks_for};
 use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::person_list;
-use crate::posts::service::Posts;
+use crate::people::store_users::people_without_account;
+use crate::posts::service::{Posts, THE_CHAIR};
 
 /// The people who can take a task off another person's list.
 pub(crate) struct Staff {
@@ -75,8 +78,9 @@ impl Staff {
             return false;
         };
         let roles = || person.roles.iter().filter_map(|it| Role::parse(it.as_str()));
-        let is_covered =
-            roles().map(|it| reach(it, Right::PanelRead)).any(|it| it.council || it.teams);
+        let is_covered = roles()
+            .map(|it| reach(it, Right::PanelRead))
+            .any(|it| it.council || (it.teams && is_of_team(person, case)));
         let needs_claim =
             roles().next().is_some() || person.roles.iter().any(|it| needs_naming(it.as_str()));
         let has_claim = self.claims(reference, case).map(|it| it.holds_on(today)).max();
@@ -96,11 +100,17 @@ pub(crate) struct Owner<'a> {
     context: &'a CouncilContext,
     pub(crate) posts: BTreeSet<String>,
     staff: Arc<Staff>,
+    chairs: Chairs,
+    /// Loaded only for an administrator, who has their tasks.
+    without_account: BTreeSet<String>,
 }
 
 impl<'a> Owner<'a> {
     pub(crate) async fn of(context: &'a CouncilContext) -> Result<Self, ServiceError> {
-        Self::among(context, Arc::new(Staff::load(context, None).await?)).await
+        Self::among(context, Arc::new(Staff::load(context, None).await?))
+            .await?
+            .with_users(None)
+            .await
     }
 
     /// Whether one task is the caller's.
@@ -113,7 +123,11 @@ impl<'a> Owner<'a> {
         let guards =
             context.read(async |conn, council| guards(conn, council, &ids, now).await).await?;
         let staff = Staff::load(context, Some((ids, guards))).await?;
-        Ok(Self::among(context, Arc::new(staff)).await?.has(task, case))
+        Ok(Self::among(context, Arc::new(staff))
+            .await?
+            .with_users(Some(task))
+            .await?
+            .has(task, case))
     }
 
     pub(crate) async fn among(
@@ -121,19 +135,148 @@ impl<'a> Owner<'a> {
         staff: Arc<Staff>,
     ) -> Result<Self, ServiceError> {
         let posts = Posts::of(context, context.services.today()).await?;
-        Ok(Self { context, posts: posts.all().into_iter().map(str::to_owned).collect(), staff })
+        Ok(Self {
+            context,
+            posts: posts.all().into_iter().map(str::to_owned).collect(),
+            staff,
+            chairs: Chairs::default(),
+            without_account: BTreeSet::new(),
+        })
     }
 
+    /// Loads who chaired and who can sign in, for one task or for all, if that can change the caller's tasks.
+    async fn with_users(mut self, task: Option<&FollowUp>) -> Result<Self, ServiceError> {
+        let (context, is_administrator) = (self.context, self.posts.contains(PANEL_ADMINISTRATOR));
+        if !is_administrator && !context.caller.rights.has(Right::PanelDecide) {
+            return Ok(self);
+        }
+        let sittings = task.map(|it| Vec::from_iter(it.sitting_id));
+        let read = context.work().list(async move |conn, caller| {
+            let sittings = match sittings {
+                Some(own) => own,
+                None => sittings_with_tasks_for(conn, &caller.council, &THE_CHAIR).await?,
+            };
+            let without_account = match is_administrator {
+                true => people_without_account(conn, &caller.council).await?,
+                false => BTreeSet::new(),
+            };
+            Ok::<_, StoreError>((
+                Chairs::load(conn, &caller.council, &sittings).await?,
+                without_account,
+            ))
+        });
+        (self.chairs, self.without_account) = read.await?;
+        Ok(self)
+    }
+
+    /// Whether a task is on the caller's own list.
     pub(crate) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+        self.has_by_post(task, case)
+            || (self.posts.contains(PANEL_ADMINISTRATOR) && self.is_stranded(task, case))
+    }
+
+    /// Whether the records show that none of those who are responsible for a task can do it.
+    fn is_stranded(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+        // An administrator cannot decide who has access.
+        if right_to_change(task) == Right::AccessManage {
+            return false;
+        }
+        let can = |person: &String| self.can_work(person, case) && self.is_user(person);
+        if let Some(id) = task.assignee_id.filter(|_| !self.has_lost_assignee(task, case)) {
+            return !self
+                .staff
+                .people
+                .iter()
+                .any(|it| it.id == id && it.reference.as_ref().is_some_and(can));
+        }
+        posts_of(task).all(|post| {
+            let (chairs, named) = (self.chairs_of(task, &post), self.named(&post, case));
+            if !chairs.is_empty() {
+                return !chairs.iter().any(|it| self.can_chair(it, case));
+            }
+            if post == *SOCIAL_WORKER || !named.is_empty() {
+                return !named.iter().any(can);
+            }
+            let is_for_team = post == *TEAM_MANAGER;
+            let holds = |it: &&Person| {
+                it.roles.contains(&post)
+                    && (!is_for_team || case.is_none_or(|case| is_of_team(it, case)))
+            };
+            let holders: Vec<&String> = self
+                .staff
+                .people
+                .iter()
+                .filter(holds)
+                .filter_map(|it| it.reference.as_ref())
+                .collect();
+            // Only tokens may have the post. That is enough, unless a restriction or the lack of a team keeps them out.
+            match holders.is_empty() {
+                true => case.is_some_and(|it| it.restricted || (is_for_team && it.team.is_none())),
+                false => !holders.into_iter().any(can),
+            }
+        })
+    }
+
+    fn has_lost_assignee(&self, task: &FollowUp, case: Option<&Case>) -> bool {
+        task.assignee_id
+            .zip(case)
+            .is_some_and(|(id, case)| self.staff.has_lost(id, case, self.context.services.today()))
+    }
+
+    /// Whether a person has signed in, or their record gives them a role with which they can.
+    fn is_user(&self, person: &str) -> bool {
+        let roles = self.staff.person(person).into_iter().flat_map(|it| &it.roles);
+        !self.without_account.contains(person)
+            || roles
+                .filter_map(|it| Role::parse(it.as_str()))
+                .any(|it| !reach(it, Right::PanelRead).is_none())
+    }
+
+    fn can_work(&self, person: &str, case: Option<&Case>) -> bool {
+        match case {
+            Some(case) => self.sees(person, case),
+            None => self.staff.person(person).is_some_and(|it| {
+                it.kind == PersonKind::Staff && !it.has_left(self.context.services.today())
+            }),
+        }
+    }
+
+    /// An independent chair is not staff, and needs no record.
+    fn can_chair(&self, person: &str, case: Option<&Case>) -> bool {
+        self.chairs.users.contains(person)
+            && self
+                .staff
+                .person(person)
+                .is_none_or(|it| !it.has_left(self.context.services.today()))
+            && case
+                .and_then(|it| self.staff.guards.get(&it.id))
+                .is_none_or(|it| it.admits(person, Ways::LASTING))
+    }
+
+    fn chairs_of(&self, task: &FollowUp, post: &Code) -> &[String] {
+        if THE_CHAIR.contains(&post.as_str()) { self.chairs.of(task) } else { &[] }
+    }
+
+    /// The staff whom a case names in a post today.
+    fn named(&self, post: &Code, case: Option<&Case>) -> Vec<String> {
+        let today = self.context.services.today();
+        let (Some(case), Ok(policy)) = (case, self.context.policy(today)) else {
+            return Vec::new();
+        };
+        let posts =
+            std::iter::once(post).chain(policy.rulebook.holders.get(post).into_iter().flatten());
+        let named = posts.flat_map(|it| staff_in_role(case, it.as_str(), today));
+        named.filter(|it| !self.staff.has_ended(it, case, today)).collect()
+    }
+
+    /// Whether a task is the caller's by its assignment or its post.
+    pub(crate) fn has_by_post(&self, task: &FollowUp, case: Option<&Case>) -> bool {
         let me = self.staff.person(&self.context.caller.actor.id).map(|person| person.id);
         if task.assignee_id.is_some() && task.assignee_id == me {
             return true;
         }
         let today = self.context.services.today();
-        let is_left = task
-            .assignee_id
-            .zip(case)
-            .is_some_and(|(id, case)| self.staff.has_lost(id, case, today));
+        let is_left = self.has_lost_assignee(task, case);
         // Anyone can be given an action on its own, and only their token says whether they see its case.
         if task.assignee_id.is_some() && !is_own(task) && !is_left {
             return false;
@@ -153,27 +296,23 @@ impl<'a> Owner<'a> {
             .as_ref()
             .is_none_or(|it| is_for_members(it) && seats_hold == Some(false))
             || (is_own(task) && case.is_none());
-        let mut posts =
-            task.responsible_role.clone().into_iter().chain(task.details().assigned_to.flatten());
-        (is_administrator && is_no_ones) || posts.any(|post| self.acts_as(&post, case))
+
+        (is_administrator && is_no_ones)
+            || posts_of(task).any(|post| self.acts_as(&post, task, case))
     }
 
-    /// The people whom a case names in a post have its tasks. Without any who can see it, all holders do, and the
+    /// The people whom a case names in a post, or who chaired the item, have its tasks. Without any who can see it, all holders do, and the
     /// administrator if no token has the post.
-    fn acts_as(&self, post: &Code, case: Option<&Case>) -> bool {
-        let (today, caller) = (self.context.services.today(), &self.context.caller);
-        if let (Some(case), Ok(policy)) = (case, self.context.policy(today)) {
-            let posts = std::iter::once(post)
-                .chain(policy.rulebook.holders.get(post).into_iter().flatten());
-            let named = posts.flat_map(|it| staff_in_role(case, it.as_str(), today));
-            let named: Vec<String> =
-                named.filter(|it| !self.staff.has_ended(it, case, today)).collect();
-            if named.contains(&caller.actor.id) {
-                return true;
-            }
-            if named.iter().any(|reference| self.sees(reference, case)) {
-                return false;
-            }
+    fn acts_as(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
+        let (me, named, chairs) =
+            (&self.context.caller.actor.id, self.named(post, case), self.chairs_of(task, post));
+        if named.contains(me) || chairs.contains(me) {
+            return true;
+        }
+        if named.iter().any(|it| self.can_work(it, case))
+            || chairs.iter().any(|it| self.can_chair(it, case))
+        {
+            return false;
         }
         // A closed case gets no new social worker.
         let is_vacant =
@@ -192,4 +331,14 @@ impl<'a> Owner<'a> {
         is_at_work
             && self.staff.guards.get(&case.id).is_none_or(|it| it.admits(reference, Ways::LASTING))
     }
+}
+
+/// The post that is responsible for a task, and the one that carries it out.
+fn posts_of(task: &FollowUp) -> impl Iterator<Item = Code> {
+    task.responsible_role.clone().into_iter().chain(task.details().assigned_to.flatten())
+}
+
+/// A person whose team is not recorded may be in any.
+fn is_of_team(person: &Person, case: &Case) -> bool {
+    case.team.is_some() && (person.team.is_none() || person.team == case.team)
 }

@@ -3,7 +3,8 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
-use permanence_core::contract::code::task::GIVE_ACCESS;
+use permanence_core::contract::code::task::{APPROVE_MINUTES, GIVE_ACCESS};
+use permanence_core::contract::code::{MINUTES, SOCIAL_WORKER};
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
@@ -28,6 +29,9 @@ pub(crate) const ESCALATED: &str = "escalated";
 
 /// The codes of the notices that a follow-up is overdue, has a reminder or was escalated.
 pub(crate) const ABOUT_TASKS: [&str; 3] = [OVERDUE, REMINDER, ESCALATED];
+
+/// The codes of the tasks to write, approve and distribute minutes.
+pub(crate) const ON_MINUTES: [&str; 2] = [MINUTES, APPROVE_MINUTES];
 
 /// A restricted case has a new reader.
 pub(crate) const CHECK_ACCESS: &str = "check_case_access";
@@ -126,4 +130,8 @@ pub(crate) fn joined(mut earlier: Vec<Code>, more: &[Code]) -> Vec<Code> {
         }
     }
     earlier
+}
+
+pub(crate) fn is_for_worker(task: &FollowUp) -> bool {
+    task.responsible_role.as_ref().is_some_and(|role| *role == *SOCIAL_WORKER)
 }

@@ -8,6 +8,7 @@ use permanence_store::ids::FollowUpId;
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
 use super::for_post::check_change;
 use super::judgement::load_any;
+use super::minutes_steps::Step;
 use super::record::FollowUp;
 
 /// Opens a completed follow-up of any kind again.
@@ -27,6 +28,10 @@ pub async fn reopen(
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
         if follow_up.code == *RATIFY {
             let reason = "The panel's decision completed this. Withdraw that decision instead.";
+            return Err(ServiceError::Conflict(reason.into()));
+        }
+        if matches!(Step::of(&follow_up), Some(Step::Approve | Step::Distribute)) {
+            let reason = "This follows the minutes. Draft a corrected revision instead.";
             return Err(ServiceError::Conflict(reason.into()));
         }
         apply_move(&mut follow_up, FollowUpMove::Reopen)?;

@@ -13,11 +13,13 @@ use uuid::Uuid;
 
 use super::completion;
 use super::completion::Completion;
-use super::record::{Disclosure, FollowUp, FollowUpDetails};
+use super::judgement::load;
+use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind};
 use super::routes::names;
 use super::views::FollowUpView;
 use crate::letters::issuing;
 use crate::letters::issuing::LetterDraft as Draft;
+use crate::minutes::sign_off::take_step;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -249,6 +251,10 @@ async fn complete_distribution(
     let context = who.context()?;
     let (done, sent_to) = body.0.read()?;
     let id = path.distribution_id.into();
-    let done = completion::complete_distribution(&context, id, admits(version), done, sent_to);
+    let (task, admits) = (load(&context, (FollowUpKind::Distribution, id)).await?, admits(version));
+    if let Some(task) = Box::pin(take_step(&context, &task, &admits, (&done, &sent_to))).await? {
+        return shown(&context, &task).await;
+    }
+    let done = completion::complete_distribution(&context, id, admits, done, sent_to);
     shown(&context, &done.await?).await
 }

@@ -13,6 +13,7 @@ use serde_json::{Map, Value, json};
 
 use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, FollowUpState};
 use super::siblings::once;
+use super::stand_ins::{MinutesOf, minutes_once};
 use super::store::{
     NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_get_within, follow_up_list,
 };
@@ -146,7 +147,7 @@ pub async fn list(
         let (found, next) = page(found, limit, |last| (last.due_key, last.id));
         let found =
             if filter.is_of_one_child() { found } else { once(conn, caller, found).await? };
-        Ok::<_, ServiceError>((found, next))
+        Ok::<_, ServiceError>((minutes_once(conn, caller, found, MinutesOf::Children).await?, next))
     })
     .await
     .map(unsealed)

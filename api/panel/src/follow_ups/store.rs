@@ -62,19 +62,19 @@ pub(super) async fn follow_up_get_within(
     Ok(FollowUpRow::records(rows).pop())
 }
 
-/// Lists the follow-ups with this code that belong to these sittings.
+/// Lists the follow-ups with these codes that belong to these sittings.
 pub(crate) async fn follow_up_list_of_sittings(
     conn: &mut Conn,
     council: &CouncilCode,
     sittings: &[SittingId],
-    code: &str,
+    codes: &[&str],
 ) -> Result<Vec<FollowUp>, StoreError> {
     let rows: Vec<FollowUpRow> = load!(
         conn,
         follow_ups::table
             .filter(follow_ups::council.eq(council.as_str()))
             .filter(follow_ups::sitting_id.eq_any(sittings))
-            .filter(follow_ups::code.eq(code))
+            .filter(follow_ups::code.eq_any(codes))
             .select(FollowUpRow::as_select())
     )?;
     Ok(FollowUpRow::records(rows))
@@ -245,4 +245,20 @@ pub(crate) async fn cases_with_personal_tasks(
         .filter(dsl::case_id.is_not_null())
         .filter(is_personal);
     load!(conn, open.select(dsl::case_id.assume_not_null()).distinct())
+}
+
+/// The sittings with an open task for one of these posts.
+pub(super) async fn sittings_with_tasks_for(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    posts: &[&str],
+) -> Result<Vec<SittingId>, StoreError> {
+    use follow_ups::dsl;
+    let open = dsl::follow_ups
+        .filter(dsl::council.eq(council.as_str()))
+        .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
+        .filter(dsl::status.eq(FollowUpState::Open.as_str()))
+        .filter(dsl::responsible_role.eq_any(posts))
+        .filter(dsl::sitting_id.is_not_null());
+    load!(conn, open.select(dsl::sitting_id.assume_not_null()).distinct())
 }

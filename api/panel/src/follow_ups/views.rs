@@ -7,12 +7,14 @@ use permanence_cases::views::ChildName;
 use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_http::{ETag, Operations};
+use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::approval::approvable;
 use super::for_post::right_to_change;
 use super::management::is_cancellable;
+use super::minutes_steps::{MINUTES_VERSION, Step, UNTIL_APPROVAL};
 use super::own::IMPORTED_ROW;
 use super::record::{FollowUp, FollowUpKind};
 use super::siblings::{ABOUT_CARERS, JOINT_DIGEST};
@@ -137,22 +139,34 @@ fn operations(one: &FollowUp) -> Operations {
     let can = |wanted| one.status.after(wanted).is_some();
     let is_ratification = one.code == *RATIFY;
     let is_open = can(FollowUpMove::Edit);
+    let (step, is_approval) = (Step::of(one), Step::of(one) == Some(Step::Approve));
     let write = right_to_change(one);
     Operations::of([
-        (completed_by(one.kind), write, can(FollowUpMove::Complete)),
-        ("completeTask", write, can(FollowUpMove::Complete)),
+        (completed_by(one.kind), write, can(FollowUpMove::Complete) && !is_approval),
+        (
+            "completeTask",
+            if is_approval { Right::PanelDecide } else { write },
+            can(FollowUpMove::Complete),
+        ),
         ("draftLetter", write, is_open && one.kind == FollowUpKind::Letter),
         ("approveMinutes", write, one.kind == FollowUpKind::Record && approvable(one).is_ok()),
         ("updateFollowUp", write, is_open),
         ("escalateFollowUp", write, is_open && one.kind != FollowUpKind::Notice),
         ("cancelFollowUp", write, is_open && is_cancellable(one)),
-        ("reopenFollowUp", write, can(FollowUpMove::Reopen) && !is_ratification),
+        (
+            "reopenFollowUp",
+            write,
+            can(FollowUpMove::Reopen)
+                && !is_ratification
+                && step.is_none_or(|it| it == Step::Write),
+        ),
     ])
 }
 
 /// The details without the members that only the server reads.
 fn public_details(follow_up: &FollowUp) -> Value {
-    let internal = [IMPORTED_ROW, ISSUED_DIGEST, ABOUT_CARERS, JOINT_DIGEST];
+    let internal =
+        [IMPORTED_ROW, ISSUED_DIGEST, ABOUT_CARERS, JOINT_DIGEST, UNTIL_APPROVAL, MINUTES_VERSION];
     let mut details = OnBehalf::left_out_of(&follow_up.details);
     if let Some(members) = details.as_object_mut() {
         members.retain(|name, _| !internal.contains(&name.as_str()));

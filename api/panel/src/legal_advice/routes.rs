@@ -30,10 +30,10 @@ pub struct ListLegalAdvice {}
 /// New legal advice on a booking.
 #[dto(input)]
 pub struct LegalAdviceRecord {
-    /// Role that gives the advice.
+    /// Role that gives the advice. Default: `local_authority_lawyer`.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "local_authority_lawyer")]
-    pub given_by: String,
+    pub given_by: Option<String>,
     /// Date of the advice, not in the future. Default: today.
     #[schema(example = "2026-02-24")]
     pub given_on: Option<NaiveDate>,
@@ -51,6 +51,10 @@ pub struct LegalAdviceRecord {
     #[rule(len(1, 20000))]
     #[schema(example = "The order can be discharged.")]
     pub advice: Option<String>,
+    /// Whether it is also recorded for the siblings on the item whom the caller sees. The texts of a restricted case are not
+    /// copied. Default: false.
+    #[schema(example = false)]
+    pub for_siblings: Option<bool>,
 }
 
 /// Legal advice, with its privileged text.
@@ -163,7 +167,7 @@ async fn record_legal_advice(
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
     let new = NewAdvice {
-        given_by: code("/givenBy", &body.given_by)?,
+        given_by: code("/givenBy", body.given_by.as_deref().unwrap_or("local_authority_lawyer"))?,
         given_on: body.given_on,
         details: LegalAdviceDetails {
             kind: optional_code("/kind", body.kind.as_ref())?,
@@ -173,6 +177,15 @@ async fn record_legal_advice(
         },
         advice: body.advice.clone(),
     };
-    let record = async |once| service::record(&context, path.booking_id.into(), new, once).await;
+    let record = async |once| {
+        service::record_for(
+            &context,
+            path.booking_id.into(),
+            new,
+            body.for_siblings == Some(true),
+            once,
+        )
+        .await
+    };
     BookingView::created_by(&context, &key, record).await
 }

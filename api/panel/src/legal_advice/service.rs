@@ -6,7 +6,9 @@ use permanence_core::Code;
 use permanence_service::audit::access::{Named, record_refusal};
 use permanence_service::codes::{known_code, label};
 use permanence_service::pages::{one_more, page};
-use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
+use permanence_service::{
+    Caller, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited,
+};
 use permanence_store::ids::{BookingId, CaseId, LegalAdviceId};
 use permanence_store::{CaseScope, Conn};
 
@@ -14,12 +16,14 @@ use super::record::{LegalAdvice, LegalAdviceDetails};
 use super::store::{legal_advice_list_of_booking, legal_advice_page_of_booking};
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::offers::takes_advice;
+use crate::bookings::record::Booking;
 use crate::bookings::service::{Judged, load};
 use crate::bookings::store::booking_get;
 use crate::minutes::service::Shown;
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 use crate::sittings::page::date_text;
+use crate::sittings::store::sitting_lock_in_txn;
 
 pub use crate::released::list_legal_advice as list;
 
@@ -44,16 +48,58 @@ pub async fn record(
     new: NewAdvice,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
+    record_for(context, id, new, false, once).await
+}
+
+/// The same, and with `for_siblings` a copy for each other child on the item.
+pub(super) async fn record_for(
+    context: &CouncilContext,
+    id: BookingId,
+    new: NewAdvice,
+    for_siblings: bool,
+    once: Idempotent<Judged>,
+) -> Result<Creation<Judged>, ServiceError> {
     let work = context.work();
-    let planned = plan(context, id, new, work.now).await;
+    let planned = async {
+        let (advice, judged) = plan(context, id, new.clone(), work.now).await?;
+        let (item, mut copy, mut copies) = (&judged.item, new, Vec::new());
+        if item.child.case.restricted {
+            (copy.advice, copy.details.exceptional_reason) = (None, None);
+        }
+        for sibling in item.others.iter().filter(|it| {
+            for_siblings && it.is_heard_with(&item.booking) && takes_advice(it).is_ok()
+        }) {
+            match plan(context, sibling.id, copy.clone(), work.now).await {
+                // A sibling outside the caller's scope looks like one that does not exist.
+                Err(ServiceError::NotFound) => {}
+                other => copies.push((sibling.id, other?.0)),
+            }
+        }
+        Ok::<_, ServiceError>((advice, copies, judged))
+    };
+    let planned = planned.await;
     work.create(once, async move |unit| {
-        let (advice, judged) = planned?;
-        let current = current_in_txn(unit, id).await?;
-        takes_advice(&current)?;
-        unit.create(&advice, None).await?;
-        Ok(judged.with(unit.update(current, None).await?))
+        let (advice, copies, judged) = planned?;
+        if !copies.is_empty() {
+            sitting_lock_in_txn(unit.tx, unit.council, judged.item.sitting.id).await?;
+        }
+        for (id, copy) in copies {
+            add_in_txn(unit, id, &copy).await?;
+        }
+        Ok(judged.with(add_in_txn(unit, id, &advice).await?))
     })
     .await
+}
+
+async fn add_in_txn(
+    unit: &mut Unit<'_>,
+    id: BookingId,
+    advice: &LegalAdvice,
+) -> Result<Booking, ServiceError> {
+    let current = current_in_txn(unit, id).await?;
+    takes_advice(&current)?;
+    unit.create(advice, None).await?;
+    unit.update(current, None).await
 }
 
 /// Returns the case of an item, a page of its legal advice with the privileged text, and the cursor of the next page.

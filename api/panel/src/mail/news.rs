@@ -18,6 +18,7 @@ use super::state::{Day, State};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
+use crate::follow_ups::minutes_steps::{Progress, Step};
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, OVERDUE, REMINDER};
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::posts::service::THE_CHAIR;
@@ -99,7 +100,7 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     }
     for day in &state.records.days {
         match &day.minutes {
-            Some((minutes, tasks)) => all.extend(of_minutes(state, day, minutes, tasks)),
+            Some((minutes, progress)) => all.extend(of_minutes(state, day, minutes, progress)),
             None if day.takes_place() => {
                 all.extend(of_papers(state, day));
                 all.extend(of_returns(state, day));
@@ -307,11 +308,15 @@ fn of_minutes<'a>(
     state: &'a State<'_>,
     day: &'a Day,
     minutes: &Minutes,
-    tasks: &[FollowUp],
+    progress: &'a Progress,
 ) -> Vec<News<'a>> {
-    let changed_on = local_day(minutes.updated_at);
-    let has = |state: FollowUpState| tasks.iter().any(|task| task.status == state);
-    let is_written = has(FollowUpState::Completed) && !has(FollowUpState::Open);
+    let is_written = progress.with_chair_on().is_some();
+    let changed_on =
+        local_day(minutes.updated_at).max(progress.with_chair_on().unwrap_or_default());
+    // The message is what sends a draft to the chair, unless a user has taken it back.
+    let completes = progress
+        .task(Step::Write)
+        .filter(|it| it.status == FollowUpState::Open && it.details().reopened_on.is_none());
     let sent_to: Vec<&str> = minutes.details.sent_to.iter().map(|role| role.as_str()).collect();
     let (name, topic, roles) = match minutes.status {
         _ if changed_on.checked_add_days(FRESH) < Some(state.today) => return Vec::new(),
@@ -345,7 +350,10 @@ fn of_minutes<'a>(
         }
     }
     let about = format!("{name}:{}", minutes.id);
-    people.into_iter().map(|to| News::new(to, &about, topic.clone(), Some(day))).collect()
+    people
+        .into_iter()
+        .map(|to| News { completes, ..News::new(to, &about, topic.clone(), Some(day)) })
+        .collect()
 }
 
 /// Leaves out the reminders for papers that have all arrived. A policy's notice is sent all the same, in other words.

@@ -6,7 +6,6 @@ use chrono::{DateTime, Days, NaiveDate, NaiveDateTime, Utc};
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::calendar::london;
-use permanence_core::contract::code::MINUTES;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::claims::Claim;
@@ -24,10 +23,9 @@ use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
+use crate::follow_ups::minutes_steps::Progress;
 use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
-use crate::follow_ups::store::{
-    follow_up_get, follow_up_list, follow_up_list_of_cases, follow_up_list_of_sittings,
-};
+use crate::follow_ups::store::{follow_up_get, follow_up_list, follow_up_list_of_cases};
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::minutes::record::Minutes;
@@ -50,8 +48,8 @@ pub(super) struct Day {
     pub(super) is_upcoming: bool,
     pub(super) bookings: Vec<Booking>,
     pub(super) attendance: Vec<Attendance>,
-    /// The latest revision, with the tasks to write it.
-    pub(super) minutes: Option<(Minutes, Vec<FollowUp>)>,
+    /// The latest revision, with the tasks on it.
+    pub(super) minutes: Option<(Minutes, Progress)>,
 }
 
 impl Day {
@@ -187,9 +185,7 @@ async fn days(
             let Some(latest) = minutes_list_of_sitting(conn, council, id).await?.pop() else {
                 continue;
             };
-            let mut tasks = follow_up_list_of_sittings(conn, council, &[id], MINUTES).await?;
-            tasks.retain(|task| task.kind == FollowUpKind::Record);
-            minutes = Some((latest, tasks));
+            minutes = Some((latest, Progress::load(conn, council, id).await?));
         }
         let bookings = booking_list_of_sitting(conn, council, id).await?;
         let attendance = attendance_list_of_sitting(conn, council, id).await?;

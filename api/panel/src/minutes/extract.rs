@@ -26,7 +26,10 @@ pub(super) async fn minutes_follow_ups(
         ..FollowUpFilter::default()
     };
     let page = (None, ALL_ROWS);
-    follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await
+    let mut all = follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, page).await?;
+    // The sitting's own distribution follows from the others.
+    all.retain(|it| it.case_id.is_some() || kind == FollowUpKind::Record);
+    Ok(all)
 }
 
 impl Shown {

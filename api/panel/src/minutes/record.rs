@@ -208,7 +208,7 @@ impl Minutes {
     }
 
     /// Adds recipients. The date stays that of the first sending.
-    pub(super) fn note_sending(&mut self, on: NaiveDate, sent_to: &[Code], stated: Disclosure) {
+    pub(crate) fn note_sending(&mut self, on: NaiveDate, sent_to: &[Code], stated: Disclosure) {
         self.distributed_on = self.distributed_on.or(Some(on));
         self.details.sent_to = joined(std::mem::take(&mut self.details.sent_to), sent_to);
         // A later sending within the panel does not undo what was obtained for an earlier one.
@@ -223,4 +223,17 @@ impl Minutes {
         self.content.items.iter_mut().for_each(MinutesItem::remove_privileged);
         self
     }
+}
+
+/// A revision of minutes without its content.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Revision {
+    pub id: MinutesId,
+    pub sitting_id: SittingId,
+    pub number: i64,
+    pub status: MinutesStatus,
+    pub approved_on: Option<NaiveDate>,
+    pub distributed_on: Option<NaiveDate>,
+    pub sent_to: Vec<Code>,
+    pub created_at: DateTime<Utc>,
 }

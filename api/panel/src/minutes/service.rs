@@ -23,6 +23,8 @@ use super::store::{
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
+use crate::due_work::minutes::update_tasks;
+use crate::follow_ups::minutes_steps::Progress;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
@@ -47,6 +49,8 @@ pub(crate) struct MinutesForCaller {
     pub(super) has_draft: bool,
     /// Whether none of their cases is hidden from the caller.
     pub(super) is_complete: bool,
+    /// Empty unless they are the latest revision.
+    pub(super) progress: Progress,
 }
 
 /// Changes to a draft: `None` keeps a text, `Some(None)` removes it.
@@ -85,26 +89,30 @@ pub(crate) async fn draft_for_caller<T: From<MinutesForCaller> + Send + 'static>
     let work = context.work();
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
     let planned = plan(context, id, reason, work.now).await;
-    work.write(async move |unit| {
-        let (caller, now) = (unit.caller, unit.now);
-        let first_time = async |tx: &mut Tx| {
-            let (minutes, mut unit) = (planned?, Unit::new(tx, caller, now));
-            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
-            match minutes_create_in_txn(unit.tx, unit.council, &minutes).await {
-                Err(StoreError::Duplicate(_)) => return Err(already_drafted()),
-                stored => stored?,
+    let made = work
+        .write(async move |unit| {
+            let (caller, now) = (unit.caller, unit.now);
+            let first_time = async |tx: &mut Tx| {
+                let (minutes, mut unit) = (planned?, Unit::new(tx, caller, now));
+                sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+                match minutes_create_in_txn(unit.tx, unit.council, &minutes).await {
+                    Err(StoreError::Duplicate(_)) => return Err(already_drafted()),
+                    stored => stored?,
+                }
+                unit.audit(&minutes, minutes.details.reason.clone())?;
+                Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?.into())
+            };
+            let made = once.run_in_txn(unit.tx, now, first_time).await?;
+            if let Creation::Again(first) = &made {
+                let scope = privileged.clone().unwrap_or_default();
+                require_all(unit.tx, unit.council, &scope, with_privileged_text(first)?).await?;
             }
-            unit.audit(&minutes, minutes.details.reason.clone())?;
-            Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?.into())
-        };
-        let made = once.run_in_txn(unit.tx, now, first_time).await?;
-        if let Creation::Again(first) = &made {
-            let scope = privileged.clone().unwrap_or_default();
-            require_all(unit.tx, unit.council, &scope, with_privileged_text(first)?).await?;
-        }
-        Ok(made)
-    })
-    .await
+            Ok(made)
+        })
+        .await?;
+    // The work for the whole council does not look at an old sitting that has no task.
+    update_tasks(context, Some(id)).await?;
+    Ok(made)
 }
 
 async fn plan(
@@ -207,8 +215,16 @@ pub(super) async fn shown(
         let (kind, open) = (FollowUpKind::Distribution, vec![FollowUpStanding::Open]);
         unsent = minutes_follow_ups(conn, caller, minutes.sitting_id, kind, open).await?;
     }
-    let has_draft = !sittings_with_draft(conn, council, &[minutes.sitting_id]).await?.is_empty();
-    Ok(MinutesForCaller { shown: Shown { minutes, restricted, unsent }, has_draft, is_complete })
+    let progress = Progress::load(conn, council, minutes.sitting_id).await?;
+    let has_draft = progress.revisions.iter().any(|it| it.status == MinutesStatus::Draft);
+    let progress =
+        if progress.revision() == minutes.revision { progress } else { Progress::default() };
+    Ok(MinutesForCaller {
+        shown: Shown { minutes, restricted, unsent },
+        has_draft,
+        is_complete,
+        progress,
+    })
 }
 
 pub(crate) async fn get_for_caller(

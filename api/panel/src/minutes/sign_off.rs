@@ -1,6 +1,8 @@
 //! The chair's approval of minutes, and their distribution. Both also apply to the follow-ups on minutes that the decisions of
 //! the sitting have.
 
+use std::sync::Arc;
+
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::life_cycle::MinutesMove;
@@ -14,17 +16,20 @@ use super::record::{Minutes, MinutesStatus};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
+use crate::due_work::minutes::update_tasks;
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
 use crate::follow_ups::distribution::Sending;
-use crate::follow_ups::judgement::{is_approved, refuse_forbidden};
+use crate::follow_ups::judgement::{is_approved, load_any, refuse_forbidden};
+use crate::follow_ups::minutes_steps::{MINUTES_VERSION, Progress, Step, revision_of};
 use crate::follow_ups::record::{
     Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::people::names::Names;
 use crate::posts::chair::for_chair;
 use crate::sittings::service::get as sitting;
+use crate::sittings::store::sitting_lock_in_txn;
 
 /// Records the chair's approval.
 ///
@@ -66,8 +71,7 @@ pub(crate) async fn approve_for_caller(
     for record in records.into_iter().filter(open) {
         approvals.push(Approval::of(context, record, on).await?);
     }
-    let work = context.work();
-    work.write(async move |unit| {
+    let write = context.work().write(async move |unit| {
         let earlier = minutes_list_of_sitting(unit.tx, unit.council, minutes.sitting_id).await?;
         for mut other in earlier.into_iter().filter(|other| other.id != id) {
             let Some(status) = other.status.after(MinutesMove::Supersede) else { continue };
@@ -80,8 +84,8 @@ pub(crate) async fn approve_for_caller(
         }
         corrected_in_txn(unit, &minutes).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
-    })
-    .await
+    });
+    with_next_task(context, write.await?).await
 }
 
 /// Records to whom approved minutes were sent, and what was obtained for recipients outside the panel.
@@ -96,8 +100,18 @@ pub(crate) async fn distribute_for_caller(
     (on, sent_to, disclosure): (Option<NaiveDate>, Vec<Code>, Disclosure),
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
-    let mut minutes = load(context, id, &admits).await?;
-    let Some(status) = minutes.after_sending(&sent_to) else {
+    let mut minutes = load(context, id, &any_version()).await?;
+    // A client that completes each child's distribution first does not expect that to have changed the minutes.
+    let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
+    let is_by_tasks = minutes.status == MinutesStatus::Distributed
+        && open
+            .iter()
+            .any(|it| it.details.get(MINUTES_VERSION).is_some_and(|it| *it == minutes.version));
+    if !(admits(minutes.version) || (is_by_tasks && admits(minutes.version - 1))) {
+        return Err(ServiceError::Stale);
+    }
+    let Some(status) = minutes.after_sending(&sent_to).or(is_by_tasks.then_some(minutes.status))
+    else {
         let reason = match minutes.status {
             MinutesStatus::Draft => "The chair has not approved these minutes yet.",
             _ => "These minutes were already sent, or a corrected revision replaces them.",
@@ -109,7 +123,6 @@ pub(crate) async fn distribute_for_caller(
     let mut done = Completion { on: Some(on), note: None, details: disclosure.details() };
     done.sent_to(context, &sent_to)?;
     disclosure.check(context, (on, Some(minutes.sitting_id)), &sent_to).await?;
-    let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
     open.retain(|one| one.status == FollowUpState::Open);
     let mut sendings = Vec::new();
     for one in open {
@@ -119,16 +132,68 @@ pub(crate) async fn distribute_for_caller(
     let recommended = sent_with(context, &minutes, &sent_to).await?;
     minutes.note_sending(on, &sent_to, disclosure);
     let today = context.services.today();
-    let work = context.work();
-    work.write(async move |unit| {
+    let write = context.work().write(async move |unit| {
+        sitting_lock_in_txn(unit.tx, unit.council, minutes.sitting_id).await?;
         let minutes = unit.update(minutes, None).await?;
         for sending in sendings {
             sending.store_in_txn(unit, today).await?;
         }
         received_in_txn(unit, recommended, on).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
-    })
-    .await
+    });
+    with_next_task(context, write.await?).await
+}
+
+/// Completes a sitting's task to approve or distribute its minutes, by taking that step. Returns `None` for any other task.
+pub(crate) async fn take_step(
+    context: &CouncilContext,
+    task: &FollowUp,
+    admits: &Admits,
+    (done, sent_to): (&Completion, &[Code]),
+) -> Result<Option<FollowUp>, ServiceError> {
+    let (Some(step), Some(sitting_id)) = (Step::of(task), task.sitting_id) else { return Ok(None) };
+    let may_take = step == Step::Distribute
+        || (step == Step::Approve && context.caller.rights.has(Right::PanelDecide));
+    if !may_take || task.status != FollowUpState::Open {
+        return Ok(None);
+    }
+    let progress =
+        context.read(async |conn, council| Progress::load(conn, council, sitting_id).await).await?;
+    let latest = progress
+        .revisions
+        .last()
+        .filter(|it| admits(task.version) && it.number == revision_of(task));
+    let id = latest.ok_or(ServiceError::Stale)?.id;
+    dated(context, &load(context, id, &any_version()).await?, done.on, "/completedOn").await?;
+    if step == Step::Approve {
+        approve_for_caller(context, id, any_version(), done.on, None, None).await?;
+    } else {
+        let sent = (done.on, sent_to.to_vec(), Disclosure::of(done));
+        distribute_for_caller(context, id, any_version(), sent, None).await?;
+    }
+    // The task keeps what the caller said about it.
+    let (task, mut done, today) =
+        (load_any(context, task.id).await?, done.clone(), context.services.today());
+    if step == Step::Distribute {
+        done.sent_to(context, sent_to)?;
+    }
+    let write = context.work().write(async move |unit| match task.status {
+        FollowUpState::Open => done.store_partial_in_txn(unit, task).await,
+        _ => done.store_in_txn(unit, task, today).await,
+    });
+    write.await.map(Some)
+}
+
+fn any_version() -> Admits {
+    Arc::new(|_| true)
+}
+
+async fn with_next_task(
+    context: &CouncilContext,
+    minutes: MinutesForCaller,
+) -> Result<MinutesForCaller, ServiceError> {
+    update_tasks(context, Some(minutes.shown.minutes.sitting_id)).await?;
+    Ok(minutes)
 }
 
 /// The given day, or today; not in the future and not before the sitting.

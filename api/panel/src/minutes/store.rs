@@ -2,13 +2,14 @@
 //!
 //! Table `minutes`. A unique index prevents two revisions with the same number.
 
+use chrono::NaiveDate;
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{MinutesId, SittingId};
 use permanence_store::schema::minutes;
-use permanence_store::{Conn, StoreError, code_fields, load, row};
+use permanence_store::{Conn, Document, Moment, StoreError, code_fields, load, row};
 
-use super::record::{Minutes, MinutesStatus};
+use super::record::{Minutes, MinutesDetails, MinutesStatus, Revision};
 
 row! {
     Minutes in minutes {
@@ -52,4 +53,47 @@ pub(super) async fn sittings_with_draft(
         .filter(minutes::sitting_id.eq_any(sittings))
         .filter(minutes::status.eq(MinutesStatus::Draft.as_str()));
     load!(conn, drafts.select(minutes::sitting_id))
+}
+
+/// The revisions of the minutes of these sittings, the first one first.
+pub(crate) async fn revisions_of_sittings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sittings: &[SittingId],
+) -> Result<Vec<Revision>, StoreError> {
+    use minutes::dsl;
+    type Row =
+        (MinutesId, SittingId, i64, String, Option<NaiveDate>, Option<NaiveDate>, Document, Moment);
+    let all = dsl::minutes
+        .filter(dsl::council.eq(council.as_str()))
+        .filter(dsl::sitting_id.eq_any(sittings))
+        .order((dsl::sitting_id, dsl::revision))
+        .select((
+            dsl::id,
+            dsl::sitting_id,
+            dsl::revision,
+            dsl::status,
+            dsl::approved_on,
+            dsl::distributed_on,
+            dsl::details,
+            dsl::created_at,
+        ));
+    let rows: Vec<Row> = load!(conn, all)?;
+    // Reading the minutes themselves reports damaged details. They must not stop the list of all tasks.
+    let read = |(id, sitting_id, number, status, approved_on, distributed_on, details, at): Row| {
+        let status = MinutesStatus::from_code(&status)
+            .ok_or(StoreError::Corrupt("the status of minutes"))?;
+        let sent_to = details.read::<MinutesDetails>().unwrap_or_default().sent_to;
+        Ok(Revision {
+            id,
+            sitting_id,
+            number,
+            status,
+            approved_on,
+            distributed_on,
+            sent_to,
+            created_at: at.utc(),
+        })
+    };
+    rows.into_iter().map(read).collect()
 }

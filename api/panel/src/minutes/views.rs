@@ -14,6 +14,7 @@ use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
 use super::service::MinutesForCaller;
 use super::views_decision::MinutesDecisionView;
 use crate::follow_ups::distribution::roles_in;
+use crate::follow_ups::minutes_steps::Step;
 use crate::posts::views::OnBehalfView;
 
 /// A revision of a sitting's minutes in a list.
@@ -106,6 +107,9 @@ pub struct MinutesView {
     /// False if they leave out a case that is hidden from the caller. The caller's approval or distribution leaves the tasks of that
     /// case open.
     pub complete: bool,
+    /// Date on which the chair got them; null for an earlier revision. A draft with this date waits for the chair's approval.
+    #[schema(example = "2026-03-27")]
+    pub sent_to_chair_on: Option<NaiveDate>,
 }
 
 /// A required recipient who has not been sent the minutes.
@@ -201,7 +205,9 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
 }
 
 impl From<&MinutesForCaller> for MinutesView {
-    fn from(MinutesForCaller { shown, has_draft, is_complete }: &MinutesForCaller) -> Self {
+    fn from(
+        MinutesForCaller { shown, has_draft, is_complete, progress }: &MinutesForCaller,
+    ) -> Self {
         let content = &shown.minutes.content;
         let item = |item: &MinutesItem| {
             MinutesItemView::new(item, shown.restricted.contains(&item.case_id))
@@ -215,10 +221,25 @@ impl From<&MinutesForCaller> for MinutesView {
                 }
             }
         }
+        for role in progress
+            .missing_again()
+            .into_iter()
+            .filter(|_| shown.minutes.status == MinutesStatus::Distributed)
+        {
+            if missing.iter().all(|known| known.role != role.as_str()) {
+                let clauses = progress
+                    .of_children(Step::Distribute)
+                    .take(1)
+                    .flat_map(|it| texts(&it.clauses))
+                    .collect();
+                missing.push(MissingRecipient { role: role.into(), clauses });
+            }
+        }
         Self {
             minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft),
             missing_recipients: missing,
             complete: *is_complete,
+            sent_to_chair_on: progress.with_chair_on(),
             chair: content.chair.as_ref().map(Code::to_string),
             present: content.present.iter().map(MinutesPersonView::from).collect(),
             apologies: content.apologies.iter().map(MinutesPersonView::from).collect(),

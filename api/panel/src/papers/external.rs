@@ -10,7 +10,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
 use super::record::{Paper, PaperDetails};
-use super::service::{Changed, DatedPaper, check, in_order, note_approvals, open, submit};
+use super::service::{Changed, DatedPaper, changeable, check, in_order, note_approvals, submit};
 use super::store::paper_get;
 use crate::bookings::service::{Judged, get, load_as_stored};
 
@@ -64,7 +64,7 @@ async fn update(
     DatedPaper(new, written_on): DatedPaper,
 ) -> Result<Judged, ServiceError> {
     let mut item = load_as_stored(context, before.booking_id).await?;
-    open(&item.booking)?;
+    changeable(&before, &item.booking)?;
     check(context, &new)?;
     let work = context.work();
     let written_on = written_on.or(before.written_on());
@@ -102,7 +102,7 @@ async fn update(
     let changed = Changed::assess(context, item).await?;
     work.write(async move |unit| {
         let booking = changed.lock_in_txn(unit).await?;
-        open(&booking)?;
+        changeable(&paper, &booking)?;
         let paper = unit.update(paper, None).await?;
         let of = (ReferredKind::Paper, paper.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &refs_in(&paper.details)).await?;

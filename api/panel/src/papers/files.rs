@@ -7,7 +7,7 @@ use permanence_store::ids::{FileId, PaperworkId};
 
 use super::content::{Arrived, discard};
 use super::record::{Paper, PaperFile};
-use super::service::open;
+use super::service::changeable;
 use super::store::paper_get;
 use super::store_files::file_upload_end_in_txn;
 use crate::bookings::additions::current_in_txn;
@@ -128,7 +128,7 @@ fn next_version(
     if latest.as_ref().is_some_and(|file| file.sha256 == sha256) {
         return Ok(None);
     }
-    open(booking)?;
+    changeable(paper, booking)?;
     match latest.map_or(0, |file| file.version) {
         MAX_VERSIONS.. => Err(ServiceError::Conflict(format!(
             "The file has {MAX_VERSIONS} versions, which is the limit. Submit a new paper."

@@ -19,6 +19,9 @@ const MOVING: [&str; 4] = ["files", "reference", "link", EXTERNAL_REFS];
 /// The member of the details of a paper that is not stored, with the kind of the record that counts as it.
 pub(crate) const RECORD: &str = "record";
 
+/// The member of the details of a paper that was added after the decision.
+pub(crate) const AFTER_DECISION: &str = "afterDecision";
+
 /// A paper submitted for a booking. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -107,6 +110,11 @@ impl Paper {
     #[must_use]
     pub fn reference(&self) -> Option<String> {
         self.read_details().ok()?.reference
+    }
+
+    /// Whether it was added after the decision, so that the panel did not have it.
+    pub(crate) fn is_after_decision(&self) -> bool {
+        self.details.get(AFTER_DECISION).is_some()
     }
 
     /// Whether only the readers of legal advice get its file.

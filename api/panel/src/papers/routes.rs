@@ -14,6 +14,7 @@ use super::service::{DatedPaper, Keeping, NewPaper};
 use super::{service, withdrawal};
 use crate::bookings::routes::BookingPath;
 use crate::bookings::views::BookingView;
+use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(submit_paperwork).add(withdraw_paper).add(override_paperwork_removal);
@@ -88,10 +89,10 @@ pub struct RemovalOverride {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "team_manager")]
     pub requested_by: String,
-    /// Role that approves it.
+    /// Role that approves it. Default: the caller's role.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
-    pub decided_by: String,
+    pub decided_by: Option<String>,
     /// Reason, recorded in the history.
     #[rule(len(1, 2000))]
     #[schema(example = "The chronology is promised for Friday, and the match cannot wait.")]
@@ -102,6 +103,7 @@ pub struct RemovalOverride {
 ///
 /// A late paper is accepted and marked as late. If the booking was removed from the agenda because of missing papers,
 /// it stays off; use `overridePaperworkRemoval` to restore it. Returns the booking with its updated checklist.
+/// A paper after the decision, such as a signed agreement, is kept with the booking but is not in its checklist or pack.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/papers", tag = "Panel", also(409, 503))]
 async fn submit_paperwork(
     who: Authz<scope::PanelBook>,
@@ -161,7 +163,10 @@ async fn override_paperwork_removal(
 ) -> Reply<Tagged<BookingView>> {
     let keeping = Keeping {
         requested_by: code("/requestedBy", &body.requested_by)?,
-        decided_by: code("/decidedBy", &body.decided_by)?,
+        decided_by: sent_or_own(
+            &who.context()?,
+            optional_code("/decidedBy", body.decided_by.as_ref())?,
+        )?,
         reason: body.0.reason.clone(),
     };
     let (context, id) = (who.context()?, path.booking_id.into());

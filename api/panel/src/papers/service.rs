@@ -17,7 +17,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
 use serde_json::json;
 
-use super::record::{Paper, PaperDetails};
+use super::record::{AFTER_DECISION, Paper, PaperDetails};
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::approvals::is_confirmed;
 use crate::bookings::due::{assess, complete_in_txn};
@@ -74,7 +74,7 @@ pub struct Keeping {
 /// Submits a paper. A late paper is accepted and marked as late; an item that was removed from the agenda stays off it.
 ///
 /// # Errors
-/// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the item is decided or withdrawn;
+/// [`ServiceError::NotFound`]; [`ServiceError::Conflict`] if the item is withdrawn;
 /// [`ServiceError::Invalid`].
 pub async fn submit(
     context: &CouncilContext,
@@ -125,7 +125,7 @@ pub(super) async fn store_in_txn(
     (paper, changed): (Paper, Changed),
 ) -> Result<Judged, ServiceError> {
     let booking = changed.lock_in_txn(unit).await?;
-    open(&booking)?;
+    changeable(&paper, &booking)?;
     unit.create(&paper, None).await?;
     let refs = refs_in(&paper.details);
     if !refs.is_empty() {
@@ -150,6 +150,11 @@ pub(super) async fn plan(
     let mut details =
         json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
     set_refs(&mut details, new.external_refs);
+    if let Some(members) =
+        details.as_object_mut().filter(|_| item.booking.status == BookingStatus::Decided)
+    {
+        members.insert(AFTER_DECISION.to_owned(), json!(true));
+    }
     let mut paper = Paper {
         id: PaperworkId::generate(),
         booking_id: id,
@@ -217,9 +222,19 @@ pub(super) fn in_order(
 
 pub(crate) fn open(booking: &Booking) -> Result<(), ServiceError> {
     match booking.status {
-        BookingStatus::Listed | BookingStatus::RemovedFromList | BookingStatus::Deferred => Ok(()),
-        _ => Err(ServiceError::Conflict("The booking is decided or withdrawn.".into())),
+        BookingStatus::Withdrawn => Err(ServiceError::Conflict("The booking is withdrawn.".into())),
+        _ => Ok(()),
     }
+}
+
+/// The papers on which the panel decided stay as they were.
+pub(super) fn changeable(paper: &Paper, booking: &Booking) -> Result<(), ServiceError> {
+    if booking.status == BookingStatus::Decided && !paper.is_after_decision() {
+        return Err(ServiceError::Conflict(
+            "The booking is decided. Submit a new paper instead.".into(),
+        ));
+    }
+    open(booking)
 }
 
 pub(super) fn check(context: &CouncilContext, new: &NewPaper) -> Result<(), ServiceError> {

@@ -10,7 +10,7 @@ use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::record::{Paper, PaperFile};
-use super::service::open;
+use super::service::changeable;
 use crate::bookings::record::Booking;
 use crate::posts::views::OnBehalfView;
 
@@ -67,6 +67,8 @@ pub struct PaperView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(example = "2026-02-20")]
     pub written_on: Option<NaiveDate>,
+    /// Whether it was added after the decision, so that the panel did not have it.
+    pub after_decision: bool,
 }
 
 /// One version of the file of a paper.
@@ -110,10 +112,15 @@ impl PaperView {
             etag: ETag::version(paper.version).as_str().to_owned(),
             operations: Operations::of([
                 ("withdrawPaper", Right::PanelBook, is_current),
-                ("uploadPaperFile", Right::PanelBook, is_current && open(booking).is_ok()),
+                (
+                    "uploadPaperFile",
+                    Right::PanelBook,
+                    is_current && changeable(paper, booking).is_ok(),
+                ),
                 ("downloadPaperFile", to_read, is_current && !details.files.is_empty()),
             ]),
             link: details.link,
+            after_decision: paper.is_after_decision(),
             files: details.files.into_iter().map(PaperFileView::from).collect(),
         }
     }

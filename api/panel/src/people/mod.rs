@@ -7,3 +7,4 @@ pub mod routes;
 pub mod routes_external;
 pub mod service;
 pub mod store;
+pub(crate) mod store_users;

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
 use permanence_service::case_people::staff_in_role;
-use permanence_service::rights::Role;
+use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::record::OnBehalf;
@@ -244,4 +245,17 @@ impl<'a> Posts<'a> {
             _ => self.roles.contains(role) || self.chairs_here().any(|own| own == role),
         }
     }
+}
+
+/// The role that decided: the one that was sent, or else the caller's only role that can decide.
+pub(crate) fn sent_or_own(
+    context: &CouncilContext,
+    sent: Option<Code>,
+) -> Result<Code, ServiceError> {
+    let decides = |role: &&Role| {
+        context.caller.rights.has_role(**role) && !reach(**role, Right::PanelDecide).is_none()
+    };
+    let own = || Code::new(Role::ALL.iter().filter(decides).exactly_one().ok()?.as_str()).ok();
+    let message = "Your token has several roles that can decide, so the role is required.";
+    sent.or_else(own).ok_or_else(|| ServiceError::invalid("/decidedBy", "missing_member", message))
 }

@@ -7,6 +7,7 @@ use permanence_core::rulebook::Policy;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
 use permanence_http::{Listing, Operations, Page, Query, Reply, Routes};
+use permanence_service::fact_sheet::local_day;
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -95,6 +96,9 @@ pub struct TaskView {
     /// JSON Schema (2020-12) of the body of `completeTask` for this task, with the recipients and content that the policy asks for.
     #[schema(value_type = Object, example = json!({"type": "object", "required": []}))]
     pub schema: Value,
+    /// Number of days since the task was created; null unless it is open. It shows the delay of a task without a due date.
+    #[schema(example = 12)]
+    pub open_days: Option<u32>,
 }
 
 /// List tasks
@@ -105,7 +109,7 @@ pub struct TaskView {
 /// the tasks about the access to a case that is hidden from them, with only its reference.
 ///
 /// For completed or cancelled tasks, send `status`. An open action that a listed letter completes is left out, unless you filter
-/// by `kind`, `code` or `status`.
+/// by `kind`, `code` or `status`. So are the tasks on each child's minutes while their sitting has one.
 #[op(get "/v1/councils/{council}/tasks", tag = "Panel")]
 async fn list_tasks(
     who: Authz<scope::PanelRead>,
@@ -201,6 +205,9 @@ impl TaskView {
             given_name: case.and_then(|case| case.given_name.clone()),
             family_name: case.and_then(|case| case.family_name.clone()),
             schema: schema(policy, follow_up),
+            open_days: u32::try_from((today - local_day(follow_up.created_at)).num_days())
+                .ok()
+                .filter(|_| follow_up.status == FollowUpState::Open),
         }
     }
 }

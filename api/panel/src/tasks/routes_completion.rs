@@ -12,8 +12,8 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
 
-use super::views_schema::recipients;
 use crate::follow_ups::completion::{self, Completion};
+use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::judgement::load_any;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
@@ -23,6 +23,7 @@ use crate::follow_ups::routes_completion::{Evidence, shown};
 use crate::follow_ups::routes_notices::FollowUpPath;
 use crate::follow_ups::views::FollowUpView;
 use crate::letters::issuing::{LetterDraft, issue_as};
+use crate::minutes::sign_off::take_step;
 
 pub(super) fn configure(routes: &mut Routes) {
     routes.add(complete_task);
@@ -70,6 +71,7 @@ pub struct TaskCompletion {
 /// Completes an action, a record, a letter, a distribution or a notice. A caller with
 /// `actions.write` can complete every task in their scope, and any other caller those that `listTasks` has for them with `mine`.
 /// A letter stays open until its addressees have it, and minutes until all recipients do; `details.missingRecipients` names them.
+/// Completing a sitting's task on its minutes takes that step: they go to the chair, the chair approves them, or they are distributed.
 ///
 /// Completion after the due date is accepted and reported as late. The response is 422 with the clause if the policy forbids the
 /// completion: for example, a letter lacks required content, or the chair has not approved the minutes.
@@ -98,6 +100,9 @@ async fn complete_task(
         details.extend(Disclosure { legal_advice_taken, chair_consent }.details());
     }
     let done = Completion { on: body.completed_on, note: body.note, details };
+    if let Some(task) = Box::pin(take_step(&context, &task, &admits, (&done, &sent_to))).await? {
+        return shown(&context, &task).await;
+    }
     let task = match task.kind {
         FollowUpKind::Action => completion::complete_action(&context, id, admits, done).await,
         FollowUpKind::Record => {

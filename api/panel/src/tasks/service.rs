@@ -22,6 +22,7 @@ use crate::follow_ups::record::{
     ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS,
 };
 use crate::follow_ups::siblings::once;
+use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
 use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};
 
 /// Number of follow-ups read at a time, at least.
@@ -94,7 +95,7 @@ struct Selection {
     filter: FollowUpFilter,
     /// Further actions, in the cases to which the caller can give access.
     managed: Option<(CaseScope, FollowUpFilter)>,
-    /// Whether an action is left out if a letter stands for it.
+    /// Whether a task is left out if another stands for it.
     merges: bool,
 }
 
@@ -139,6 +140,13 @@ async fn next_batch(
         all.sort_by_key(|one| (one.due_key, one.id));
         all.dedup_by_key(|one| one.id);
         let (all, next) = page(all, limit, |one: &FollowUp| (one.due_key, one.id));
+        let shown = if merges && !filter.is_of_one_child() {
+            MinutesOf::Sitting
+        } else {
+            MinutesOf::Children
+        };
+        let all = minutes_once(conn, caller, all, shown).await?;
+        let all = if merges { reviews_once(conn, caller, all).await? } else { all };
         let mut found = Vec::new();
         for one in if filter.is_of_one_child() { all } else { once(conn, caller, all).await? } {
             let twin = twins.iter().find(|(action, _)| *action == one.code).zip(one.decision_id);

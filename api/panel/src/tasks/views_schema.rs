@@ -1,27 +1,13 @@
 //! The form with which a task is completed.
 
-use permanence_core::Code;
 use permanence_core::code::camel;
 use permanence_core::contract::Output;
 use permanence_core::rulebook::Policy;
 use permanence_service::codes::label;
 use serde_json::{Map, Value, json};
 
-use crate::follow_ups::distribution::roles_in;
+use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
-
-/// The roles to which the policy sends a letter, a document or a notice.
-pub(super) fn recipients(task: &FollowUp) -> Vec<Code> {
-    if task.kind == FollowUpKind::Notice {
-        return task.responsible_role.iter().cloned().collect();
-    }
-    let named = task.details.get("recipients").and_then(Value::as_array).into_iter().flatten();
-    let mut roles: Vec<Code> = named.filter_map(|role| Code::new(role.as_str()?).ok()).collect();
-    for output in [Output::Addressees, Output::Copies, Output::MissingRecipients] {
-        roles = crate::follow_ups::record::joined(roles, &roles_in(&task.details, output));
-    }
-    roles
-}
 
 pub(super) fn schema(policy: &Policy, task: &FollowUp) -> Value {
     let text = |title: &str| json!({ "title": title, "type": "string" });

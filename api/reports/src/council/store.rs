@@ -3,7 +3,7 @@
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
-use permanence_core::contract::code::task::CHASING;
+use permanence_core::contract::code::task::{APPROVE_MINUTES, CHASING, SUBMIT_PAPERS};
 use permanence_panel::bookings::record::BookingStatus;
 use permanence_panel::follow_ups::record::ABOUT_ACCESS;
 use permanence_store::ids::CaseId;
@@ -65,6 +65,7 @@ pub async fn report_action_list(
             .filter(follow_ups::kind.eq("action"))
             .filter(follow_ups::status.ne("cancelled"))
             .filter(follow_ups::code.ne_all(CHASING))
+            .filter(follow_ups::code.ne_all([APPROVE_MINUTES, SUBMIT_PAPERS]))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
             .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))
             .filter(follow_ups::code.ne(permanence_panel::mail::CASE_HIDDEN))

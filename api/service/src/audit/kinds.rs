@@ -81,13 +81,13 @@ kinds! {
         .in_feed("/follow-ups/{id}", "A letter to send.");
     RECORD = named("record").of_case(Right::PanelRead).ignored_by(&[Findings, Tasks])
         .in_feed("/follow-ups/{id}", "A record to create in the case management system.");
-    DISTRIBUTION = named("distribution").of_case(Right::PanelRead).ignored_by(&[Findings])
+    DISTRIBUTION = named("distribution").of_case(Right::PanelRead).ignored_by(&[Findings, Tasks])
         .in_feed("/follow-ups/{id}", "A document to distribute.");
     NOTICE = named("notice").of_case(Right::PanelRead).ignored_by(&[Findings, Tasks])
         .in_feed("/follow-ups/{id}", "A notice to send, such as a reminder.");
     PERSON = named("person").ignored_by(&[Findings, Bookings])
         .in_feed("/people/{id}", "A member of staff, a carer or another person.");
-    PANEL_MEMBER = named("panel_member").ignored_by(&[Findings, Bookings, Tasks])
+    PANEL_MEMBER = named("panel_member").ignored_by(&[Findings, Bookings])
         .in_feed("/members/{id}", "A term of office on a panel.");
     LETTER_TEMPLATE = named("letter_template").ignored_by(&[Findings, Bookings])
         .in_feed("/letter-templates/{code}", "The template of a letter.");

@@ -55,8 +55,8 @@ pub(in crate::rulebook) fn check(entry: &Recorded, found: &mut Checker<'_>) {
             found.say("it needs fact or completes, or paper")
         }
         None if entry.since.is_some() => found.about("since", "since applies only to a fact"),
-        None if entry.dated_by.is_some() => {
-            found.about("dated_by", "dated_by applies only to a fact")
+        None if entry.dated_by.is_some() && entry.completes.is_empty() => {
+            found.about("dated_by", "dated_by applies only to a fact or to completes")
         }
         None => {}
         Some(name) => {

@@ -1,5 +1,6 @@
 //! Panel operations outside the main journey: agenda, cancellation, legal advice, decisions outside panel, follow-ups.
 
+mod afterwards;
 mod agenda;
 mod calendars;
 mod closed_cases;

@@ -12,7 +12,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
-use crate::weekly::outlook::{Whom, calendar, evaluate};
+use crate::weekly::outlook::{OfPanels, Whom, evaluate};
 use crate::weekly::sources;
 use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
@@ -51,11 +51,10 @@ pub(super) async fn entries(
         Ok::<_, StoreError>((children_load(conn, &caller.council, cases).await?, reports))
     });
     let (children, mut reports) = load.await?;
-    let calendar = calendar(context, window.as_of).await?;
+    let panels = OfPanels::load(context, &children, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
         let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
-        let seen =
-            evaluate(context, &calendar, &children, (window, context.services.today()), whom)?;
+        let seen = evaluate(context, &panels, &children, (window, context.services.today()), whom)?;
         let entries = children.into_iter().zip(seen).map(|(child, seen)| {
             let reports = reports.remove(&child.case.id).unwrap_or_default();
             let (is_listed, situation) = (seen.is_listed, &seen.outlook.situation);

@@ -12,21 +12,19 @@ use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::{Rights, Role};
 use permanence_service::{Caller, CouncilContext, ServiceError};
-use permanence_store::audit::{AuditFilter, audit_list};
 use serde_json::json;
 
-use super::assignment::is_for_worker;
 use super::caused::{Returns, Wanted};
 use super::file::File;
 use crate::follow_ups::owner::{Owner, Staff};
-use crate::follow_ups::record::{ABOUT_ACCESS, ABOUT_TASKS, FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{
+    ABOUT_ACCESS, ABOUT_TASKS, FollowUp, FollowUpKind, FollowUpState, is_for_worker,
+};
 use crate::follow_ups::service::{Draft, Origin};
+use crate::people::store_users::roles_used;
 
 /// The posts that are responsible for a child.
 const RESPONSIBLE: [&str; 2] = [SOCIAL_WORKER, TEAM_MANAGER];
-
-/// Number of a user's latest events from which the roles of their token are taken.
-const LATEST_EVENTS: i64 = 20;
 
 pub(super) async fn wanted(
     context: &CouncilContext,
@@ -62,7 +60,7 @@ pub(super) async fn wanted(
         if (!lacks_reader && unseen.is_empty()) || record.is_some_and(|it| it.has_left(today)) {
             continue;
         }
-        let (acting, has_worked) = acting_as(context, reader).await?;
+        let (acting, has_worked) = acting_as(context, staff, reader).await?;
         // A file can have a name, or a mistyped id, in place of a user.
         if record.is_none() && !has_worked && !is_answer(tasks, guard, reader) {
             continue;
@@ -88,7 +86,7 @@ pub(super) async fn wanted(
             .iter()
             .any(|it| owner.posts.contains(*it));
         let is_sealed = |task: &FollowUp| matches!(guard.access(reader, Ways::LASTING), Access::Without(it) if it.covers(task.id.untyped()));
-        unseen.retain(|task| is_sealed(task) || !owner.has(task, Some(case)));
+        unseen.retain(|task| is_sealed(task) || !owner.has_by_post(task, Some(case)));
     }
     let posts: BTreeSet<&str> =
         unseen.into_iter().map(post_of).chain(lacks_reader.then_some(SOCIAL_WORKER)).collect();
@@ -136,19 +134,26 @@ fn is_answer(tasks: &[FollowUp], guard: &Guard, person: &str) -> bool {
     tasks.iter().any(|it| it.code == *GIVE_ACCESS && Some(it.id.untyped()) < granted)
 }
 
-/// A person with the roles in which they last worked, and whether they ever have. The server sees a token only during its request.
+/// A person as a caller, and whether they are known to be a user. The server sees a token only during its request, so the roles are
+/// those of their record. If that has none, they are those in which the person has worked.
 pub(super) async fn acting_as(
     context: &CouncilContext,
+    staff: &Staff,
     person: &str,
 ) -> Result<(CouncilContext, bool), ServiceError> {
-    let filter = AuditFilter { actor: Some(person.to_owned()), ..AuditFilter::default() };
-    let latest = context.work().list(async move |conn, caller| {
-        audit_list(conn, &caller.council, &filter, None, true, LATEST_EVENTS).await
-    });
-    let latest = latest.await?;
-    let roles = latest.iter().filter_map(|it| Role::parse(it.actor.role.as_ref()?));
-    let mut caller =
-        Caller { rights: Rights::only_roles(roles), ..Caller::of_jobs(&context.caller.council) };
+    let recorded = staff.person(person).into_iter().flat_map(|it| &it.roles);
+    let mut roles: Vec<Role> = recorded.filter_map(|it| Role::parse(it.as_str())).collect();
+    if roles.is_empty() {
+        let person = person.to_owned();
+        roles = context
+            .work()
+            .list(async move |conn, caller| roles_used(conn, &caller.council, &person).await)
+            .await?;
+    }
+    let mut caller = Caller {
+        rights: Rights::only_roles(roles.iter().copied()),
+        ..Caller::of_jobs(&context.caller.council)
+    };
     person.clone_into(&mut caller.actor.id);
-    Ok((context.services.context(caller)?, !latest.is_empty()))
+    Ok((context.services.context(caller)?, !roles.is_empty()))
 }

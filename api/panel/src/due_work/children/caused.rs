@@ -2,7 +2,7 @@
 //! arises, and cancelled when it no longer holds.
 
 use chrono::{DateTime, Days, NaiveDate, Utc};
-use permanence_core::contract::code::task::{OBTAIN_DECISION, SEAL_CASE};
+use permanence_core::contract::code::task::{OBTAIN_DECISION, SEAL_CASE, SUBMIT_PAPERS};
 use permanence_core::contract::record::RecordKind;
 use permanence_service::fact_sheet::local_day;
 
@@ -76,7 +76,9 @@ impl Wanted {
             Returns::UnlessCancelled => is_cancelled,
         };
         let back_on = closed_on.checked_add_days(A_WEEK).filter(|on| !is_final && *on <= today)?;
-        draft.due_on = draft.due_on.max(back_on.checked_add_days(A_WEEK));
+        if draft.code != *SUBMIT_PAPERS {
+            draft.due_on = draft.due_on.max(back_on.checked_add_days(A_WEEK));
+        }
         Some(draft)
     }
 }
@@ -91,7 +93,11 @@ pub(super) fn create(tasks: &mut Vec<FollowUp>, wanted: &[Wanted], now: DateTime
                 open.add_details(it.draft.details.clone());
             }
             // The dates of a policy follow the facts. Those of the server stay, or a task would never be overdue.
-            if let Some(due_on) = it.draft.due_on.filter(|_| !it.draft.clauses.is_empty()) {
+            if let Some(due_on) = it
+                .draft
+                .due_on
+                .filter(|_| !it.draft.clauses.is_empty() || it.draft.code == *SUBMIT_PAPERS)
+            {
                 (open.due_on, open.due_key) = (Some(due_on), due_on);
             }
         } else {

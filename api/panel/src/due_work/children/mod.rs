@@ -4,18 +4,19 @@
 //! of their own, and the result does not depend on the order of requests.
 
 mod access;
-mod assignment;
 mod caused;
 mod completion;
 mod file;
 mod occasions;
 mod oversight;
+mod papers;
 mod sealing;
-mod spans;
+mod verdict;
 mod waiting;
 
 use std::sync::Arc;
 
+use caused::Returns;
 use file::{File, Shared};
 use permanence_cases::retention::sealing::seal;
 use permanence_cases::store::case_lock_in_txn;
@@ -25,7 +26,7 @@ use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
-use spans::Spans;
+use verdict::Records;
 
 use super::memory::PerCase;
 use super::own_work;
@@ -64,8 +65,8 @@ pub(super) async fn update_tasks(
             }
             other => other?,
         };
-        changed |= !outcomes.is_empty();
-        let settled = page.iter().filter(|id| !outcomes.contains(id));
+        changed |= outcomes.iter().any(|(_, has_changed)| *has_changed);
+        let settled = page.iter().filter(|id| outcomes.iter().all(|(other, _)| other != *id));
         memory.keep(settled.map(|id| (*id, ())));
     }
     Ok(changed)
@@ -74,7 +75,7 @@ pub(super) async fn update_tasks(
 async fn update_each(
     context: &CouncilContext,
     ids: &[CaseId],
-) -> Result<Vec<CaseId>, ServiceError> {
+) -> Result<Vec<(CaseId, bool)>, ServiceError> {
     let mut changed = Vec::new();
     for id in ids {
         match update_page(context, &[*id]).await {
@@ -87,11 +88,11 @@ async fn update_each(
     Ok(changed)
 }
 
-/// Returns the cases for which something was due.
+/// Returns the cases to look at again, each with whether it has changed.
 async fn update_page(
     context: &CouncilContext,
     ids: &[CaseId],
-) -> Result<Vec<CaseId>, ServiceError> {
+) -> Result<Vec<(CaseId, bool)>, ServiceError> {
     let (files, shared, guards) = file::load(context, ids.to_vec()).await?;
     let staff = match guards.is_empty() {
         true => None,
@@ -102,7 +103,7 @@ async fn update_page(
     let mut changed = Vec::new();
     for mut file in files {
         if file.unsealed.take_if(|it| it.is_automatic).is_some() {
-            changed.push(file.case.id);
+            changed.push((file.case.id, true));
             match seal(&context.services, &context.caller, &file.case).await {
                 // The case has changed. The next request looks again.
                 Err(ServiceError::Stale | ServiceError::Busy(_) | ServiceError::ConflictAt(_)) => {
@@ -127,9 +128,16 @@ async fn update_page(
             &file,
         );
         if tasks == file.follow_ups {
+            // A person's first sign-in can end such a task, and changes no record.
+            changed.extend(
+                access
+                    .iter()
+                    .any(|it| it.returns == Returns::AfterAWeek)
+                    .then_some((file.case.id, false)),
+            );
             continue;
         }
-        changed.push(file.case.id);
+        changed.push((file.case.id, true));
         match store(context, file.case.id, file.follow_ups, tasks).await {
             // Another request is doing the same, or has changed a follow-up. The next one looks again.
             Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
@@ -149,22 +157,23 @@ async fn planned(
     let mut tasks = file.follow_ups.clone();
     let sheet = file.child.as_ref().map(|child| child.open_work(policy.dictionary(), shared.today));
     let (sheet, none) = (sheet.transpose()?, Timeline::default());
-    let spans =
-        Spans { timeline: sheet.as_ref().map_or(&none, |it| &it.timeline), file, shared, policy };
+    let records =
+        Records { timeline: sheet.as_ref().map_or(&none, |it| &it.timeline), file, shared, policy };
     // A record that completes a task often ends its span or removes its cause too, so completion comes before cancellation.
     completion::follow_records(&mut tasks, file, shared, policy);
     let mut wanted = occasions::wanted(context, file, sheet.as_ref(), shared.today).await?;
-    spans.follow(&mut tasks, &wanted);
+    records.follow(&mut tasks, &wanted);
     wanted.retain(|it| {
         !tasks.iter().any(|task| occasions::is_required_by_panel(task, &it.draft, it.on))
     });
     wanted.extend(sealing::wanted(file));
     caused::create(&mut tasks, &wanted, now);
     completion::follow_records(&mut tasks, file, shared, policy);
-    assignment::follow_people(&mut tasks, file, shared);
     let mut waiting = waiting::wanted(&tasks, file, shared, policy);
-    waiting.retain(|it| spans.lasts(it) && !spans.has_ended_booking(it));
+    waiting.retain(|it| records.lasts(it) && !records.has_ended_booking(it));
+    waiting.extend(papers::wanted(context, file, shared).await?);
     caused::create(&mut tasks, &waiting, now);
+    records.follow(&mut tasks, &wanted);
     wanted.extend(waiting);
     caused::cancel_others(
         tasks.iter_mut().filter(|it| !ABOUT_ACCESS.contains(&it.code.as_str())),

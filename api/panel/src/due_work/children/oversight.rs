@@ -15,6 +15,7 @@ use serde_json::json;
 use super::access::acting_as;
 use super::caused::{Returns, Wanted};
 use super::file::File;
+use crate::due_work::postponed::overdue_requests;
 use crate::follow_ups::owner::{Owner, Staff};
 use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpState, OVERSEE_CHILD};
 use crate::follow_ups::service::{Draft, Origin};
@@ -86,7 +87,13 @@ async fn is_overdue(context: &CouncilContext, file: &File) -> Result<bool, Servi
     }
     let (facts, _) = sheet.facts_and_rejected();
     let situation = Situation::of(&facts);
-    let findings = context.ask(Capability::Exceptions, today, facts).await?.findings;
+    let mut findings = context.ask(Capability::Exceptions, today, facts).await?.findings;
+    findings.extend(
+        Box::pin(overdue_requests(context, std::slice::from_ref(child), today))
+            .await?
+            .into_values()
+            .flatten(),
+    );
     let outlook = Outlook { situation, findings, ahead: Vec::new() };
     Ok(!Assessment::with_reports(&outlook, Window { as_of: today, weeks: 0 }, |_| None)
         .overdue
@@ -104,7 +111,7 @@ async fn is_overseen(
     for reader in guard.readers().into_iter().filter(|it| Some(*it) != case.social_worker.as_ref())
     {
         let (record, (acting, has_worked)) =
-            (staff.person(reader), acting_as(context, reader).await?);
+            (staff.person(reader), acting_as(context, staff, reader).await?);
         let posts = Owner::among(&acting, Arc::clone(staff)).await?.posts;
         // A grant does not widen the scope of another team's manager. If the team is not on record, the choice of the person who
         // gave the grant is trusted.

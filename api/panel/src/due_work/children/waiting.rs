@@ -3,21 +3,19 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER, task};
-use permanence_core::contract::record::RecordKind;
 use permanence_core::panel::SITTING_OVER;
 use permanence_core::rulebook::Policy;
-use permanence_service::codes::postpones;
 use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::FollowUpId;
 use serde_json::json;
 
-use super::assignment::is_for_worker;
 use super::caused::{A_WEEK, Returns, Wanted, cancel};
 use super::file::{File, Shared};
 use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
-use crate::decisions::record::{DECISION_WITHDRAWN, REVIEW};
+use crate::decisions::record::DECISION_WITHDRAWN;
+use crate::due_work::postponed::{brings_back, is_postponed};
 use crate::follow_ups::own::is_own;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, OVERDUE, is_for_worker};
 use crate::follow_ups::service::{Draft, Origin, notice};
 use crate::follow_ups::upgraded::is_upgraded;
 use crate::sittings::record::SittingStatus;
@@ -69,8 +67,7 @@ fn next_step(
 ) -> Option<Wanted> {
     let (held_on, _) = *shared.sittings.get(&booking.sitting_id)?;
     let (is_over, changed_on) = (held_on < shared.today, local_day(booking.updated_at));
-    let reason = booking.status_reason.as_deref().unwrap_or_default();
-    let is_postponed = || Code::new(reason).is_ok_and(|outcome| postpones(policy, &outcome));
+    let request = file.request(booking, tasks, shared, policy);
     let (code, operation, since) = match booking.status {
         BookingStatus::Listed if recommendation_of(booking).is_some() => {
             if let Some(step) = for_decision_maker(booking, held_on, shared, policy) {
@@ -85,7 +82,8 @@ fn next_step(
             (task::OBTAIN_DECISION, "recordDecision", shared.today)
         }
         // A later booking has taken over the request.
-        _ if later(booking, file).any(|it| it.status != BookingStatus::Withdrawn) => return None,
+        _ if request.successors().next().is_some() => return None,
+        _ if !booking.is_active() && request.ended_on().is_some() => return None,
         BookingStatus::RemovedFromList if is_over => (task::FIND_SITTING, "moveBooking", held_on),
         BookingStatus::Deferred if is_deferred_by_closure(booking) => {
             (task::FIND_SITTING, "moveBooking", local_day(file.case.updated_at))
@@ -94,10 +92,20 @@ fn next_step(
             let since = if booking.is_waiting() { held_on } else { changed_on };
             (task::FIND_SITTING, "moveBooking", since)
         }
-        BookingStatus::Decided if is_postponed() && !policy_asks(booking, tasks, policy) => {
-            let before_review =
-                review_on(booking, tasks).and_then(|on| on.checked_sub_days(A_WEEK));
-            (task::BOOK_AGAIN, "createBooking", before_review.map_or(held_on, |on| on.max(held_on)))
+        BookingStatus::Decided if is_postponed(policy, booking) => {
+            let asks = |it: &&FollowUp| it.decision_id.is_some() && brings_back(policy, it);
+            let since = match request.own_tasks().find(asks).map(|it| it.status) {
+                // The policy's own task comes first. The administrator steps in once that has missed its sitting.
+                Some(FollowUpState::Open) => request.due_on().filter(|on| *on < shared.today)?,
+                Some(_) => {
+                    request.due_on().and_then(|on| on.checked_sub_days(A_WEEK)).unwrap_or(held_on)
+                }
+                None => request
+                    .review_on()
+                    .and_then(|on| on.checked_sub_days(A_WEEK))
+                    .unwrap_or(held_on),
+            };
+            (task::BOOK_AGAIN, "createBooking", since.max(held_on))
         }
         _ => return None,
     };
@@ -156,30 +164,7 @@ fn awaits_decision(booking: &Booking, tasks: &[FollowUp], shared: &Shared) -> bo
     })
 }
 
-/// The day on which the panel wants to see the case again, or else by which the last action of its decision is due.
-fn review_on(booking: &Booking, tasks: &[FollowUp]) -> Option<NaiveDate> {
-    let actions = tasks.iter().filter(|one| {
-        one.kind == FollowUpKind::Action
-            && one.booking_id == Some(booking.id)
-            && one.decision_id.is_some()
-            && one.status != FollowUpState::Cancelled
-    });
-    actions.max_by_key(|one| (one.code == *REVIEW, one.due_on))?.due_on
-}
-
-/// Whether the policy has its own open task to book the case again.
-fn policy_asks(booking: &Booking, tasks: &[FollowUp], policy: &Policy) -> bool {
-    let entries = policy.rulebook.recorded.iter().filter(|it| it.from == RecordKind::Booking);
-    entries.flat_map(|entry| &entry.completes).any(|code| {
-        tasks.iter().any(|one| {
-            one.code == *code
-                && one.booking_id == Some(booking.id)
-                && one.status == FollowUpState::Open
-        })
-    })
-}
-
-/// A social worker's task is on nobody's list while the child has none.
+/// A child without a social worker needs one for their tasks. Until then the administrator has these.
 fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted> {
     let case = &file.case;
     let has_left = shared.worker(case).is_some_and(|person| person.has_left(shared.today));
@@ -188,6 +173,7 @@ fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted
             && one.kind != FollowUpKind::Notice
             && (one.assignee_id.is_none() || is_own(one))
             && is_for_worker(one)
+            && one.code != *task::SUBMIT_PAPERS
     };
     if (case.social_worker.is_some() && !has_left) || !tasks.iter().any(waits) {
         return None;
@@ -236,10 +222,12 @@ fn is_about_place(one: &FollowUp) -> bool {
         && details.occasion_on.is_none()
 }
 
-/// Cancels the notices that come too late: about a sitting that is over, or about a follow-up that is no longer open.
+/// Cancels the notices that come too late: about a sitting that is over, or about a follow-up that is no longer open or late.
 pub(super) fn cancel_outdated_notices(tasks: &mut [FollowUp], file: &File, shared: &Shared) {
     let closed = tasks.iter().filter(|one| one.status != FollowUpState::Open);
     let closed: Vec<FollowUpId> = closed.map(|one| one.id).collect();
+    let in_time: Vec<_> =
+        tasks.iter().filter(|it| it.due_key >= shared.today).map(|it| (it.id, it.due_on)).collect();
     let is_open =
         |one: &FollowUp| one.kind == FollowUpKind::Notice && one.status == FollowUpState::Open;
     for one in tasks.iter_mut().filter(|one| is_open(one)) {
@@ -251,6 +239,12 @@ pub(super) fn cancel_outdated_notices(tasks: &mut [FollowUp], file: &File, share
         let can_lapse = is_about_place(one) && !one.is_about_removal() && !is_upgraded(one);
         if one.details().follow_up_id.is_some_and(|id| closed.contains(&id)) {
             cancel(one, "follow_up_closed");
+        } else if one.code == *OVERDUE
+            && in_time.iter().any(|(id, due_on)| {
+                one.details().follow_up_id == Some(*id) && one.details().due_on != Some(*due_on)
+            })
+        {
+            cancel(one, "due_date_moved");
         } else if is_over && can_lapse {
             cancel(one, SITTING_OVER);
         }

@@ -115,3 +115,10 @@ rules:
       actions:
       - { action: give_decision_orally, responsible: social_worker, due: { after: { fact: decided_on, offset: 2 working_days } } }
       - { action: send_decision_letter, responsible: panel_administrator, due: { after: { fact: decided_on, offset: 5 working_days } } }
+      - { action: visit_child, responsible: social_worker }
+
+- clauses: [ANY-NOTICE-01]
+  rule:
+    due_date:
+      from: [{ fact: decided_on, offset: 20 working_days }]
+      returns: { due: actions_due_on }

@@ -66,7 +66,8 @@ steps:
   name: decision
   has: { decidedOn: 2026-04-13 }
   clears: [ANY-DECISION-01]
-  gives: { ANY-NOTICE-01: [{ code: give_decision_orally, dueOn: 2026-04-15 }, { code: send_decision_letter, dueOn: 2026-04-20 }] }
+  gives: { ANY-NOTICE-01: [{ code: give_decision_orally, dueOn: 2026-04-15 }, { code: send_decision_letter, dueOn: 2026-04-20 },
+    { code: visit_child, dueOn: 2026-05-12 }] }
 - head_of_service listActions: { code: obtain_decision, status: completed }
   has: { items: [{ dueOn: 2026-04-10, completedOn: 2026-04-13 }] }
 - day: 2026-04-21

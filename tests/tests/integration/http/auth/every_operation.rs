@@ -92,9 +92,12 @@ on_both_servers!(
             let token = app.token("anytown", *role);
             for operation in guarded() {
                 let answer = call(app, &operation, Some(&token)).await;
-                let records_a_review = (*role, operation.id.as_str())
-                    == (Role::IndependentReviewingOfficer, "createCareEvent");
-                if reach(*role, right(&operation)).is_none() && !records_a_review {
+                let is_admitted = matches!(
+                    (role, operation.id.as_str()),
+                    (Role::IndependentReviewingOfficer, "createCareEvent" | "updateCareEvent")
+                        | (Role::PanelAdministrator, "correctDecision" | "withdrawDecision")
+                );
+                if reach(*role, right(&operation)).is_none() && !is_admitted {
                     answer.problem(403, "forbidden");
                 } else {
                     let refused = [401, 403].contains(&answer.status) || answer.status >= 500;

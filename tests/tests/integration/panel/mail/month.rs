@@ -83,6 +83,10 @@ const DERBY: &[(u32, &str)] = &[
     (30, "chair: Minutes: Permanence panel, 25 March"),
     (30, "iro: Minutes: Permanence panel, 25 March"),
     (30, "manager: Minutes: Permanence panel, 25 March"),
+    (31, "alex: Minutes: Permanence panel, 25 March"),
+    (31, "chair: Minutes: Permanence panel, 25 March"),
+    (31, "iro: Minutes: Permanence panel, 25 March"),
+    (31, "manager: Minutes: Permanence panel, 25 March"),
 ];
 
 async fn derby(database: &TestDatabase, servers: usize) {
@@ -131,9 +135,21 @@ async fn derby(database: &TestDatabase, servers: usize) {
     let minutes =
         month.until(26).await.create(ADMINISTRATOR, &path, json!({}), "/minutes/id").await;
     let office = month.until(30).await;
+    // The message has sent them to the chair.
+    assert_eq!(
+        office.list(ADMINISTRATOR, "/records?code=minutes").await[0]["completedOn"],
+        "2026-03-27"
+    );
     office.call(CHAIR, &format!("POST /minutes/{minutes}/approval"), json!({})).await;
     let to =
         json!({ "sentTo": ["panel_chair", "social_worker", "team_manager", "panel_attendees"] });
+    office.call(ADMINISTRATOR, &format!("POST /minutes/{minutes}/distribution"), to.clone()).await;
+
+    let office = month.until(31).await;
+    let minutes = office
+        .create(ADMINISTRATOR, &path, json!({ "reason": "A name was wrong." }), "/minutes/id")
+        .await;
+    office.call(CHAIR, &format!("POST /minutes/{minutes}/approval"), json!({})).await;
     office.call(ADMINISTRATOR, &format!("POST /minutes/{minutes}/distribution"), to).await;
     month.end(1).await;
 }

@@ -1,0 +1,285 @@
+//! Requests that a sitting left undecided: which sitting should hear each next, and what ends it. Tasks and the weekly list both
+//! read this, so the list does not depend on whether a task has been created yet.
+
+use std::collections::HashMap;
+
+use chrono::{Days, NaiveDate};
+use permanence_cases::child::Child;
+use permanence_cases::facts::stated::Stated;
+use permanence_core::care::Timeline;
+use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING};
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, REQUEST_OVERDUE, SOCIAL_WORKER};
+use permanence_core::contract::tasks::is_done_by_booking;
+use permanence_core::rulebook::Policy;
+use permanence_core::scope::Scoped;
+use permanence_core::weekly::long_date;
+use permanence_core::{Code, Effect, Finding};
+use permanence_service::calendar::SittingDays;
+use permanence_service::codes::{label, postpones};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::of_cases::{by_case, distinct};
+
+use super::store::sitting_panels;
+use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, recommendation_of};
+use crate::bookings::store::booking_list_of_cases;
+use crate::decisions::record::REVIEW;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::store::follow_up_list_of_cases;
+
+const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+
+/// How long a request can wait if its panel has no further sitting.
+const WITHOUT_SITTING: Days = Days::new(84);
+
+/// The findings on each child whose request has missed its sitting.
+pub type OverdueRequests = HashMap<CaseId, Vec<Finding>>;
+
+/// The panel and the day of some sittings, and all later days of the panels.
+#[derive(Default)]
+pub(super) struct Diary {
+    pub(super) sittings: HashMap<SittingId, (String, NaiveDate)>,
+    pub(super) days: SittingDays,
+}
+
+/// The request of one booking, with the other records of its child.
+pub(super) struct Request<'a> {
+    pub(super) booking: &'a Booking,
+    pub(super) bookings: &'a [Booking],
+    pub(super) tasks: &'a [FollowUp],
+    pub(super) child: Option<&'a Child>,
+    pub(super) diary: &'a Diary,
+    pub(super) policy: &'a Policy,
+}
+
+pub async fn overdue_requests(
+    context: &CouncilContext,
+    children: &[Child],
+    as_of: NaiveDate,
+) -> Result<OverdueRequests, ServiceError> {
+    match findings(context, children, as_of).await {
+        Err(ServiceError::Internal(StoreError::Document(_))) => {}
+        other => return other,
+    }
+    // A damaged record must not keep other children from being listed.
+    let mut all = OverdueRequests::new();
+    for child in children.chunks(1) {
+        match findings(context, child, as_of).await {
+            Err(ServiceError::Internal(StoreError::Document(cause))) => {
+                tracing::error!(target: LOG_TARGET, %cause, "the postponed requests of a child were left out: a record is damaged");
+            }
+            other => all.extend(other?),
+        }
+    }
+    Ok(all)
+}
+
+async fn findings(
+    context: &CouncilContext,
+    children: &[Child],
+    as_of: NaiveDate,
+) -> Result<OverdueRequests, ServiceError> {
+    let (policy, mut found) = (context.policy(as_of)?, OverdueRequests::new());
+    let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
+    let read = context
+        .work()
+        .list(async move |conn, it| booking_list_of_cases(conn, &it.council, &ids).await);
+    let mut bookings = by_case(read.await?.into_iter().map(|it| (it.case_id, it)));
+    bookings.retain(|_, all| all.iter().any(|it| is_undecided(policy, it)));
+    let diary = Diary::load(context, bookings.values().flatten()).await?;
+    if diary.sittings.values().all(|(_, held_on)| *held_on >= as_of) {
+        return Ok(found);
+    }
+    let ids: Vec<CaseId> = bookings.keys().copied().collect();
+    let read = context
+        .work()
+        .list(async move |conn, it| follow_up_list_of_cases(conn, &it.council, &ids).await);
+    let mut tasks = by_case(read.await?.into_iter().filter_map(|it| Some((it.case_id?, it))));
+    for (child, bookings) in children.iter().filter_map(|it| Some((it, bookings.get(&it.case.id)?)))
+    {
+        let tasks = tasks.remove(&child.case.id).unwrap_or_default();
+        for booking in bookings.iter().filter(|it| is_undecided(policy, it)) {
+            let request = Request {
+                booking,
+                bookings,
+                tasks: &tasks,
+                child: Some(child),
+                diary: &diary,
+                policy,
+            };
+            if let Some(finding) = request.finding(as_of)
+                && request.lasts(&child.timeline(policy.dictionary(), as_of)?.closed())
+            {
+                found.entry(child.case.id).or_default().push(finding);
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Whether the panel's decision on a booking only postponed it.
+pub(super) fn is_postponed(policy: &Policy, booking: &Booking) -> bool {
+    let outcome = booking.status_reason.as_deref().and_then(|it| Code::new(it).ok());
+    booking.status == BookingStatus::Decided && outcome.is_some_and(|it| postpones(policy, &it))
+}
+
+fn is_undecided(policy: &Policy, booking: &Booking) -> bool {
+    match booking.status {
+        BookingStatus::Listed => recommendation_of(booking).is_none(),
+        BookingStatus::Deferred | BookingStatus::RemovedFromList => true,
+        BookingStatus::Decided | BookingStatus::Withdrawn => is_postponed(policy, booking),
+    }
+}
+
+/// Whether a task asks to put the request of its booking on an agenda again.
+pub(super) fn brings_back(policy: &Policy, task: &FollowUp) -> bool {
+    [BOOK_AGAIN, FIND_SITTING].contains(&task.code.as_str())
+        || (task.decision_id.is_some() && is_done_by_booking(policy, &task.code))
+}
+
+impl Diary {
+    pub(super) async fn load(
+        context: &CouncilContext,
+        bookings: impl Iterator<Item = &Booking>,
+    ) -> Result<Self, ServiceError> {
+        let ids = distinct(bookings.map(|it| it.sitting_id));
+        if ids.is_empty() {
+            return Ok(Self::default());
+        }
+        let sittings = context
+            .work()
+            .list(async move |conn, it| sitting_panels(conn, &it.council, &ids).await)
+            .await?;
+        let days = match sittings.values().map(|(_, held_on)| *held_on).min() {
+            Some(first) => SittingDays::since(context, first).await?,
+            None => SittingDays::default(),
+        };
+        Ok(Self { sittings, days })
+    }
+
+    fn held_on(&self, booking: &Booking) -> Option<NaiveDate> {
+        self.sittings.get(&booking.sitting_id).map(|(_, held_on)| *held_on)
+    }
+}
+
+impl Request<'_> {
+    /// The other bookings that have taken it over. One that was made earlier counts if it is on a later agenda.
+    pub(super) fn successors(&self) -> impl Iterator<Item = &Booking> {
+        let is_later = |it: &Booking| {
+            it.id > self.booking.id
+                || (it.holds_place()
+                    && !self.booking.is_listed()
+                    && self.diary.held_on(it) > self.diary.held_on(self.booking))
+        };
+        // Of two bookings, at most one takes over from the other.
+        let is_overtaken = |it: &Booking| {
+            self.booking.holds_place()
+                && !it.is_listed()
+                && self.diary.held_on(self.booking) > self.diary.held_on(it)
+        };
+        self.bookings.iter().filter(move |it| {
+            it.request_type == self.booking.request_type
+                && it.status != BookingStatus::Withdrawn
+                && is_later(it)
+                && !is_overtaken(it)
+        })
+    }
+
+    /// The day on which it ended without a hearing: a user cancelled the latest task to bring it back, or it was decided outside panel.
+    pub(super) fn ended_on(&self) -> Option<NaiveDate> {
+        let latest =
+            self.own_tasks().filter(|it| brings_back(self.policy, it)).max_by_key(|it| it.id);
+        let declined =
+            latest.filter(|it| it.status == FollowUpState::Cancelled && !self.booking.is_active());
+        let since = self.diary.held_on(self.booking);
+        let decided = self.child.into_iter().flat_map(|it| &it.stated).filter_map(|it| match it {
+            Stated::Decision(it)
+                if it.booking_id.is_none() && !postpones(self.policy, &it.outcome) =>
+            {
+                (it.request_type.as_ref() == Some(&self.booking.request_type)
+                    && it.decided_on > since?)
+                    .then_some(it.decided_on)
+            }
+            _ => None,
+        });
+        decided.chain(declined.map(|it| local_day(it.updated_at))).min()
+    }
+
+    /// The day on which the panel wants to see the case again, or else by which the last action of its decision is due.
+    pub(super) fn review_on(&self) -> Option<NaiveDate> {
+        let is_awaited = |it: &&FollowUp| {
+            it.code == *REVIEW
+                || (it.status != FollowUpState::Cancelled
+                    && !brings_back(self.policy, it)
+                    && it.details().due_set_by.is_none())
+        };
+        let actions = self
+            .own_tasks()
+            .filter(|it| it.kind == FollowUpKind::Action && it.decision_id.is_some());
+        actions.filter(is_awaited).max_by_key(|it| (it.code == *REVIEW, it.due_on))?.due_on
+    }
+
+    /// The day of the sitting that should hear it.
+    pub(super) fn due_on(&self) -> Option<NaiveDate> {
+        let (panel, held_on) = self.diary.sittings.get(&self.booking.sitting_id)?;
+        let with_room =
+            self.booking.read_details().ok().and_then(|it| it.target.flatten()).map(|it| it.on);
+        let from = held_on.succ_opt().max(self.review_on()).max(with_room)?;
+        self.diary.days.first_from(panel, from).or_else(|| from.checked_add_days(WITHOUT_SITTING))
+    }
+
+    /// The tasks from the booking's present sitting, without those that the server has cancelled.
+    pub(super) fn own_tasks(&self) -> impl Iterator<Item = &FollowUp> {
+        self.tasks.iter().filter(|it| {
+            (it.booking_id, it.sitting_id) == (Some(self.booking.id), Some(self.booking.sitting_id))
+                && (it.status != FollowUpState::Cancelled || it.details().cancelled_by.is_some())
+        })
+    }
+
+    /// Whether the time in care, and the plan or the placement that it is about, go on.
+    fn lasts(&self, timeline: &Timeline) -> bool {
+        let scope =
+            self.policy.dictionary().scope(Scoped::Requests, self.booking.request_type.as_str());
+        let has_left = self.booking.status_reason.as_deref() == Some(CARE_ENDED)
+            && timeline.in_care().is_none_or(|it| it.started_on > self.booking.booked_on);
+        !has_left
+            && self
+                .diary
+                .held_on(self.booking)
+                .is_some_and(|on| timeline.counts(scope.unwrap_or_default(), on))
+    }
+
+    fn finding(&self, as_of: NaiveDate) -> Option<Finding> {
+        let (held_on, due_on) = (self.diary.held_on(self.booking)?, self.due_on()?);
+        if as_of <= due_on
+            || self.successors().map(|it| it.booked_on).chain(self.ended_on()).any(|on| on <= as_of)
+        {
+            return None;
+        }
+        let (role, step) = match self.booking.status {
+            BookingStatus::Decided => {
+                (SOCIAL_WORKER, "Book the case again, or cancel that task with a reason.")
+            }
+            BookingStatus::Deferred => (
+                PANEL_ADMINISTRATOR,
+                "Move the booking to a sitting, or cancel that task with a reason.",
+            ),
+            _ => (PANEL_ADMINISTRATOR, "Record the decision, or move or withdraw the booking."),
+        };
+        let request = label(self.policy, self.booking.request_type.as_str());
+        let message = format!(
+            "{request}: the request has waited for the panel since {}, and is on no later agenda.",
+            long_date(held_on)
+        );
+        Some(Finding {
+            since: Some(held_on),
+            due_on: Some(due_on),
+            ran_out_on: due_on.succ_opt(),
+            responsible_role: Code::new(role).ok(),
+            next_step: Some(step.to_owned()),
+            ..Finding::new(Code::new(REQUEST_OVERDUE).ok()?, Effect::Flag, message)
+        })
+    }
+}

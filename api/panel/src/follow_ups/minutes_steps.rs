@@ -1,0 +1,237 @@
+//! The life cycle of a sitting's minutes as steps: write them for the chair, approve them, distribute them.
+//!
+//! The sitting has one task for the next step. Each decision keeps a record and a distribution, which clauses read and which
+//! released clients complete. Completing either side completes the other.
+
+use chrono::NaiveDate;
+use permanence_core::contract::Output;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::{Code, CouncilCode};
+use permanence_service::{ServiceError, Unit};
+use permanence_store::ids::SittingId;
+use permanence_store::{Conn, StoreError};
+use serde_json::Value;
+
+use super::completion::complete_by_record_in_txn;
+use super::distribution::{recipients, roles_in};
+use super::record::{Disclosure, FollowUp, FollowUpKind, FollowUpState, ON_MINUTES, joined};
+use super::service::visible;
+use super::store::follow_up_list_of_sittings;
+use crate::minutes::record::{MinutesStatus, Revision};
+use crate::minutes::store::{minutes_get, revisions_of_sittings};
+
+/// The detail of a sitting's task with the revision that it is about. Without it, that is the first.
+pub(crate) const REVISION: &str = "revision";
+/// The detail of that task which says that the policy's clauses are met only by the approval.
+pub(crate) const UNTIL_APPROVAL: &str = "metByApproval";
+/// The detail of the last child's distribution with the version that its completion gave the minutes.
+pub(crate) const MINUTES_VERSION: &str = "minutesVersion";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Step {
+    Write,
+    Approve,
+    Distribute,
+}
+
+/// The revisions of one sitting's minutes, and all tasks on them.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub(crate) struct Progress {
+    pub(crate) revisions: Vec<Revision>,
+    pub(crate) tasks: Vec<FollowUp>,
+}
+
+impl Step {
+    /// The step that a sitting's own task is for.
+    pub(crate) fn of(task: &FollowUp) -> Option<Self> {
+        let is_own = task.case_id.is_none()
+            && task.sitting_id.is_some()
+            && ON_MINUTES.contains(&task.code.as_str());
+        [Self::Write, Self::Approve, Self::Distribute]
+            .into_iter()
+            .find(|it| is_own && it.kind() == task.kind)
+    }
+
+    pub(crate) const fn kind(self) -> FollowUpKind {
+        match self {
+            Self::Write => FollowUpKind::Record,
+            Self::Approve => FollowUpKind::Action,
+            Self::Distribute => FollowUpKind::Distribution,
+        }
+    }
+}
+
+impl Progress {
+    pub(crate) async fn load(
+        conn: &mut Conn,
+        council: &CouncilCode,
+        id: SittingId,
+    ) -> Result<Self, StoreError> {
+        Ok(Self::load_all(conn, council, &[id]).await?.pop().unwrap_or_default())
+    }
+
+    /// One for each sitting, in the same order.
+    pub(crate) async fn load_all(
+        conn: &mut Conn,
+        council: &CouncilCode,
+        ids: &[SittingId],
+    ) -> Result<Vec<Self>, StoreError> {
+        let mut revisions = revisions_of_sittings(conn, council, ids).await?;
+        let mut tasks = follow_up_list_of_sittings(conn, council, ids, &ON_MINUTES).await?;
+        tasks.retain(|it| {
+            it.status != FollowUpState::Cancelled || it.details().cancelled_by.is_some()
+        });
+        tasks.sort_by_key(|it| it.id);
+        let of = |id: &SittingId| Self {
+            revisions: revisions.extract_if(.., |it| it.sitting_id == *id).collect(),
+            tasks: tasks.extract_if(.., |it| it.sitting_id == Some(*id)).collect(),
+        };
+        Ok(ids.iter().map(of).collect())
+    }
+
+    /// The next step, if the sitting needs minutes. Those that are kept in another system have only the first.
+    pub(crate) fn next(&self) -> Option<Step> {
+        let is_written = self.with_chair_on().is_some();
+        match self.revisions.last().map(|it| it.status) {
+            None | Some(MinutesStatus::Draft) if !is_written => Some(Step::Write),
+            None => None,
+            Some(MinutesStatus::Draft) => Some(Step::Approve),
+            Some(MinutesStatus::Approved) => (self.open(Step::Distribute).next().is_some()
+                || !self.earlier_recipients().is_empty())
+            .then_some(Step::Distribute),
+            Some(_) => (!self.missing().is_empty()).then_some(Step::Distribute),
+        }
+    }
+
+    pub(crate) fn revision(&self) -> i64 {
+        self.revisions.last().map_or(1, |it| it.number)
+    }
+
+    /// The sitting's latest task for a step of the latest revision.
+    pub(crate) fn task(&self, step: Step) -> Option<&FollowUp> {
+        self.tasks
+            .iter()
+            .rfind(|it| Step::of(it) == Some(step) && revision_of(it) == self.revision())
+    }
+
+    /// The tasks of the single decisions for a step.
+    pub(crate) fn of_children(&self, step: Step) -> impl Iterator<Item = &FollowUp> + Clone {
+        self.tasks.iter().filter(move |it| it.case_id.is_some() && it.kind == step.kind())
+    }
+
+    pub(crate) fn open(&self, step: Step) -> impl Iterator<Item = &FollowUp> + Clone {
+        self.of_children(step).filter(|it| it.status == FollowUpState::Open)
+    }
+
+    /// The day on which the chair got the latest revision. One that the chair has approved counts as sent.
+    pub(crate) fn with_chair_on(&self) -> Option<NaiveDate> {
+        let own = self.task(Step::Write);
+        let each = self
+            .of_children(Step::Write)
+            .map(|it| it.completed_on.or(it.details().approved_by_chair_on));
+        let counts =
+            self.revision() == 1 && own.is_none_or(|it| it.details().reopened_on.is_none());
+        let of_all = each
+            .collect::<Option<Vec<_>>>()
+            .filter(|_| counts)
+            .and_then(|days| days.into_iter().max());
+        own.and_then(|it| it.completed_on).or(of_all).or_else(|| self.revisions.last()?.approved_on)
+    }
+
+    /// The roles that had an earlier revision.
+    pub(crate) fn earlier_recipients(&self) -> Vec<Code> {
+        let Some((latest, earlier)) =
+            self.revisions.split_last().filter(|(_, earlier)| !earlier.is_empty())
+        else {
+            return Vec::new();
+        };
+        if let Some(sent) = earlier.iter().rfind(|it| !it.sent_to.is_empty()) {
+            return sent.sent_to.clone();
+        }
+        sent_to(self.of_children(Step::Distribute).filter(|it| it.updated_at <= latest.created_at))
+    }
+
+    /// The required recipients who lack the latest revision after a sending.
+    pub(crate) fn missing(&self) -> Vec<Code> {
+        let begun = self.open(Step::Distribute).filter(|it| it.details().sent_to.is_some());
+        begun.fold(self.missing_again(), |all, it| {
+            joined(all, &roles_in(&it.details, Output::MissingRecipients))
+        })
+    }
+
+    /// Those of them who have an earlier one. Others need not get the correction, because they may have had it by mistake.
+    pub(crate) fn missing_again(&self) -> Vec<Code> {
+        let required: Vec<Code> = self.of_children(Step::Distribute).flat_map(recipients).collect();
+        let mut roles = self.earlier_recipients();
+        roles.retain(|role| {
+            required.contains(role)
+                && self.revisions.last().is_some_and(|it| !it.sent_to.contains(role))
+        });
+        roles
+    }
+}
+
+pub(crate) fn revision_of(task: &FollowUp) -> i64 {
+    task.details.get(REVISION).and_then(Value::as_i64).unwrap_or(1)
+}
+
+/// Passes the completion of a sitting's task to write the minutes, or its reopening, on to the children whom the caller sees.
+pub(super) async fn pass_to_children_in_txn(
+    unit: &mut Unit<'_>,
+    task: &FollowUp,
+) -> Result<(), ServiceError> {
+    let Some(id) = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Write)) else {
+        return Ok(());
+    };
+    let progress = Progress::load(unit.tx, unit.council, id).await?;
+    if task.details.get(UNTIL_APPROVAL).is_some() && !progress.revisions.is_empty() {
+        return Ok(());
+    }
+    let is_undone = revision_of(task) == 1 && task.details().reopened_on.is_some();
+    for id in progress.of_children(Step::Write).map(|it| it.id).collect::<Vec<_>>() {
+        let mut own = match visible(unit.tx, unit.caller, id).await {
+            Err(ServiceError::NotFound) => continue,
+            other => other?,
+        };
+        if let Some(on) = task.completed_on {
+            complete_by_record_in_txn(unit, own, RecordKind::FollowUp, on).await?;
+        } else if is_undone && own.details().completed_by_record == Some(RecordKind::FollowUp) {
+            own.forget_completion();
+            own.status = FollowUpState::Open;
+            unit.update(own, None).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Marks approved minutes as distributed if this sending completes the last child's distribution. Returns their new version.
+pub(super) async fn pass_to_minutes_in_txn(
+    unit: &mut Unit<'_>,
+    task: &FollowUp,
+    (on, roles, stated): (NaiveDate, &[Code], Disclosure),
+) -> Result<Option<i64>, ServiceError> {
+    let Some(id) = task.sitting_id.filter(|_| ON_MINUTES.contains(&task.code.as_str())) else {
+        return Ok(None);
+    };
+    let progress = Progress::load(unit.tx, unit.council, id).await?;
+    let is_last = progress.open(Step::Distribute).all(|it| it.id == task.id)
+        && progress.earlier_recipients().is_empty();
+    let Some(latest) =
+        progress.revisions.last().filter(|it| is_last && it.status == MinutesStatus::Approved)
+    else {
+        return Ok(None);
+    };
+    let mut minutes =
+        minutes_get(unit.tx, unit.council, latest.id).await?.ok_or(ServiceError::Stale)?;
+    minutes.status = MinutesStatus::Distributed;
+    minutes.note_sending(
+        on,
+        &joined(sent_to(progress.of_children(Step::Distribute)), roles),
+        stated,
+    );
+    Ok(Some(unit.update(minutes, None).await?.version))
+}
+
+fn sent_to<'a>(tasks: impl Iterator<Item = &'a FollowUp>) -> Vec<Code> {
+    tasks.fold(Vec::new(), |all, it| joined(all, &it.details().sent_to.unwrap_or_default()))
+}

@@ -1,0 +1,84 @@
+//! Keeps one piece of work from being listed or chased twice.
+
+use permanence_core::contract::code::MINUTES;
+use permanence_core::contract::code::task::{BOOK_AGAIN, CORRECT_MINUTES};
+use permanence_service::Caller;
+use permanence_store::of_cases::distinct;
+use permanence_store::{Conn, StoreError};
+
+use super::minutes_steps::{Step, revision_of};
+use super::record::{FollowUp, FollowUpState, ON_MINUTES};
+use super::store::{follow_up_list_of_booking, follow_up_list_of_sittings};
+use crate::decisions::record::REVIEW;
+
+/// Which tasks on minutes a list shows, if both the sitting and its decisions have one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum MinutesOf {
+    Sitting,
+    Children,
+}
+
+pub(crate) async fn minutes_once(
+    conn: &mut Conn,
+    caller: &Caller,
+    mut all: Vec<FollowUp>,
+    shown: MinutesOf,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let may_yield = |it: &FollowUp| match shown {
+        // Only a caller with all cases sees the sitting's task.
+        MinutesOf::Sitting => {
+            caller.scope.all
+                && it.case_id.is_some()
+                && it.assignee_id.is_none()
+                && [MINUTES, CORRECT_MINUTES].contains(&it.code.as_str())
+        }
+        MinutesOf::Children => Step::of(it).is_some() && revision_of(it) == 1,
+    };
+    let ids = distinct(all.iter().filter(|it| may_yield(it)).filter_map(|it| it.sitting_id));
+    if ids.is_empty() {
+        return Ok(all);
+    }
+    let others = follow_up_list_of_sittings(conn, &caller.council, &ids, &ON_MINUTES).await?;
+    let stands_for = |other: &FollowUp, one: &FollowUp| match shown {
+        MinutesOf::Sitting => {
+            other.status == FollowUpState::Open
+                && Step::of(other)
+                    .is_some_and(|step| step != Step::Distribute || one.kind == other.kind)
+        }
+        MinutesOf::Children => {
+            other.case_id.is_some()
+                && other.kind == one.kind
+                && other.status != FollowUpState::Cancelled
+        }
+    };
+    all.retain(|one| {
+        !may_yield(one)
+            || !others.iter().any(|it| it.sitting_id == one.sitting_id && stands_for(it, one))
+    });
+    Ok(all)
+}
+
+/// Leaves out the review of a decision while its case still has to be booked.
+pub(crate) async fn reviews_once(
+    conn: &mut Conn,
+    caller: &Caller,
+    all: Vec<FollowUp>,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let mut kept = Vec::with_capacity(all.len());
+    for one in all {
+        let others = match one.booking_id.filter(|_| one.code == *REVIEW) {
+            Some(id) => follow_up_list_of_booking(conn, &caller.council, id).await?,
+            None => Vec::new(),
+        };
+        let stands_for = |it: &FollowUp| {
+            it.code == *BOOK_AGAIN
+                && it.status == FollowUpState::Open
+                && (&it.responsible_role, it.assignee_id)
+                    == (&one.responsible_role, one.assignee_id)
+        };
+        if !others.iter().any(stands_for) {
+            kept.push(one);
+        }
+    }
+    Ok(kept)
+}

@@ -1,0 +1,76 @@
+//! What the audit log shows about users: who has worked in the service, and in which roles.
+
+use std::collections::BTreeSet;
+
+use chrono::TimeDelta;
+use diesel::dsl::{exists, not};
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
+use permanence_service::rights::{Right, Role, reach};
+use permanence_store::schema::{audit_events, cases, people};
+use permanence_store::{Conn, Moment, StoreError, load};
+
+/// A role that a user has not used for this long before their last request no longer counts.
+const IN_USE: TimeDelta = TimeDelta::days(28);
+
+/// The roles of a user's last weeks of work. The number and the order of their requests make no difference.
+pub(crate) async fn roles_used(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    person: &str,
+) -> Result<Vec<Role>, StoreError> {
+    use audit_events::dsl;
+    let own = || {
+        dsl::audit_events.filter(dsl::council.eq(council.as_str())).filter(dsl::actor.eq(person))
+    };
+    let last: Vec<Moment> =
+        load!(conn, own().order(dsl::seq.desc()).select(dsl::occurred_at).limit(1))?;
+    let Some(since) = last.into_iter().next().map(|it| Moment::new(it.utc() - IN_USE)) else {
+        return Ok(Vec::new());
+    };
+    let older: Vec<i64> = load!(
+        conn,
+        own().filter(dsl::occurred_at.lt(since)).order(dsl::seq.desc()).select(dsl::seq).limit(1)
+    )?;
+    let after = older.into_iter().next().unwrap_or_default();
+    let roles: Vec<Option<String>> =
+        load!(conn, own().filter(dsl::seq.gt(after)).select(dsl::actor_role).distinct())?;
+    Ok(roles.iter().flatten().filter_map(|it| Role::parse(it)).collect())
+}
+
+/// The recorded people and the social workers of cases who have never worked in a role that has a list of tasks.
+pub(crate) async fn people_without_account(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<BTreeSet<String>, StoreError> {
+    let roles: Vec<&str> = Role::ALL
+        .iter()
+        .filter(|it| !reach(**it, Right::PanelRead).is_none())
+        .map(|it| it.as_str())
+        .collect();
+    let events = || {
+        audit_events::table
+            .filter(audit_events::council.eq(council.as_str()))
+            .filter(audit_events::actor_role.eq_any(&roles))
+    };
+    let recorded: Vec<Option<String>> = load!(
+        conn,
+        people::table
+            .filter(people::council.eq(council.as_str()))
+            .filter(not(exists(
+                events().filter(audit_events::actor.nullable().eq(people::reference))
+            )))
+            .select(people::reference)
+    )?;
+    let workers: Vec<Option<String>> = load!(
+        conn,
+        cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(not(exists(
+                events().filter(audit_events::actor.nullable().eq(cases::social_worker))
+            )))
+            .select(cases::social_worker)
+            .distinct()
+    )?;
+    Ok(recorded.into_iter().chain(workers).flatten().collect())
+}

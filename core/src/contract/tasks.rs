@@ -1,0 +1,79 @@
+//! What a rulebook says about the work after a decision, beside the follow-ups that it creates.
+
+use chrono::NaiveDate;
+
+use super::code::{is_favourable, postpones};
+use super::record::{RecordKind, day};
+use crate::mechanism::{Due, Mechanism};
+use crate::rulebook::Policy;
+use crate::{Answer, ClauseId, Code, FactValue, Facts};
+
+/// The result with the due date of each action of a decision that has none of its own.
+const ACTIONS_DUE_ON: &str = "actionsDueOn";
+/// What the panel decided before it asked to see the case again.
+const LINKED_OUTCOME: &str = "linked_outcome";
+/// The facts under `met_by` that hold once the chair has the draft of the minutes.
+const WITH_THE_CHAIR: [&str; 2] = ["minutes_sent_to_chair_on", "written_summary_on"];
+
+/// The default due date of an action. One whose rule counts from a day that is still unknown gets none.
+pub fn default_due_on(
+    policy: &Policy,
+    answer: &Answer,
+    action: &Code,
+    clauses: &[ClauseId],
+) -> Option<NaiveDate> {
+    day(answer.results.get(ACTIONS_DUE_ON)?).filter(|_| dues(policy, action, clauses).is_empty())
+}
+
+/// Whether these clauses make an action due at the next sitting.
+pub fn is_due_at_sitting(policy: &Policy, action: &Code, clauses: &[ClauseId]) -> bool {
+    dues(policy, action, clauses).iter().any(|it| matches!(it, Due::NextSittingAfter(_)))
+}
+
+/// Whether a new booking completes a task.
+pub fn is_done_by_booking(policy: &Policy, task: &Code) -> bool {
+    policy
+        .rulebook
+        .recorded
+        .iter()
+        .any(|it| it.from == RecordKind::Booking && it.completes.contains(task))
+}
+
+/// Whether a clause on minutes is met once the chair has them.
+pub fn is_met_with_chair(policy: &Policy, clause: &ClauseId) -> bool {
+    policy.rules_of(clause).any(|rule| {
+        matches!(&rule.rule, Mechanism::DueDate(it) if it.met_by.iter().any(|fact| WITH_THE_CHAIR.contains(&fact.as_str())))
+    })
+}
+
+/// Whether a clause sets a time limit.
+pub fn has_time_limit(policy: &Policy, clause: &ClauseId) -> bool {
+    policy.rules_of(clause).any(|rule| matches!(rule.rule, Mechanism::DueDate(_)))
+}
+
+/// What a decision makes of its request. A panel can decide it and also ask to see the case again.
+pub fn effective_outcome<'a>(policy: &Policy, outcome: &'a Code, facts: &'a Facts) -> &'a Code {
+    let dictionary = policy.dictionary();
+    let listed = facts.list(LINKED_OUTCOME).iter().filter_map(|it| match it {
+        FactValue::Code(code) => Some(code),
+        _ => None,
+    });
+    let linked = listed.chain(facts.code(LINKED_OUTCOME)).filter(|it| !postpones(dictionary, it));
+    linked
+        .max_by_key(|it| is_favourable(dictionary, it))
+        .filter(|_| postpones(dictionary, outcome))
+        .unwrap_or(outcome)
+}
+
+fn dues<'a>(policy: &'a Policy, action: &Code, clauses: &[ClauseId]) -> Vec<&'a Due> {
+    let rules = policy
+        .rulebook
+        .rules
+        .iter()
+        .filter(|rule| rule.clauses.iter().any(|it| clauses.contains(it)));
+    let actions = rules.filter_map(|rule| match &rule.rule {
+        Mechanism::CreateActions(it) => Some(&it.actions),
+        _ => None,
+    });
+    actions.flatten().filter(|it| it.action == *action).filter_map(|it| it.due.as_ref()).collect()
+}
