@@ -1,6 +1,7 @@
 //! Sittings, bookings and hearings. Under the law alone there is no panel, and only the time passes.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
+use chrono::Datelike as _;
 use permanence_tests::support::pdf;
 use serde_json::{Value, json};
 
@@ -101,7 +102,10 @@ impl Driver {
             .await?;
         let minutes = format!("/minutes/{}", text(&drafted["minutes"]["id"]));
         let approval = self.server.post(Chair, &format!("{minutes}/approval"), json!({}));
-        approval.changing(&minutes).await?.allowing(REFUSALS).await?;
+        // Some minutes stay a draft, so that the tasks of their earlier steps need an owner too.
+        if !self.world.today.ordinal().is_multiple_of(3) {
+            approval.changing(&minutes).await?.allowing(REFUSALS).await?;
+        }
         self.records.documents.push(minutes + "/page");
         Ok(())
     }

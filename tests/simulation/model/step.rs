@@ -72,7 +72,7 @@ pub enum Step {
     UseOffers(Child),
     /// By so many days.
     MoveSitting(i8),
-    /// Time passes until the sitting. The panel decides, and the chair approves the minutes.
+    /// Time passes until the sitting. The panel decides, and the chair usually approves the minutes.
     Hear,
 
     /// The worker keeps access. After an adoption this seals the case.

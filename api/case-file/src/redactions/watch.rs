@@ -84,7 +84,11 @@ pub async fn forever(services: Services) {
             let stamp = file.map(|it| (it.len(), it.ctime(), it.ctime_nsec()));
             let has_alert =
                 services.logs().with(council, |it| it.alerts.is_failing || it.alerts.waiting > 0);
-            let pause = if has_alert || stamp.is_none() { COMPARE_DURING_ALERT_EVERY } else { COMPARE_EVERY };
+            let pause = if has_alert || stamp.is_none() {
+                COMPARE_DURING_ALERT_EVERY
+            } else {
+                COMPARE_EVERY
+            };
             if seen
                 .get(council)
                 .is_none_or(|(last, at): &(_, Instant)| *last != stamp || at.elapsed() > pause)

@@ -8,7 +8,7 @@ use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{About, follow_change};
 use permanence_panel::posts::record::OnBehalf;
 use permanence_panel::posts::service::Posts;
 use permanence_service::ask::refuse_blocked;
@@ -67,7 +67,7 @@ pub async fn record(
         })
         .await?;
     // An entry can complete a task, which the weekly list reads.
-    catch_up(context, About::Case(case_id), Extent::Status).await?;
+    follow_change(context, About::Case(case_id)).await;
     Ok(created)
 }
 
@@ -152,7 +152,7 @@ pub async fn update(
     fits(context, policy, What::Tracker, &tracker.code, &after.content)?;
     after.judged_by = context.judged_by(policy);
     let entry = context.work().write(async move |unit| unit.update(after, why).await).await?;
-    catch_up(context, About::Case(entry.case_id), Extent::Status).await?;
+    follow_change(context, About::Case(entry.case_id)).await;
     Ok(entry)
 }
 

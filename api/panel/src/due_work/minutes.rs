@@ -36,7 +36,7 @@ const SITTINGS: i64 = 50;
 const USUAL_TIME: Days = Days::new(14);
 
 /// Does the work for one sitting, or for the council.
-pub(crate) async fn update_tasks(
+pub(super) async fn update_tasks(
     context: &CouncilContext,
     only: Option<SittingId>,
 ) -> Result<(), ServiceError> {

@@ -8,7 +8,7 @@ mod bookings;
 mod children;
 pub(crate) mod closed;
 mod memory;
-pub(crate) mod minutes;
+mod minutes;
 pub(crate) mod overdue;
 pub mod postponed;
 mod status;
@@ -102,6 +102,19 @@ pub async fn catch_up(
         done.overdue = overdue::notify(context, &filter, as_of).await?;
     }
     Ok(done)
+}
+
+/// Updates the tasks of a case, or of a sitting's minutes, after a stored change. The change stands if this fails, and the next
+/// list of tasks tries again.
+pub async fn follow_change(context: &CouncilContext, about: About<'_>) {
+    let done = match about {
+        About::Sitting(id) => Box::pin(minutes::update_tasks(context, Some(id))).await,
+        _ => Box::pin(catch_up(context, about, Extent::Status)).await.map(drop),
+    };
+    if let Err(fault) = done {
+        let error = &fault as &dyn std::error::Error;
+        tracing::warn!(target: children::LOG_TARGET, error, "the tasks were not updated after a change");
+    }
 }
 
 /// As [`settled_item`], and also with the notices about its follow-ups.

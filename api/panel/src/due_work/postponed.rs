@@ -22,14 +22,13 @@ use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::of_cases::{by_case, distinct};
 
+use super::children::LOG_TARGET;
 use super::store::sitting_panels;
 use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, recommendation_of};
 use crate::bookings::store::booking_list_of_cases;
 use crate::decisions::record::REVIEW;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_cases;
-
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
 /// How long a request can wait if its panel has no further sitting.
 const WITHOUT_SITTING: Days = Days::new(84);

@@ -154,9 +154,12 @@ impl Progress {
     /// The required recipients who lack the latest revision after a sending.
     pub(crate) fn missing(&self) -> Vec<Code> {
         let begun = self.open(Step::Distribute).filter(|it| it.details().sent_to.is_some());
-        begun.fold(self.missing_again(), |all, it| {
+        let mut roles = begun.fold(self.missing_again(), |all, it| {
             joined(all, &roles_in(&it.details, Output::MissingRecipients))
-        })
+        });
+        // A child who was hidden from the sender keeps their own task.
+        roles.retain(|role| self.revisions.last().is_some_and(|it| !it.sent_to.contains(role)));
+        roles
     }
 
     /// Those of them who have an earlier one. Others need not get the correction, because they may have had it by mistake.

@@ -23,7 +23,7 @@ use super::store::{
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
-use crate::due_work::minutes::update_tasks;
+use crate::due_work::{About, follow_change};
 use crate::follow_ups::minutes_steps::Progress;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpStanding};
 use crate::sittings::record::Sitting;
@@ -111,7 +111,7 @@ pub(crate) async fn draft_for_caller<T: From<MinutesForCaller> + Send + 'static>
         })
         .await?;
     // The work for the whole council does not look at an old sitting that has no task.
-    update_tasks(context, Some(id)).await?;
+    follow_change(context, About::Sitting(id)).await;
     Ok(made)
 }
 

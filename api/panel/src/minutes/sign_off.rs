@@ -16,7 +16,7 @@ use super::record::{Minutes, MinutesStatus};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
-use crate::due_work::minutes::update_tasks;
+use crate::due_work::{About, follow_change};
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::corrected_in_txn;
@@ -192,7 +192,7 @@ async fn with_next_task(
     context: &CouncilContext,
     minutes: MinutesForCaller,
 ) -> Result<MinutesForCaller, ServiceError> {
-    update_tasks(context, Some(minutes.shown.minutes.sitting_id)).await?;
+    follow_change(context, About::Sitting(minutes.shown.minutes.sitting_id)).await;
     Ok(minutes)
 }
 

@@ -6,8 +6,10 @@ use chrono::TimeDelta;
 use diesel::dsl::{exists, not};
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
+use permanence_core::panel::FollowUpKind::{self, Action, Distribution, Letter, Record};
+use permanence_core::panel::FollowUpState;
 use permanence_service::rights::{Right, Role, reach};
-use permanence_store::schema::{audit_events, cases, people};
+use permanence_store::schema::{audit_events, cases, follow_ups, people};
 use permanence_store::{Conn, Moment, StoreError, load};
 
 /// A role that a user has not used for this long before their last request no longer counts.
@@ -38,7 +40,7 @@ pub(crate) async fn roles_used(
     Ok(roles.iter().flatten().filter_map(|it| Role::parse(it)).collect())
 }
 
-/// The recorded people and the social workers of cases who have never worked in a role that has a list of tasks.
+/// The recorded people and the social workers with open tasks who have never worked in a role that has a list of tasks.
 pub(crate) async fn people_without_account(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -62,10 +64,21 @@ pub(crate) async fn people_without_account(
             )))
             .select(people::reference)
     )?;
+    let with_task = || {
+        follow_ups::table
+            .filter(follow_ups::council.eq(council.as_str()))
+            .filter(
+                follow_ups::kind
+                    .eq_any([Action, Letter, Record, Distribution].map(FollowUpKind::as_str)),
+            )
+            .filter(follow_ups::status.eq(FollowUpState::Open.as_str()))
+            .select(follow_ups::case_id)
+    };
     let workers: Vec<Option<String>> = load!(
         conn,
         cases::table
             .filter(cases::council.eq(council.as_str()))
+            .filter(cases::id.nullable().eq_any(with_task()))
             .filter(not(exists(
                 events().filter(audit_events::actor.nullable().eq(cases::social_worker))
             )))

@@ -109,7 +109,8 @@ on_both_databases!(
         database
             .run(&migration[migration.find("UPDATE follow_ups").expect("the statement")..])
             .await;
-        let stored = database.lines("SELECT code AS line FROM follow_ups").await;
+        let stored =
+            database.lines("SELECT code AS line FROM follow_ups WHERE kind = 'notice'").await;
         for is_first in [true, false] {
             let mut said = Vec::new();
             permanence_api::cli::migrate::run(database.url(), &mut said).expect("it migrates");
@@ -191,12 +192,11 @@ on_both_databases!(
 
         // The minutes were due on 1 April.
         let late = Day::at(database, "derby", "2026-04-02T09:00:00Z").await;
-        let view = late.get(Role::PanelAdministrator, &path).ok().await;
         let about = |list: &[Value]| {
             list.iter().filter(|one| one["code"] == "overdue").cloned().collect::<Vec<_>>()
         };
-        let shown = about(view["notices"].as_array().expect("notices"));
-        assert_eq!(shown.len(), 1, "{view}");
+        let shown = about(&notices(&late, "").await);
+        assert_eq!(shown.len(), 1, "{shown:?}");
         assert_eq!(
             (&shown[0]["status"], &shown[0]["dueOn"]),
             (&json!("open"), &json!("2026-04-02"))

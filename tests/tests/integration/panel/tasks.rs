@@ -45,8 +45,7 @@ on_both_databases!(
             list(Role::HeadOfService, &format!("&role={}", named.as_str().unwrap())).await;
         assert!(!of_role.is_empty() && of_role.iter().all(|it| role(it) == named));
 
-        let task = all.iter().find(|it| it["followUp"]["kind"] == "action").unwrap();
-        assert_eq!(task["operation"], "completeAction");
+        let task = all.iter().find(|it| it["operation"] == "completeAction").unwrap();
         let path = format!("/actions/{}/completion", task["followUp"]["id"].as_str().unwrap());
         let body = json!({});
         let request = day.post(Role::HeadOfService, &path, body);

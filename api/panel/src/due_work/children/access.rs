@@ -60,7 +60,7 @@ pub(super) async fn wanted(
         if (!lacks_reader && unseen.is_empty()) || record.is_some_and(|it| it.has_left(today)) {
             continue;
         }
-        let (acting, has_worked) = acting_as(context, staff, reader).await?;
+        let (acting, has_worked) = acting_as(context, reader).await?;
         // A file can have a name, or a mistyped id, in place of a user.
         if record.is_none() && !has_worked && !is_answer(tasks, guard, reader) {
             continue;
@@ -134,22 +134,16 @@ fn is_answer(tasks: &[FollowUp], guard: &Guard, person: &str) -> bool {
     tasks.iter().any(|it| it.code == *GIVE_ACCESS && Some(it.id.untyped()) < granted)
 }
 
-/// A person as a caller, and whether they are known to be a user. The server sees a token only during its request, so the roles are
-/// those of their record. If that has none, they are those in which the person has worked.
+/// A person with the roles in which they have lately worked, and whether there are any. The server sees a token only during its request.
 pub(super) async fn acting_as(
     context: &CouncilContext,
-    staff: &Staff,
     person: &str,
 ) -> Result<(CouncilContext, bool), ServiceError> {
-    let recorded = staff.person(person).into_iter().flat_map(|it| &it.roles);
-    let mut roles: Vec<Role> = recorded.filter_map(|it| Role::parse(it.as_str())).collect();
-    if roles.is_empty() {
-        let person = person.to_owned();
-        roles = context
-            .work()
-            .list(async move |conn, caller| roles_used(conn, &caller.council, &person).await)
-            .await?;
-    }
+    let user = person.to_owned();
+    let roles = context
+        .work()
+        .list(async move |conn, caller| roles_used(conn, &caller.council, &user).await)
+        .await?;
     let mut caller = Caller {
         rights: Rights::only_roles(roles.iter().copied()),
         ..Caller::of_jobs(&context.caller.council)

@@ -36,7 +36,7 @@ use crate::follow_ups::record::{ABOUT_ACCESS, FollowUp};
 use crate::follow_ups::siblings::complete_twins_in_txn;
 use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
 
-const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+pub(super) const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
 /// Number of cases read at a time.
 const PAGE: usize = 200;

@@ -111,7 +111,7 @@ async fn is_overseen(
     for reader in guard.readers().into_iter().filter(|it| Some(*it) != case.social_worker.as_ref())
     {
         let (record, (acting, has_worked)) =
-            (staff.person(reader), acting_as(context, staff, reader).await?);
+            (staff.person(reader), acting_as(context, reader).await?);
         let posts = Owner::among(&acting, Arc::clone(staff)).await?.posts;
         // A grant does not widen the scope of another team's manager. If the team is not on record, the choice of the person who
         // gave the grant is trusted.

@@ -125,7 +125,7 @@ on_both_databases!(
         assert!(booking["outcomes"].as_array().unwrap().iter().all(|it| it["postpones"] == true));
         assert!(booking["notOffered"].to_string().contains("not quorate"));
 
-        let urgent = json!({ "caseId": it.case, "requestType": office.request, "outcome": "advice_given",
+        let urgent = json!({ "caseId": it.case, "requestType": office.request, "outcome": "resolved",
             "rationale": "Contact must resume.", "reason": "It cannot wait." });
         assert_eq!(
             office.head().post("/urgent-decisions", urgent).created().await["decidedBy"],

@@ -110,7 +110,7 @@ on_both_databases!(
 
     async fn the_chair_has_the_limit_of_a_policy_that_needs_the_approval(database: &TestDatabase) {
         for (council, outcome, due) in
-            [("somerset", "refused", "2026-04-01"), ("bradford", "advice_given", "2026-03-30")]
+            [("somerset", "refused", "2026-04-01"), ("bradford", "resolved", "2026-03-30")]
         {
             let office = Office::open(database, council).await;
             let it = office.booked("CH-1", json!({})).await;

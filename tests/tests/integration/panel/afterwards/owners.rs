@@ -13,7 +13,13 @@ on_both_databases!(
         office.on("03-25");
         let (clerk, case) = (office.clerk(), format!("/cases/{}", it.case));
         clerk.person("agency", "Toni Brook").create().await;
-        clerk.patch(&case, json!({ "people": [{ "role": "supervising_social_worker", "personRef": "agency" }] })).ok().await;
+        clerk
+            .patch(
+                &case,
+                json!({ "people": [{ "role": "supervising_social_worker", "person": "agency" }] }),
+            )
+            .ok()
+            .await;
         office.decide(&it.booking, "rejected", json!({})).await;
         let talk = only(&clerk, "ssw_discuss_outcome_with_carer").await;
         assert!(own(&clerk, "visit_child").await.is_empty());

@@ -23,7 +23,16 @@ on_both_databases!(
                 }
                 _ => json!({}),
             };
-            office.decide(&decided.booking, "deferred", json!({ "facts": facts })).await;
+            if council == "east-riding" {
+                // This policy has no outcome that postpones.
+                office
+                    .chair()
+                    .post(&format!("/bookings/{}/deferral", decided.booking), why())
+                    .ok()
+                    .await;
+            } else {
+                office.decide(&decided.booking, "deferred", json!({ "facts": facts })).await;
+            }
             office
                 .clerk()
                 .post(&format!("/bookings/{}/adjournment", adjourned.booking), why())
@@ -41,9 +50,10 @@ on_both_databases!(
             );
             assert_eq!(office.findings(OVERDUE).await, ["2026-04-29"; 2], "{council}");
 
-            for code in ["book_case_again", "find_new_sitting"] {
-                let task = &office.clerk().all(&format!("/tasks?code={code}")).await[0]["followUp"];
-                act(&office.clerk(), task, "cancellation", why()).await;
+            for task in
+                office.clerk().all("/tasks?code=book_case_again&code=find_new_sitting").await
+            {
+                act(&office.clerk(), &task["followUp"], "cancellation", why()).await;
             }
             assert!(office.findings(OVERDUE).await.is_empty(), "{council}");
             assert!(own(&office.worker(), "book_next_available_panel").await.is_empty());
@@ -71,6 +81,12 @@ on_both_databases!(
         act(&office.worker(), &task, "completion", json!({})).await;
         office.on("05-28");
         assert_eq!(office.findings(OVERDUE).await, ["2026-05-27"]);
+        let report = json!({ "code": OVERDUE, "reasons": "The carers are away.", "plan": "Book it for June." });
+        office
+            .head()
+            .post(&format!("/cases/{}/exception-reports", it.case), report)
+            .created()
+            .await;
         let june = office.clerk().sitting("2026-06-24").id().await;
         let again = office.book(&it.case, 0, json!({ "sittingId": june })).await;
         assert!(office.findings(OVERDUE).await.is_empty());
@@ -147,9 +163,8 @@ on_both_databases!(
         office.decide(&again, "actions_set", json!({ "timescale": "2026-05-10" })).await;
         office.on("05-15");
         let content = json!({ "decidedOn": "2026-04-29", "completedOn": "2026-05-08" });
-        let entry =
-            json!({ "caseId": it.case, "tracker": "panel_decision_tracker", "content": content });
-        office.clerk().post("/tracker-entries", entry).created().await;
+        let entry = json!({ "tracker": "panel_decision_tracker", "content": content });
+        office.clerk().post(&format!("/cases/{}/tracker-entries", it.case), entry).created().await;
         assert_eq!(office.findings("decision_not_carried_out").await, ["2026-04-20"]);
 
         let manager = office.user("manager", Role::TeamManager);
