@@ -2,8 +2,8 @@
 
 use std::io::Write;
 
-use permanence_service::config::Config;
 use permanence_panel::follow_ups::upgraded;
+use permanence_service::config::Config;
 use permanence_store::causes::with_causes;
 use permanence_store::clock::Clock;
 use permanence_store::{Location, Moment, Store, StoreError, migrations};
@@ -51,7 +51,9 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
 /// Keeps a copy from migrating the live database, whose `migration_url` it may still have.
 pub(super) fn refuse_other_database(config: &Config) -> Result<(), Failure> {
     let digest = |url: &str| Ok::<_, Failure>(Location::parse(url)?.digest()?);
-    if config.is_copy() && digest(&config.database.url)? != digest(config.database.url_for_migrations())? {
+    if config.is_copy()
+        && digest(&config.database.url)? != digest(config.database.url_for_migrations())?
+    {
         return Err("`copy` is set, and `database.migration_url` names another server or database than `database.url`".into());
     }
     Ok(())

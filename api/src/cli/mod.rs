@@ -203,7 +203,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
         Command::Migrate { new } => {
             let config = config()?;
-migrate::refuse_other_database(&config)?;
+            migrate::refuse_other_database(&config)?;
             if !new {
                 losses::refuse_missing_database(&config, config.database.url_for_migrations())?;
             }

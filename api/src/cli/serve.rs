@@ -31,7 +31,7 @@ pub(super) fn run_with(
     }
     config.check_serving()?;
     crate::jobs::background::check_variables()?;
-losses::refuse_missing_database(&config, &config.database.url)?;
+    losses::refuse_missing_database(&config, &config.database.url)?;
     if config.mail.is_on() {
         Mailer::new(&config.mail)?;
     }

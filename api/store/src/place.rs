@@ -1,7 +1,7 @@
 //! Tells a database from its copies by where it is.
 
-use std::path::Path;
 use std::os::unix::fs::MetadataExt as _;
+use std::path::Path;
 use std::time::UNIX_EPOCH;
 
 use diesel::dsl::sql;
@@ -11,7 +11,8 @@ use sha2::{Digest as _, Sha256};
 use crate::conn::on;
 use crate::{Backend, Conn, Location, Store, StoreError};
 
-const SERVER_AND_NAME: &str = "concat_ws(' ', inet_server_addr(), current_setting('port'), current_database())";
+const SERVER_AND_NAME: &str =
+    "concat_ws(' ', inet_server_addr(), current_setting('port'), current_database())";
 const OBJECT_IDS: &str = "concat_ws(' ', (SELECT oid FROM pg_database WHERE datname = current_database()), '__continuity'::regclass::oid)";
 
 impl Store {
@@ -21,13 +22,19 @@ impl Store {
         let (address, object): (String, String) = match &self.backend {
             Backend::Pg(_) => {
                 let query = diesel::select((sql::<Text>(SERVER_AND_NAME), sql::<Text>(OBJECT_IDS)));
-                self.read(async |conn: &mut Conn| Ok::<_, StoreError>(on!(conn, get_result(query))?)).await?
+                self.read(async |conn: &mut Conn| {
+                    Ok::<_, StoreError>(on!(conn, get_result(query))?)
+                })
+                .await?
             }
             Backend::Sqlite(pool) => {
                 let file = pool.path.metadata()?;
                 // Some file systems have no time of creation.
                 let created = file.created().ok().and_then(|it| it.duration_since(UNIX_EPOCH).ok());
-                (address_of(&pool.path)?, format!("{} {}", file.ino(), created.unwrap_or_default().as_nanos()))
+                (
+                    address_of(&pool.path)?,
+                    format!("{} {}", file.ino(), created.unwrap_or_default().as_nanos()),
+                )
             }
         };
         Ok((digest(&address), digest(&(address + &object))))

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use permanence_service::destruction_log::store::rejected_list;
 use permanence_cases::protections::record::Protections;
 use permanence_cases::protections::service as protections;
 use permanence_core::CouncilCode;
 use permanence_service::Services;
 use permanence_service::audit::checkpoint::{Checkpoint, write_checkpoint};
 use permanence_service::destruction_log::lineage::Period;
+use permanence_service::destruction_log::store::rejected_list;
 use permanence_service::destruction_log::{Labelled, LogFile, read_or_empty};
 use permanence_store::{ALL_ROWS, Conn, Store, StoreError};
 use serde::{Deserialize, Serialize};
@@ -53,7 +53,7 @@ impl Line {
             Self::Redaction(entry) => &entry.council,
             Self::Protections(line) => &line.council,
             Self::Period(period) => &period.council,
-Self::Rejection(it) => &it.council,
+            Self::Rejection(it) => &it.council,
         }
     }
 }
@@ -157,10 +157,11 @@ pub(super) async fn unwritten(
     let mut new = entries(store, council).await?;
     new.retain(|entry| !known.contains(&entry.redaction.id));
     let protections = protections::newer_than(store, council, file.own_lines(store).await?).await?;
-let logged: Vec<Rejection> = file.own_lines(store).await?;
-let rejected = store.read(async |conn: &mut Conn| rejected_list(conn, council).await).await?;
-let rejections = rejected.into_iter().map(|rejects| Rejection { council: council.clone(), rejects });
-let rejections = rejections.filter(|it| !logged.contains(it)).map(Line::Rejection);
+    let logged: Vec<Rejection> = file.own_lines(store).await?;
+    let rejected = store.read(async |conn: &mut Conn| rejected_list(conn, council).await).await?;
+    let rejections =
+        rejected.into_iter().map(|rejects| Rejection { council: council.clone(), rejects });
+    let rejections = rejections.filter(|it| !logged.contains(it)).map(Line::Rejection);
     let redactions = new.into_iter().map(Box::new).map(Line::Redaction).chain(rejections);
     Ok(redactions.chain(protections.into_iter().map(Line::Protections)).collect())
 }

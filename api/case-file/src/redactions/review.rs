@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use permanence_service::destruction_log::store::redaction_count;
 use permanence_core::CouncilCode;
 use permanence_service::audit::checkpoint::{Checkpoint, Found};
 use permanence_service::destruction_log::lineage::{Database, Lineage, Origin};
+use permanence_service::destruction_log::store::redaction_count;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
 use super::log::Log;
@@ -31,7 +31,7 @@ pub struct Review {
 pub enum Doubt {
     Behind,
     NoLog,
-OldLog,
+    OldLog,
     Damaged(String),
 }
 
@@ -46,8 +46,11 @@ impl fmt::Display for Doubt {
                 out,
                 "the database was restored or moved and its destruction log is missing, so removed data may be back and cases may be open; put the log back"
             ),
-Self::OldLog => write!(out, "the checkpoints show changes that the destruction log lacks, so it may be an old copy; put the newest one back"),
- Self::Damaged(place) => write!(
+            Self::OldLog => write!(
+                out,
+                "the checkpoints show changes that the destruction log lacks, so it may be an old copy; put the newest one back"
+            ),
+            Self::Damaged(place) => write!(
                 out,
                 "the database was restored and {place} is damaged, so removed data may be back; put in the line from a copy of the log"
             ),
@@ -80,16 +83,24 @@ impl Review {
             let is_behind =
                 !is_running && has_lost_events(checkpoints, &lineage, &database, store).await?;
             doubts.extend((is_behind && !database.has_recovered).then_some(Doubt::Behind));
-if !database.is_intact() && !is_lost {
- let stored = store.read(async |conn: &mut Conn| redaction_count(conn, council).await).await?;
- let logged = waiting.iter().filter(|it| it.origin != Origin::Other && it.redaction().is_some());
- let known = logged.fold(stored, |count, _| count + 1);
- let is_newer = |it: &Checkpoint| match it.period {
-  Some(id) if periods.iter().all(|(_, it)| it.begins != id) => checkpoints.last() == Some(it),
-  period => it.redactions > known && lineage.origin(period, None).0 <= Origin::SamePlace,
- };
- doubts.extend(checkpoints.iter().any(is_newer).then_some(Doubt::OldLog));
-}
+            if !database.is_intact() && !is_lost {
+                let stored = store
+                    .read(async |conn: &mut Conn| redaction_count(conn, council).await)
+                    .await?;
+                let logged = waiting
+                    .iter()
+                    .filter(|it| it.origin != Origin::Other && it.redaction().is_some());
+                let known = logged.fold(stored, |count, _| count + 1);
+                let is_newer = |it: &Checkpoint| match it.period {
+                    Some(id) if periods.iter().all(|(_, it)| it.begins != id) => {
+                        checkpoints.last() == Some(it)
+                    }
+                    period => {
+                        it.redactions > known && lineage.origin(period, None).0 <= Origin::SamePlace
+                    }
+                };
+                doubts.extend(checkpoints.iter().any(is_newer).then_some(Doubt::OldLog));
+            }
             // A power failure can cut a line, but loses no change.
             if is_behind || (!database.is_intact() && (is_new || database.has_moved())) {
                 let later = log.damaged.iter().filter(|(number, _)| Some(*number) > own_line);

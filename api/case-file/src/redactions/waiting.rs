@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use permanence_store::clock::Clock;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::facts::child::child_load;
@@ -16,6 +15,7 @@ use permanence_core::facts::Dictionary;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_service::destruction_log::lineage::{Lineage, Origin};
 use permanence_service::destruction_log::store::decided_list;
+use permanence_store::clock::Clock;
 use permanence_store::ids::{AnyId, CaseId};
 use permanence_store::{CaseScope, Conn, Store, StoreError};
 use sha2::{Digest as _, Sha256};
@@ -134,7 +134,9 @@ async fn is_held_or_in_care(
     if case.status != CaseStatus::Closed || is_on_hold(conn, council, case.id, today).await? {
         return Ok(true);
     }
-    let Some(child) = child_load(conn, council, &CaseScope::all(), case.id).await? else { return Ok(false) };
+    let Some(child) = child_load(conn, council, &CaseScope::all(), case.id).await? else {
+        return Ok(false);
+    };
     let shared = Dictionary::new(Vocabulary::shared(), &BTreeMap::new());
     // Records that cannot be read do not show that the child has left.
     Ok(!child.open_work(&shared, today).is_ok_and(|it| !it.care(today).may_be_in_care()))
@@ -147,9 +149,9 @@ pub(super) async fn find(
     store: &Store,
     council: &CouncilCode,
 ) -> Result<(Vec<Waiting>, Vec<String>), StoreError> {
-let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
-let mut rejected = BTreeSet::new();
-let mut witnessed = BTreeSet::new();
+    let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
+    let mut rejected = BTreeSet::new();
+    let mut witnessed = BTreeSet::new();
     let (mut redactions, mut branches) = (Vec::new(), Branches::new());
     for (number, it) in log.lines.iter().enumerate().filter(|(_, it)| it.line.council() == council)
     {
@@ -159,14 +161,17 @@ let mut witnessed = BTreeSet::new();
         };
         match &it.line {
             Line::Redaction(entry) => {
-witnessed.extend(it.period.filter(|id| lineage.has(*id)).map(|_| entry.redaction.id));
-redactions.push((origin, entry));
-}
+                witnessed
+                    .extend(it.period.filter(|id| lineage.has(*id)).map(|_| entry.redaction.id));
+                redactions.push((origin, entry));
+            }
             Line::Protections(line) => {
                 branches.entry((origin, branch)).or_default().push(line.clone())
             }
-            Line::Rejection(line) if it.period.is_some_and(|id| lineage.is_at_own_address(id)) => { rejected.insert(&line.rejects); }
-Line::Period(_) | Line::Rejection(_) => {}
+            Line::Rejection(line) if it.period.is_some_and(|id| lineage.is_at_own_address(id)) => {
+                rejected.insert(&line.rejects);
+            }
+            Line::Period(_) | Line::Rejection(_) => {}
         }
     }
     redactions.sort_by_key(|(origin, it)| (it.redaction.decided_at, *origin));
@@ -199,13 +204,17 @@ Line::Period(_) | Line::Rejection(_) => {}
         }
     }
     // Only a known copy's entry: an exact clone can have rejected the real ones.
-all.retain(|it| !(decided.contains(&it.id) || (it.origin == Origin::Other && rejected.contains(&it.id))));
-// A later period in the same place can be that of an exact clone. That is too little proof to destroy such a child.
-for entry in all.iter_mut().filter(|it| it.origin == Origin::Own && it.is_disposal()) {
- if entry.redaction().is_some_and(|it| !witnessed.contains(&it.redaction.id)) && entry.needs_confirmation(store, council, Clock::System.today()).await? {
- entry.origin = Origin::SamePlace;
- }
-}
+    all.retain(|it| {
+        !(decided.contains(&it.id) || (it.origin == Origin::Other && rejected.contains(&it.id)))
+    });
+    // A later period in the same place can be that of an exact clone. That is too little proof to destroy such a child.
+    for entry in all.iter_mut().filter(|it| it.origin == Origin::Own && it.is_disposal()) {
+        if entry.redaction().is_some_and(|it| !witnessed.contains(&it.redaction.id))
+            && entry.needs_confirmation(store, council, Clock::System.today()).await?
+        {
+            entry.origin = Origin::SamePlace;
+        }
+    }
     Ok((all, present))
 }
 

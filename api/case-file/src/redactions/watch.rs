@@ -7,12 +7,12 @@ use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use permanence_store::ids::AnyId;
 use permanence_core::CouncilCode;
 use permanence_service::destruction_log::LogFile;
 use permanence_service::destruction_log::lineage::{Origin, Period};
 use permanence_service::{ServiceError, Services};
 use permanence_store::StoreError;
+use permanence_store::ids::AnyId;
 
 use super::log::{Log, unwritten};
 use super::restore::Outcome;
@@ -41,12 +41,14 @@ pub async fn start(
         failed = repeat(services, &found, &found.lost().collect::<Vec<_>>()).await?;
         found = review(services, council, folder).await?;
     }
-let is_disputed = found.database.is_intact() && found.lost().any(|it| it.origin == Origin::SamePlace);
-if let Some(last) = found.database.periods.last().filter(|_| is_disputed) {
- // A second branch in this place, so that a restore does not take the first one for the past.
- let empty = Period { begins: AnyId::generate(), follows: Some(last.begins), ..last.clone() };
- LogFile::read(folder, council)?.append(&[empty])?;
-}
+    let is_disputed =
+        found.database.is_intact() && found.lost().any(|it| it.origin == Origin::SamePlace);
+    if let Some(last) = found.database.periods.last().filter(|_| is_disputed) {
+        // A second branch in this place, so that a restore does not take the first one for the past.
+        let empty =
+            Period { begins: AnyId::generate(), follows: Some(last.begins), ..last.clone() };
+        LogFile::read(folder, council)?.append(&[empty])?;
+    }
     Ok((failed, found))
 }
 

@@ -5,6 +5,7 @@
 //! - `audit_events`: `import_id`, by which an undo finds the changes of its import.
 //! - `attendance`: versions and times, and the list of a sitting without bookings.
 //! - `external_refs`: a missing id of a paper, and which of the papers that share an id has its row.
+//! - `form_submissions`: `repeats_id`.
 //! - `issued_letters`, `file_chunks`: the earlier issues of a letter, `issued_at`, and content that no record names.
 //! - `imports`, `import_undos`: all but an import's kind, `dry_run`, digest, author and time, and that an undo exists.
 //! - `redactions`: the text of a request, its fingerprint, and the time of overwriting.

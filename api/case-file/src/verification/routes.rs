@@ -120,7 +120,8 @@ async fn verify_audit_chain(
 ) -> Reply<Json<AuditChainView>> {
     let (services, council) = (who.services(), who.caller().council);
     let sent = query.checkpoint_hash.as_ref().map(|hash| Checkpoint {
-        period: None, redactions: 0,
+        period: None,
+        redactions: 0,
         council: council.clone(),
         position: query.checkpoint_seq,
         hash: hash.to_ascii_lowercase(),

@@ -83,7 +83,7 @@ fn references(case: &Case) -> Result<Vec<String>, StoreError> {
         .keys()
         .filter_map(|it| imported.last_sent.get(Sender::System(it), "reference")?);
     let references = others.chain(synced.filter(|it| **it != case.reference));
-Ok(references.chain([&case.reference]).cloned().collect())
+    Ok(references.chain([&case.reference]).cloned().collect())
 }
 
 /// A secret that every backup has, and the destruction log has not: the council's first event.

@@ -32,7 +32,15 @@ pub(super) struct Found {
 
 impl Found {
     pub(super) fn forms(&mut self, forms: Vec<Form>) {
-        for Form { case_id, updated_at: at, form, content, created_at } in forms {
+        // Of forms that were submitted twice, those count that have been changed, or else the last.
+        let first = |it: &Form| (it.case_id, it.repeats_id.unwrap_or(it.id));
+        let changed = forms.iter().filter(|it| it.version > 1);
+        let counted: HashMap<_, _> =
+            forms.iter().chain(changed).map(|it| (first(it), it.id)).collect();
+        let counts = |it: &Form| it.version > 1 || counted.get(&first(it)) == Some(&it.id);
+        for Form { case_id, updated_at: at, form, content, created_at, .. } in
+            forms.into_iter().filter(counts)
+        {
             let content = object(content);
             let record = Record::new(RecordKind::Form, local_day(at.utc()))
                 .with("form", form)

@@ -7,7 +7,7 @@ use chrono::NaiveDate;
 use diesel::backend::Backend;
 use diesel::dsl::AssumeNotNull;
 use diesel::{NullableExpressionMethods as _, Queryable, Selectable};
-use permanence_store::ids::{BookingId, CaseId, DecisionId};
+use permanence_store::ids::{AnyId, BookingId, CaseId, DecisionId};
 use permanence_store::schema::sittings::{held_on, panel};
 use permanence_store::{Document, Moment, schema};
 
@@ -36,7 +36,7 @@ macro_rules! excerpts {
 
 excerpts! {
     Form in form_submissions {
-        form: String, content: Document, created_at: Moment,
+        form: String, content: Document, created_at: Moment, id: AnyId, repeats_id: Option<AnyId>, version: i64,
     }
 
     Booking in bookings {

@@ -7,13 +7,13 @@ use permanence_core::CouncilCode;
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::Tx;
 
-use crate::store::{case_list_by_ids, case_of};
 use super::lost::Change;
 use super::record::{Positions, Protections};
 use super::service::stored;
 use super::store::{case_ids, lost_create_in_txn, lost_list, lost_remove_in_txn};
 use crate::disposed::{digests_of, key};
 use crate::record::Case;
+use crate::store::{case_list_by_ids, case_of};
 
 /// The operation in the audit log that brings protections back.
 pub const APPLY_LOG: &str = "applyDestructionLog";
@@ -66,12 +66,18 @@ pub async fn protect_in_txn(
         (key(tx, council).await?, log_caller(council, APPLY_LOG), false);
     for case in cases {
         let (id, digests) = (&case.id, digests_of(&key, case)?);
-        let mut lines: Vec<_> = lost.iter().filter(|it| digests.contains(&it.0)).map(|it| it.1.clone()).collect();
+        let mut lines: Vec<_> =
+            lost.iter().filter(|it| digests.contains(&it.0)).map(|it| it.1.clone()).collect();
         if lines.is_empty() {
             continue;
         }
         // The merged duplicates of a lost case can come back one by one.
-        for digest in lines.iter().filter(|it| it.protects.len() == 1).flat_map(|it| &it.digests).chain(&digests) {
+        for digest in lines
+            .iter()
+            .filter(|it| it.protects.len() == 1)
+            .flat_map(|it| &it.digests)
+            .chain(&digests)
+        {
             lost_remove_in_txn(tx, council, digest).await?;
         }
         // A duplicate that the backup has gets the line by its id.

@@ -30,7 +30,10 @@ pub(super) async fn protection_positions(
     Ok(events.into_iter().collect())
 }
 
-pub(super) async fn case_ids(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<CaseId>, StoreError> {
+pub(super) async fn case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<CaseId>, StoreError> {
     Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
 }
 

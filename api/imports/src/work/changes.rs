@@ -204,7 +204,6 @@ impl Changes {
         self.history.into_iter().for_each(|case| audit_record_changes_in_txn(tx, case));
         let cases = self.new_cases.iter().chain(&self.changed_cases);
         if let Some(now) = cases.clone().map(|it| it.updated_at).max() {
-            
             protect_in_txn(tx, council, &cases.collect::<Vec<_>>(), now).await?;
         }
         Ok(())

@@ -142,6 +142,7 @@ async fn list_form_submissions(
 ///
 /// The content is validated against the form's schema. Each error returns 422 with a pointer below `/content`.
 /// Further requirements of the policy do not reject the form: `check` lists what is missing, with the clause that requires it.
+/// If one person submits the same content twice in a row on one day, rules count it once, until both have been changed.
 #[op(post "/v1/councils/{council}/cases/{caseId}/form-submissions", tag = "Forms", also(409, 503))]
 async fn submit_form(
     who: Authz<scope::FormsWrite>,

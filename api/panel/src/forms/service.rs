@@ -23,7 +23,7 @@ use serde_json::{Map, Value};
 use super::check::{FormCheck, check, without_form};
 use super::record::{FormFilter, FormSubmission, FormsAbout};
 use super::signatures::check_signatures;
-use super::store::{form_submission_get, form_submission_list};
+use super::store::{form_submission_get, form_submission_list, form_submission_note_repeat_in_txn};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_get;
 
@@ -73,6 +73,7 @@ pub async fn submit(
             unmerged_in_txn(unit, case_id).await?;
         }
         unit.create(&checked.submission, None).await?;
+        form_submission_note_repeat_in_txn(unit.tx, unit.council, &checked.submission).await?;
         Ok(checked)
     })
     .await

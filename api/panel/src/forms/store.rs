@@ -4,10 +4,11 @@
 
 use diesel::prelude::*;
 use permanence_core::{Code, CouncilCode};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::judged_by::JudgedBy;
 use permanence_store::ids::FormSubmissionId;
 use permanence_store::schema::form_submissions;
-use permanence_store::{Conn, Filters as _, StoreError, load, page_by_id, row};
+use permanence_store::{ALL_ROWS, Conn, Filters as _, StoreError, Tx, load, on, page_by_id, row};
 
 use super::record::{FormFilter, FormSubmission, FormsAbout};
 
@@ -51,4 +52,28 @@ pub async fn form_submission_list(
             .filter_if(!forms.is_empty(), dsl::form.eq_any(&forms))
             .filter_some(filter.booking_id, |id| dsl::booking_id.eq(id))
     })
+}
+
+/// Notes it if a new form about a case repeats one that its author submitted on that day and has not changed.
+pub(super) async fn form_submission_note_repeat_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    new: &FormSubmission,
+) -> Result<(), StoreError> {
+    let Some(case_id) = new.case_id else { return Ok(()) };
+    let filter = FormFilter { forms: vec![new.form.clone()], booking_id: new.booking_id };
+    let all =
+        form_submission_list(tx, council, &FormsAbout::Case(case_id), &filter, None, ALL_ROWS)
+            .await?;
+    let is_same = |it: &&FormSubmission| {
+        (it.version, it.booking_id, &it.submitted_by, &it.content)
+            == (1, new.booking_id, &new.submitted_by, &new.content)
+            && local_day(it.created_at) == local_day(new.created_at)
+    };
+    // With another one in between, it goes back to an earlier answer.
+    if let Some(first) = all.iter().rev().filter(|it| it.id != new.id).take_while(is_same).last() {
+        let row = form_submissions::table.find((council.as_str(), new.id));
+        on!(tx, execute(diesel::update(row).set(form_submissions::repeats_id.eq(first.id))))?;
+    }
+    Ok(())
 }

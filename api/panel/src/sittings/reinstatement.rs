@@ -100,7 +100,10 @@ async fn put_back(
         request_type: vec![booking.request_type.clone()],
         ..BookingFilter::default()
     };
-    let again = booking_list(unit.tx, council, &all, &again, None, 1).await?;
+    let mut again =
+        booking_list(unit.tx, council, &all, &again, None, permanence_store::ALL_ROWS).await?;
+    // A booking that it had beside this one before the cancellation does not replace it.
+    again.retain(|it| it.id > booking.id && it.created_at >= booking.updated_at);
     if case.is_none_or(|case| case.status == CaseStatus::Closed) || !again.is_empty() {
         return Ok(None);
     }

@@ -235,7 +235,12 @@ impl Rows {
         for (id, item_id, status, case_id, case_status, sitting_id, panel, held_on, state) in
             &self.booked
         {
-            if is_strict && case_status == CaseStatus::Closed.as_str() {
+            // A withdrawn booking must not give a seat to someone who stood down for the child's real one.
+            let withdrawn = BookingStatus::Withdrawn.as_str();
+            let is_real =
+                |it: &BookedRow| (it.3, it.5) == (*case_id, *sitting_id) && it.2 != withdrawn;
+            let is_replaced = status == withdrawn && self.booked.iter().any(is_real);
+            if is_replaced || (is_strict && case_status == CaseStatus::Closed.as_str()) {
                 continue;
             }
             let seat = |person: &String, post: &str| Claim {
@@ -267,7 +272,7 @@ impl Rows {
             }
             let has_no_final_list = state == SittingStatus::Scheduled.as_str()
                 || (state == SittingStatus::Held.as_str() && list.is_empty());
-            if !has_no_final_list || status == BookingStatus::Withdrawn.as_str() {
+            if !has_no_final_list || status == withdrawn {
                 continue;
             }
             for (person, own_panel, role, from, to) in &self.terms {

@@ -37,8 +37,8 @@ pub struct Checkpoint {
     pub at: Option<DateTime<Utc>>,
     /// In the folder of checkpoints, which copies of the database can share: the period in which it was written.
     pub period: Option<AnyId>,
-/// There also the number of approved redactions, which shows an old copy of the destruction log.
-pub redactions: i64,
+    /// There also the number of approved redactions, which shows an old copy of the destruction log.
+    pub redactions: i64,
 }
 
 /// What a chain has in the place of a checkpoint.
@@ -147,8 +147,15 @@ impl FromStr for Checkpoint {
         let at = words.next().map(str::parse).transpose();
         let at = at.map_err(|_| "the time must have the form 2027-01-31T06:00:00Z")?;
         let period = words.nth(1).and_then(|it| it.parse().ok());
-let redactions = words.next().and_then(|it| it.parse().ok()).unwrap_or(0);
- Ok(Self { council, position: number, hash: hash.to_ascii_lowercase(), at, period, redactions })
+        let redactions = words.next().and_then(|it| it.parse().ok()).unwrap_or(0);
+        Ok(Self {
+            council,
+            position: number,
+            hash: hash.to_ascii_lowercase(),
+            at,
+            period,
+            redactions,
+        })
     }
 }
 
@@ -164,8 +171,10 @@ pub async fn write_checkpoint(
     let Some(folder) = services.log_folder(council) else { return Ok(()) };
     let mut periods =
         services.store.read(async |conn: &mut Conn| period_list(conn, council).await).await?;
-let redactions = services.store.read(async |conn: &mut Conn| redaction_count(conn, council).await).await?;
-    let checkpoint = Checkpoint { redactions, period: periods.pop().map(|it| it.begins), ..checkpoint };
+    let redactions =
+        services.store.read(async |conn: &mut Conn| redaction_count(conn, council).await).await?;
+    let checkpoint =
+        Checkpoint { redactions, period: periods.pop().map(|it| it.begins), ..checkpoint };
     let file = folder.join(format!("{council}.checkpoints"));
     Ok(crate::data_files::prepare_file(&file)
         .and_then(|()| checkpoint.append_to(&file))

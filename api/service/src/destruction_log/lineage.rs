@@ -29,7 +29,7 @@ pub struct Period {
 #[derive(Debug, Clone)]
 pub struct Database {
     pub periods: Vec<Period>,
-pub address: String,
+    pub address: String,
     pub place: String,
     /// The end of the audit trail.
     pub head: i64,
@@ -52,7 +52,9 @@ impl Database {
 
     /// Whether it is a backup from before a move, and a period began at its new address.
     fn has_moved_to(&self, period: &Period) -> bool {
-        self.is_restored() && period.address == self.address && self.periods.last().is_some_and(|it| it.address != self.address)
+        self.is_restored()
+            && period.address == self.address
+            && self.periods.last().is_some_and(|it| it.address != self.address)
     }
 
     /// Whether nothing suggests that it is an older state.
@@ -86,8 +88,8 @@ pub struct Lineage<'a> {
     trunk: BTreeMap<AnyId, Origin>,
     /// The number of the line on which the last of these begins.
     end: Option<usize>,
-/// The first line that was written at the address to which it has moved.
-moved_at: Option<usize>,
+    /// The first line that was written at the address to which it has moved.
+    moved_at: Option<usize>,
 }
 
 impl<'a> Lineage<'a> {
@@ -115,9 +117,11 @@ impl<'a> Lineage<'a> {
             is_proved &= database.has_moved();
         }
         let end = trunk.keys().filter_map(|id| Some(logged.get(id)?.0)).max();
-        let there = logged.values().filter(|(_, it)| database.has_moved_to(it) && !trunk.contains_key(&it.begins));
-let moved_at = there.map(|(number, _)| *number).min();
-Self { database, logged, trunk, end, moved_at }
+        let there = logged
+            .values()
+            .filter(|(_, it)| database.has_moved_to(it) && !trunk.contains_key(&it.begins));
+        let moved_at = there.map(|(number, _)| *number).min();
+        Self { database, logged, trunk, end, moved_at }
     }
 
     /// The origin of a checkpoint, or of the line with this number, and the first period of its branch.
@@ -128,17 +132,21 @@ Self { database, logged, trunk, end, moved_at }
             return (if periods.is_empty() { Origin::Unlabelled } else { Origin::Other }, None);
         };
         if let Some(origin) = self.trunk.get(&id) {
-// After a move, the old machine may have been the copy.
-let is_disputed = *origin == Origin::Own && self.moved_at.is_some() && self.moved_at < number;
-return (if is_disputed { Origin::Unclear } else { *origin }, None);
+            // After a move, the old machine may have been the copy.
+            let is_disputed =
+                *origin == Origin::Own && self.moved_at.is_some() && self.moved_at < number;
+            return (if is_disputed { Origin::Unclear } else { *origin }, None);
         }
         let (root, is_intact) = (self.root(id), self.database.is_intact());
         let own_place = periods.last().map_or(place, |it| &it.place);
         let is_elsewhere = root.is_some_and(|(_, it)| it.place != *own_place);
         // An old server can run on for a while after a move, so after a restore the trunk must have outlived the line itself.
-let since = number.filter(|_| self.database.is_restored()).or(root.map(|it| it.0)).or(number);
-let is_outlived = since.is_some() && self.end > since && !root.is_some_and(|(_, it)| self.database.has_moved_to(it));
-let is_copy = is_outlived
+        let since =
+            number.filter(|_| self.database.is_restored()).or(root.map(|it| it.0)).or(number);
+        let is_outlived = since.is_some()
+            && self.end > since
+            && !root.is_some_and(|(_, it)| self.database.has_moved_to(it));
+        let is_copy = is_outlived
             || if is_elsewhere { is_intact || *is_running } else { is_intact && *is_running };
         (
             if is_copy { Origin::Other } else { Origin::Unclear },
@@ -155,7 +163,9 @@ let is_copy = is_outlived
     /// Whether a period began at an address that the database has had.
     #[must_use]
     pub fn is_at_own_address(&self, id: AnyId) -> bool {
-        self.logged.get(&id).is_some_and(|(_, it)| self.database.periods.iter().any(|own| own.address == it.address))
+        self.logged.get(&id).is_some_and(|(_, it)| {
+            self.database.periods.iter().any(|own| own.address == it.address)
+        })
     }
 
     /// Whether a branch has begun since the last period of the trunk.
@@ -210,7 +220,7 @@ mod tests {
             ("a-1 ba2", "running recovered moved", &[Own, Other]),
             ("a-1 ba2", "recovered moved", &[Own, Unclear]),
             ("a-1 ba2 ca1 db2", "recovered moved", &[Own, Other, Own, Unclear]),
-("a-1 ba9 ca1", "recovered moved", &[Own, Unclear, Unclear]),
+            ("a-1 ba9 ca1", "recovered moved", &[Own, Unclear, Unclear]),
             ("a-1 ba1 ca1", "recovered moved", &[Unclear, Unclear, Unclear]),
             ("a-1 bc1 cb1", "recovered moved", &[Own, Unclear, Unclear]),
         ] {
@@ -218,23 +228,25 @@ mod tests {
                 council: CouncilCode::new("anytown").expect("a code"),
                 begins: id(word[0]),
                 follows: (word[1] != b'-').then(|| id(word[1])),
-address: char::from(word[2]).to_string(),
- place: char::from(word[2]).to_string(),
+                address: char::from(word[2]).to_string(),
+                place: char::from(word[2]).to_string(),
                 position: 0,
             };
             let periods: Vec<_> =
                 log.split(' ').map(|it| period(it.as_bytes())).enumerate().collect();
             let database = Database {
                 periods: vec![period(b"a-1")],
-address: if state.contains("moved") { "9" } else { "1" }.to_owned(),
- place: if state.contains("moved") { "9" } else { "1" }.to_owned(),
+                address: if state.contains("moved") { "9" } else { "1" }.to_owned(),
+                place: if state.contains("moved") { "9" } else { "1" }.to_owned(),
                 head: 0,
                 has_recovered: state.contains("recovered"),
                 is_running: state.contains("running"),
             };
             let lineage = Lineage::new(&database, &periods);
-            let found: Vec<_> =
-                periods.iter().map(|(at, it)| lineage.origin(Some(it.begins), Some(*at)).0).collect();
+            let found: Vec<_> = periods
+                .iter()
+                .map(|(at, it)| lineage.origin(Some(it.begins), Some(*at)).0)
+                .collect();
             assert_eq!(found, expected, "{log}, {state}");
         }
     }

@@ -30,7 +30,8 @@ pub async fn period_list(
         council: council.clone(),
         begins,
         follows: last.replace(begins),
-address, place,
+        address,
+        place,
         position,
     };
     Ok(rows.into_iter().map(period).collect())
@@ -60,7 +61,7 @@ impl Database {
         council: &CouncilCode,
     ) -> Result<(), StoreError> {
         let (council, place, position) = (council.clone(), self.place.clone(), self.head);
-let address = self.address.clone();
+        let address = self.address.clone();
         let write = async move |tx: &mut Tx| {
             audit_lock_in_txn(tx, &council).await?;
             let of_council = log_periods::council.eq(council.as_str());
@@ -69,7 +70,8 @@ let address = self.address.clone();
                 of_council,
                 log_periods::number.eq(number),
                 log_periods::id.eq(AnyId::generate()),
-                log_periods::address.eq(address.as_str()),log_periods::place.eq(place.as_str()),
+                log_periods::address.eq(address.as_str()),
+                log_periods::place.eq(place.as_str()),
                 log_periods::position.eq(position),
             );
             on!(tx, execute(diesel::insert_into(log_periods::table).values(row)))?;
@@ -127,13 +129,20 @@ pub async fn decided_create_in_txn(
     Ok(())
 }
 
-pub async fn rejected_list(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<String>, StoreError> {
-    let all = log_decisions::table.filter(log_decisions::council.eq(council.as_str())).filter(log_decisions::applied.eq(false));
+pub async fn rejected_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<String>, StoreError> {
+    let all = log_decisions::table
+        .filter(log_decisions::council.eq(council.as_str()))
+        .filter(log_decisions::applied.eq(false));
     Ok(on!(conn, load(all.select(log_decisions::entry)))?)
 }
 
 /// The number of approved redactions.
 pub async fn redaction_count(conn: &mut Conn, council: &CouncilCode) -> Result<i64, StoreError> {
-    let all = redactions::table.filter(redactions::council.eq(council.as_str())).filter(redactions::status.eq("approved"));
+    let all = redactions::table
+        .filter(redactions::council.eq(council.as_str()))
+        .filter(redactions::status.eq("approved"));
     Ok(on!(conn, get_result(all.count()))?)
 }

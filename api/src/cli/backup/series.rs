@@ -39,7 +39,7 @@ impl Series {
         let list = open_locked(&list_path).map_err(at(&list_path))?;
         let text = io::read_to_string(&list).map_err(at(&list_path))?;
         let owner = format!("{} ", place::address_of(database).map_err(at(database))?);
-let listed = text.lines().filter_map(|it| it.strip_prefix(&owner)).map(PathBuf::from);
+        let listed = text.lines().filter_map(|it| it.strip_prefix(&owner)).map(PathBuf::from);
         let backups =
             listed.filter(|it| it.parent() == Some(folder.as_path()) && is_dated(it)).collect();
         Ok(Self { folder, list, list_path, owner, backups })

@@ -112,13 +112,22 @@ pub(super) async fn run(
 }
 
 /// Begins a period, which ends the doubts, and logs the rejections in it.
-async fn conclude(options: &Options, logs: &mut Logs<'_>, review: &Review, out: &mut impl Write) -> Result<(), Failure> {
+async fn conclude(
+    options: &Options,
+    logs: &mut Logs<'_>,
+    review: &Review,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
     let (store, council) = (logs.store, &review.council);
     let left = logs.review(council).await?;
     // What the start would apply counts too, because a new period ends the proof.
     if left.lost().next().is_some() {
         if options.accept_loss {
-            logs.fail("--accept-loss", "decide on each entry with it, such as with `--apply all`", out)?;
+            logs.fail(
+                "--accept-loss",
+                "decide on each entry with it, such as with `--apply all`",
+                out,
+            )?;
         }
         return Ok(());
     }
@@ -128,8 +137,10 @@ async fn conclude(options: &Options, logs: &mut Logs<'_>, review: &Review, out: 
     }
     logs.review(council).await?.database.begin_period(store, council).await?;
     left.write_log(store, folder).await?;
-    if !left.doubts.is_empty() { writeln!(out, "{council}: this database is accepted as it is")?; }
-Ok(())
+    if !left.doubts.is_empty() {
+        writeln!(out, "{council}: this database is accepted as it is")?;
+    }
+    Ok(())
 }
 
 async fn show(logs: &Logs<'_>, out: &mut impl Write) -> Result<(), Failure> {

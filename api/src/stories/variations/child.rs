@@ -4,22 +4,53 @@ use std::collections::BTreeMap;
 
 use chrono::Days;
 use permanence_core::contract::record::day;
+use permanence_http::auth::Role;
 use permanence_http::openapi::{list, text};
 use serde_json::{Map, Value, json};
 
 use super::{EVENT, administrator, must, with};
 use crate::stories::stage::{Response, Stage};
+use crate::stories::step::Call;
 
-/// Gives the cases of the story's social worker to a new one, who then takes that person's steps.
-pub(super) async fn change_worker(stage: &Stage) -> Result<(), String> {
-    let (former, person) = (stage.worker(), administrator());
-    stage.replace_worker();
-    let all = must(stage, &person, "listCases", &Map::new()).await?;
-    for case in list(all.json.get("items")).filter(|it| text(it, "socialWorker") == Some(&former)) {
-        let change = json!({ "caseId": case.get("id"), "socialWorker": stage.worker() });
-        must(stage, &person, "updateCase", &with(&Map::new(), &change)).await?;
+/// The story's social worker, with their record among the people if they have one.
+#[derive(Default)]
+pub(super) struct Worker(Option<Map<String, Value>>);
+
+impl Worker {
+    /// Lets a step that names the social worker name the present one.
+    pub fn redirect(&mut self, stage: &Stage, call: &Call, members: &mut Map<String, Value>) {
+        for name in ["reference", "socialWorker"] {
+            if members.get(name).is_some_and(|it| it == Role::SocialWorker.as_str()) {
+                members.insert(name.to_owned(), stage.worker().into());
+                if call.operation.id == "createPerson" {
+                    self.0 = Some(members.clone());
+                }
+            }
+        }
     }
-    Ok(())
+
+    /// Gives the cases of the story's social worker to a new one, who then takes that person's steps.
+    pub async fn change(&self, stage: &Stage) -> Result<(), String> {
+        let (former, person) = (stage.worker(), administrator());
+        stage.replace_worker();
+        if let Some(record) = &self.0 {
+            must(
+                stage,
+                &person,
+                "createPerson",
+                &with(record, &json!({ "reference": stage.worker() })),
+            )
+            .await?;
+        }
+        let all = must(stage, &person, "listCases", &Map::new()).await?;
+        for case in
+            list(all.json.get("items")).filter(|it| text(it, "socialWorker") == Some(&former))
+        {
+            let change = json!({ "caseId": case.get("id"), "socialWorker": stage.worker() });
+            must(stage, &person, "updateCase", &with(&Map::new(), &change)).await?;
+        }
+        Ok(())
+    }
 }
 
 /// A week in hospital from each placement that has lasted long enough.

@@ -37,12 +37,12 @@ pub(super) const DOUBLED: [&str; 9] = [
     "completeAction",
 ];
 
-/// Makes a wrong entry of the step's kind, and withdraws it.
+/// Makes a wrong entry of the step's kind, and withdraws it. Returns the id of such a booking.
 pub(super) async fn withdraw_one(
     stage: &Stage,
     call: &Call,
     members: &Map<String, Value>,
-) -> Result<(), String> {
+) -> Result<Option<String>, String> {
     let id = call.operation.id.as_str();
     let tries: Vec<Value> = match id {
         EVENT if members.get("kind").is_some_and(|it| it != "episode") => vec![earlier(members)],
@@ -68,7 +68,9 @@ pub(super) async fn withdraw_one(
                 "updateCareEvent",
                 json!({ "caseId": members.get("caseId"), "careEventId": own, "withdrawnOn": stage.today() }),
             ),
-            DECIDE => (person(Role::PanelChair), "withdrawDecision", json!({ "decisionId": own })),
+            DECIDE => {
+                (person(Role::HeadOfService), "withdrawDecision", json!({ "decisionId": own }))
+            }
             BOOK => (
                 administrator(),
                 "withdrawBooking",
@@ -80,9 +82,10 @@ pub(super) async fn withdraw_one(
             }
         };
         let reason = Map::from_iter([("reason".to_owned(), "Entered by mistake.".into())]);
-        return must(stage, &by, operation, &with(&reason, &undo)).await.map(drop);
+        must(stage, &by, operation, &with(&reason, &undo)).await?;
+        return Ok(text(&undo, "bookingId").map(str::to_owned));
     }
-    Ok(())
+    Ok(None)
 }
 
 /// Gives a new care event a wrong day, and then the right one.
@@ -105,7 +108,7 @@ fn earlier(members: &Map<String, Value>) -> Value {
     json!({ "startedOn": members.get("startedOn").and_then(day).and_then(|it| it.checked_sub_days(TOO_EARLY)) })
 }
 
-/// Sends a step once more. The server may refuse that.
+/// Sends a step once more. The server may refuse that. If it warns of overlapping episodes, the user takes its advice.
 pub(super) async fn repeat(
     stage: &Stage,
     call: &Call,
@@ -113,6 +116,10 @@ pub(super) async fn repeat(
 ) -> Result<(), String> {
     match send(stage, &call.person, &call.operation.id, members).await? {
         failed if failed.status >= 500 => Err(format!("the second entry fails: {}", failed.text)),
+        second if second.is_success() && second.text.contains("episodes_overlap") => {
+            let undo = json!({ "caseId": members.get("caseId"), "careEventId": second.json.get("id"), "withdrawnOn": stage.today() });
+            must(stage, &call.person, "updateCareEvent", &with(&Map::new(), &undo)).await.map(drop)
+        }
         _ => Ok(()),
     }
 }

@@ -12,7 +12,7 @@ use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, IF_MATCH};
 use serde_json::{Map, Value, json};
 
-use self::child::Hospital;
+use self::child::{Hospital, Worker};
 use self::siblings::Siblings;
 use super::operations::API;
 use super::play::widen;
@@ -25,8 +25,11 @@ const BOOK: &str = "createBooking";
 const DECIDE: &str = "recordDecision";
 const EVENT: &str = "createCareEvent";
 
-/// The entries that a story edits later. Of two, a user edits the newer one.
-const EDITED: [&str; 2] = [EVENT, "submitForm"];
+/// Whether a story may edit the entry later. Of two, a user edits the newer one, so the story's own must come second.
+fn is_edited(call: &Call) -> bool {
+    [EVENT, "submitForm"].contains(&call.operation.id.as_str())
+        && call.members.get("kind").is_none_or(|it| it != "episode")
+}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Variation {
@@ -97,6 +100,7 @@ pub(super) struct Varied {
     variation: Option<Variation>,
     siblings: Siblings,
     hospital: Hospital,
+    worker: Worker,
 }
 
 impl Varied {
@@ -122,10 +126,16 @@ impl Varied {
     ) -> Result<(), String> {
         self.hospital.admit(stage).await?;
         self.hospital.redirect(members);
+        self.worker.redirect(stage, call, members);
         match self.variation.filter(|it| it.concerns(call) && !call.expects_failure()) {
             Some(Variation::Deputy) => sittings::send_deputy(stage, members).await,
-            Some(Variation::Corrected) => mistakes::withdraw_one(stage, call, members).await,
-            Some(Variation::Twice) if EDITED.contains(&call.operation.id.as_str()) => {
+            Some(Variation::Corrected) => {
+                if let Some(id) = mistakes::withdraw_one(stage, call, members).await? {
+                    self.siblings.hide(id);
+                }
+                Ok(())
+            }
+            Some(Variation::Twice) if is_edited(call) => {
                 mistakes::repeat(stage, call, members).await
             }
             _ => Ok(()),
@@ -150,11 +160,11 @@ impl Varied {
             Some(Variation::Moved) => sittings::move_sitting(stage, response).await?,
             Some(Variation::Cancelled) => sittings::cancel(stage, response).await?,
             Some(Variation::Deferred) => sittings::defer(stage, response).await?,
-            Some(Variation::NewWorker) => child::change_worker(stage).await?,
+            Some(Variation::NewWorker) => self.worker.change(stage).await?,
             Some(Variation::Corrected) if id == EVENT => {
                 mistakes::misdate(stage, sent, response).await?
             }
-            Some(Variation::Twice) if !EDITED.contains(&id) => {
+            Some(Variation::Twice) if !is_edited(call) => {
                 mistakes::repeat(stage, call, sent).await?
             }
             Some(Variation::Hospital) => self.hospital.note(sent, response),

@@ -115,6 +115,11 @@ impl Siblings {
         }
     }
 
+    /// Hides a further record like those of the siblings.
+    pub fn hide(&mut self, id: String) {
+        self.0.insert(id.clone(), id);
+    }
+
     /// Removes the entries of lists that are about a sibling.
     pub fn hide_in(&self, value: &mut Value) {
         match value {

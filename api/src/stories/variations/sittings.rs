@@ -101,14 +101,16 @@ pub(super) async fn defer(stage: &Stage, booked: &Response) -> Result<(), String
     must(stage, &administrator(), "moveBooking", &place).await.map(drop)
 }
 
-/// Replaces the last member of a list with a deputy. Where the policy wants members in person, both attend.
+/// Replaces the last unnamed member of a list with a deputy. Where the policy wants members in person, both attend.
 pub(super) async fn send_deputy(
     stage: &Stage,
     members: &mut Map<String, Value>,
 ) -> Result<(), String> {
     let present: Vec<Value> = list(members.get("present")).cloned().collect();
     let is_member = |it: &&Value| {
-        text(it, "capacity") == Some("member") && it.get("role") != members.get("chair")
+        text(it, "capacity") == Some("member")
+            && it.get("role") != members.get("chair")
+            && it.get("personRef").or(it.get("memberId")).is_none()
     };
     let Some(member) = present.iter().rfind(is_member) else { return Ok(()) };
     let plain = json!({ "role": "operations_manager_other", "capacity": "substitute", "substituteFor": member.get("role") });

@@ -108,6 +108,7 @@ diesel::table! {
         version -> BigInt,
         created_at -> Stamp,
         updated_at -> Stamp,
+        repeats_id -> Nullable<Uid>,
     }
 }
 

@@ -46,8 +46,11 @@ on_both_databases!(
         );
         let mut pruning =
             Process::command(home.path(), &["backup", "all", "--keep", "1"], &settings);
-let other = [settings[0], settings[2], ("PERMANENCE__DATABASE__MIGRATION_URL", database.url())];
-assert!(!Process::command(home.path(), &["migrate"], &other).output().unwrap().status.success());
+        let other =
+            [settings[0], settings[2], ("PERMANENCE__DATABASE__MIGRATION_URL", database.url())];
+        assert!(
+            !Process::command(home.path(), &["migrate"], &other).output().unwrap().status.success()
+        );
         assert!(!pruning.output().unwrap().status.success());
     }
 
@@ -89,10 +92,10 @@ assert!(!Process::command(home.path(), &["migrate"], &other).output().unwrap().s
         let server = site.start();
         let hold = server.hold(Some(&cases[0])).await;
 
-site.review(&["--reject", "all"], true);
+        site.review(&["--reject", "all"], true);
         site.restore(server, backup);
         let server = site.start();
-expect_alerts(&server, Value::Null).await;
+        expect_alerts(&server, Value::Null).await;
         assert_eq!(seen(&server, &cases).await, [200, 404]);
         server.release(&hold).await;
     }

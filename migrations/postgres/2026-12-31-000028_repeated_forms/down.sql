@@ -1,0 +1,1 @@
+ALTER TABLE form_submissions DROP COLUMN repeats_id;
