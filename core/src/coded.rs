@@ -29,6 +29,26 @@ impl Startup {
     }
 }
 
+/// The settings with which one instance of a library is created.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct InstanceSettings {
+    /// Those of the process.
+    #[serde(flatten)]
+    pub startup: Startup,
+    /// The text of the rulebook file whose coded rules it answers, in place of those of its own rulebook.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub rulebook: Option<String>,
+}
+
+impl InstanceSettings {
+    /// The settings of this process, with a rulebook file or without.
+    #[must_use]
+    pub fn new(rulebook: Option<&str>) -> Self {
+        Self { startup: Startup::of_this_process(), rulebook: rulebook.map(str::to_owned) }
+    }
+}
+
 /// Questions for one coded rule.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]

@@ -47,6 +47,14 @@ pub enum Scope {
     ParentPlacement,
     /// One placement in a children's home.
     ResidentialPlacement,
+    /// The time with one legal status.
+    LegalStatus,
+    /// One plan, with up to four weeks before it. A date with `per: plan` has this scope.
+    PreparedPlan,
+    /// The same for a placement.
+    PreparedPlacement,
+    /// The same for a legal status.
+    PreparedLegalStatus,
 }
 
 /// What can have a scope.

@@ -66,7 +66,6 @@ facts:
     means: Moves in the last {look_back}.
     count: placement_moves
     where: [{ member: moved_on, within_last: look_back }]
-  last_move_on: { means: The day of the last move., last: moved_on, of: placement_moves }
 
 clauses:
   - id: FEL-MOVES-01
@@ -74,12 +73,14 @@ clauses:
     says: The stability panel looks at each child who moved at least {at_least} times in {look_back}.
     reading: The first placement is not a move. A hearing by this panel after the last move meets the clause.
     when: { fact: recent_moves, at_least: 2 }
-    due: { within: 0 calendar_days, of: last_move_on, met_by: { heard_at: stability_panel, for: placement_stability } }
+    per: placement
+    due: { beforehand: none, met_by: { heard_at: stability_panel, for: placement_stability } }
     responsible: social_worker
     examples:
       - as_of: 2026-03-02
         facts:
           placement_moves: [{ moved_on: 2025-06-02 }, { moved_on: 2025-11-03 }]
+          placement_started_on: 2025-11-03
           heard_at_stability_panel_for_placement_stability: []
         expect: { flagged: true, certainty: certain }
       - as_of: 2026-06-15

@@ -62,6 +62,7 @@ clauses:
   - id: SPI-CHECKPOINT-01
     says: A child's plan has the Permanency Panel's agreement in time for the second review to ratify it.
     reading: Only a favourable outcome at this panel counts, on the day of that review at the latest.
+    per: time_in_care
     due: { by: second_statutory_review_on, met_by: { agreed_at: permanency_panel } }
     message: The Permanency Panel had not agreed the plan by the second review.
     responsible: social_worker

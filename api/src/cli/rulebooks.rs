@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use itertools::Itertools as _;
+use permanence_host::plugins::file::{self, Trust};
 use permanence_host::plugins::{
     self, Councils, Digest, FileKind, LibraryConfig, LoadSettings, PluginsConfig,
     PluginsConfigError,
@@ -19,6 +21,9 @@ pub(crate) struct Rulebooks {
     /// Use this rulebook in place of the configured councils: a YAML file, a folder or a built file; repeat for several
     #[arg(id = "rulebook", long, value_name = "FILE", value_parser = rulebook)]
     pub files: Vec<PathBuf>,
+    /// With --rulebook: the library that has the code of its coded rules; repeat for several
+    #[arg(id = "library", long, value_name = "FILE", value_parser = library, requires = "rulebook")]
+    pub libraries: Vec<LibraryConfig>,
 }
 
 impl Rulebooks {
@@ -28,7 +33,7 @@ impl Rulebooks {
             let unpinned =
                 |file: &PathBuf| LibraryConfig { file: file.clone(), sha256: Digest::NONE };
             config.plugins = PluginsConfig {
-                libraries: self.files.iter().map(unpinned).collect(),
+                libraries: self.files.iter().map(unpinned).chain(self.libraries.clone()).collect(),
                 call_budget_ms: config.plugins.call_budget_ms,
                 probe_program: config.plugins.probe_program,
                 ..PluginsConfig::default()
@@ -87,4 +92,16 @@ pub(super) fn rulebook(text: &str) -> Result<PathBuf, String> {
             Err("expected a file that ends in .yaml or .json, or a folder with YAML files".into())
         }
     }
+}
+
+/// A library, pinned as it is when the command starts.
+pub(super) fn library(text: &str) -> Result<LibraryConfig, String> {
+    let file =
+        Path::new(text).canonicalize().map_err(|cause| format!("it cannot be read: {cause}"))?;
+    if FileKind::of(&file) != FileKind::Library {
+        return Err("expected a library, such as libpermanence_council_anytown.so".into());
+    }
+    let opened = file::open(&file, Trust::development(), None)
+        .map_err(|problems| problems.iter().join("; "))?;
+    Ok(LibraryConfig { file, sha256: opened.digest })
 }

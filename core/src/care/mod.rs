@@ -33,7 +33,7 @@ pub use placements::{Placements, Stay};
 pub use state::{CareState, Doubt, Evidence, SourceState};
 pub(crate) use timeline::is_adoption_option;
 pub use timeline::{
-    EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, Status, TimeInCare, Timeline,
+    EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare, Timeline,
 };
 
 /// The age at which a child stops being looked after.

@@ -12,12 +12,14 @@
 //! action has the scope of its occasion. Episodes and relatives belong to the child. Scopes never apply to a
 //! question that sends its own facts.
 
+mod changes;
 mod moves;
 mod plans;
 mod seen;
 
 use chrono::{Months, NaiveDate};
 
+pub use changes::SpanChange;
 pub use moves::Home;
 pub(crate) use plans::is_adoption_option;
 pub use plans::{Plan, PlanEntry, PlanSource};
@@ -40,6 +42,7 @@ pub struct Timeline {
     /// The plans since the last time in care, or before the first.
     proposed: Vec<Plan>,
     ends: Vec<End>,
+    changes: Vec<SpanChange>,
     date_of_birth: Option<NaiveDate>,
     as_of: NaiveDate,
     /// Contradictions in the records, each with the day of its record.
@@ -90,7 +93,7 @@ pub struct Status {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct End {
-    /// What ended: [`Scope::TimeInCare`], [`Scope::Plan`] or [`Scope::Placement`].
+    /// What ended: [`Scope::TimeInCare`], [`Scope::Plan`], [`Scope::Placement`] or [`Scope::LegalStatus`].
     pub of: Scope,
     /// The day.
     pub on: NaiveDate,
@@ -222,6 +225,11 @@ impl Timeline {
             time.end = Some(end);
             time.leave(on);
         }
+        let starts = time.legal_statuses.iter().map(|status| status.started_on);
+        for (previous, on) in starts.clone().zip(starts.skip(1)).collect::<Vec<_>>() {
+            self.end(Scope::LegalStatus, on, &[Scope::LegalStatus]);
+            self.change(Scope::LegalStatus, previous, on, false);
+        }
     }
 
     /// Begins a time in care, and ends the one before it.
@@ -246,7 +254,7 @@ impl Timeline {
         self.ends.push(End { of: Scope::TimeInCare, on, scope: Scope::TimeInCare, keeps_from });
     }
 
-    /// Ends a plan or a placement. What is recorded on that day belongs to the next one.
+    /// Ends a plan, a placement or a legal status. What is recorded on that day belongs to the next one.
     fn end(&mut self, of: Scope, on: NaiveDate, scopes: &[Scope]) {
         self.ends.extend(scopes.iter().map(|scope| End { of, on, scope: *scope, keeps_from: on }));
     }

@@ -22,6 +22,8 @@ names! {
         BECAME_LOOKED_AFTER_ON = "became_looked_after_on",
         SHORT_BREAKS_STARTED_ON = "short_breaks_started_on",
         PLACEMENT_STARTED_ON = "placement_started_on",
+        LEGAL_STATUS = "legal_status",
+        INTERIM_CARE_ORDER_ON = "interim_care_order_on",
         MATCHED = "matched",
         REVIEWS = "reviews",
         REVIEWS_KNOWN_FROM = "reviews_known_from",
@@ -67,6 +69,8 @@ names! {
     OPTION_CHOSEN_ON = "option_chosen_on",
     FALLBACK_OPTIONS = "fallback_options",
     STEPS_UNKNOWN_UNTIL = "steps_unknown_until",
+    LEGAL_STATUS_STARTED_ON = "legal_status_started_on",
+    SPAN_CHANGES = "span_changes",
     ;
     /// Facts of the case itself, for a council that declares them.
     OF_CASE:

@@ -1,5 +1,5 @@
 //! The contract between a council's rules and the server's records: the facts that the server supplies, and the results and
-//! codes that it acts on. The server uses no other name of a rulebook. `docs/plugins.md` lists them for authors of rules.
+//! codes that it acts on. The server uses no other name of a rulebook. `docs/plugin-reference.md` lists them for authors of rules.
 
 pub mod code;
 mod days;

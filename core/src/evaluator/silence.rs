@@ -48,7 +48,12 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
     if !steps.is_empty() && !steps.iter().any(is_recorded) {
         finding.certainty = Certainty::CannotBeKnown;
         finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
-        finding.missing.extend(steps.iter().map(FactName::camel));
+        // The short format reads a wider list of the same hearings too.
+        let is_wider = |name: &&FactName| {
+            let mut narrower = ["_also_before_care", "_ever"].into_iter().filter_map(|it| name.as_str().strip_suffix(it));
+            narrower.any(|it| steps.contains(it))
+        };
+        finding.missing.extend(steps.iter().filter(|it| !is_wider(it)).map(FactName::camel));
     }
 }
 

@@ -64,6 +64,14 @@ impl QuorumRule {
             .flat_map(|need| need.of.iter().chain(&need.each_of).chain(&need.unless_present))
     }
 
+    /// How many members are present in one of these roles, or in any if there are none. `None` without an attendance list.
+    pub fn members_present(context: &Context<'_>, roles: &[Code]) -> Option<usize> {
+        let given = Given::new(context, &[]);
+        let (people, _) = given.people(|role| Self::default().counts(context, role));
+        let counted = people.iter().filter(|one| one.has_one_of(roles, Substitutes::Any));
+        (!given.is_unknown()).then(|| counted.count())
+    }
+
     /// Whether people in a role are members of the panel.
     fn counts(&self, context: &Context<'_>, role: &Code) -> bool {
         let panel = context.panel();

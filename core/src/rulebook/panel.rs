@@ -112,7 +112,7 @@ impl Panel {
     }
 
     /// The roles of the members who count towards a quorum.
-    pub(crate) fn counted_roles(&self) -> impl Iterator<Item = &Code> {
+    pub fn counted_roles(&self) -> impl Iterator<Item = &Code> {
         let posts = self.members.iter().filter(|it| matches!(it.part, Part::Core | Part::Optional));
         posts.map(|post| &post.role)
     }

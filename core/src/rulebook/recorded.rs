@@ -129,8 +129,13 @@ impl Recorded {
         let is_named = [fact::REQUEST_TYPE, "code", fact::DOCUMENT]
             .iter()
             .any(|it| self.only.contains_key(*it));
+        // The short format gives `since` to every hearing, also in files that are already built. A match still ends with its carers.
+        let is_hearing = self.fact.as_ref().is_some_and(|name| {
+            ["heard_at_", "agreed_at_"].iter().any(|start| name.as_str().starts_with(start))
+        });
         (is_named || self.from == RecordKind::Form)
-            && self.since.as_ref().is_none_or(|it| it != fact::BECAME_LOOKED_AFTER_ON)
+            && (is_hearing
+                || self.since.as_ref().is_none_or(|it| it != fact::BECAME_LOOKED_AFTER_ON))
     }
 
     fn value_of(

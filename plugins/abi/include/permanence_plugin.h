@@ -81,7 +81,7 @@ typedef struct pmn_plugin_v1 {
   uint16_t abi_minor;
   uint32_t flags;
   uint32_t reserved;
-  pmn_bytes manifest; /* static JSON: the plugin's identity and the operations that it supports */
+  pmn_bytes manifest; /* static JSON: id, version, wire and operations; README.md has all members */
 
   /* Creates an instance. On failure it writes {"code","message"} to err and returns a negative number. */
   int32_t (*create)(const pmn_host_v1 *host, pmn_bytes config, const pmn_sink *err, void **instance);

@@ -1,5 +1,7 @@
 # Who these rules belong to.
 
+format: 2
+
 council:
   code: bradford
   name: City of Bradford Metropolitan District Council

@@ -1,5 +1,7 @@
 # The council, the edition of its policy, and the points that the policy leaves open.
 
+format: 2
+
 council:
   code: derby
   name: Derby City Council

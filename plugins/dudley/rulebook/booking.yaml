@@ -1,10 +1,13 @@
 # Which Monday a child is offered, and when the papers are due.
 
+values:
+  early_panel_limit: 2 weeks
+
 facts:
   early_panel_last_day:
     means: The last day on which the early permanence panel can hear the child in time.
     date: became_looked_after_on
-    offset: &panel_period 2 weeks
+    offset: early_panel_limit
     if_unknown: ignore
 
 clauses:
@@ -12,12 +15,12 @@ clauses:
     at: Notification when a child becomes looked after
     topic: deadline
     says: >-
-      The panel hears a child's case within two weeks of the child becoming looked after, however the panel was notified.
+      The panel hears a child's case within {early_panel_limit} of the child becoming looked after, however the panel was notified.
     values:
-      limit: {amount: 2, unit: weeks, days: 14}
+      limit: {amount: early_panel_limit.amount, unit: early_panel_limit.unit, days: early_panel_limit.days}
       anchor: became_looked_after_on
     rules:
-      - &two_weeks
+      - &in_time
         also: [booking, exceptions]
         concerns: &of_an_admission
           all:
@@ -26,7 +29,7 @@ clauses:
         when: {not: &heard_in_earlier_care {fact: early_permanence_panel_on, on_or_before: last_left_care_on}}
         responsible: permanency_coordinator
         step: once
-        message: The early permanence panel has not heard the child within two weeks of becoming looked after.
+        message: The early permanence panel has not heard the child within {early_panel_limit} of becoming looked after.
         matter: early_permanence_panel
         next_step: Book the child onto the next early permanence panel.
         book_as: [early_permanence_consideration]
@@ -37,7 +40,7 @@ clauses:
             - {all: [*stored, {fact: [notified_at, gateway_panel_date], none: false}]}
         rule:
           due_date:
-            from: [{fact: became_looked_after_on, offset: *panel_period}]
+            from: [{fact: became_looked_after_on, offset: early_panel_limit}]
             started_when: {fact: looked_after, is: true}
             met_by: [early_permanence_panel_on, panel_date]
             until_held: true
@@ -45,14 +48,14 @@ clauses:
             returns: {due: panel_due_on, within: within_limit}
 
       # The same for a question that gives the hearing of an earlier time in care.
-      - <<: *two_weeks
+      - <<: *in_time
         concerns: {all: [*of_an_admission, *heard_in_earlier_care]}
         when: *heard_in_earlier_care
-        message: The early permanence panel has not heard the child within two weeks of becoming looked after again.
+        message: The early permanence panel has not heard the child within {early_panel_limit} of becoming looked after again.
         settled_by: []
         rule:
           due_date:
-            from: [{fact: became_looked_after_on, offset: *panel_period}]
+            from: [{fact: became_looked_after_on, offset: early_panel_limit}]
             met_by: [panel_date]
             until_held: true
             flag: early_permanence_panel_overdue
@@ -62,12 +65,12 @@ clauses:
     at: Notification when a child becomes looked after; Achieving early permanence panel (derived)
     topic: booking
     says: >-
-      A child is offered the first Monday within the two weeks whose deadline for papers has not passed when notice is
+      A child is offered the first Monday within the {early_panel_limit} whose deadline for papers has not passed when notice is
       given. If there is none, this is flagged and each Monday is listed with the reason why it is ruled out.
     reading: >-
       The guide does not say what to do if no Monday fits, so none is offered; the coordinator may accept late papers or add
       a date. If the date of notice is unknown, the booking date is used, or otherwise the date of the question. A booking
-      on an added date within the two weeks is not flagged if its papers can arrive in time.
+      on an added date within the {early_panel_limit} is not flagged if its papers can arrive in time.
     values:
       depends_on: [DUD-DEADLINE-01, DUD-SLOT-01, DUD-DEADLINE-02]
     rules:

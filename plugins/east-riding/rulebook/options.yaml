@@ -73,6 +73,7 @@ clauses:
     # A care event is stored whatever the policy says, so the child stays listed until the plan is corrected.
     - also: [exceptions]
       concerns: { all: [{ fact: has_recorded_plan, is: true }, { fact: looked_after, is: true }, { fact: option, known: true }] }
+      when: { fact: has_recorded_plan, is: true }
       responsible: social_worker
       message: The permanence plan names none of the policy's six options.
       matter: permanence_plan

@@ -69,7 +69,8 @@ clauses:
     at: section 2.1
     says: The panel hears each plan within {within}.
     reading: A deferral is not a hearing.
-    due: { within: 6 calendar_months, of: became_looked_after_on, met_by: { heard_at: permanence_panel, for: permanence_plan_tracking } }
+    per: time_in_care
+    due: { within: 6 calendar_months, met_by: { heard_at: permanence_panel, for: permanence_plan_tracking } }
     responsible: social_worker
     examples:
       - as_of: 2026-03-02
@@ -80,7 +81,8 @@ clauses:
   - id: ANY-MATCH-01
     says: The panel hears a match within {within} of the plan.
     when: { fact: option, is: [permanent_fostering, residential] }
-    due: { within: 3 calendar_months, of: option_chosen_on, met_by: { heard_at: permanence_panel, for: permanent_fostering_match } }
+    per: plan
+    due: { within: 3 calendar_months, met_by: { heard_at: permanence_panel, for: permanent_fostering_match } }
     responsible: team_manager
 
   - id: ANY-PLAN-02
@@ -88,6 +90,7 @@ clauses:
     effective_from: 2026-01-01
     clocks: new
     effective_to: 2030-12-31
+    per: time_in_care
     due: { by: second_statutory_review_on, met_by: { agreed_at: permanence_panel } }
     flag: plan_not_agreed
     message: The plan is not agreed.
@@ -101,16 +104,17 @@ clauses:
     when: { all: [{ fact: age, at_most: 15 }, { fact: is_unsettled, is: true }] }
     until: { fact: permanence_achieved, is: true }
     after_care: false
+    per: time_in_care
     due: { within: 2 weeks, of: last_change_on, then_every: 6 weeks, met_by: planning_meetings }
 
   - id: ANY-STORY-01
     says: Life story work begins {before} before the final hearing.
+    per: child
     due:
       before: 4 weeks
       of: final_hearing_on
       met_by: life_story_on
-      earlier_counts: true
-      not_earlier_than: 2 years
+      beforehand: 2 years
       if_not_recorded: overdue
       started_when: { fact: legal_status, is: interim_care_order }
 
@@ -155,8 +159,8 @@ clauses:
     due: { within: 3 calendar_months, of: seventeen_on, met_by: { heard_at: permanence_panel } }
 
 facts:
-  life_story_on: { type: date, scope: child, means: When life story work began. }
-  final_hearing_on: { type: date, planned: true, means: The final hearing of the court. }
+  life_story_on: { type: date, per: child, means: When life story work began. }
+  final_hearing_on: { type: date, per: time_in_care, planned: true, means: The final hearing of the court. }
   recent_moves: { means: Recent moves., count: placement_moves, where: [{ member: moved_on, within_last: look_back }] }
   is_unsettled: { means: The child has moved often., holds: { fact: recent_moves, at_least: 2 } }
   last_review_on: { means: The last review., last: review_on, of: reviews }

@@ -6,7 +6,7 @@ use std::sync::{Once, OnceLock};
 
 use permanence_core::calendar::proclaimed;
 use permanence_core::coded::{
-    CodedBatch, CodedQuestion, CodedReplies, CodedReply, Refusal, Startup,
+    CodedBatch, CodedQuestion, CodedReplies, CodedReply, InstanceSettings, Refusal,
 };
 use permanence_core::facts::Facts;
 use permanence_core::mechanism::Context;
@@ -61,7 +61,7 @@ macro_rules! export_plugin {
                     env!("CARGO_PKG_NAME"),
                     "\",\"version\":\"",
                     env!("CARGO_PKG_VERSION"),
-                    "\",\"wire\":1,\"operations\":{\"rulebook\":1,\"coded\":1},\"requires\":[],",
+                    "\",\"wire\":1,\"operations\":{\"rulebook\":1,\"coded\":1},\"requires\":[],\"accepts\":[\"rulebook\"],",
                     $crate::__versions!(),
                     "}"
                 );
@@ -79,7 +79,7 @@ impl<E: Exported> Guest for Instance<E> {
     fn create(host: HostLog, config: &[u8], reason: &mut Reply<'_>) -> Result<Self, i32> {
         report_panics_to(host);
         guard(|| forward_events_to(host));
-        match guard(|| configure(config).and_then(|()| Self::start())) {
+        match guard(|| configure(config).and_then(Self::start)) {
             Some(Ok(instance)) => Ok(instance),
             Some(Err(message)) => {
                 say(reason, "start_refused", &message);
@@ -126,10 +126,12 @@ type Failure = (i32, &'static str, String);
 type CodedRules<'a> = &'a dyn Fn(&Code, &Context<'_>, &Rule) -> Result<ClauseAnswer, CodedError>;
 
 impl<E: Exported> Instance<E> {
-    fn start() -> Result<Self, String> {
-        let policy = read_policy(E::RULEBOOK)?;
+    /// `file` is the rulebook that the server has in place of the library's own.
+    fn start(file: Option<String>) -> Result<Self, String> {
+        let policy = read_policy(file.as_deref().unwrap_or(E::RULEBOOK))?;
         let council = E::Council::new(&policy).map_err(|error| error.to_string())?;
-        Ok(Self { council, policy: OnceLock::new(), exported: PhantomData })
+        let policy = file.map(|_| OnceLock::from(Ok(policy))).unwrap_or_default();
+        Ok(Self { council, policy, exported: PhantomData })
     }
 
     fn answer(&self, request: &[u8]) -> Result<Vec<u8>, Failure> {
@@ -201,17 +203,18 @@ fn answer_one(
     }
 }
 
-/// Applies the server's configuration. A library has its own copy of the calendar, which must have the server's bank holidays.
-fn configure(config: &[u8]) -> Result<(), String> {
+/// Applies the server's configuration, and returns its rulebook if it has one. A library has its own copy of the calendar, which
+/// must have the server's bank holidays.
+fn configure(config: &[u8]) -> Result<Option<String>, String> {
     if config.is_empty() {
-        return Ok(());
+        return Ok(None);
     }
-    let startup: Startup = serde_json::from_slice(config)
+    let InstanceSettings { startup, rulebook, .. } = serde_json::from_slice(config)
         .map_err(|error| format!("the server's configuration cannot be read: {error}"))?;
-    if startup.bank_holidays.is_empty() {
-        return Ok(());
+    if !startup.bank_holidays.is_empty() {
+        proclaimed::set(startup.bank_holidays).map_err(|error| error.to_string())?;
     }
-    proclaimed::set(startup.bank_holidays).map_err(|error| error.to_string())
+    Ok(rulebook)
 }
 
 fn forward_events_to(host: HostLog) {

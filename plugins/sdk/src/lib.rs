@@ -17,11 +17,15 @@ pub mod planted;
 pub mod proof;
 pub mod reading;
 pub mod register;
+pub mod typed;
 
+pub use chrono::{self, NaiveDate};
 pub use council::{CodedError, CouncilPlugin, RulebookOnly, StartError};
+pub use permanence_core::evaluation::{Effect, Finding};
 pub use permanence_core::mechanism::Context;
 pub use permanence_core::rulebook::{CouncilPolicy, Rule};
-pub use permanence_core::{ClauseAnswer, ClauseId, Code};
+pub use permanence_core::{ClauseAnswer, ClauseId, Code, FactName, FactValue};
+pub use serde_json;
 
 /// The C interface, which [`export_plugin!`] uses.
 #[doc(hidden)]

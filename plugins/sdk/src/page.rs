@@ -2,7 +2,7 @@
 //!
 //! The page, `plugins/<council>/POLICY.md`, is generated from the rulebook, the worked cases and the stories. A test keeps it up to date.
 
-mod claims;
+pub(crate) mod claims;
 mod words;
 
 use std::collections::{BTreeMap, BTreeSet};

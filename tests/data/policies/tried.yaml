@@ -3,11 +3,11 @@ format: 2
 council: { code: anytown, name: Anytown Council, gss: E00000000 }
 
 panels:
-  permanence_panel: { hears: permanence_plan_tracking, outcomes: [agreed, deferred] }
+  permanence_panel: { chair: head_of_service, hears: permanence_plan_tracking, outcomes: [agreed, deferred] }
 
 facts:
-  is_disabled: { type: boolean, means: The child is disabled. }
-  is_urgent: { type: boolean, means: The admission was urgent. }
+  is_disabled: { type: boolean, per: time_in_care, means: The child is disabled. }
+  is_urgent: { type: boolean, per: time_in_care, means: The admission was urgent. }
 
 clauses:
   - id: TRY-RARE
@@ -34,6 +34,9 @@ clauses:
     says: those records lack matched
     when: { all: [{ fact: placement_type, is: residential }, { fact: option, recorded: true }] }
     requires: { fact: matched, is: true }
+  - { id: TRY-REVIEW, says: meets it by reviews, due: { within: 3 calendar_months, of: first_statutory_review_on, met_by: reviews } }
+  - { id: TRY-NEXT, says: fine, per: time_in_care, due: { within: 3 calendar_months, of: first_statutory_review_on, met_by: reviews } }
+  - { id: TRY-ORDERS, says: its clock never starts, when: { fact: legal_status, is: care_order }, due: { <<: *heard, of: interim_care_order_on } }
   - { id: TRY-BOOKED, says: it can never act on booked_on, due: { <<: *heard, met_by: booked_on } }
   - { id: TRY-DECIDED, says: it can never act on decided_on, due: { <<: *heard, of: decided_on } }
   - { id: TRY-CHILD, says: it can never act on outcome, when: { fact: outcome, is: agreed }, due: *heard }

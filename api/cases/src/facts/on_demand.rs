@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Account, CareHistory, EndReason, PlacementGroup, Placements, Stay, Teller, Told,
+    Account, CareHistory, EndReason, LegalStatus, PlacementGroup, Placements, SpanChange, Stay,
+    Teller, Told,
 };
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -44,6 +45,8 @@ impl Sheet<'_> {
         }
         wanted.first_review();
         wanted.panel();
+        wanted.legal_status();
+        wanted.span_changes();
         wanted.accounts
     }
 }
@@ -156,6 +159,41 @@ impl<'a> Wanted<'a> {
                 self.set(fact::FIRST_STATUTORY_REVIEW_ON, Value::Null, source);
             }
             _ => {}
+        }
+    }
+
+    /// The episodes give its first day. If a list or a user names another status, only the day of its order does.
+    fn legal_status(&mut self) {
+        let name = fact::LEGAL_STATUS_STARTED_ON;
+        if !self.sheet.dictionary.wants(name) {
+            return;
+        }
+        let is_present = |status: LegalStatus| {
+            self.value(fact::LEGAL_STATUS).is_some_and(|it| it == status.fact())
+        };
+        let of_episodes = self.sheet.timeline.in_care().and_then(|time| {
+            let last = time.legal_statuses.last().filter(|it| is_present(it.status))?;
+            let is_cut = time.may_be_earlier || time.started_on < last.started_on;
+            Some((last.started_on, is_cut && time.legal_statuses.len() == 1))
+        });
+        let orders = [
+            (LegalStatus::InterimCareOrder, fact::INTERIM_CARE_ORDER_ON),
+            (LegalStatus::PlacementOrder, fact::PLACEMENT_ORDER_ON),
+        ];
+        let order = orders.into_iter().find(|(status, _)| is_present(*status));
+        let of_order = order.and_then(|(_, order)| Some((self.exact_day(order)?, false)));
+        if let Some((on, may_be_earlier)) = of_order.or(of_episodes) {
+            let (by, known_on) = self.source(fact::LEGAL_STATUS);
+            let told = Told { value: json!(on), known_on, may_be_earlier };
+            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), told)]) });
+        }
+    }
+
+    fn span_changes(&mut self) {
+        let entry = |it: &SpanChange| json!({ "span": it.of, "previousStartedOn": it.previous_started_on, "preparedFrom": it.prepared_from });
+        if self.sheet.dictionary.wants(fact::SPAN_CHANGES) {
+            let changes = self.sheet.timeline.last_changes().map(entry).collect();
+            self.set(fact::SPAN_CHANGES, changes, (Teller::Api, self.sheet.as_of));
         }
     }
 

@@ -15,6 +15,7 @@ use permanence_plugin_abi::{BATCH_LIMIT, operation, status};
 use serde_json::{Map, Value};
 
 use super::digest::Digest;
+use super::failure::ErrorBody;
 use super::library::{CallFailure, Instance, Library};
 use super::load::{Inspected, inspect};
 use super::platform::Platform;
@@ -52,7 +53,7 @@ pub enum Check {
     FullBatch,
     /// Its answers do not depend on the time zone, the language or the folder.
     Elsewhere,
-    /// It is a consistent rulebook without coded rules. This is the only check of a rulebook file, and none of a library.
+    /// It is a consistent rulebook. This is the only check of a rulebook file, and none of a library.
     Rulebook,
     /// Lists the mistakes in its rulebook that do not prevent its use. It is not a requirement.
     Warnings,
@@ -106,7 +107,7 @@ impl Check {
             Self::Elsewhere => {
                 "its answers do not depend on the time zone, the language or the folder"
             }
-            Self::Rulebook => "it is a consistent rulebook without coded rules",
+            Self::Rulebook => "it is a consistent rulebook",
             Self::Warnings => "its rulebook has no mistakes",
         }
     }
@@ -120,7 +121,7 @@ impl Check {
         also: fn(&Policy) -> Vec<String>,
     ) -> Outcome {
         if self == Self::Rulebook {
-            let policy = rulebook::policy_without_code(&rulebook::text_of(file)?)?;
+            let policy = rulebook::policy_of_file(&rulebook::text_of(file)?)?;
             return rulebook::check_contents(&policy, also).map(|()| None);
         }
         let library = Library::map(Platform::NATIVE, file, name)?;
@@ -167,7 +168,7 @@ pub(super) fn warnings(policy: &CouncilPolicy) -> String {
 }
 
 fn same_rulebook(library: &'static Library, first: &Instance) -> Outcome {
-    let second = library.create()?;
+    let second = library.create(None)?;
     let rulebook = |instance: &Instance| {
         instance.call(operation::RULEBOOK, &[]).map_err(|failure| fault("rulebook", &failure))
     };
@@ -196,7 +197,7 @@ fn full_sink(instance: &Instance) -> Outcome {
     }
 }
 
-fn coded_rules(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
+pub(super) fn coded_rules(instance: &Instance, policy: &CouncilPolicy) -> Outcome {
     let mut answers = String::new();
     for coded in coded(policy) {
         for reply in ask(instance, &coded, &days(3))? {
@@ -370,8 +371,10 @@ fn days(count: usize) -> Vec<NaiveDate> {
 fn fault(what: impl Display, failure: &CallFailure) -> Vec<LoadProblem> {
     misbehaves(match failure {
         CallFailure::Status(status::PANIC, _) => format!("{what}: it panicked"),
-        CallFailure::Status(status, _) => {
-            format!("{what}: it returned no answer (status {status})")
+        CallFailure::Status(status, body) => {
+            let why =
+                serde_json::from_slice::<ErrorBody>(body).map(|it| format!(": {}", it.message));
+            format!("{what}: it returned no answer (status {status}){}", why.unwrap_or_default())
         }
         CallFailure::Reply(_) => format!("{what}: its response violates the plugin interface"),
     })

@@ -33,6 +33,8 @@ pub struct Council {
     schemas: Arc<Schemas>,
     plugin: PluginIdentity,
     handle: Option<Arc<Handle>>,
+    /// The library whose rulebook a file has replaced. It is kept for the next reload.
+    pub(super) replaced: Option<Arc<Self>>,
     steps_tracked_from: OnceLock<NaiveDate>,
     steps_on_record: OnceLock<FactValue>,
 }
@@ -90,6 +92,7 @@ impl Council {
             document,
             plugin,
             handle,
+            replaced: None,
             steps_tracked_from: OnceLock::new(),
             steps_on_record: OnceLock::new(),
         }
@@ -103,14 +106,20 @@ impl Council {
             schemas: Arc::clone(&self.schemas),
             plugin: self.plugin.clone(),
             handle: self.handle.clone(),
+            replaced: self.replaced.clone(),
             steps_tracked_from: OnceLock::new(),
             steps_on_record: OnceLock::new(),
         }
     }
 
-    /// Whether its rules come from a library, so that the digest is not that of the document.
-    pub(super) fn is_library(&self) -> bool {
-        self.plugin.digest != Digest::of(self.document.as_bytes())
+    /// The same rules with the code of a library.
+    pub(super) fn with_code(self, plugin: PluginIdentity, handle: Handle) -> Self {
+        Self { plugin, handle: Some(Arc::new(handle)), ..self }
+    }
+
+    /// Whether a library was loaded for it.
+    pub(super) fn has_library(&self) -> bool {
+        self.replaced.is_some() || self.plugin.digest != Digest::of(self.document.as_bytes())
     }
 
     /// Its rulebook as JSON, exactly as the file or the library provides it.
@@ -268,20 +277,25 @@ impl Council {
         asked: Asked,
     ) -> Result<Answer, EvaluateError> {
         let (council, clause) = (Arc::clone(self), clause.clone());
-        off_the_async_threads(move || {
-            let policy = council.edition(&asked.edition)?;
-            let capability = policy
-                .clause(&clause)
-                .ok_or(EvaluateError::NoSuchClause)?
-                .capability()
-                .ok_or(EvaluateError::NotARule)?;
-            let code =
-                Code { council: &council, policy, capabilities: &[capability], one_clause: true };
-            code.outcome(|coded| {
-                permanence_core::evaluate_clause(policy, &clause, &asked.question, coded)
-            })
+        off_the_async_threads(move || council.evaluate_clause_here(&clause, &asked)).await
+    }
+
+    /// The same on the current thread, which a coded rule blocks.
+    pub fn evaluate_clause_here(
+        &self,
+        clause: &ClauseId,
+        asked: &Asked,
+    ) -> Result<Answer, EvaluateError> {
+        let policy = self.edition(&asked.edition)?;
+        let capability = policy
+            .clause(clause)
+            .ok_or(EvaluateError::NoSuchClause)?
+            .capability()
+            .ok_or(EvaluateError::NotARule)?;
+        let code = Code { council: self, policy, capabilities: &[capability], one_clause: true };
+        code.outcome(|coded| {
+            permanence_core::evaluate_clause(policy, clause, &asked.question, coded)
         })
-        .await
     }
 
     /// Evaluates many questions on the current thread. It blocks on coded rules, so do not call it on threads that serve requests.

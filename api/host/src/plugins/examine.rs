@@ -127,8 +127,11 @@ fn warnings_of(kind: FileKind, program: &Path, file: OwnedFd, name: &str) -> Str
         }
         _ => {
             let text = rulebook::text_of(file).ok();
-            let policy = text.and_then(|text| rulebook::policy_without_code(&text).ok());
-            policy.as_ref().map(warnings)
+            let policy = text.and_then(|text| rulebook::policy_of_file(&text).ok());
+            policy.map(|policy| {
+                let lacks = rulebook::check_without_code(&policy).err();
+                lacks.map(|it| format!("{}\n", it.message)).unwrap_or_default() + &warnings(&policy)
+            })
         }
     };
     lines.unwrap_or_else(|| "its rulebook could not be searched for mistakes".to_owned())

@@ -14,6 +14,8 @@ const LOG_TARGET: &str = "permanence_api::plugins::handle";
 pub(super) struct Handle {
     name: String,
     library: &'static Library,
+    /// The rulebook file with which its instance was created.
+    rulebook: Option<Arc<str>>,
     instance: Arc<Mutex<Arc<Instance>>>,
     pool: Pool,
     breaker: Breaker,
@@ -35,6 +37,7 @@ impl Handle {
     pub fn new(
         name: &str,
         library: &'static Library,
+        rulebook: Option<&str>,
         instance: Instance,
         pool: PoolLimits,
         breaker: BreakerLimits,
@@ -43,10 +46,15 @@ impl Handle {
         Self {
             name: name.to_owned(),
             library,
+            rulebook: rulebook.map(Arc::from),
             instance: Arc::new(Mutex::new(Arc::new(instance))),
             pool: Pool::new(name, PoolLimits { threads, ..pool }),
             breaker: Breaker::new(breaker),
         }
+    }
+
+    pub fn library(&self) -> &'static Library {
+        self.library
     }
 
     pub fn health(&self) -> PluginHealth {
@@ -73,11 +81,13 @@ impl Handle {
             Admission::Refuse => return Err(EvaluateError::PluginFailed),
         };
         let (library, slot) = (self.library, Arc::clone(&self.instance));
+        let rulebook = self.rulebook.clone();
         let answer = self.pool.run(requests.len(), move || {
             if restart {
                 // The old instance can contain the cause of the failures. It is kept until the calls that use it have ended.
-                let fresh =
-                    library.create().map_err(|problem| CallFault::Plugin(problem.message))?;
+                let fresh = library
+                    .create(rulebook.as_deref())
+                    .map_err(|problem| CallFault::Plugin(problem.message))?;
                 let old = std::mem::replace(&mut *lock(&slot), Arc::new(fresh));
                 drop(old);
             }

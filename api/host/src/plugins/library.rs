@@ -12,7 +12,7 @@ use std::mem::{ManuallyDrop, align_of, size_of};
 use std::os::fd::OwnedFd;
 
 use libloading::os::unix::{Library as Mapped, RTLD_LOCAL, RTLD_NOW, Symbol};
-use permanence_core::coded::Startup;
+use permanence_core::coded::InstanceSettings;
 use permanence_plugin_abi::{
     ABI_MAJOR, BODY_LIMIT, Bytes, CallFn, CreateFn, DestroyFn, ENTRY_SYMBOL_V1, EntryFn,
     FLAG_SERIAL, HostV1, MAGIC_V1, PluginV1, status,
@@ -103,9 +103,9 @@ impl Library {
         self.flags & FLAG_SERIAL != 0
     }
 
-    /// Creates an instance and passes it the settings that apply to the whole process.
-    pub fn create(&'static self) -> Result<Instance, LoadProblem> {
-        let config = serde_json::to_vec(&Startup::of_this_process()).unwrap_or_default();
+    /// Creates an instance and passes it the settings that apply to the whole process, and any rulebook file.
+    pub fn create(&'static self, rulebook: Option<&str>) -> Result<Instance, LoadProblem> {
+        let config = serde_json::to_vec(&InstanceSettings::new(rulebook)).unwrap_or_default();
         let mut reason = ReplyBuffer::new(MAX_REASON_BYTES);
         let sink = reason.sink();
         let mut handle = std::ptr::null_mut();

@@ -19,6 +19,7 @@ use super::file::{CheckedFile, Trust};
 use super::handle::Handle;
 use super::library::{CallFailure, Instance, Library};
 use super::manifest::Manifest;
+use super::pair::with_library;
 use super::platform::Platform;
 use super::pool::PoolLimits;
 use super::probe::Probe;
@@ -110,7 +111,8 @@ fn load_beside(
 ) -> Result<Loaded, LoadError> {
     let candidates = settings.source.candidates(embedded)?;
     let mut refused = Vec::new();
-    let mut councils: BTreeMap<CouncilCode, (String, Arc<Council>)> = BTreeMap::new();
+    let [mut libraries, mut files] =
+        [(); 2].map(|()| BTreeMap::<CouncilCode, (String, Council)>::new());
     for (path, outcome) in load_all(active, platform, &candidates, settings) {
         let file = path.display().to_string();
         let council = match outcome {
@@ -120,8 +122,10 @@ fn load_beside(
                 continue;
             }
         };
-        let code = council.policy().council.code.clone();
-        if let Some((first, _)) = councils.get(&code) {
+        let code = council.code().clone();
+        let of_kind =
+            if FileKind::of(path) == FileKind::Library { &mut libraries } else { &mut files };
+        if let Some((first, _)) = of_kind.get(&code) {
             let message = format!("its council {code} is already provided by {first}");
             refused.push(RefusedLibrary {
                 file,
@@ -129,8 +133,22 @@ fn load_beside(
             });
             continue;
         }
-        councils.insert(code, (file, Arc::new(council)));
+        of_kind.insert(code, (file, council));
     }
+    let mut councils = Vec::new();
+    for (code, (file, council)) in files {
+        let whole = match libraries.remove(&code) {
+            Some((_, library)) => with_library(council, Arc::new(library), settings),
+            None => {
+                rulebook::check_without_code(council.policy()).map(|()| council).map_err(Vec::from)
+            }
+        };
+        match whole {
+            Ok(council) => councils.push(council),
+            Err(problems) => refused.push(RefusedLibrary { file, problems }),
+        }
+    }
+    councils.extend(libraries.into_values().map(|(_, council)| council));
     for library in &refused {
         let problems = library.problems.iter().join("; ");
         tracing::error!(target: LOG_TARGET, file = library.file, problems, "plugin rejected");
@@ -138,7 +156,7 @@ fn load_beside(
     if matches!(settings.source, Source::Pinned(_)) && !refused.is_empty() {
         return Err(LoadError { refused });
     }
-    let councils: Councils = councils.into_values().map(|(_, council)| council).collect();
+    let councils: Councils = councils.into_iter().map(Arc::new).collect();
     Ok(Loaded { councils: councils.without(refused.clone()), refused })
 }
 
@@ -184,13 +202,14 @@ fn load_one(
         ),
         _ => (candidate.open(platform, settings.trust)?, Check::Loads),
     };
-    if let Some(same) = active.iter().find(|council| council.plugin().digest == file.digest) {
+    let mut loaded = active.iter().flat_map(|council| council.replaced.iter().chain([council]));
+    if let Some(same) = loaded.find(|council| council.plugin().digest == file.digest) {
         return Ok(same.without_settings());
     }
     let (program, seconds) = (&settings.probe_program, settings.probe_processor_seconds);
     let probe = Probe { check, ..Probe::first_steps(program, settings.probe_limit, seconds) };
     let code = probe.run_on(platform, &file.descriptor, &name)?;
-    if code.and_then(|code| active.get(&code)).is_some_and(|council| council.is_library()) {
+    if code.and_then(|code| active.get(&code)).is_some_and(|council| council.has_library()) {
         let message = "the library of its council has changed; restart the server to load it";
         return Err(LoadProblem::new(LoadCode::NeedsRestart, message).into());
     }
@@ -198,7 +217,7 @@ fn load_one(
         tracing::warn!(target: LOG_TARGET, plugin = name, "{warning}");
     }
     let (council, rustc) = match check {
-        Check::Rulebook => (rulebook::from_document(&rulebook::text_of(file.descriptor)?)?, None),
+        Check::Rulebook => (rulebook::without_library(&rulebook::text_of(file.descriptor)?)?, None),
         _ => load_library(platform, file, &name, settings)?,
     };
     let PluginIdentity { id, version, digest } = council.plugin();
@@ -223,9 +242,9 @@ fn load_library(
 ) -> Result<(Council, Option<String>), Vec<LoadProblem>> {
     let Inspected { library, instance, manifest, policy, document } =
         inspect(Library::map(platform, file.descriptor, name)?)?;
-    let handle = manifest
-        .answers_by_code()
-        .then(|| Handle::new(&manifest.id, library, instance, settings.pool, settings.breaker));
+    let handle = manifest.answers_by_code().then(|| {
+        Handle::new(&manifest.id, library, None, instance, settings.pool, settings.breaker)
+    });
     let identity =
         PluginIdentity { id: manifest.id, version: manifest.version, digest: file.digest };
     Ok((Council::new(policy, &document, identity, handle), manifest.rustc))
@@ -235,14 +254,10 @@ fn load_library(
 /// the schemas, which takes longer than everything here.
 pub(super) fn inspect(library: &'static Library) -> Result<Inspected, Vec<LoadProblem>> {
     let manifest = Manifest::read(library.manifest())?;
-    let instance = library.create()?;
+    let instance = library.create(None)?;
     let document = read_rulebook(&instance)?;
     let policy = rulebook::policy_of(&document)?;
-    let coded = policy
-        .editions()
-        .iter()
-        .flat_map(|edition| &edition.rulebook.rules)
-        .find_map(|rule| rule.rule.coded());
+    let coded = rulebook::coded_rules(&policy).next();
     if let Some(rule) = coded.filter(|_| !manifest.answers_by_code()) {
         let message = format!(
             "its rulebook has the coded rule {}, but its manifest does not provide the operation coded",

@@ -21,6 +21,9 @@ pub struct Manifest {
     /// Features that the server must support to use this plugin.
     #[serde(default)]
     pub requires: Vec<String>,
+    /// Optional settings that it applies when an instance is created.
+    #[serde(default)]
+    pub accepts: Vec<String>,
     /// Version of the SDK that it was built with, if any.
     pub sdk: Option<String>,
     /// Compiler version that it was built with, if known.

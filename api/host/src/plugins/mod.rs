@@ -24,6 +24,7 @@ mod library;
 mod list;
 mod load;
 mod manifest;
+mod pair;
 mod platform;
 mod pool;
 pub mod probe;
@@ -43,12 +44,13 @@ pub use examine::{CheckResult, Examination, examine, examine_with};
 pub use failure::EvaluateError;
 pub use handle::PluginHealth;
 pub use load::{LoadSettings, Loaded, load, load_again, load_on};
+pub use pair::with_library;
 pub use platform::Platform;
 pub use pool::PoolLimits;
 pub use problem::{LoadError, RefusedLibrary};
 pub use rulebook::{
     Compile, FileKind, MAX_RULEBOOK_BYTES, MAX_RULEBOOK_DEPTH, RULEBOOK_SUFFIX, from_archive,
-    from_document,
+    from_document, without_library,
 };
 pub use schemas::{Schemas, What};
 pub use source::{PinnedLibrary, Source, name_of};

@@ -1,4 +1,4 @@
-//! A council that consists of a rulebook and no code: a built file, or in development mode its YAML source.
+//! A council that consists of a rulebook file: a built file, or in development mode its YAML source.
 //!
 //! A built file is the document that a library returns, so both get the same checks. Patching it into a prebuilt library would
 //! make data executable and prevent reloads. The program passes in the YAML reader, so a change to the SDK does not recompile
@@ -10,6 +10,7 @@ use std::os::fd::OwnedFd;
 use std::path::Path;
 
 use itertools::Itertools as _;
+use permanence_core::mechanism::Coded;
 use permanence_core::rulebook::{CouncilPolicy, Policy, PolicyDocument};
 use permanence_plugin_abi::BODY_LIMIT;
 
@@ -68,7 +69,14 @@ impl FileKind {
 ///
 /// If the document is too large or too deep, contradicts itself, or has an invalid schema or a coded rule.
 pub fn from_document(json: &str) -> Result<Council, Vec<LoadProblem>> {
-    let policy = policy_without_code(json)?;
+    let council = without_library(json)?;
+    check_without_code(council.policy())?;
+    Ok(council)
+}
+
+/// The same for a document that may have coded rules. They fail until it is [joined to a library](super::with_library).
+pub fn without_library(json: &str) -> Result<Council, Vec<LoadProblem>> {
+    let policy = policy_of_file(json)?;
     schemas::check(&policy)?;
     let edition = policy.editions().last().map(|last| last.rulebook.edition.id.clone());
     let identity = PluginIdentity {
@@ -105,24 +113,29 @@ pub(super) fn check_contents(
     if problems.is_empty() { Ok(()) } else { Err(problems) }
 }
 
-pub(super) fn policy_without_code(json: &str) -> Result<CouncilPolicy, Vec<LoadProblem>> {
+pub(super) fn policy_of_file(json: &str) -> Result<CouncilPolicy, Vec<LoadProblem>> {
     check_size(json.len())?;
     if is_too_deep(json) {
         let message = format!("it has more than {MAX_RULEBOOK_DEPTH} levels of lists and objects");
         return Err(bad(message).into());
     }
-    let policy = policy_of(json)?;
+    policy_of(json)
+}
+
+/// The coded rules of all editions.
+pub(super) fn coded_rules(policy: &CouncilPolicy) -> impl Iterator<Item = &Coded> {
     let rules = policy.editions().iter().flat_map(|edition| &edition.rulebook.rules);
-    let names = rules.filter_map(|rule| rule.rule.coded()).map(|coded| coded.name.as_str());
-    let coded: Vec<&str> = names.sorted().dedup().collect();
-    if coded.is_empty() {
-        return Ok(policy);
+    rules.filter_map(|rule| rule.rule.coded())
+}
+
+pub(super) fn check_without_code(policy: &CouncilPolicy) -> Result<(), LoadProblem> {
+    let names = coded_rules(policy).map(|coded| coded.name.as_str()).sorted().dedup().join(", ");
+    if names.is_empty() {
+        return Ok(());
     }
-    let message = format!(
-        "it has coded rules ({}), and a rulebook file contains no code; write them as data, or load the council's library",
-        coded.join(", ")
-    );
-    Err(bad(message).into())
+    Err(bad(format!(
+        "it has coded rules ({names}), so it needs the council's library: list that too under `plugins`, or name it with --library"
+    )))
 }
 
 /// Opens a rulebook with the checks of a library, or compiles it. Returns its document in a file that no one can change.

@@ -1,4 +1,4 @@
-//! The template for a new plugin: a crate that builds and passes its tests, with a declarative rule and a coded rule.
+//! The templates for a new rulebook, and for a new plugin: that rulebook with one coded rule and its tests.
 
 use std::fs;
 use std::io::{self, Read as _};
@@ -8,34 +8,27 @@ use flate2::read::ZlibDecoder;
 use permanence_core::CouncilCode;
 
 /// The files of the template, by their path in the new crate. Words in double braces are replaced.
-const FILES: [(&str, &str); 13] = [
+const FILES: [(&str, &str); 9] = [
     ("Cargo.toml", include_str!("../../../../plugins/sdk/template/Cargo.toml.txt")),
     ("README.md", include_str!("../../../../plugins/sdk/template/README.md.txt")),
     ("build.rs", include_str!("../../../../plugins/sdk/template/build.rs.txt")),
     ("src/lib.rs", include_str!("../../../../plugins/sdk/template/lib.rs.txt")),
-    (
-        "src/rules/quarter_of_year.rs",
-        include_str!("../../../../plugins/sdk/template/quarter_of_year.rs.txt"),
-    ),
-    ("rulebook/council.yaml", include_str!("../../../../plugins/sdk/template/council.yaml.txt")),
-    ("rulebook/clauses.yaml", include_str!("../../../../plugins/sdk/template/clauses.yaml.txt")),
-    (
-        "rulebook/checkpoints.yaml",
-        include_str!("../../../../plugins/sdk/template/checkpoints.yaml.txt"),
-    ),
-    ("register.csv", include_str!("../../../../plugins/sdk/template/register.csv.txt")),
-    ("cases/clauses.yaml", include_str!("../../../../plugins/sdk/template/cases.yaml.txt")),
-    (
-        "stories/permanence_plan.yaml",
-        include_str!("../../../../plugins/sdk/template/story.yaml.txt"),
-    ),
-    ("tests/register.rs", include_str!("../../../../plugins/sdk/template/register.rs.txt")),
-    ("POLICY.md", include_str!("../../../../plugins/sdk/template/POLICY.md.txt")),
+    ("src/rules.rs", include_str!("../../../../plugins/sdk/template/rules.rs.txt")),
+    ("rulebook/coded.yaml", include_str!("../../../../plugins/sdk/template/coded.yaml.txt")),
+    ("stories/quorum.yaml", include_str!("../../../../plugins/sdk/template/story.yaml.txt")),
+    ("tests/examples.rs", include_str!("../../../../plugins/sdk/template/examples.rs.txt")),
+    ("rulebook/council.yaml", RULEBOOK),
 ];
+const RULEBOOK: &str = include_str!("../../../../plugins/sdk/template/council.yaml.txt");
 
 /// The folder of a new plugin that has the SDK, and the crate in it that the plugin uses.
 const SDK_FOLDER: &str = "sdk";
 const SDK_CRATE: &str = "sdk/permanence-plugin";
+
+/// A small rulebook to start from.
+pub fn rulebook(council: &CouncilCode) -> String {
+    fill_in(RULEBOOK, council, Path::new(""))
+}
 
 /// Creates a plugin for a council in a new folder. It uses the SDK at a path, by default that of this checkout.
 pub fn write(council: &CouncilCode, folder: &Path, sdk: Option<&Path>) -> io::Result<()> {
@@ -88,7 +81,7 @@ fn fill_in(text: &str, council: &CouncilCode, sdk: &Path) -> String {
         .replace("{{name}}", &format!("{place} Council"))
         .replace("{{place}}", &place)
         .replace("{{Type}}", &words.concat())
-        .replace("{{CLAUSES}}", &words.concat().to_uppercase())
+        .replace("{{CLAUSES}}", &words.concat().to_uppercase().chars().take(3).collect::<String>())
 }
 
 fn capitalised(word: &str) -> String {

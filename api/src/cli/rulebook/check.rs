@@ -1,25 +1,22 @@
 //! `permanence rulebook check`: where each clause acts, and whether the examples and stories hold.
 
-use std::collections::BTreeSet;
 use std::io::{Write, stderr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use clap::Args;
 use itertools::Itertools as _;
-use permanence_core::contract::{Acts, effects, fact, origin};
-use permanence_core::facts::FactType;
-use permanence_core::rulebook::{Clause, Policy, Rule, Step};
+use permanence_core::Capability;
 use permanence_core::story::Standing;
-use permanence_core::vocabulary::Supplier;
-use permanence_core::{Capability, Code, FactName};
-use permanence_host::plugins::from_document;
+use permanence_host::plugins::problem::LoadProblem;
+use permanence_host::plugins::{self, Asked, Council, LibraryConfig, PluginsConfig};
 use permanence_panel::letters::sample::rulebook_errors;
 use permanence_plugin::build::Compiled;
 
-use super::trial::{Trial, is_technical, never_known};
+use super::clauses::{Shown, try_clauses};
 use super::{counted, listed, read};
 use crate::cli::Failure;
+use crate::cli::rulebooks::library;
 use crate::stories::{self, Book};
 
 /// Options of the command.
@@ -39,11 +36,17 @@ pub struct Options {
     /// Leave out the lists of clauses
     #[arg(long)]
     quiet: bool,
+    /// Show every clause with where it acts, the code of its finding, and the sources of its facts
+    #[arg(long, conflicts_with = "quiet")]
+    details: bool,
+    /// The library that has the code of its coded rules, to run their examples and the stories
+    #[arg(long, value_name = "FILE", value_parser = library)]
+    library: Option<LibraryConfig>,
 }
 
 impl Options {
-    pub(super) fn of(file: &Path) -> Self {
-        Self { file: file.to_owned(), quiet: true, ..Self::default() }
+    pub(super) fn of(file: &Path, library: Option<&LibraryConfig>) -> Self {
+        Self { file: file.to_owned(), quiet: true, library: library.cloned(), ..Self::default() }
     }
 }
 
@@ -64,81 +67,6 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure
     prove(&compiled, options, out)
 }
 
-/// Tries each clause in the newest edition that has it, and returns the warnings.
-fn try_clauses(
-    compiled: &Compiled,
-    quiet: bool,
-    out: &mut impl Write,
-) -> Result<Vec<String>, Failure> {
-    let (mut shown, mut warnings, mut with_returns) = (BTreeSet::new(), Vec::new(), Vec::new());
-    for policy in compiled.policy.editions().iter().rev() {
-        let clauses: Vec<&Clause> =
-            policy.rulebook.clauses.iter().filter(|it| shown.insert(&it.id)).collect();
-        if clauses.is_empty() {
-            continue;
-        }
-        let trial = Trial::new(policy)?;
-        for clause in clauses {
-            let tried = trial.run(clause)?;
-            warnings
-                .extend(tried.warnings.iter().map(|text| format!("clause {}: {text}", clause.id)));
-            with_returns.extend(works_with_returns(policy, clause).then(|| clause.id.as_str()));
-            if !quiet {
-                describe(policy, clause, out)?;
-                tried.lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
-            }
-        }
-    }
-    if !quiet {
-        let own = if with_returns.is_empty() { "none".to_owned() } else { with_returns.join(", ") };
-        writeln!(
-            out,
-            "\nClauses that the weekly list can check from SSDA903 returns alone: {own}.\n"
-        )?;
-    }
-    Ok(warnings)
-}
-
-/// Whether a clause lists children, and an SSDA903 return shows all that it reads.
-fn works_with_returns(policy: &Policy, clause: &Clause) -> bool {
-    let is_in_return = |name: &FactName| {
-        policy.dictionary().vocabulary().supplier(name.as_str()) == Some(Supplier::CareHistory)
-            || [fact::AGE, fact::DATE_OF_BIRTH].contains(&name.as_str())
-    };
-    effects(policy, &clause.id).contains(&Acts::WeeklyList)
-        && policy.rules_of(&clause.id).all(|rule| rule.step.is_none())
-        && policy.facts_of(&clause.id).iter().filter(|it| !is_technical(it)).all(is_in_return)
-}
-
-fn describe(policy: &Policy, clause: &Clause, out: &mut impl Write) -> Result<(), Failure> {
-    let acts = effects(policy, &clause.id).iter().join("; ");
-    writeln!(out, "\n{}: {}\n  acts: {acts}", clause.id, clause.says.trim())?;
-    let flags: BTreeSet<&str> =
-        policy.rules_of(&clause.id).filter_map(Rule::flag).map(Code::as_str).collect();
-    if !flags.is_empty() {
-        writeln!(out, "  finding: {}", flags.iter().join(", "))?;
-    }
-    let mut facts = policy.facts_of(&clause.id);
-    if facts.contains(Step::TRACKED_FROM) {
-        writeln!(out, "  for imported children, set: {}", Step::TRACKED_FROM)?;
-    }
-    policy.rules_of(&clause.id).for_each(|rule| rule.named_facts(&mut facts));
-    // An entry of a checklist can be sent as a fact of its own, but stored papers need none.
-    facts.retain(|name| {
-        !is_technical(name)
-            && policy.dictionary().get(name.as_str()).is_some_and(|it| it.kind != FactType::Answer)
-    });
-    let never = never_known(policy, clause);
-    let origins = facts.iter().into_group_map_by(|fact| match never.contains(*fact) {
-        true => "never known to this clause".to_owned(),
-        false => origin(policy, fact).to_string(),
-    });
-    for (origin, names) in origins.into_iter().sorted() {
-        writeln!(out, "  {origin}: {}", names.iter().join(", "))?;
-    }
-    Ok(())
-}
-
 pub(super) fn needs_code(compiled: &Compiled) -> bool {
     let mut editions = compiled.policy.editions().iter();
     editions.any(|policy| Capability::ALL.into_iter().any(|it| policy.needs_code(it)))
@@ -151,7 +79,12 @@ pub(super) fn prove(
     out: &mut impl Write,
 ) -> Result<(), Failure> {
     let mut warnings: Vec<String> = compiled.warnings.iter().map(ToString::to_string).collect();
-    warnings.extend(try_clauses(compiled, options.quiet, out)?);
+    let shown = match (options.quiet, options.details) {
+        (true, _) => Shown::Nothing,
+        (false, false) => Shown::Sentences,
+        (false, true) => Shown::Details,
+    };
+    warnings.extend(try_clauses(compiled, shown, out)?);
     warnings.iter().try_for_each(|warning| writeln!(out, "warning: {warning}"))?;
     let to_read = match warnings.len() {
         0 => String::new(),
@@ -163,22 +96,27 @@ pub(super) fn prove(
     if !letters.is_empty() {
         return Err(format!("{file}: {}", letters.join("\n")).into());
     }
-    let examples = compiled.run_examples();
+    let council = Arc::new(load(compiled, options)?);
+    let lacks_code = needs_code(compiled) && options.library.is_none();
+    let examples = match lacks_code {
+        true => compiled.run_examples(),
+        false => compiled.run_examples_with(|policy, case, question| {
+            let asked =
+                Asked { edition: policy.rulebook.edition.id.clone(), question: question.clone() };
+            council.evaluate_clause_here(&case.clause, &asked).map_err(|error| error.to_string())
+        }),
+    };
     if !examples.failures.is_empty() {
         return Err(listed(&examples.failures, "failed example"));
     }
-    if needs_code(compiled) {
+    if lacks_code {
         let (passed, left) =
             (counted(examples.passed, "example"), counted(examples.not_run, "example"));
         return Ok(writeln!(
             out,
-            "No mistakes. {passed} passed. The stories and {left} need the plugin's code: run its tests.{to_read}"
+            "No mistakes. {passed} passed. The stories and {left} need the plugin's code: name it with --library.{to_read}"
         )?);
     }
-    let council = from_document(&compiled.json).map_err(|problems| {
-        problems.iter().map(|problem| format!("{file}: {problem}")).join("\n")
-    })?;
-    let council = Arc::new(council);
     let book = match &options.stories {
         Some(path) => Book::at(&council, path)
             .map_err(|cause| format!("--stories {}: {cause}", path.display()))?,
@@ -193,6 +131,20 @@ pub(super) fn prove(
     )?)
 }
 
+fn load(compiled: &Compiled, options: &Options) -> Result<Council, Failure> {
+    let described = |problems: Vec<LoadProblem>| {
+        problems.iter().map(|problem| format!("{}: {problem}", options.file.display())).join("\n")
+    };
+    let council = plugins::without_library(&compiled.json).map_err(described)?;
+    let Some(library) = &options.library else { return Ok(council) };
+    let settings = PluginsConfig { libraries: vec![library.clone()], ..PluginsConfig::default() }
+        .settings(true)?;
+    let library = plugins::load(&settings)?.councils.get(council.code().as_str()).cloned();
+    let library =
+        library.ok_or_else(|| format!("--library: it is not the library of {}", council.code()))?;
+    Ok(plugins::with_library(council, library, &settings).map_err(described)?)
+}
+
 /// Returns the number of stories, if all of them pass.
 fn run_stories(book: Book, options: &Options, out: &mut impl Write) -> Result<usize, Failure> {
     if book.files.is_empty() {
@@ -201,7 +153,7 @@ fn run_stories(book: Book, options: &Options, out: &mut impl Write) -> Result<us
     // The cause of a response with status 500 is only in the server's log. Setting this fails if a log is set up already.
     let log = tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(stderr);
     let _ = log.try_init();
-    let lists_unproved = book.only.is_none() && !options.quiet;
+    let lists_unproved = book.only.is_none() && options.details;
     let Some(report) = stories::run(&[book], options.verbose)?.pop() else { return Ok(0) };
     for outcome in &report.outcomes {
         write!(out, "{}", outcome.transcript)?;

@@ -14,7 +14,7 @@ use permanence_core::CouncilCode;
 use permanence_core::care::CollectionYear;
 use permanence_drift::comparisons::service::{self, Side, Two};
 use permanence_drift::comparisons::views::PolicyComparison;
-use permanence_host::plugins::{FileKind, MAX_RULEBOOK_BYTES};
+use permanence_host::plugins::{FileKind, LibraryConfig, MAX_RULEBOOK_BYTES};
 use permanence_service::config::Config;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use crate::cli::Failure;
 use crate::cli::remote::Remote;
 use crate::cli::report::{date, work};
-use crate::cli::rulebooks::{Rulebooks, compile, rulebook};
+use crate::cli::rulebooks::{Rulebooks, compile, library, rulebook};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -51,6 +51,9 @@ pub struct Options {
     /// With returns: the active rulebook [default: the installed one of the draft's council]
     #[arg(long, value_name = "FILE", value_parser = rulebook, requires = "returns")]
     against: Option<PathBuf>,
+    /// With --against: the library that has the code of its coded rules
+    #[arg(long, value_name = "FILE", value_parser = library, requires = "against")]
+    library: Option<LibraryConfig>,
     /// With returns: day from which the council's own process steps are tracked
     #[arg(long, value_name = "DATE", value_parser = date, requires = "returns")]
     steps_tracked_from: Option<NaiveDate>,
@@ -122,8 +125,11 @@ fn in_files(
     code: &CouncilCode,
     draft: Value,
 ) -> Result<Value, Failure> {
-    let councils =
-        Rulebooks { files: Vec::from_iter(options.against.clone()) }.councils(&config)?;
+    let councils = Rulebooks {
+        files: Vec::from_iter(options.against.clone()),
+        libraries: Vec::from_iter(options.library.clone()),
+    }
+    .councils(&config)?;
     let council = councils.get(code.as_str()).map(Arc::clone).ok_or_else(|| {
         format!("there is no active rulebook of the council {code}; name its file with --against")
     })?;

@@ -1,6 +1,7 @@
 //! `permanence rulebook`: writes, checks, explains and builds a council's rulebook, without a compiler.
 
 mod check;
+mod clauses;
 pub mod compare;
 mod trial;
 
@@ -14,15 +15,14 @@ use chrono::NaiveDate;
 use clap::{Args, Subcommand};
 use itertools::Itertools as _;
 use permanence_core::{ClauseId, CouncilCode};
-use permanence_host::plugins::{Digest, FileKind, RULEBOOK_SUFFIX};
+use permanence_host::plugins::{Digest, FileKind, LibraryConfig, RULEBOOK_SUFFIX, template};
 use permanence_plugin::build::{self, Compiled};
 use permanence_plugin::{RulebookOnly, page};
 use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
+use super::rulebooks::library;
 use super::{Failure, hints};
-
-const TEMPLATE: &str = include_str!("new.yaml");
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -60,6 +60,9 @@ enum Command {
         /// File to write [default: CODE.rulebook.json beside the rulebook]
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
+        /// The library that has the code of its coded rules, to run their examples and the stories
+        #[arg(long, value_name = "FILE", value_parser = library)]
+        library: Option<LibraryConfig>,
     },
     /// Write the JSON Schema of a rulebook, for completion in an editor
     Schema {
@@ -83,7 +86,9 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
         Command::Explain { file, clause, on, .. } => {
             explain(&read(file)?, clause.as_ref(), *on, out)
         }
-        Command::Build { file, out: target } => write_built(file, target.as_deref(), out),
+        Command::Build { file, out: target, library } => {
+            write_built(file, target.as_deref(), library.as_ref(), out)
+        }
         Command::Schema { long: true, .. } => Ok(write!(out, "{}", build::long_reference())?),
         Command::Schema { reference: true, .. } => Ok(write!(out, "{}", build::reference())?),
         Command::Schema { .. } => Ok(writeln!(out, "{:#}", build::schema())?),
@@ -116,16 +121,7 @@ fn counted(count: usize, noun: &str) -> String {
 }
 
 fn new(code: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
-    let capitalised = |word: &str| {
-        let mut letters = word.chars();
-        letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
-    };
-    let name: Vec<String> = code.as_str().split('-').map(capitalised).collect();
-    let prefix: String = code.as_str().chars().filter(|it| *it != '-').take(3).collect();
-    let text = TEMPLATE
-        .replace("ANY-", &format!("{}-", prefix.to_uppercase()))
-        .replace("anytown", code.as_str())
-        .replace("Anytown", &name.join(" "));
+    let text = template::rulebook(code);
     let path = format!("{code}.yaml");
     let mut file = File::create_new(&path).map_err(|cause| format!("{path}: {cause}"))?;
     file.write_all(text.as_bytes())?;
@@ -154,25 +150,28 @@ fn explain(
 }
 
 fn officers_page(compiled: &Compiled, out: &mut impl Write) -> Result<(), Failure> {
-    if check::needs_code(compiled) {
-        return Err("this rulebook has coded rules: the tests of its plugin write its page".into());
-    }
     let policy = &compiled.policy;
     let newest = policy.editions().last().and_then(|it| it.rulebook.edition.effective_from);
     let mut cases = compiled.cases();
     cases.retain(|case| policy.editions().len() == 1 || Some(case.as_of) >= newest);
+    let is_coded = |clause: &ClauseId| {
+        policy
+            .editions()
+            .iter()
+            .any(|it| it.rules_of(clause).any(|rule| rule.rule.coded().is_some()))
+    };
+    cases.retain(|case| !is_coded(&case.clause));
     Ok(write!(out, "{}", page::write::<RulebookOnly>(policy, &cases)?)?)
 }
 
-fn write_built(file: &Path, target: Option<&Path>, out: &mut impl Write) -> Result<(), Failure> {
+fn write_built(
+    file: &Path,
+    target: Option<&Path>,
+    library: Option<&LibraryConfig>,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
     let compiled = read(file)?;
-    if check::needs_code(&compiled) {
-        return Err(
-            "this rulebook has coded rules, so it needs a library: build its plugin with cargo"
-                .into(),
-        );
-    }
-    check::prove(&compiled, &check::Options::of(file), out)?;
+    check::prove(&compiled, &check::Options::of(file, library), out)?;
     let name = format!("{}{RULEBOOK_SUFFIX}", compiled.policy.council.code);
     let target = target.map_or_else(|| file.with_file_name(name), Path::to_owned);
     if FileKind::of(&target) != FileKind::Built {
@@ -188,10 +187,22 @@ fn write_built(file: &Path, target: Option<&Path>, out: &mut impl Write) -> Resu
         target.canonicalize()
     };
     let path = write().map_err(|cause| format!("{}: {cause}", target.display()))?;
-    Ok(writeln!(
-        out,
-        "Wrote {}. To load it, add this to the configuration:\n\n[[plugins.libraries]]\nfile = {path:?}\nsha256 = \"{}\"",
-        target.display(),
-        Digest::of(compiled.json.as_bytes()),
-    )?)
+    writeln!(out, "Wrote {}. To load it, add this to the configuration:", target.display())?;
+    let built = LibraryConfig { file: path, sha256: Digest::of(compiled.json.as_bytes()) };
+    let mut list = |note: &str, LibraryConfig { file, sha256 }: &LibraryConfig| {
+        writeln!(out, "\n{note}[[plugins.libraries]]\nfile = {file:?}\nsha256 = \"{sha256}\"")
+    };
+    list("", &built)?;
+    match library {
+        Some(library) => list(
+            "# The code, unless the configuration or its list has this library already.\n",
+            library,
+        )?,
+        None if check::needs_code(&compiled) => writeln!(
+            out,
+            "\n# List the council's library too: it has the code of the coded rules."
+        )?,
+        None => {}
+    }
+    Ok(())
 }

@@ -124,6 +124,7 @@ impl Timeline {
             ended.retain(|scope| !home.scopes().contains(scope));
             return self.end(Scope::Placement, on, &ended);
         }
+        self.change(Scope::Placement, before.started_on, on, change == Change::Breakdown);
         ended.extend([Scope::Placement, Scope::PlanAndPlacement]);
         // A match is with the present foster carers even if nobody has changed the code of the placement.
         let may_be_matched = before.is_foster_care() || before.group.is_none();

@@ -143,11 +143,21 @@ impl Timeline {
             .filter(|first| first.source == PlanSource::Undated && first.by != Teller::Api)
             .map(|first| first.on)
             .collect();
+        let changes: Vec<(NaiveDate, NaiveDate)> = (plans.clone().zip(plans.clone().skip(1)))
+            .filter(|(plan, next)| plan.ended_on.is_some() && !undated.contains(&next.started_on))
+            .map(|(plan, next)| (plan.started_on, next.started_on))
+            .collect();
         let ended: Vec<(NaiveDate, bool)> =
             plans.filter_map(|plan| Some((plan.ended_on?, plan.is_for_adoption()))).collect();
+        for (previous, on) in &changes {
+            self.change(Scope::Plan, *previous, *on, false);
+        }
         // A list does not show when the plan changed, so the work before it may be for the new plan.
         for (on, was_for_adoption) in ended.into_iter().filter(|(on, _)| !undated.contains(on)) {
             self.end(Scope::Plan, on, &[Scope::Plan, Scope::PlanAndPlacement]);
+            if !changes.iter().any(|(_, next)| *next == on || next.pred_opt() == Some(on)) {
+                self.end(Scope::Plan, on, &[Scope::PreparedPlan]);
+            }
             let mut homes = self.times.iter().flat_map(|time| &time.placements);
             let group = homes.rfind(|home| home.started_on <= on).and_then(|home| home.group);
             if was_for_adoption && group != Some(PlacementGroup::Adoptive) {

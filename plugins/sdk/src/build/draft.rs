@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 use serde_json::json;
 
 use super::report::Report;
+use super::short::Per;
 use super::yaml::{At, Node, suggestion};
 
 /// The keys of a file in the long form.
@@ -38,6 +39,9 @@ pub(super) const KEYS: [&str; 20] = [
     "codes",
     "scopes",
 ];
+
+/// The keys that make a clause of the short format a rule.
+pub(super) const RULE_KEYS: [&str; 5] = ["due", "requires", "task", "coded", "rules"];
 
 pub(super) struct Draft<'a> {
     pub rulebook: Rulebook,
@@ -140,6 +144,14 @@ impl<'a> Draft<'a> {
             _ => push(report, entry, &mut book.silent, |_, number| format!("silent {number}")),
         };
         self.places.insert(place?, source.clone());
+        if let Some(id) =
+            source.get("id").filter(|_| list == "clauses" && source.get("says").is_some())
+            && let Ok(clause) = id.typed()
+            && (source.get("topic").is_some()
+                || RULE_KEYS.iter().any(|key| source.get(key).is_some()))
+        {
+            self.report.written.insert(clause, id.at.clone());
+        }
         Some(())
     }
 
@@ -151,6 +163,13 @@ impl<'a> Draft<'a> {
             && let Some((name, scope)) = self.report.read(name).zip(self.report.read(&stated))
         {
             self.scope(Scoped::Facts, name, scope, &stated);
+        }
+        if map == "facts"
+            && let Some(stated) = entry.remove("per")
+            && let Some((name, per)) = self.report.read(name).zip(self.report.read::<Per>(&stated))
+        {
+            let kind = entry.get("type").and_then(|it| it.typed().ok());
+            self.scope(Scoped::Facts, name, per.scope(kind.as_ref()), &stated);
         }
         match self.try_define(map, name, &entry) {
             Some(true) => {}

@@ -53,15 +53,27 @@ pub(super) fn beside(rulebook: &Path, report: &mut Report) -> Vec<Example> {
     cases.into_iter().map(example).collect()
 }
 
-pub(super) fn run(policy: &CouncilPolicy, examples: &[Example]) -> Outcome {
+/// Answers a question to a clause of an edition.
+pub(super) type Ask<'a> = &'a dyn Fn(&Policy, &Case, &Question) -> Result<Answer, String>;
+
+/// Without `code`, the examples of coded rules are only counted.
+pub(super) fn run(policy: &CouncilPolicy, examples: &[Example], code: Option<Ask<'_>>) -> Outcome {
     let mut outcome = Outcome::default();
     for example in examples {
         let Some(edition) = policy.on(example.case.as_of) else { continue };
-        if edition.rules_of(&example.case.clause).any(|rule| rule.rule.coded().is_some()) {
-            outcome.not_run += 1;
-            continue;
-        }
-        let differences = match answer(edition, &example.case) {
+        let is_coded =
+            edition.rules_of(&example.case.clause).any(|rule| rule.rule.coded().is_some());
+        let answered = match code {
+            _ if !is_coded => answer(edition, &example.case),
+            Some(ask) => {
+                question(edition, &example.case).and_then(|it| ask(edition, &example.case, &it))
+            }
+            None => {
+                outcome.not_run += 1;
+                continue;
+            }
+        };
+        let differences = match answered {
             Ok(answer) => example.differences(answer),
             Err(cause) => vec![cause],
         };
@@ -83,6 +95,16 @@ pub(super) fn run(policy: &CouncilPolicy, examples: &[Example]) -> Outcome {
 
 /// The answer of the rules that are data.
 pub(super) fn answer(edition: &Policy, case: &Case) -> Result<Answer, String> {
+    permanence_core::evaluate_clause(
+        edition,
+        &case.clause,
+        &question(edition, case)?,
+        &NoCodedRules,
+    )
+    .map_err(|error| error.to_string())
+}
+
+fn question(edition: &Policy, case: &Case) -> Result<Question, String> {
     let dictionary = edition.dictionary();
     let facts = Facts::read(&case.request().facts, dictionary).map_err(|errors| {
         let errors = errors.iter().map(|error| {
@@ -94,9 +116,7 @@ pub(super) fn answer(edition: &Policy, case: &Case) -> Result<Answer, String> {
         });
         errors.collect::<Vec<_>>().join("; ")
     })?;
-    let question = Question { as_of: case.as_of, facts };
-    permanence_core::evaluate_clause(edition, &case.clause, &question, &NoCodedRules)
-        .map_err(|error| error.to_string())
+    Ok(Question { as_of: case.as_of, facts })
 }
 
 impl Example {

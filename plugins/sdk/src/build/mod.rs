@@ -27,22 +27,24 @@ mod short;
 mod stories;
 mod yaml;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::{env, fs, process};
 
-use permanence_core::rulebook::{Council, CouncilPolicy, PolicyDocument, Rulebook};
+use permanence_core::rulebook::{Council, CouncilPolicy, Policy, PolicyDocument, Rulebook};
+use permanence_core::{Answer, ClauseId, Question};
 
 pub use examples::Outcome;
 pub use long_form::long_form;
 pub use problem::RulebookProblem;
 pub use reference::{long_reference, reference, schema};
 
+use crate::CouncilPlugin;
 use crate::cases::Case;
 use draft::Draft;
 use examples::Example;
 use report::Report;
-use yaml::Node;
+use yaml::{At, Node};
 
 /// A rulebook without errors.
 #[derive(Debug)]
@@ -54,6 +56,7 @@ pub struct Compiled {
     /// What is probably not meant.
     pub warnings: Vec<RulebookProblem>,
     examples: Vec<Example>,
+    written: BTreeMap<ClauseId, At>,
 }
 
 impl Compiled {
@@ -66,8 +69,47 @@ impl Compiled {
     /// Runs them, except those that need a library's code.
     #[must_use]
     pub fn run_examples(&self) -> Outcome {
-        examples::run(&self.policy, &self.examples)
+        examples::run(&self.policy, &self.examples, None)
     }
+
+    /// Runs all of them. `ask` answers those that need a library's code.
+    #[must_use]
+    pub fn run_examples_with(
+        &self,
+        ask: impl Fn(&Policy, &Case, &Question) -> Result<Answer, String>,
+    ) -> Outcome {
+        examples::run(&self.policy, &self.examples, Some(&ask))
+    }
+
+    /// The file and the line of a clause whose rule the author wrote; `None` for one that a panel's entry became.
+    #[must_use]
+    pub fn place_of(&self, clause: &ClauseId) -> Option<(&Path, u64)> {
+        self.written.get(clause).map(|at| (&*at.file, at.line))
+    }
+
+    /// The clauses of which a story expects a finding, a refusal or a result.
+    #[must_use]
+    pub fn shown_by_stories(&self) -> BTreeSet<ClauseId> {
+        let claimed = crate::page::claims::read(&self.policy.stories).unwrap_or_default();
+        claimed.claims.into_values().flat_map(|it| it.finds.into_iter().chain(it.gives)).collect()
+    }
+}
+
+/// For a plugin's test: runs every example of a rulebook with the plugin's code, and describes each mistake or failure.
+#[must_use]
+pub fn failed_examples<P: CouncilPlugin>(rulebook: impl AsRef<Path>) -> Vec<String> {
+    let run = |compiled: Compiled| {
+        let outcome = compiled.run_examples_with(|_, case, _| {
+            crate::cases::answer::<P>(&compiled.policy, case)?
+                .ok_or_else(|| "there is no edition".to_owned())
+        });
+        outcome.failures
+    };
+    read(rulebook.as_ref())
+        .map_or_else(|mistakes| mistakes, run)
+        .iter()
+        .map(ToString::to_string)
+        .collect()
 }
 
 /// Reads the rulebook folder, checks it and writes `rulebook.json` for [`crate::export_plugin!`].
@@ -150,7 +192,7 @@ pub fn read(path: &Path) -> Result<Compiled, Vec<RulebookProblem>> {
         policy.stories = document.stories.clone();
     }
     let json = serde_json::to_string(&document).map_err(|error| failed(error.to_string()))?;
-    Ok(Compiled { json, policy, warnings: report.warnings, examples })
+    Ok(Compiled { json, policy, warnings: report.warnings, examples, written: report.written })
 }
 
 /// The editions, oldest first. The files of one folder belong together.

@@ -10,7 +10,7 @@ use permanence_core::vocabulary::Vocabulary;
 use schemars::generate::SchemaSettings;
 use serde_json::{Map, Value, json};
 
-use super::short::File;
+use super::short::{File, Per};
 use crate::joined;
 pub use officer::reference;
 
@@ -31,10 +31,12 @@ pub fn schema() -> Value {
 
 fn typed() -> Value {
     let mut generator = SchemaSettings::draft07().into_generator();
-    let scope = json!({ "description": "What it belongs to and ends with; see [the scopes](law.md#scopes). Default: `time_in_care`.", "allOf": [generator.subschema_for::<Scope>()] });
+    let scope = json!({ "description": "Long form: in place of `per`, one of [the scopes](law.md#scopes). Default: `time_in_care`.", "allOf": [generator.subschema_for::<Scope>()] });
+    let per = json!({ "description": "What it is for. After that, staff enter it again.", "allOf": [generator.subschema_for::<Per>()] });
     let mut schema = generator.into_root_schema_for::<File>().to_value();
     if let Some(Value::Object(keys)) = schema.pointer_mut("/definitions/FactDefinition/properties")
     {
+        keys.insert("per".to_owned(), per);
         keys.insert("scope".to_owned(), scope);
     }
     if let Some(Value::Object(keys)) = schema.pointer_mut("/definitions/Recorded/properties") {
@@ -107,7 +109,7 @@ const HEAD: &str = "# The long form of a rulebook\n\n\
     For plugin authors: every key that a rulebook can have, then all shared [facts](#shared-facts) and [codes](#shared-codes).\n\
     Officers need only [their reference](rulebook-reference.md). `permanence rulebook schema --reference --long` generates this page.\n\n\
     The officer's words are expanded into the long form, which `permanence rulebook explain` prints. Rules in the long form have none\n\
-    of their defaults, and [plugins.md](plugins.md#results) says which results the server acts on.\n\
+    of their defaults, and [the plugin reference](plugin-reference.md#results) says which results the server acts on.\n\
     For a named value, `-name` is its period before a date, and `name.amount` and `name.unit` are its parts.\n\n\
     A key in **bold** is required. A period is a whole number and one of `working_days`, `calendar_days`, `weeks`,\n\
     `calendar_months` and `years`. A date is written as `2026-03-31`.\n\n";

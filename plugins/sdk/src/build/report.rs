@@ -1,7 +1,8 @@
 //! The mistakes of a rulebook, each once.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use permanence_core::ClauseId;
 use permanence_core::facts::closest_word;
 use serde::de::DeserializeOwned;
 
@@ -21,6 +22,8 @@ pub(super) struct Report {
     pub excused: BTreeSet<String>,
     /// The names under `values`, one of which a wrong word may have meant.
     pub values: Vec<String>,
+    /// The line of each clause whose rule its author wrote.
+    pub written: BTreeMap<ClauseId, At>,
 }
 
 impl Report {

@@ -15,12 +15,12 @@ struct File {
 
 /// The titles and the claims of the stories, by their names.
 #[derive(Default)]
-pub(super) struct Claimed {
+pub(crate) struct Claimed {
     pub titles: BTreeMap<String, String>,
     pub claims: BTreeMap<String, Claims>,
 }
 
-pub(super) fn read(stories: &Stories) -> Result<Claimed, String> {
+pub(crate) fn read(stories: &Stories) -> Result<Claimed, String> {
     let mut files: BTreeMap<&str, File> = BTreeMap::new();
     for (name, text) in &stories.files {
         let file = serde_saphyr::from_str(text).map_err(|error| format!("{name}.yaml: {error}"))?;

@@ -8,3 +8,4 @@ mod proof;
 mod rulebook;
 mod schemas;
 mod short;
+mod typed;

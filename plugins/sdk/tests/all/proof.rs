@@ -1,4 +1,4 @@
-//! A new council passes the tests that every council has, and each check reports the fault that it looks for.
+//! A small council passes the tests of the included councils, and each check reports the fault that it looks for.
 
 use std::path::Path;
 
@@ -9,7 +9,7 @@ use permanence_plugin::{
 };
 use tempfile::TempDir;
 
-/// The council of the template, with its one coded rule.
+/// The council in `tests/council/`, with its one coded rule.
 struct Anytown;
 
 impl CouncilPlugin for Anytown {
@@ -26,34 +26,18 @@ impl CouncilPlugin for Anytown {
     }
 }
 
-/// The template's files that the checks read, with their places in the crate.
-const FILES: [(&str, &str); 7] = [
-    ("council.yaml.txt", "rulebook/council.yaml"),
-    ("clauses.yaml.txt", "rulebook/clauses.yaml"),
-    ("checkpoints.yaml.txt", "rulebook/checkpoints.yaml"),
-    ("register.csv.txt", "register.csv"),
-    ("cases.yaml.txt", "cases/clauses.yaml"),
-    ("story.yaml.txt", "stories/permanence_plan.yaml"),
-    ("POLICY.md.txt", "POLICY.md"),
-];
+/// The files that the checks read.
+const FILES: [&str; 7] = ["rulebook/council.yaml", "rulebook/clauses.yaml", "rulebook/checkpoints.yaml", "register.csv", "cases/clauses.yaml", "stories/permanence_plan.yaml", "POLICY.md"];
 
-/// A new council, created from the template.
+/// A copy of that council.
 struct Council(TempDir);
 
 impl Council {
     fn new() -> Self {
         let council = Self(tempfile::tempdir().unwrap());
-        let template = Path::new(env!("CARGO_MANIFEST_DIR")).join("template");
-        for (text, file) in FILES {
-            let words = [
-                ("{{code}}", "anytown"),
-                ("{{name}}", "Anytown Council"),
-                ("{{place}}", "Anytown"),
-                ("{{CLAUSES}}", "ANYTOWN"),
-            ];
-            let text = std::fs::read_to_string(template.join(text)).unwrap();
-            let filled = words.iter().fold(text, |text, (word, with)| text.replace(word, with));
-            council.write(file, &filled);
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/council");
+        for file in FILES {
+            council.write(file, &std::fs::read_to_string(folder.join(file)).unwrap());
         }
         council
     }

@@ -2,6 +2,7 @@
 
 use std::env::consts::{DLL_PREFIX, DLL_SUFFIX};
 use std::fs;
+use std::net::TcpListener;
 use std::path::Path;
 use std::process::Command;
 
@@ -10,8 +11,6 @@ use permanence_core::contract::record::CARE_EVENT_KINDS;
 use serde_json::{Value, json};
 
 use crate::support::{build_folder, library};
-
-const WARNING: &str = "edition 1.0, rule 1 (ANYTOWN-CHECKPOINT-01): team_manger is not a role. Did you mean team_manager?";
 
 /// What a command prints; it must succeed.
 fn output(command: &mut Command) -> String {
@@ -25,33 +24,58 @@ fn plugin(folder: &Path, arguments: &[&str]) -> String {
     output(Command::new(library("permanence")).arg("plugin").args(arguments).current_dir(folder))
 }
 
-fn warnings(file: &Path) -> Value {
-    let report = plugin(Path::new("/"), &["check", "--json", file.to_str().unwrap()]);
-    serde_json::from_str::<Value>(&report).unwrap()["warnings"].take()
+/// The blocks of a page in one language.
+fn blocks(page: &Path, language: &str) -> String {
+    let (page, start) = (fs::read_to_string(page).unwrap(), format!("{language}\n"));
+    page.split("```").filter_map(|block| block.strip_prefix(&start)).collect()
 }
 
-fn misspell_a_role(plugin: &Path) {
-    let file = plugin.join("rulebook/checkpoints.yaml");
-    let text = fs::read_to_string(&file).unwrap();
-    fs::write(file, text.replacen("    when:", "    responsible: team_manger\n    when:", 1))
-        .unwrap();
+/// Runs the shell blocks of a page, and returns what they print.
+fn follow(page: &Path, folder: &Path) -> String {
+    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+    let path = format!(
+        "{}:{}",
+        library("permanence").parent().unwrap().display(),
+        std::env::var("PATH").unwrap()
+    );
+    let script = format!("trap 'kill $(jobs -p) 2>/dev/null || true' EXIT\n{}", blocks(page, "sh"));
+    let mut bash = Command::new("bash");
+    output(
+        bash.args(["-ec", &script])
+            .env_clear()
+            .env("PATH", path)
+            .env("PORT", port.to_string())
+            .current_dir(folder),
+    )
 }
 
 #[test]
 fn a_rulebook_with_a_misspelt_role_can_be_used_with_a_warning() {
     let folder = tempfile::tempdir().unwrap();
     plugin(folder.path(), &["new", "anytown"]);
-    let written = folder.path().join("anytown");
-    misspell_a_role(&written);
-    let built = permanence_plugin::build::compile(&written.join("rulebook")).unwrap();
-    let mut built: Value = serde_json::from_str(&built).unwrap();
-    built["editions"][0]["rules"]
-        .as_array_mut()
-        .unwrap()
-        .retain(|it| it["rule"]["coded"].is_null());
-    fs::write(folder.path().join("anytown.json"), built.to_string()).unwrap();
+    let built = permanence_plugin::build::compile(&folder.path().join("anytown/rulebook")).unwrap();
+    fs::write(
+        folder.path().join("anytown.json"),
+        built.replace(r#":"team_manager""#, r#":"team_manger""#),
+    )
+    .unwrap();
     let text = plugin(folder.path(), &["check", "anytown.json"]);
-    assert!(text.contains(&format!("  warning {WARNING}\n")), "{text}");
+    assert!(
+        text.contains("(ANY-MEETING-01): team_manger is not a role. Did you mean team_manager?"),
+        "{text}"
+    );
+}
+
+#[test]
+fn the_example_in_c_is_built_and_checked_as_its_page_says() {
+    let folder = tempfile::tempdir().unwrap();
+    plugin(folder.path(), &["new", "anytown"]);
+    let abi = folder.path().join("anytown/sdk/permanence-plugin-abi");
+    let printed = follow(&abi.join("README.md"), &abi.join("example"));
+    assert!(
+        printed.contains("No mistakes. 2 examples") && !printed.contains("warning"),
+        "{printed}"
+    );
 }
 
 #[test]
@@ -95,12 +119,18 @@ fn a_new_plugin_builds_from_what_the_command_wrote() {
         0,
         "{tree}"
     );
-    assert!(cargo(&["test"]).contains("the_officers_page_is_up_to_date ... ok"));
+    assert!(cargo(&["test"]).contains("the_examples_of_the_rulebook_hold ... ok"));
 
     let file = target.join(format!("debug/{DLL_PREFIX}permanence_council_anytown{DLL_SUFFIX}"));
     cargo(&["build"]);
-    assert_eq!(warnings(&file), json!([]));
-    misspell_a_role(&written);
-    cargo(&["build"]);
-    assert_eq!(warnings(&file), json!([WARNING]));
+    fs::copy(&file, written.join(file.file_name().unwrap())).unwrap();
+    let tutorial = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/plugins.md");
+    assert!(
+        fs::read_to_string(written.join("src/rules.rs"))
+            .unwrap()
+            .contains(&blocks(&tutorial, "rust"))
+    );
+    let printed = follow(&tutorial, &written);
+    assert!(printed.contains("1 story passed") && !printed.contains("warning"), "{printed}");
+    assert!(printed.ends_with(&blocks(&tutorial, "text")), "{printed}");
 }

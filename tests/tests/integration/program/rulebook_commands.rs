@@ -40,7 +40,7 @@ fn a_new_rulebook_passes_its_check_and_is_built() {
     let run = |line| run(folder.path(), line);
     run("new north-anytown").unwrap();
     assert!(run("new north-anytown").unwrap_err().contains("north-anytown.yaml"));
-    let checked = run("check north-anytown.yaml").unwrap();
+    let checked = run("check north-anytown.yaml --details").unwrap();
     for words in [
         "North Anytown Council",
         "NOR-PLAN-01",
@@ -116,7 +116,10 @@ fn the_blocks_of_the_tutorial_are_a_rulebook_without_mistakes() {
     fs::write(folder.path().join(story), blocks("rulebook-guide.md", story).concat()).unwrap();
     let checked = run(folder.path(), "check anytown.yaml").unwrap();
     assert!(checked.contains("ANY-MOVES-01: After 2 moves in 12 calendar months"), "{checked}");
-    assert!(!checked.contains("warning") && !checked.contains("questions only"), "{checked}");
+    assert!(!checked.contains("warning"), "{checked}");
+    let page = fs::read_to_string(docs().join("rulebook.md")).unwrap();
+    let shown = page.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
+    assert!(checked.contains(shown), "{checked}");
 }
 
 #[test]
@@ -144,6 +147,7 @@ fn the_stories_of_the_short_format_pass_on_postgres_in_strict_mode() {
         "examples/fellside.yaml",
         "examples/spiretown.yaml",
         "../tests/data/policies/short/anytown.yaml",
+        "../tests/data/policies/spans/anytown.yaml",
         "../plugins/sdk/example/anytown.yaml",
     ];
     let books = files.map(|file| {
@@ -170,23 +174,46 @@ fn the_examples_of_the_reference_act_without_a_warning() {
 /// Each clause of that file says what its warning must contain, or that it is fine.
 #[test]
 fn a_trial_tells_clauses_that_cannot_act_from_those_for_rare_cases() {
-    let checked = run(&docs(), "check ../tests/data/policies/tried.yaml").unwrap();
+    let checked = run(&docs(), "check ../tests/data/policies/tried.yaml --details").unwrap();
     let clauses: Vec<_> = checked
         .lines()
         .filter(|it| it.starts_with("TRY-"))
         .filter_map(|it| it.split_once(": "))
         .collect();
-    assert!(clauses.len() > 10, "{checked}");
+    assert!(clauses.len() > 10 && !checked.contains("CHAIRED: it"), "{checked}");
     for (id, says) in clauses {
-        let warning = checked.lines().find(|it| it.starts_with(&format!("warning: clause {id}:")));
+        let warning = checked
+            .lines()
+            .find(|it| it.contains("tried.yaml, line ") && it.contains(&format!(": clause {id}:")));
         assert!(warning.unwrap_or("fine").contains(says), "{id}: {warning:?}");
     }
     for words in [
         "of 100 invented children: fired for ",
         "for example, on ",
-        "from SSDA903 returns alone: TRY-RETURNS.",
+        "from SSDA903 returns alone: TRY-RETURNS, TRY-REVIEW, TRY-NEXT.",
     ] {
         assert!(checked.contains(words), "{words} is not in {checked}");
+    }
+}
+
+#[test]
+fn only_the_records_of_its_span_meet_a_clause() {
+    let checked = run(&docs(), "check ../tests/data/policies/spans/anytown.yaml --quiet").unwrap();
+    assert!(checked.contains("5 stories passed") && !checked.contains("warning"), "{checked}");
+}
+
+#[test]
+fn the_included_rulebooks_get_no_warning() {
+    let folder = tempdir().unwrap();
+    fs::write(folder.path().join("story.yaml"), "title: A day\nsteps: [{ day: 2026-03-02 }]")
+        .unwrap();
+    for council in ["bradford", "derby", "dudley", "east-riding", "somerset"] {
+        let line = format!(
+            "check ../plugins/{council}/rulebook --quiet --stories {}",
+            folder.path().display()
+        );
+        let checked = run(&docs(), &line).unwrap();
+        assert!(!checked.contains("warning"), "{checked}");
     }
 }
 

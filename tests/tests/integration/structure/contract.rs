@@ -46,7 +46,7 @@ fn a_name_as_a_string_is_found() {
 
 #[test]
 fn the_manual_lists_every_fact_and_result_of_the_contract() {
-    let page = std::fs::read_to_string(root().join("docs/plugins.md")).expect("the page");
+    let page = std::fs::read_to_string(root().join("docs/plugin-reference.md")).expect("the page");
     let facts = [
         fact::OF_CHILD,
         fact::ON_DEMAND,

@@ -20,8 +20,9 @@ use crate::due_work::postponed::{brings_back, is_postponed};
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, is_for_worker};
 
 /// The reason for the cancellation, by what has ended.
-const REASONS: [(Scope, &str); 3] = [
+const REASONS: [(Scope, &str); 4] = [
     (Scope::TimeInCare, CARE_ENDED),
+    (Scope::LegalStatus, "legal_status_ended"),
     (Scope::Plan, "plan_ended"),
     (Scope::Placement, "placement_ended"),
 ];

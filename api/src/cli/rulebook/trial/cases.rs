@@ -13,7 +13,7 @@ use permanence_core::{Capability, FactName, Facts, Question};
 use serde_json::json;
 
 use super::values::Values;
-use super::{Trial, is_technical, names, never_known};
+use super::{Trial, is_technical, lives, names, never_known};
 use crate::cli::Failure;
 
 /// Which facts get random values.
@@ -23,8 +23,8 @@ pub(super) enum Mode {
     Usual,
     /// The same, but staff have entered by hand only what another clause asks for.
     WithoutEntries,
-    /// The same as usual, in lives that are varied.
-    Varied,
+    /// The same as usual, in rarer lives.
+    Rare,
 }
 
 pub(super) struct Cases<'a> {
@@ -33,11 +33,11 @@ pub(super) struct Cases<'a> {
     pub is_about_children: bool,
     /// Whether it is written with `due`, `requires` or `task`.
     pub is_short: bool,
-    clause: &'a Clause,
+    pub clause: &'a Clause,
     panels: Vec<&'a Panel>,
     never: BTreeSet<FactName>,
-    reads: BTreeSet<FactName>,
-    values: Values<'a>,
+    pub reads: BTreeSet<FactName>,
+    pub values: Values<'a>,
 }
 
 impl<'a> Cases<'a> {
@@ -68,6 +68,13 @@ impl<'a> Cases<'a> {
         });
         let values = Values::new(policy, trial.as_of, &json!([rules, checklists, derived]));
         Self { trial, rules, is_about_children, is_short, clause, panels, never, reads, values }
+    }
+
+    /// Whether it has rules that are data, and that records can trigger.
+    pub fn can_be_tried(&self) -> bool {
+        !self.rules.is_empty()
+            && self.clause.only_answers.is_none()
+            && self.rules.iter().all(|rule| rule.rule.coded().is_none())
     }
 
     /// What is counted.
@@ -123,8 +130,8 @@ impl<'a> Cases<'a> {
         let Trial { policy, survey, children, .. } = self.trial;
         let is_of_lives = |name: &FactName| {
             let supplier = policy.dictionary().vocabulary().supplier(name.as_str());
-            // The lives have only some of the records from which a rulebook's own facts follow.
-            (mode != Mode::Varied || (self.is_short && supplier.is_some()))
+            // The lives lack forms, trackers and tasks, which the long form can read.
+            (mode != Mode::Rare || self.is_short || supplier.is_some())
                 && children
                     .iter()
                     .any(|child| child.get(name.as_str()).is_some_and(FactValue::is_answered))
@@ -139,11 +146,20 @@ impl<'a> Cases<'a> {
             Mode::WithoutEntries => {
                 !is_answer(name) && (!origin(policy, name).is_by_hand() || self.is_asked_for(name))
             }
-            Mode::Varied => true,
+            Mode::Rare => true,
         });
         let (kept, mut results) = (&self.reads - &drawn, Vec::new());
+        let reads_life = kept.iter().any(|name| !is_technical(name));
         for child in children {
-            let question = self.question(child.only(&kept), &drawn, mode);
+            // A clause may name a day that is years ahead.
+            let is_later = mode == Mode::Rare && self.values.random.u8(..4) == 0;
+            let weeks = if is_later { self.values.random.i64(0..520) } else { 0 };
+            self.values.as_of = self.trial.as_of + TimeDelta::weeks(weeks);
+            let facts = match mode {
+                Mode::Rare if reads_life => lives::rare(&mut self.values)?.only(&kept),
+                _ => child.only(&kept),
+            };
+            let question = self.question(facts, &drawn, mode);
             let verdict = survey.verdict(&self.clause.id, &question)?;
             results.push((question, verdict));
         }
@@ -153,20 +169,13 @@ impl<'a> Cases<'a> {
     fn question(&mut self, mut facts: Facts, drawn: &BTreeSet<FactName>, mode: Mode) -> Question {
         let is_decided = self.noun() == "decisions";
         let values = &mut self.values;
-        // A clause may name a day that is years ahead.
-        let is_later = mode == Mode::Varied && values.random.u8(..4) == 0;
-        values.as_of = self.trial.as_of
-            + TimeDelta::weeks(if is_later { values.random.i64(0..520) } else { 0 });
-        if mode == Mode::Varied {
-            facts = values.varied(&facts, self.trial.as_of);
-        }
         for name in drawn {
             values.of(name).into_iter().for_each(|value| facts.insert(name.clone(), value));
         }
         if let Some(panel) = values.random.choice(&self.panels) {
             facts = values.add_item(facts, panel, &self.rules, is_decided).only(&self.reads);
             // What follows a decision is asked about again later.
-            if mode == Mode::Varied && is_decided && !self.is_short {
+            if mode == Mode::Rare && is_decided && !self.is_short {
                 values.as_of += TimeDelta::days(values.random.i64(0..100));
             }
         }

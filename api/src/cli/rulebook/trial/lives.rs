@@ -1,37 +1,101 @@
-//! Invented children, as if staff had entered their records. Their facts are derived in the same way as those of stored
-//! cases.
+//! Random lives. Their facts are derived from their records, in the same way as those of stored cases.
 
-use std::sync::Arc;
-
-use chrono::{DateTime, NaiveDate, TimeDelta};
+use chrono::{NaiveDate, TimeDelta};
 use fastrand::Rng;
 use permanence_cases::care_events::history::drafts;
-use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::child::Child;
-use permanence_cases::facts::stated::{Named, Stated};
 use permanence_core::Facts;
-use permanence_core::care::CareHistory;
+use permanence_core::care::{CareHistory, CodedValue as _, Placement, Provider};
 use permanence_core::contract::fact;
-use permanence_core::contract::record::{Record, RecordKind};
+use permanence_core::contract::record::Record;
 use permanence_core::rulebook::Policy;
 use permanence_returns::invented::{InventedChild, Plan, Turn};
-use permanence_store::ids::{BookingId, CareEventId, CaseId};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::items::allowed;
+use super::records::{self, add, hear, without_records};
+use super::steps::Step;
+use super::values::Values;
 use crate::cli::Failure;
 
 const DAYS_OF_CHILDHOOD: i64 = 18 * 365;
 const MAX_DAYS_IN_CARE: i64 = 3 * 365;
+/// Duties to a care leaver end at 25.
+const MAX_AGE: i64 = 25;
 
 /// The facts of one child on a day. A seed always gives the same life.
-pub(super) fn child(policy: &Policy, as_of: NaiveDate, seed: u64) -> Result<Facts, Failure> {
+pub(super) fn usual(policy: &Policy, as_of: NaiveDate, seed: u64) -> Result<Facts, Failure> {
     let mut random = Rng::with_seed(seed);
     let born = as_of - TimeDelta::days(random.i64(1..DAYS_OF_CHILDHOOD));
-    let mut day = born.max(as_of - TimeDelta::days(random.i64(1..MAX_DAYS_IN_CARE)));
+    let first = born.max(as_of - TimeDelta::days(random.i64(1..MAX_DAYS_IN_CARE)));
+    let (child, history) = live(policy, [born, first, as_of], seed, &mut random)?;
+    facts(policy, child, &history, as_of)
+}
+
+/// A life whose records often have the age, status, placement, plan and hearings that a clause names. Often nothing has happened in
+/// it for a long time.
+pub(super) fn rare(values: &mut Values<'_>) -> Result<Facts, Failure> {
+    let (policy, as_of) = (values.policy, values.as_of);
+    let named = values.number().filter(|it| (0..MAX_AGE).contains(it) && values.random.bool());
+    let age = named.unwrap_or_else(|| values.random.i64(0..MAX_AGE));
+    let born = values.days_ago(365) - TimeDelta::days(age * 365);
+    let last = values.day().max(born);
+    let first = (last
+        - TimeDelta::days(values.random.i64(0..MAX_DAYS_IN_CARE) >> values.random.u8(..4)))
+    .clamp(born, born + TimeDelta::days(DAYS_OF_CHILDHOOD));
+    let (mut child, mut history) =
+        live(policy, [born, first, last], values.random.u64(..), &mut values.random)?;
+    let (statuses, mut placements) = (values.statuses(), values.placements());
+    placements.extend(values.random.choice(Placement::ALL).filter(|_| placements.is_empty()));
+    if let Some(episode) = history.episodes.last_mut().filter(|_| values.random.u8(..4) > 0) {
+        episode.legal_status = values.random.choice(statuses).or(episode.legal_status);
+        episode.placement = values.random.choice(placements);
+        episode.provider = values.random.choice(Provider::ALL).copied();
+    }
+    if values.random.bool() {
+        let [option, reserve] = [(); 2].map(|()| values.code(Some("options")));
+        let reserve = Vec::from_iter(reserve.filter(|_| values.random.bool()));
+        add(
+            &mut child,
+            "permanence_plan",
+            (Some(last), None),
+            json!({ "option": option, "contingency": reserve }),
+        );
+    }
+    for name in
+        policy.rulebook.facts.keys().filter(|it| values.names(it.as_str())).collect::<Vec<_>>()
+    {
+        if let Some(step @ Step::Hearing(..)) =
+            Step::giving(policy, name).filter(|_| values.random.bool())
+        {
+            step.take(&mut child, last);
+        }
+    }
+    facts(policy, child, &history, as_of)
+}
+
+fn facts(
+    policy: &Policy,
+    mut child: Child,
+    history: &CareHistory,
+    as_of: NaiveDate,
+) -> Result<Facts, Failure> {
+    for event in drafts(history, "") {
+        add(&mut child, event.kind, (event.started_on, event.ended_on), event.details);
+    }
+    Ok(child.open_work(policy.dictionary(), as_of)?.facts())
+}
+
+/// Lets a child take random turns from a first day to a last.
+fn live(
+    policy: &Policy,
+    [born, mut day, last]: [NaiveDate; 3],
+    seed: u64,
+    random: &mut Rng,
+) -> Result<(Child, CareHistory), Failure> {
     let (mut life, mut child) =
         (InventedChild::new(String::new(), born, seed), without_records(born)?);
-    while day <= as_of {
+    while day <= last {
         let is_leaving = |turn: Turn| {
             matches!(turn, Turn::GoesHome | Turn::AdoptionOrder | Turn::GuardianshipOrder)
         };
@@ -52,52 +116,19 @@ pub(super) fn child(policy: &Policy, as_of: NaiveDate, seed: u64) -> Result<Fact
             add(&mut child, "permanence_plan", (Some(day), None), details);
         }
         day += TimeDelta::days(random.i64(5..40));
-        if day <= as_of && life.can_take(Turn::Review, day) {
+        if day <= last && life.can_take(Turn::Review, day) {
             for kind in ["review", "planning_meeting"].into_iter().filter(|_| random.bool()) {
                 add(&mut child, kind, (Some(day), None), json!({}));
             }
-            child.stated.extend(decision(policy, day, &mut random).filter(|_| random.bool()));
+            if let Some(record) = decision(policy, day, random).filter(|_| random.bool()) {
+                hear(&mut child, record);
+            }
         }
         day += TimeDelta::days(random.i64(5..80));
     }
     let (episodes, adoption_decisions) =
         (life.episodes().to_vec(), life.adoption_decisions().to_vec());
-    for event in drafts(&CareHistory { episodes, adoption_decisions, ..CareHistory::default() }, "")
-    {
-        add(&mut child, event.kind, (event.started_on, event.ended_on), event.details);
-    }
-    Ok(child.open_work(policy.dictionary(), as_of)?.facts())
-}
-
-fn without_records(born: NaiveDate) -> Result<Child, Failure> {
-    let case = serde_json::from_value(json!({
-        "id": CaseId::generate(), "reference": "", "dateOfBirth": born, "status": "open", "source": "api", "details": {},
-        "version": 1, "restricted": false, "createdAt": DateTime::UNIX_EPOCH, "updatedAt": DateTime::UNIX_EPOCH,
-    }))?;
-    let (events, withdrawn, said, listed, stated) = Default::default();
-    Ok(Child { case, events, withdrawn, said, listed, stated, coverage: Arc::default() })
-}
-
-fn add(
-    child: &mut Child,
-    kind: &str,
-    (started_on, ended_on): (Option<NaiveDate>, Option<NaiveDate>),
-    details: Value,
-) {
-    child.events.push(CareEvent {
-        id: CareEventId::generate(),
-        case_id: child.case.id,
-        kind: kind.to_owned(),
-        started_on,
-        ended_on,
-        details,
-        source: child.case.source.clone(),
-        source_key: None,
-        withdrawn_on: None,
-        version: 1,
-        created_at: DateTime::UNIX_EPOCH,
-        updated_at: DateTime::UNIX_EPOCH,
-    });
+    Ok((child, CareHistory { episodes, adoption_decisions, ..CareHistory::default() }))
 }
 
 fn option(plan: Plan) -> &'static str {
@@ -109,16 +140,9 @@ fn option(plan: Plan) -> &'static str {
     }
 }
 
-fn decision(policy: &Policy, day: NaiveDate, random: &mut Rng) -> Option<Stated> {
+fn decision(policy: &Policy, day: NaiveDate, random: &mut Rng) -> Option<Record> {
     let panel = random.choice(&policy.rulebook.panels)?;
-    let record = Record::new(RecordKind::Decision, day)
-        .with(fact::PANEL, &panel.code)
-        .with(fact::PANEL_DATE, day)
-        .with(fact::REQUEST_TYPE, random.choice(allowed(policy, panel, fact::REQUEST_TYPE)))
-        .with(fact::OUTCOME, random.choice(allowed(policy, panel, fact::OUTCOME)));
-    Some(Stated::Record(Named {
-        booking_id: Some(BookingId::generate()),
-        record,
-        at: DateTime::UNIX_EPOCH,
-    }))
+    let [request, outcome] =
+        [fact::REQUEST_TYPE, fact::OUTCOME].map(|it| random.choice(allowed(policy, panel, it)));
+    Some(records::decision(&panel.code, request?, outcome?, day))
 }

@@ -1,11 +1,14 @@
-//! Tries each clause on invented children and sittings. If the clause never fires or is never met, the histories are
-//! varied, to distinguish a clause for rare cases from one that can never act.
+//! Tries each clause on invented children and sittings. If the clause never fires or is never met, it gets rarer lives, to
+//! distinguish a clause for rare cases from one that can never act. Facts that follow from a history are never set directly.
 //!
 //! Unlike an analysis, this works for every mechanism. It can miss a very rare case, so it only warns.
 
 mod cases;
 mod items;
 mod lives;
+mod named;
+mod records;
+mod steps;
 mod values;
 mod warnings;
 
@@ -25,8 +28,8 @@ use values::worded;
 use warnings::{always_unknown, fault, mostly_unknown, names};
 
 const CHILDREN: u64 = 100;
-/// Maximum number of variations of each child for one clause.
-const MAX_ROUNDS: usize = 20;
+/// Maximum number of rounds with rarer lives for one clause.
+const MAX_ROUNDS: usize = 8;
 const MAX_PEOPLE_SHOWN: usize = 8;
 /// The day of a trial is fixed, so that a rulebook always gets the same result.
 const DAY: Option<NaiveDate> = NaiveDate::from_ymd_opt(2026, 6, 1);
@@ -39,13 +42,6 @@ pub(super) struct Trial<'a> {
     children: Vec<Facts>,
 }
 
-/// What a clause did, in an officer's words.
-#[derive(Default)]
-pub(super) struct Tried {
-    pub lines: Vec<String>,
-    pub warnings: Vec<String>,
-}
-
 type Results = [(Question, Verdict)];
 
 impl<'a> Trial<'a> {
@@ -53,37 +49,49 @@ impl<'a> Trial<'a> {
         let first_day = policy.rulebook.edition.effective_from;
         let a_year_on = first_day.and_then(|it| it.checked_add_months(Months::new(12)));
         let as_of = DAY.max(a_year_on).unwrap_or_default();
-        let children = (0..CHILDREN).map(|seed| lives::child(policy, as_of, seed)).try_collect()?;
+        let children = (0..CHILDREN).map(|seed| lives::usual(policy, as_of, seed)).try_collect()?;
         Ok(Self { policy, survey: Survey::new(policy), as_of, children })
     }
 
-    pub fn run(&self, clause: &Clause) -> Result<Tried, Failure> {
-        let (mut tried, mut cases) = (Tried::default(), Cases::new(self, clause));
-        if cases.rules.is_empty() || clause.only_answers.is_some() {
-            return Ok(tried);
-        }
-        if cases.rules.iter().any(|rule| rule.rule.coded().is_some()) {
-            tried.lines.push("not tried: it needs the plugin's code".to_owned());
-            return Ok(tried);
+    /// Why the clause is unlikely to do what its author meant.
+    pub fn warning(&self, clause: &Clause) -> Result<Option<String>, Failure> {
+        let mut cases = Cases::new(self, clause);
+        if !cases.can_be_tried() {
+            return Ok(None);
         }
         let mut results = cases.round(Mode::Usual)?;
-        tried.lines.push(format!("of {CHILDREN} invented {}: {}", cases.noun(), counts(&results)));
-        let (usual_example, unknown) = (example(&results, "for example"), always_unknown(&results));
+        if let Some(warning) = cases.lack().or(always_unknown(&results).filter(|_| cases.is_short))
+        {
+            return Ok(Some(warning));
+        }
         for _ in 0..MAX_ROUNDS {
             if fault(&cases, &results).is_none() {
                 break;
             }
-            results.extend(cases.round(Mode::Varied)?);
+            results.extend(cases.round(Mode::Rare)?);
         }
-        tried.lines.extend(usual_example.or_else(|| example(&results, "in a rarer case")));
-        tried.warnings.extend(
-            cases.lack().or(unknown.filter(|_| cases.is_short)).or_else(|| fault(&cases, &results)),
-        );
-        if tried.warnings.is_empty() && cases.is_about_children {
-            let unentered = cases.round(Mode::WithoutEntries)?;
-            tried.warnings.extend(mostly_unknown(&cases, &unentered));
+        match fault(&cases, &results) {
+            None if cases.is_about_children => {
+                let unentered = cases.round(Mode::WithoutEntries)?;
+                Ok(mostly_unknown(&cases, &unentered))
+            }
+            fault => Ok(fault),
         }
-        Ok(tried)
+    }
+
+    /// What the clause does, in an officer's words. Without `is_detailed`, one in the long form gets none.
+    pub fn sentences(&self, clause: &Clause, is_detailed: bool) -> Result<Vec<String>, Failure> {
+        let mut cases = Cases::new(self, clause);
+        if !cases.can_be_tried() || !(cases.is_short || is_detailed) {
+            return Ok(Vec::new());
+        }
+        let mut lines = named::sentences(&cases)?;
+        if lines.is_empty() || is_detailed {
+            let results = cases.round(Mode::Usual)?;
+            lines.push(format!("of {CHILDREN} invented {}: {}", cases.noun(), counts(&results)));
+            lines.extend(example(&results));
+        }
+        Ok(lines)
     }
 }
 
@@ -98,8 +106,15 @@ pub(super) fn is_technical(name: &FactName) -> bool {
         fact::DEFERRED_ON,
         "asked_at",
     ];
-    const PARTS: [&str; 5] =
-        ["tracked_from", "_known_", "_unknown_until", "_in_this_care", "_that_count_"];
+    const PARTS: [&str; 7] = [
+        fact::SPAN_CHANGES,
+        "_also_before_care",
+        "tracked_from",
+        "_known_",
+        "_unknown_until",
+        "_in_this_care",
+        "_that_count_",
+    ];
     OF_THE_CALENDAR.iter().chain(&Context::PERIOD).any(|it| name == it)
         || PARTS.iter().any(|part| name.as_str().contains(part))
 }
@@ -143,7 +158,7 @@ fn counts(results: &Results) -> String {
 }
 
 /// The facts of the first case in which the clause acts.
-fn example(results: &Results, start: &str) -> Option<String> {
+fn example(results: &Results) -> Option<String> {
     let first = |is: fn(&Verdict) -> bool| {
         let acting = results.iter().filter(|(_, verdict)| is(verdict));
         acting.find_or_first(|(it, _)| it.facts.list(fact::PRESENT).len() <= MAX_PEOPLE_SHOWN)
@@ -153,5 +168,5 @@ fn example(results: &Results, start: &str) -> Option<String> {
     let facts = facts.map(|(name, value)| format!("{name}: {}", worded(value))).join("; ");
     let due = verdict.due_on.map(|day| format!(", due on {day},")).unwrap_or_default();
     let acts = if verdict.fires { "it fires" } else { "there is a task" };
-    Some(format!("{start}, on {} {acts}{due} with {facts}", question.as_of))
+    Some(format!("for example, on {} {acts}{due} with {facts}", question.as_of))
 }

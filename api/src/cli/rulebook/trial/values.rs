@@ -1,16 +1,14 @@
-//! Random values of facts. The codes and numbers that a clause names come up often, so that its rare cases do too.
+//! Random values of what staff enter. The codes and numbers that a clause names come up often, so that its rare cases do too.
 
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
 use fastrand::Rng;
 use itertools::Itertools as _;
+use permanence_core::care::{CodedValue as _, LegalStatus, Placement};
 use permanence_core::contract::fact;
 use permanence_core::facts::{FactType, FactValue};
 use permanence_core::rulebook::Policy;
-use permanence_core::{Code, FactName, Facts};
+use permanence_core::{Code, FactName};
 use serde_json::Value;
-
-/// Duties to a care leaver end at 25.
-const MAX_AGE_IN_DAYS: i64 = 25 * 365;
 
 pub(super) struct Values<'a> {
     pub policy: &'a Policy,
@@ -42,8 +40,6 @@ impl<'a> Values<'a> {
         let fact = self.policy.dictionary().get(name.as_str())?;
         match (name.as_str(), self.random.u8(..8)) {
             (fact::AGE, _) => None,
-            (fact::DATE_OF_BIRTH, _) => Some(FactValue::Date(self.days_ago(MAX_AGE_IN_DAYS))),
-            ("legal_status", _) => self.code(Some("legal_statuses")).map(FactValue::Code),
             (fact::DECIDED_BY, 1..) => self.code(Some("roles")).map(FactValue::Code),
             (_, 0) => None,
             (_, 1) => Some(FactValue::None),
@@ -52,26 +48,6 @@ impl<'a> Values<'a> {
             }
             _ => self.of_type(&fact.kind),
         }
-    }
-
-    /// Another life with the same turns in the same order: its time is stretched, and its age, codes and lists may differ.
-    /// A fact stays known, unknown or none, so that the case remains one that records could show.
-    pub fn varied(&mut self, life: &Facts, lived_to: NaiveDate) -> Facts {
-        let sixteenths = self.random.i32(1..=3) << self.random.u8(0..7);
-        let vary = |(name, value): (&FactName, &FactValue)| {
-            let other = match value {
-                _ if name == fact::DATE_OF_BIRTH => self.of(name),
-                FactValue::Date(day) => {
-                    Some(FactValue::Date(self.as_of - (lived_to - *day) * sixteenths / 16))
-                }
-                FactValue::Code(_) | FactValue::List(_) => {
-                    self.of(name).filter(|it| *it != FactValue::None)
-                }
-                _ => None,
-            };
-            (name.clone(), other.unwrap_or_else(|| value.clone()))
-        };
-        life.iter().map(vary).collect()
     }
 
     fn of_type(&mut self, kind: &FactType) -> Option<FactValue> {
@@ -109,6 +85,25 @@ impl<'a> Values<'a> {
         self.words.iter().filter(is_in_list).cloned().collect()
     }
 
+    /// The legal statuses that the rules name.
+    pub fn statuses(&self) -> Vec<LegalStatus> {
+        let named = LegalStatus::ALL.iter().copied().filter(|it| self.names(it.fact()));
+        named.unique_by(|it| it.fact()).collect()
+    }
+
+    /// The placements of the kinds that the rules name.
+    pub fn placements(&self) -> Vec<Placement> {
+        Placement::ALL
+            .iter()
+            .copied()
+            .filter(|it| it.group().fact().is_some_and(|kind| self.names(kind)))
+            .collect()
+    }
+
+    pub fn names(&self, word: &str) -> bool {
+        self.words.iter().any(|it| it == word)
+    }
+
     pub fn code(&mut self, list: Option<&str>) -> Option<Code> {
         let named = self.named(list);
         match list.and_then(|name| self.policy.dictionary().vocabulary().lists().get(name)) {
@@ -119,7 +114,7 @@ impl<'a> Values<'a> {
         }
     }
 
-    fn number(&mut self) -> Option<i64> {
+    pub fn number(&mut self) -> Option<i64> {
         Some(self.random.choice(&self.numbers)?.saturating_add(self.random.i64(-1..=1)))
     }
 

@@ -11,6 +11,7 @@ use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::Rule;
 
 use super::cases::Cases;
+use super::steps::meeting;
 use super::{CHILDREN, Results, count, is_unknown};
 
 /// What the clause has not done in any case so far, and why.
@@ -31,7 +32,7 @@ pub(super) fn fault(cases: &Cases<'_>, results: &Results) -> Option<String> {
                 .to_owned(),
         });
     }
-    if let Some(asked) = cases.rules.iter().find_map(|rule| demand(rule)) {
+    if let Some(asked) = cases.rules.iter().find_map(|rule| demand(cases, rule)) {
         if never(|it| it.fires) {
             return Some(format!(
                 "it never fires, because every case that it applies to meets it by {asked}, or it stops applying before it is due. In a deadline, see whether of and met_by are swapped."
@@ -67,12 +68,9 @@ fn parts(condition: &Condition) -> Vec<&Condition> {
 }
 
 /// The facts that would meet a deadline or a requirement.
-fn demand(rule: &Rule) -> Option<String> {
-    match rule.flag().map(|_| &rule.rule)? {
-        Mechanism::MustBeRecorded(it) => Some(facts_of(&it.requires)),
-        Mechanism::DueDate(it) if !it.met_by.is_empty() => Some(names(&it.met_by)),
-        _ => None,
-    }
+fn demand(cases: &Cases<'_>, rule: &Rule) -> Option<String> {
+    let facts = meeting(cases.trial.policy, rule);
+    (rule.flag().is_some() && !facts.is_empty()).then(|| names(&facts))
 }
 
 fn facts_of(condition: &Condition) -> String {

@@ -24,7 +24,7 @@ before_facts: |
   Each panel also gives the lists of dates `heard_at_PANEL` and `agreed_at_PANEL`; add `_for_TYPE` for one type of request.
 
 facts: [
-  age, date_of_birth, service, looked_after, became_looked_after_on, left_care_on, legal_status, interim_care_order_on, eligible_child_on,
+  age, date_of_birth, service, looked_after, became_looked_after_on, left_care_on, legal_status, legal_status_started_on, interim_care_order_on, eligible_child_on,
   placement_type, provider_type, placement_started_on, placement_moves, matched, permanence_achieved,
   reviews, first_statutory_review_on, second_statutory_review_on,
   shobpa_decision_on, placement_order_on, placement_order_revoked_on, matched_on, placed_for_adoption_on, returned_from_adopters_on,

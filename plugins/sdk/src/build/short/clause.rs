@@ -1,5 +1,6 @@
 //! A clause with its text, its rule and its examples.
 
+mod coded;
 mod ends;
 mod task;
 
@@ -15,11 +16,13 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value, json};
 
-use super::Expansion;
 use super::due::Due;
 use super::example::ShortExample;
 use super::forms::Many;
+use super::{Expansion, Per};
+use crate::build::draft::RULE_KEYS;
 use crate::build::yaml::Node;
+use coded::Coded;
 use ends::Clocks;
 use task::Task;
 
@@ -41,6 +44,8 @@ pub(super) struct ShortClause {
     about: Subject,
     /// For a booking or a decision: only at this panel.
     panel: Option<Code>,
+    /// What it is [for](rulebook.md#what-a-clause-is-for). Its clock starts with each such span, and only that span's records meet it.
+    per: Option<Per>,
     /// It applies only if this holds. If a fact that decides it is unknown, the finding is `cannot_be_known`.
     when: Option<Condition>,
     /// It no longer applies once this is known to hold.
@@ -51,12 +56,14 @@ pub(super) struct ShortClause {
     due: Option<Due>,
     /// What must hold.
     requires: Option<Condition>,
-    /// The date from which `requires` has had to hold, so that the list can show the days overdue.
+    /// The date from which `requires` has had to hold, so that the list can show the days overdue. Default: by `per`.
     since: Option<FactName>,
     /// What happens if `requires` does not hold. Default: `flag`.
     otherwise: Option<Otherwise>,
     /// A task for the `responsible` role.
     task: Option<Task>,
+    /// Long form: a rule in [a plugin's code](plugins.md), such as `{ quorum: half_the_members }`.
+    coded: Option<Coded>,
     /// The role that must act.
     responsible: Option<Code>,
     /// What that role does about a finding, in one imperative sentence.
@@ -64,7 +71,7 @@ pub(super) struct ShortClause {
     /// The types of request as which the child is booked because of a finding.
     #[serde(default)]
     book_as: Many<Code>,
-    /// The code of its finding. Default: a code that is made from `met_by` or `requires`; `rulebook check` shows it.
+    /// The code of its finding. Default: a code that is made from `met_by` or `requires`; `rulebook check --details` shows it.
     flag: Option<Code>,
     /// The message of its finding. Default: `says`.
     message: Option<String>,
@@ -131,7 +138,8 @@ enum Otherwise {
 }
 
 /// The keys that say something only about `due`, `requires` or `task`.
-const OF_A_RULE: [&str; 13] = [
+const OF_A_RULE: [&str; 14] = [
+    "per",
     "after_care",
     "clocks",
     "about",
@@ -150,9 +158,10 @@ const OF_A_RULE: [&str; 13] = [
 impl Expansion<'_> {
     pub(super) fn clause(&mut self, node: &Node) {
         let errors = self.draft.report.count;
-        let Some(clause) = self.draft.report.read::<ShortClause>(node) else {
+        let Some(mut clause) = self.draft.report.read::<ShortClause>(node) else {
             return self.draft.report.excuse(node.get("id"));
         };
+        clause.start_with_span();
         if errors == self.draft.report.count
             && let Some((key, text)) = clause.contradiction(node)
         {
@@ -168,14 +177,16 @@ impl Expansion<'_> {
             clause.due.as_ref().and_then(|due| self.due_rule(&clause, due, node)),
             clause.requires.as_ref().map(|requires| self.requirement(&clause, requires, node)),
             clause.task.as_ref().and_then(|task| self.task(&clause, task, node)),
+            clause.coded.as_ref().and_then(|coded| self.coded(&clause, coded, node)),
         ];
         // Also if its rule has a mistake, so that this is reported only once.
-        let is_rule =
-            ["due", "requires", "task", "rules"].iter().any(|key| node.get(key).is_some());
+        let is_rule = RULE_KEYS.iter().any(|key| node.get(key).is_some());
         let (kind, topic) = match (is_rule, clause.about) {
             (false, _) if clause.held_in.is_empty() => (ClauseKind::Text, "guidance"),
             (false, _) => (ClauseKind::Data, "record"),
-            (true, Subject::Child) => (ClauseKind::Rule, "checkpoint"),
+            (true, Subject::Child) => {
+                (ClauseKind::Rule, clause.coded.as_ref().map_or("checkpoint", Coded::topic))
+            }
             (true, Subject::Booking) => (ClauseKind::Rule, "booking"),
             (true, Subject::Decision) if clause.requires.is_some() => {
                 (ClauseKind::Rule, "decision")
@@ -233,7 +244,8 @@ impl Expansion<'_> {
         let name = first.as_ref().map_or("condition", |fact| fact.as_str().trim_end_matches("_on"));
         let flag = clause.flag.clone().or_else(|| Code::new(format!("{name}_required")).ok());
         let effect = if clause.otherwise == Some(Otherwise::Refuse) { "block" } else { "flag" };
-        let mechanism = json!({ "must_be_recorded": { "requires": requires, "flag": flag, "effect": effect, "since": clause.since } });
+        let of_span = clause.per.map(|per| self.required_in(per, requires, node));
+        let mechanism = json!({ "must_be_recorded": { "requires": of_span.as_ref().unwrap_or(requires), "flag": flag, "effect": effect, "since": clause.since } });
         let mut rule = self.finding_rule(clause, flag, self.conditions(clause));
         extend(&mut rule, json!({ "rule": mechanism }));
         // No import shows the council's own steps, so an empty list or a missing record proves nothing there.
@@ -277,9 +289,22 @@ impl Expansion<'_> {
 }
 
 impl ShortClause {
+    /// Starts each clock that names no date on the first day of the span.
+    fn start_with_span(&mut self) {
+        let Some(per) = self.per else { return };
+        self.due.iter_mut().for_each(|due| due.set_per(per));
+        if self.about == Subject::Child {
+            self.task.iter_mut().for_each(|task| task.of = task.of.take().or(per.start()));
+            self.since = self.since.take().or(self.requires.as_ref().and(per.start()));
+        }
+    }
+
     /// The first key that cannot have the effect that its author expects.
     fn contradiction(&self, node: &Node) -> Option<(&'static str, String)> {
-        let has_rule = self.due.is_some() || self.requires.is_some() || self.task.is_some();
+        let has_rule = self.due.is_some()
+            || self.requires.is_some()
+            || self.task.is_some()
+            || self.coded.is_some();
         if !has_rule && let Some(key) = OF_A_RULE.into_iter().find(|key| node.get(key).is_some()) {
             return Some((key, format!("{key} has no effect without due, requires or task.")));
         }
@@ -297,7 +322,13 @@ impl ShortClause {
                 "clocks",
                 "clocks needs effective_from, and a date under of or by. For a requirement, compare a date under when.",
             )
-        } else if is_child && self.panel.is_some() {
+        } else if self.coded.is_some()
+            && ["about", "per", "due", "requires", "task"].iter().any(|key| node.get(key).is_some())
+        {
+            ("coded", "a coded clause has no about, per, due, requires or task.")
+        } else if self.per.is_some() && !is_child && self.due.is_none() && self.requires.is_none() {
+            ("per", "each booking or decision gets its task, so per has no effect.")
+        } else if is_child && self.panel.is_some() && self.coded.is_none() {
             ("panel", "panel needs about: booking or about: decision.")
         } else if self.otherwise.is_some() && self.requires.is_none() {
             ("otherwise", "otherwise needs requires.")

@@ -1,5 +1,6 @@
 //! A deadline.
 
+mod hearings;
 mod met;
 mod window;
 
@@ -13,11 +14,13 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::forms::{Either, Many};
-use super::{Expansion, england};
+use super::{Expansion, Per, england};
 use crate::build::yaml::Node;
+pub(super) use hearings::{Hearings, Reach};
 use met::{Hearing, Met};
+pub(super) use window::NUMBERED_REVIEWS;
 
-/// A deadline: `within` or `before` with `of`, or `by` alone. It is met by anything on or before its day, and is not moved
+/// A deadline: `within`, `before` or `by`. With none of them it is due on the first day of the span under `per`. It is met by anything on or before its day, and is not moved
 /// for weekends or bank holidays.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -27,7 +30,7 @@ pub(super) struct Due {
     within: Option<Offset>,
     /// It is due this long before `of`.
     before: Option<Offset>,
-    /// The date to count from, such as `became_looked_after_on`. Nothing is due while there is none.
+    /// The date to count from. Nothing is due while there is none. Default: the first day of the span under `per`.
     of: Option<FactName>,
     /// It is due on this date, such as `second_statutory_review_on`. Until that review is held, its last lawful day counts.
     by: Option<FactName>,
@@ -35,15 +38,35 @@ pub(super) struct Due {
     then_every: Option<Offset>,
     /// What meets it: a date, a list of dates such as `planning_meetings`, or a hearing. One of several is enough.
     met_by: Many<Either<FactName, Hearing>>,
-    /// Whether it is also met by something before the day of `of`. Default: yes, but with `within` not by a hearing or an entry of a list.
+    /// How long before `of` or `by` something can have been [done for it](rulebook.md#what-was-done-beforehand), or `none`. Default before a span: 4 weeks.
+    #[schemars(with = "Option<String>")]
+    beforehand: Option<Beforehand>,
+    /// Long form: without `per`, whether it is also met by something before the day of `of`. Default: yes, but with `within` not by a hearing or an entry of a list.
     earlier_counts: Option<bool>,
-    /// It is met only by something at most this long before `of` or `by`, so that an earlier round does not count.
+    /// Long form: the older name of `beforehand`.
     not_earlier_than: Option<Offset>,
     /// What it means that `met_by` is not recorded for an imported child; for a child who is kept here it is overdue. Default: `unknown`.
     #[serde(default)]
     if_not_recorded: NotRecorded,
     /// Shows that the date to count from exists although it is not recorded. The finding is then `cannot_be_known`.
     started_when: Option<Condition>,
+    /// That of its clause.
+    #[serde(skip)]
+    per: Option<Per>,
+}
+
+/// A period, which can be `none`.
+#[derive(Clone, Copy, Deserialize)]
+#[serde(try_from = "String")]
+struct Beforehand(Offset);
+
+impl TryFrom<String> for Beforehand {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        let period = if text == "none" { "0 calendar_days" } else { &text };
+        period.parse().map(Self).map_err(|_| "expected none, or a period such as 2 weeks")
+    }
 }
 
 /// What it means that a date which is entered by hand is not recorded.
@@ -72,6 +95,20 @@ pub(super) fn backwards(offset: Offset) -> Offset {
 }
 
 impl Due {
+    /// Makes it a deadline of each such span.
+    pub fn set_per(&mut self, per: Per) {
+        self.per = Some(per);
+        match self.within.or(self.before) {
+            _ if self.anchor().is_some() => {}
+            Some(_) => self.of = per.start(),
+            None => self.by = per.start(),
+        }
+    }
+
+    fn starts_with_span(&self) -> bool {
+        self.per.is_some_and(|per| per.start().as_ref() == self.anchor())
+    }
+
     pub fn anchor(&self) -> Option<&FactName> {
         self.of.as_ref().or(self.by.as_ref())
     }
@@ -91,9 +128,19 @@ impl Expansion<'_> {
             (None, Some(before), Some(of), None) => (of, backwards(before)),
             (None, None, None, Some(by)) => (by, Offset { amount: 0, unit: Unit::CalendarDays }),
             _ => {
-                return self.refuse(source, "due needs within and of, before and of, or by alone.");
+                return self.refuse(source, "due needs within and of, before and of, or by alone. With per on the clause, of can be left out.");
             }
         };
+        if due.per.is_some() && due.earlier_counts.is_some() {
+            return self.refuse(
+                source,
+                "per says which records count. Remove earlier_counts, or write beforehand.",
+            );
+        }
+        if due.beforehand.is_some() && due.not_earlier_than.is_some() {
+            return self
+                .refuse(source, "not_earlier_than is another name of beforehand. Remove it.");
+        }
         let met = self.met_by(due, anchor, source)?;
         let then_every = self.positive(due.then_every, source);
         let mut from = vec![json!({ "fact": anchor, "offset": offset })];
@@ -109,13 +156,25 @@ impl Expansion<'_> {
                 }
             }
         }
-        let counting: Vec<String> =
-            met.facts.iter().map(|it| self.counting(it.clone(), due, anchor, source)).collect();
+        let looks_back =
+            due.starts_with_span() || due.per == Some(Per::Child) || due.beforehand.is_some();
+        // What was done beforehand starts the next period too.
+        if let Some(period) = then_every.filter(|_| looks_back) {
+            let days: Vec<String> = met
+                .counting
+                .iter()
+                .map(|it| self.day_of(it).unwrap_or_else(|| "date".to_owned()))
+                .collect();
+            let last = self
+                .step(json!({ "last": days, "of": met.counting, "if_unknown": "ignore" }), source);
+            let earlier = json!({ "first_of": [{ "when": { "fact": last, "before": anchor }, "fact": last }], "if_unknown": "ignore" });
+            from.insert(0, json!({ "fact": self.step(earlier, source), "offset": period }));
+        }
         let parameters = json!({
             "from": from,
             "started_when": due.started_when.clone().or_else(|| self.started_when(anchor)),
-            "met_by": counting,
-            "since_start": !due.earlier_counts.unwrap_or(!met.recurs || within.is_none() || due.not_earlier_than.is_some()),
+            "met_by": met.counting,
+            "since_start": !due.earlier_counts.unwrap_or(looks_back || !met.recurs || within.is_none() || due.not_earlier_than.is_some()),
             "then_every": then_every,
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
@@ -128,7 +187,7 @@ impl Expansion<'_> {
                 json!({ "any": [{ "fact": "records_known_to", "absent": true }, { "fact": Step::TRACKED_FROM, "known": true }] })
             }),
             step: is_step.then_some(step),
-        met,
+            met,
         })
     }
 

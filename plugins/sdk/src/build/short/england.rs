@@ -83,6 +83,11 @@ pub(super) fn left_care() -> Option<Condition> {
     entry("left_care")?.typed().ok()
 }
 
+/// The condition that a child has no plan.
+pub(super) fn no_plan() -> Option<Condition> {
+    entry("no_plan")?.typed().ok()
+}
+
 /// Whether a fact is about the time before or after care.
 pub(super) fn is_outside_care(fact: &FactName) -> bool {
     entry("outside_care")
@@ -105,6 +110,7 @@ mod tests {
         assert_eq!(template_names(), ["england.fostering_panel", "england.adoption_panel"]);
         let mut facts = BTreeSet::new();
         left_care().unwrap().facts(&mut facts);
+        no_plan().unwrap().facts(&mut facts);
         for (date, _) in entry("started_when").unwrap().entries() {
             let date: FactName = date.typed().unwrap();
             started_when(&date).unwrap().facts(&mut facts);

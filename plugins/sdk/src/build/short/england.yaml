@@ -47,6 +47,7 @@ panels:
 started_when:
   became_looked_after_on: &in_care { fact: looked_after, is: true }
   placement_started_on: *in_care
+  legal_status_started_on: *in_care
   date_of_birth: *in_care
   placement_moves: *in_care
   placements: *in_care
@@ -115,6 +116,9 @@ supplied_as:
   care_plan_agreed_on: *agreement
   meeting_on: &meeting For planning meetings, write planning_meetings.
   meeting_held_on: *meeting
+
+# A clause for each plan does not apply to this child.
+no_plan: { fact: has_permanence_plan, is: false }
 
 # A clause about a child ends with the child's time in care, unless it reads one of these facts.
 left_care: { fact: looked_after, is: false }

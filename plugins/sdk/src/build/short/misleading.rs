@@ -8,12 +8,23 @@ use permanence_core::statute;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_core::weekly::Practice;
 
-use super::{Expansion, england};
+use super::due::NUMBERED_REVIEWS;
+use super::{Expansion, Per, england};
 use crate::build::yaml::Node;
 
 /// The facts that a booking gets only once it exists.
 const AFTER_BOOKING: [&str; 5] =
     [fact::DOCUMENTS, fact::LEGAL_ADVICE, fact::PRESENT, fact::ATTENDED, fact::CHAIR];
+
+fn per(entry: &Node) -> Option<Per> {
+    entry.get("per")?.typed().ok()
+}
+
+/// Whether the text of a clause has one of these words.
+fn says(clause: &Node, words: &[&str]) -> bool {
+    let text = clause.get("says").and_then(Node::word).unwrap_or_default().to_lowercase();
+    text.split(|it: char| !it.is_alphabetic()).any(|word| words.contains(&word))
+}
 
 impl Expansion<'_> {
     pub(super) fn warn_of_clause(&mut self, clause: &Node) {
@@ -31,10 +42,18 @@ impl Expansion<'_> {
             let text = "a new booking has no papers, advice or attendance yet, so each would be refused. List the papers under hears, or write about: decision.";
             self.draft.report.warn(&later.at, text);
         }
+        if let Some(codes) =
+            required.iter().filter_map(|it| it.get("has")).find(|it| it.items().len() > 1)
+            && !says(clause, &["or", "either", "one", "any"])
+        {
+            let text = "one of these codes is enough. Write has_all if each is needed, or say \"or\" in the text.";
+            self.draft.report.warn(&codes.at, text);
+        }
         if clause.get("about").is_some_and(|about| about.word() != Some("child")) {
             return;
         }
         self.warn_of_unsupplied(clause);
+        self.ask_for_per(clause);
         if let Some(clock) = clause.get("due").or(clause.get("task")) {
             self.warn_of_clock(clause, clock);
         }
@@ -65,22 +84,14 @@ impl Expansion<'_> {
         if let Some(met) =
             clock.get("met_by").filter(|it| it.word().is_none_or(|name| self.recurs(name)))
             && clock.get("before").and(clock.get("of")).or(clock.get("by")).is_some_and(is_entered)
-            && clock.get("not_earlier_than").is_none()
+            && clock.get("beforehand").or(clock.get("not_earlier_than")).is_none()
+            && per(clause) != Some(Per::Child)
             && clock.get("earlier_counts").and_then(Node::word) != Some("true")
         {
-            let text = "say how old a hearing or a meeting may be, or an old one also meets each later date. Add not_earlier_than with a period, or earlier_counts: true.";
+            let text = "say how old a hearing or a meeting may be, or an old one also meets each later date. Add beforehand with a period.";
             self.draft.report.warn(&met.at, text);
         }
-        let start = clock.get("within").and(clock.get("of")).and_then(Node::word);
-        if let Some(met) = clock.get("met_by").filter(|_| clock.get("earlier_counts").is_none())
-            && start == Some(fact::PLACEMENT_STARTED_ON)
-            && met
-                .typed()
-                .is_ok_and(|it: FactName| self.is_single_date(&it) && !self.recurs(it.as_str()))
-        {
-            let text = "a date from before the move also meets this deadline. Add earlier_counts: false, or true if that is meant.";
-            self.draft.report.warn(&met.at, text);
-        }
+        self.warn_of_span(clause, clock);
         let tested = clause.get("when").map(Node::all).unwrap_or_default();
         if let Some(of) = clock.get("of").filter(|of| of.word() == Some(fact::PERMANENCE_PLAN_ON))
             && tested.iter().any(|it| it.word() == Some(fact::OPTION))
@@ -88,6 +99,75 @@ impl Expansion<'_> {
             let text = "permanence_plan_on is the day of the first plan, which may have had another option. Write option_chosen_on.";
             self.draft.report.warn(&of.at, text);
         }
+    }
+
+    /// A clock that starts with a span, but is not met by that span's records.
+    fn warn_of_span(&mut self, clause: &Node, clock: &Node) {
+        let named = clock.get("of").or(clock.get("by")).and_then(|it| it.typed::<FactName>().ok());
+        let Some(start) = named.or(per(clause).and_then(Per::start)) else { return };
+        let is_later_span =
+            [fact::PLACEMENT_STARTED_ON, fact::LEGAL_STATUS_STARTED_ON].contains(&start.as_str());
+        if let Some(before) = clock.get("before")
+            && (is_later_span
+                || [fact::BECAME_LOOKED_AFTER_ON, fact::OPTION_CHOSEN_ON].contains(&start.as_str()))
+            && !says(clause, &["before", "beforehand", "prior", "ahead", "advance"])
+        {
+            let text = format!(
+                "this is due before {start}, but the text does not say so. For the time after it, write within."
+            );
+            self.draft.report.warn(&before.at, text);
+        }
+        let Some(met) = clock.get("met_by").filter(|_| is_later_span) else { return };
+        let Ok(name) = met.typed::<FactName>() else { return };
+        let is_open = clause.get("per").or(clock.get("earlier_counts")).is_none()
+            && clock.get("within").is_some();
+        if NUMBERED_REVIEWS.contains(&name.as_str()) {
+            let text = "this review is held once in a time in care, and not again after a change. Write reviews.";
+            self.draft.report.warn(&met.at, text);
+        } else if is_open && self.is_single_date(&name) && !self.recurs(name.as_str()) {
+            let span = start.as_str().trim_end_matches("_started_on");
+            let text = format!(
+                "a date from long before the change also meets this deadline. Add per: {span} to the clause."
+            );
+            self.draft.report.warn(&met.at, text);
+        }
+    }
+
+    /// The council's own facts that a clause reads, and that would outlast what they are about.
+    fn ask_for_per(&mut self, clause: &Node) {
+        let elsewhere =
+            self.files.iter().flat_map(|file| ["scopes", "recorded"].map(|key| file.get(key)));
+        let elsewhere: Vec<&str> =
+            elsewhere.flatten().flat_map(Node::all).filter_map(Node::word).collect();
+        let mut warnings = Vec::new();
+        for key in ["when", "until", "requires", "due", "task"] {
+            let words = clause.get(key).into_iter().flat_map(Node::all).filter_map(Node::word);
+            for name in words.flat_map(|word| self.sources(word)) {
+                let Some(own) = self.entered_fact(name.as_str()) else { continue };
+                let has_scope = own.get("scope").is_some()
+                    || elsewhere.contains(&name.as_str())
+                    || Vocabulary::shared().facts().contains_key(&name);
+                let must_end = matches!(key, "requires" | "due")
+                    && per(clause).is_some_and(|it| it != Per::Child);
+                let text = match per(own) {
+                    None if !has_scope => format!(
+                        "say what {name} is for: add per: time_in_care, plan, placement, legal_status or child. Without it, the value still counts after a move or a new plan."
+                    ),
+                    Some(Per::Child | Per::TimeInCare)
+                        if must_end
+                            && per(own) != per(clause)
+                            && self.day_of(name.as_str()).is_none() =>
+                    {
+                        format!(
+                            "{name} has no date, so an old value also meets a clause for a later span. Give it the per of that clause."
+                        )
+                    }
+                    _ => continue,
+                };
+                warnings.push((own.at.clone(), text));
+            }
+        }
+        warnings.into_iter().for_each(|(at, text)| self.draft.report.warn(&at, text));
     }
 
     pub(super) fn warn_of_tests(&mut self, condition: &Node, is_when: bool) {

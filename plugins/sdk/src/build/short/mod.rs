@@ -8,6 +8,7 @@ mod forms;
 mod misleading;
 mod never;
 mod panel;
+mod per;
 mod texts;
 mod values;
 
@@ -27,6 +28,7 @@ use super::examples::Example;
 use super::report::Report;
 use super::yaml::{At, Content, Node, suggestion};
 use forms::Either;
+pub(super) use per::Per;
 use values::Values;
 
 /// The keys that only this format has.
@@ -194,7 +196,7 @@ impl Expansion<'_> {
                 for (name, fact) in self.draft.report.entries("facts", content) {
                     let mut keys = fact.entries().iter().map(|(key, _)| key.word());
                     let is_typed = keys.clone().any(|key| matches!(key, Some("type" | "aliases")))
-                        || keys.all(|key| matches!(key, Some("means" | "planned")));
+                        || keys.all(|key| matches!(key, Some("means" | "planned" | "per")));
                     self.check_where(fact);
                     self.warn_of_tests(fact, false);
                     self.draft.define(if is_typed { "facts" } else { "derived" }, name, fact);

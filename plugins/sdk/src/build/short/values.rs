@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_core::FactName;
-use permanence_core::calendar::Offset;
+use permanence_core::calendar::{Offset, Unit};
 use permanence_core::vocabulary::Vocabulary;
 use serde_json::{Value, json};
 
@@ -84,7 +84,7 @@ impl InForce<'_> {
         self.values.keys().copied().collect()
     }
 
-    /// What a word means: `limit`, `-limit` for the time before, or a period's `limit.amount` and `limit.unit`.
+    /// What a word means: `limit`, `-limit` for the time before, or a period's `limit.amount`, `limit.unit` and `limit.days`.
     pub fn get(&mut self, word: &str) -> Option<Node> {
         let rest = word.strip_prefix('-').unwrap_or(word);
         let (name, part) = rest.split_once('.').unwrap_or((rest, ""));
@@ -97,6 +97,10 @@ impl InForce<'_> {
             ("", Some(offset), _) => json!(offset),
             ("amount", Some(offset), _) => json!(offset.amount),
             ("unit", Some(offset), _) => json!(offset.unit),
+            ("days", Some(Offset { amount, unit }), _) => match unit {
+                Unit::Weeks => json!(amount.saturating_mul(7)),
+                _ => json!((unit == Unit::CalendarDays).then_some(amount)),
+            },
             ("", None, Some(number)) => json!(number.saturating_mul(sign)),
             // A value with a mistake is reported at its own line.
             ("", ..) => return Some(value.clone()),

@@ -44,7 +44,7 @@ panels:
     effective_from: 2026-04-01
 
 facts:
-  life_story_started_on: { type: date, means: When life story work began. }
+  life_story_started_on: { type: date, per: time_in_care, means: When life story work began. }
   match_agreed_on:
     means: When the panel agreed the match.
     first: decided_on

@@ -89,7 +89,7 @@ const OTHERS: &[Planted] = &[
         "papers: { to_members: 2 working_days }",
         "needs at least 5 working days",
     ),
-    ("{ type: date, means: When life", "{ type: dat, means: When life", "Did you mean date?"),
+    ("{ type: date, per", "{ type: dat, per", "Did you mean date?"),
     ("documents: { referral", "document: { referral", "Did you mean documents?"),
     ("managers: [head_of_service,", "managers: [head_of_servcie,", "Did you mean head_of_service?"),
     ("    says: Brothers", "    responsible: social_worker\n    says: Brothers", "has no effect"),

@@ -10,7 +10,13 @@ const MISLEADING: &[(&str, &str, &str)] = &[
         "has_all",
     ),
     ("of: match_agreed_on", "of: permanence_plan_on", "Write option_chosen_on"),
-    ("of: match_agreed_on", "of: placement_started_on", "earlier_counts: false"),
+    ("of: match_agreed_on", "of: placement_started_on", "Add per: placement"),
+    ("type: date, per: time_in_care", "type: date", "say what life_story_started_on is for"),
+    (
+        "of: match_agreed_on, met_by: life_story_started_on",
+        "of: placement_started_on, met_by: first_statutory_review_on",
+        "Write reviews",
+    ),
     ("of: match_agreed_on", "of: review_on", "last: review_on, of: reviews"),
     ("of: match_agreed_on", "of: adoption_plan_on", "no record gives adoption_plan_on"),
     ("    responsible: iro_manager", "    effective_from: 2026-01-01", "clocks: new"),
@@ -165,5 +171,20 @@ clauses: [{{ id: ANY-01, says: A rule., {keys}, examples: [{{ as_of: 2026-07-01,
         );
         let outcome = compiled(&text).unwrap().run_examples();
         assert_eq!((outcome.passed, outcome.failures), (1, Vec::new()), "{keys} with {facts}");
+    }
+}
+
+#[test]
+fn a_rule_that_says_something_else_than_its_text_gets_a_warning() {
+    let early = "per: time_in_care, due: { before: 2 weeks, met_by: planning_meetings }";
+    let one = "requires: { fact: fallback_options, has: [adoption, residential] }";
+    for (keys, says, warnings) in [
+        (early, "Soon after.", 1),
+        (early, "Before care.", 0),
+        (one, "Both.", 1),
+        (one, "This or that.", 0),
+    ] {
+        let text = format!("{THREE_LINES}clauses: [{{ id: ANY-01, says: {says}, {keys} }}]");
+        assert_eq!(compiled(&text).unwrap().warnings.len(), warnings, "{says}");
     }
 }

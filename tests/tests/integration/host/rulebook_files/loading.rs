@@ -75,11 +75,9 @@ fn each_fault_of_a_file_is_named() {
         document["editions"][0][name] = value;
         document.to_string()
     };
-    let coded = json!({ "coded": { "name": "moon_phase", "reads": [], "returns": [] } });
     let form = json!([{ "code": "referral", "title": "Referral", "clauses": ["ANY-PANEL-01"], "schema": { "type": "object", "additionalProperties": false, "properties": { "x": { "pattern": "(" } } } }]);
     let home = Home::new();
     for (document, cause) in [
-        (with("/editions/0/rules/0/rule", coded), "it has coded rules (moon_phase)"),
         (with("/editions/0/rules/0/clauses", json!(["ANY-NONE-01"])), "ANY-NONE-01"),
         (adding("forms", form), "invalid schema"),
         (" ".repeat(MAX_RULEBOOK_BYTES + 1), "at most 8388608 bytes"),

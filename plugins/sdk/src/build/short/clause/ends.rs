@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Due, Expansion, ShortClause, Subject, read_by};
+use super::{Due, Expansion, Per, ShortClause, Subject, read_by};
 use crate::build::short::england;
 
 /// Which dates start a dated clause.
@@ -50,6 +50,9 @@ impl Expansion<'_> {
         let mut reads = read_by(clause.when.iter().chain(&clause.until).chain(&clause.requires));
         reads.extend(clause.due.as_ref().and_then(Due::anchor).cloned());
         reads.extend(clause.task.as_ref().and_then(|task| task.of.clone()));
+        reads.extend(
+            clause.per.or(clause.coded.as_ref().map(|_| Per::TimeInCare)).and_then(Per::start),
+        );
         let is_own = |fact: &FactName| self.entered_fact(fact.as_str()).is_some();
         let goes_on = clause.after_care.unwrap_or_else(|| {
             clause.about != Subject::Child
@@ -59,6 +62,9 @@ impl Expansion<'_> {
         let until = clause.until.iter().map(|until| not_by_absence(until, false));
         until
             .chain(england::left_care().filter(|_| !goes_on))
+            .chain(england::no_plan().filter(|_| {
+                clause.per == Some(Per::Plan) && clause.clock() != Per::Plan.start().as_ref()
+            }))
             .chain(clause.began_earlier())
             .collect()
     }

@@ -20,7 +20,7 @@ pub(super) struct Task {
     within: Option<Offset>,
     /// It is due this long before `of`.
     before: Option<Offset>,
-    /// The date to count from. For a child it starts the task. Default: the day of the sitting or the decision.
+    /// The date to count from. For a child it starts the task. Default: the first day of the span under `per`, or the day of the sitting or the decision.
     pub of: Option<FactName>,
 }
 
@@ -37,7 +37,9 @@ impl Expansion<'_> {
             (Some(of), _) => Ok(of.as_str()),
             (None, Subject::Booking) => Ok("panel_date"),
             (None, Subject::Decision) => Ok("decided_on"),
-            (None, Subject::Child) => Err("a task for a child needs of: the date that starts it."),
+            (None, Subject::Child) => {
+                Err("a task for a child needs of: the date that starts it. Or give the clause per.")
+            }
         };
         let of = of.map_err(|text| self.draft.report.error(&source.at, text)).ok()?;
         self.new_codes.push(("actions", task.r#do.clone()));

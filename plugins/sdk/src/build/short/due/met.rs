@@ -9,16 +9,14 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::json;
 
+use super::hearings::{AGREED, HEARD, Hearings, Reach};
 use super::{Due, Either, Expansion, Many, england};
-use crate::build::short::clause::extend;
 use crate::build::yaml::Node;
 
 /// Maximum length of a fact's name or a code.
-const MAX_NAME: usize = 80;
-const HEARD: &str = "heard";
-const AGREED: &str = "agreed";
+pub(super) const MAX_NAME: usize = 80;
 
-/// A panel's hearing of the child in the present period of care, or with `earlier_counts` at any time. It has `heard_at` or `agreed_at`.
+/// A panel's hearing of the child. It has `heard_at` or `agreed_at`. A decision outside panel counts once the panel has ratified it.
 #[derive(Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Hearing {
@@ -26,7 +24,7 @@ pub(super) struct Hearing {
     heard_at: Option<Code>,
     /// This panel gave a favourable outcome. A recommendation counts until it is decided.
     agreed_at: Option<Code>,
-    /// Only for these types of request.
+    /// Only for these types of request. A match that is named here ends with its carers.
     #[serde(default)]
     r#for: Many<Code>,
 }
@@ -34,6 +32,8 @@ pub(super) struct Hearing {
 /// What follows from `met_by`.
 pub(in crate::build::short) struct Met {
     pub facts: Vec<String>,
+    /// For each of them, the fact with only those days that count.
+    pub counting: Vec<String>,
     /// Whether one of them happens again and again, so that an earlier time was about something else.
     pub recurs: bool,
     pub flag: Code,
@@ -44,17 +44,23 @@ pub(in crate::build::short) struct Met {
 impl Expansion<'_> {
     pub(super) fn met_by(&mut self, due: &Due, anchor: &FactName, source: &Node) -> Option<Met> {
         let (mut facts, mut recurs, mut first) = (Vec::new(), false, None);
+        let mut counting = Vec::new();
         for one in due.met_by.iter() {
             match one {
                 Either::Word(fact) => {
                     self.check_meets(fact, anchor, source);
                     recurs |= self.recurs(fact.as_str());
-                    let is_bound = due.earlier_counts.is_none() && self.is_single_date(fact);
-                    facts.push(if is_bound {
+                    let is_bound = due.per.is_none()
+                        && due.earlier_counts.is_none()
+                        && self.is_single_date(fact);
+                    let name = if is_bound {
                         self.of_this_care(fact, anchor, source)
                     } else {
                         fact.to_string()
-                    });
+                    };
+                    let hearings = self.hearings_named(&name);
+                    counting.push(self.counting(&name, hearings.as_ref(), due, anchor, source));
+                    facts.push(name);
                     let flag = format!("{}_overdue", fact.as_str().trim_end_matches("_on"));
                     first = first.or(Some((flag, None, Vec::new())));
                 }
@@ -66,8 +72,12 @@ impl Expansion<'_> {
                     };
                     self.check_hearing(panel, kind == AGREED, types, source);
                     recurs = true;
-                    let is_ever = due.earlier_counts == Some(true);
-                    facts.push(self.hearings(kind, panel, types, is_ever, source));
+                    let reach =
+                        if due.earlier_counts == Some(true) { Reach::Ever } else { Reach::InCare };
+                    let hearings = Hearings { kind, panel: panel.clone(), types: types.to_vec() };
+                    let name = self.hearings(&hearings, reach, source);
+                    counting.push(self.counting(&name, Some(&hearings), due, anchor, source));
+                    facts.push(name);
                     let flag = format!("not_{kind}_at_{panel}");
                     first = first.or(Some((flag, Some(self.booking_step(panel)), types.to_vec())));
                 }
@@ -78,7 +88,7 @@ impl Expansion<'_> {
                 .refuse(source, "met_by names nothing, so the deadline could never be met.");
         };
         let flag = Code::new(flag.chars().take(MAX_NAME).collect::<String>()).ok()?;
-        Some(Met { facts, recurs, flag, next_step, book_as })
+        Some(Met { facts, counting, recurs, flag, next_step, book_as })
     }
 
     /// The next step for a child whom this panel has not heard.
@@ -123,7 +133,7 @@ impl Expansion<'_> {
     }
 
     /// The facts that a derived fact of the rulebook is worked out from; for any other, that fact.
-    pub(super) fn sources(&self, name: &str) -> Vec<FactName> {
+    pub(in crate::build::short) fn sources(&self, name: &str) -> Vec<FactName> {
         const NAMING: [&str; 8] =
             ["of", "count", "entries", "date", "earliest", "latest", "first_of", "fact"];
         let (mut left, mut seen, mut sources) = (vec![name], BTreeSet::from(["as_of"]), Vec::new());
@@ -171,7 +181,10 @@ impl Expansion<'_> {
 
     /// Whether a date can be left over from an earlier period of care.
     pub(in crate::build::short) fn is_single_date(&self, fact: &FactName) -> bool {
-        let has_scope = self.own_fact(fact.as_str()).is_some_and(|it| it.get("scope").is_some());
+        let has_scope = self.own_fact(fact.as_str()).is_some_and(|it| {
+            it.get("scope").is_some()
+                || it.get("per").is_some_and(|per| per.word() != Some("time_in_care"))
+        });
         !has_scope
             && !self.is_imported(fact.as_str())
             && self.type_of(fact.as_str()) == Some(FactType::Date)
@@ -197,77 +210,6 @@ impl Expansion<'_> {
         let is_free = |name: &String| !self.draft.rulebook.derived.contains_key(name.as_str());
         let name = names.find(is_free).unwrap_or_default();
         self.derive(&name, derived, &source.at);
-        name
-    }
-
-    /// Defines the facts on a panel's hearings that the rulebook can name.
-    pub(in crate::build::short) fn hearings_of(&mut self, panel: &Code, source: &Node) {
-        for kind in [HEARD, AGREED] {
-            self.hearings(kind, panel, &[], false, source);
-            let start = format!("{kind}_at_{panel}_for_");
-            let named = ["clauses", "facts", "derived", "rules"]
-                .into_iter()
-                .flat_map(|key| self.files.iter().filter_map(move |file| file.get(key)));
-            for node in named.flat_map(Node::all) {
-                if let Some(request) =
-                    node.word().and_then(|word| Code::new(word.strip_prefix(&start)?).ok())
-                    && self.vocabulary_has("request_types", &request)
-                {
-                    self.hearings(kind, panel, &[request], false, node);
-                }
-            }
-        }
-    }
-
-    fn vocabulary_has(&self, list: &str, code: &Code) -> bool {
-        let shared = Vocabulary::shared();
-        let lists = [shared.lists().get(list), self.draft.rulebook.codes.get(list)];
-        lists.into_iter().flatten().any(|list| list.codes.contains_key(code))
-    }
-
-    /// Defines the fact with the days on which a panel heard the child, and returns its name.
-    fn hearings(
-        &mut self,
-        kind: &str,
-        panel: &Code,
-        types: &[Code],
-        is_ever: bool,
-        source: &Node,
-    ) -> String {
-        let mut name = format!("{kind}_at_{panel}");
-        let mut means =
-            format!("The days on which the {} {kind} the case", panel.label().to_lowercase());
-        let mut only = match kind {
-            AGREED => json!({ "panel": panel, "outside_panel": false, "favourable": true }),
-            _ => json!({ "panel": panel, "outside_panel": false, "postponed": false }),
-        };
-        if !types.is_empty() {
-            let words: Vec<&str> = types.iter().map(Code::as_str).collect();
-            name = format!("{name}_for_{}", words.join("_or_"));
-            means = format!("{means} for {}", words.join(" or ").replace('_', " "));
-            extend(&mut only, json!({ "request_type": types }));
-        }
-        name.push_str(if is_ever { "_ever" } else { "" });
-        if name.len() > MAX_NAME {
-            name = format!("{kind}_at_panel_{}", self.new_facts.len() + 1);
-        }
-        let fact = json!({ "type": { "list": "date" }, "means": format!("{means}.") });
-        if self.implied_fact(&name, Node::from_json(fact, &source.at)) {
-            // A scope that the council gives to the request replaces the period of care.
-            let scoped = self.files.iter().filter_map(|file| file.get("scopes")?.get("requests"));
-            let has_scope = scoped
-                .flat_map(Node::all)
-                .any(|it| types.iter().any(|own| it.word() == Some(own.as_str())));
-            let since = (!is_ever && !has_scope).then_some("became_looked_after_on");
-            for from in ["decision", "recommendation"] {
-                // The decision may go against the recommendation.
-                if from == "recommendation" && kind == AGREED {
-                    extend(&mut only, json!({ "decision_on": null }));
-                }
-                let entry = json!({ "fact": name, "from": from, "where": only, "since": since, "take": "all", "member": "panel_date" });
-                self.push("recorded", entry, source);
-            }
-        }
         name
     }
 }

@@ -1,12 +1,18 @@
 //! Which entries of a list can meet a deadline: not the one that started it, and none from an earlier round.
 
 use permanence_core::FactName;
+use permanence_core::calendar::{Offset, Unit};
 use permanence_core::contract::fact;
 use permanence_core::facts::FactType;
 use serde_json::json;
 
-use super::{Due, Expansion, backwards};
+use super::{Due, Expansion, Hearings, backwards};
+use crate::build::short::per::{Per, Window};
 use crate::build::yaml::Node;
+
+const PREPARES_ADMISSION: Offset = Offset { amount: 6, unit: Unit::CalendarMonths };
+pub(in crate::build::short) const NUMBERED_REVIEWS: [&str; 2] =
+    [fact::FIRST_STATUTORY_REVIEW_ON, fact::SECOND_STATUTORY_REVIEW_ON];
 
 /// The panel and the types of request in the name of a list of hearings.
 fn hearing(name: &str) -> Option<(&str, &str)> {
@@ -18,30 +24,56 @@ impl Expansion<'_> {
     /// The fact that meets a deadline, or a derived one with only those of its days that count.
     pub(super) fn counting(
         &mut self,
-        met: String,
+        whole: &str,
+        hearings: Option<&Hearings>,
         due: &Due,
         anchor: &FactName,
         source: &Node,
     ) -> String {
+        let beforehand =
+            self.positive(due.beforehand.map(|it| it.0).or(due.not_earlier_than), source);
+        // What is due by the admission can only be heard before it.
+        let is_before_care = *anchor == fact::BECAME_LOOKED_AFTER_ON
+            && hearings.is_some()
+            && due.earlier_counts.is_none()
+            && (due.within.is_none() || beforehand.is_some());
+        let due_after = due.within.or(due.before.map(backwards)).filter(|_| due.starts_with_span());
+        let window = match due.per {
+            Some(per) => Some(Window { per, beforehand, due_after }),
+            None => is_before_care.then(|| Window {
+                per: Per::TimeInCare,
+                beforehand: beforehand.or(Some(PREPARES_ADMISSION)),
+                due_after,
+            }),
+        };
+        let met = match (window, hearings) {
+            (Some(window), Some(hearings)) => self.hearings_in(window, hearings, source),
+            (Some(window), None) => self.days_in(window, whole, source),
+            (None, _) => whole.to_owned(),
+        };
         let members = self.type_of(&met).map(|kind| kind.members()).unwrap_or_default();
         let day = members
             .iter()
             .find(|(_, kind)| **kind == FactType::Date)
             .map_or("date", |it| it.0.as_str());
-        let only = match self.positive(due.not_earlier_than, source) {
+        let is_next_review = due.per.is_some()
+            && whole == fact::REVIEWS
+            && NUMBERED_REVIEWS.contains(&anchor.as_str());
+        let only = match beforehand {
+            _ if due.starts_with_span() => return met,
             Some(period) => {
                 json!({ "member": day, "on_or_after": { "fact": anchor, "offset": backwards(period) } })
             }
             None if due.within.is_some()
                 && due.earlier_counts != Some(true)
-                && self.starts(&met, anchor) =>
+                && (is_next_review || self.starts(whole, anchor)) =>
             {
                 json!({ "member": day, "after": anchor })
             }
             None => return met,
         };
         let name = format!("days_that_count_{}", self.draft.rulebook.derived.len() + 1);
-        let days = json!({ "means": format!("The days of {met} that can meet a deadline."), "all": day, "of": met, "where": [only] });
+        let days = json!({ "means": format!("The days of {whole} that can meet a deadline."), "all": day, "of": met, "where": [only] });
         self.derive(&name, days, &source.at);
         name
     }

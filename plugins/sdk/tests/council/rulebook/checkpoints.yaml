@@ -1,6 +1,6 @@
 # The rules that implement the clauses of kind rule.
 rules:
-  - clauses: [{{CLAUSES}}-CHECKPOINT-01]
+  - clauses: [ANYTOWN-CHECKPOINT-01]
     when: { fact: decision_cannot_live_with_family_on, known: true }
     rule:
       must_be_recorded:
@@ -8,8 +8,8 @@ rules:
         flag: permanence_plan_missing
         since: decision_cannot_live_with_family_on
 
-  # A rule that data cannot express. Its code is in src/rules/quarter_of_year.rs.
-  - clauses: [{{CLAUSES}}-REPORT-01]
+  # A rule that data cannot express.
+  - clauses: [ANYTOWN-REPORT-01]
     rule:
       coded:
         name: quarter_of_year
