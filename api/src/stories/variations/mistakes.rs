@@ -108,18 +108,28 @@ fn earlier(members: &Map<String, Value>) -> Value {
     json!({ "startedOn": members.get("startedOn").and_then(day).and_then(|it| it.checked_sub_days(TOO_EARLY)) })
 }
 
-/// Sends a step once more. The server may refuse that. If it warns of overlapping episodes, the user takes its advice.
+/// Sends a step once more, which the server may refuse. Returns the id of the second record.
 pub(super) async fn repeat(
     stage: &Stage,
     call: &Call,
     members: &Map<String, Value>,
-) -> Result<(), String> {
+) -> Result<Option<Value>, String> {
     match send(stage, &call.person, &call.operation.id, members).await? {
         failed if failed.status >= 500 => Err(format!("the second entry fails: {}", failed.text)),
-        second if second.is_success() && second.text.contains("episodes_overlap") => {
-            let undo = json!({ "caseId": members.get("caseId"), "careEventId": second.json.get("id"), "withdrawnOn": stage.today() });
-            must(stage, &call.person, "updateCareEvent", &with(&Map::new(), &undo)).await.map(drop)
-        }
-        _ => Ok(()),
+        second => Ok(second.json.get("id").cloned()),
     }
+}
+
+/// If the server warns that an episode overlaps its twin, the user takes its advice.
+pub(super) async fn withdraw_twin(
+    stage: &Stage,
+    call: &Call,
+    episode: &Response,
+    twin: &Value,
+) -> Result<(), String> {
+    if episode.text.contains("episodes_overlap") {
+        let undo = json!({ "caseId": episode.json.get("caseId"), "careEventId": twin, "withdrawnOn": stage.today() });
+        must(stage, &call.person, "updateCareEvent", &with(&Map::new(), &undo)).await?;
+    }
+    Ok(())
 }

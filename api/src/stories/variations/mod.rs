@@ -5,9 +5,11 @@ mod mistakes;
 mod siblings;
 mod sittings;
 
+use std::collections::BTreeMap;
+
 use clap::ValueEnum;
 use permanence_http::auth::Role;
-use permanence_http::openapi::members;
+use permanence_http::openapi::{members, text};
 use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, IF_MATCH};
 use serde_json::{Map, Value, json};
@@ -101,6 +103,8 @@ pub(super) struct Varied {
     siblings: Siblings,
     hospital: Hospital,
     worker: Worker,
+    /// The ids of the second entries, by those of the first.
+    twins: BTreeMap<String, Value>,
 }
 
 impl Varied {
@@ -136,7 +140,7 @@ impl Varied {
                 Ok(())
             }
             Some(Variation::Twice) if is_edited(call) => {
-                mistakes::repeat(stage, call, members).await
+                mistakes::repeat(stage, call, members).await.map(drop)
             }
             _ => Ok(()),
         }
@@ -155,7 +159,10 @@ impl Varied {
                 .repeat(stage, call, sent, response, self.variation == Some(Variation::Moved))
                 .await?;
         }
-        let id = call.operation.id.as_str();
+        let (id, own) = (call.operation.id.as_str(), text(&response.json, "id"));
+        if let Some(twin) = own.and_then(|it| self.twins.get(it)) {
+            mistakes::withdraw_twin(stage, call, response, twin).await?;
+        }
         match self.variation.filter(|it| it.concerns(call)) {
             Some(Variation::Moved) => sittings::move_sitting(stage, response).await?,
             Some(Variation::Cancelled) => sittings::cancel(stage, response).await?,
@@ -165,7 +172,8 @@ impl Varied {
                 mistakes::misdate(stage, sent, response).await?
             }
             Some(Variation::Twice) if !is_edited(call) => {
-                mistakes::repeat(stage, call, sent).await?
+                let twin = mistakes::repeat(stage, call, sent).await?;
+                self.twins.extend(own.map(str::to_owned).zip(twin));
             }
             Some(Variation::Hospital) => self.hospital.note(sent, response),
             _ => {}

@@ -82,6 +82,9 @@ on_both_databases!(
         server.redact(&of_case(&gone, "wrong_child")).await;
         site.restore(server, backup);
         // That version had no periods.
+        let file = site.home.path().join("elsewhere/derby.checkpoints");
+        let text = std::fs::read_to_string(&file).expect("checkpoints");
+        std::fs::write(file, text.replace(" #", "\n#")).expect("a file");
         site.database.run("DELETE FROM log_periods").await;
         site.rewrite(|line| line.as_object_mut().unwrap().remove("period").is_some());
 
