@@ -99,7 +99,8 @@ impl Siblings {
         let (Some(sibling), Some(parameter)) = (sibling, call.operation.in_path.last()) else {
             return Ok(());
         };
-        let open = send(stage, &administrator(), "listTasks", &Map::new()).await?;
+        let of_sibling = Map::from_iter([("caseId".to_owned(), json!(sibling))]);
+        let open = send(stage, &administrator(), "listTasks", &of_sibling).await?;
         let is_same = |it: &&Value| {
             ["kind", "code"].iter().all(|name| it.get(name) == task.get(name))
                 && text(it, "caseId") == Some(sibling)
@@ -207,6 +208,11 @@ async fn send(
     let operation = API.operations.get(operation).ok_or("an operation is missing")?;
     let mut url = stage.url(&operation.path, members);
     widen(&mut url, operation);
+    if let Some(case) =
+        members.get("caseId").and_then(Value::as_str).filter(|_| operation.id == "listTasks")
+    {
+        url.query_pairs_mut().append_pair("caseId", case);
+    }
     let mut request = stage.request(person, operation.method.clone(), url)?;
     if let Some(media) = &operation.sends {
         let mut body = members.clone();

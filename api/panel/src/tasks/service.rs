@@ -10,6 +10,7 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Recorded;
 use permanence_service::access::sealed::is_sealed;
 use permanence_service::pages::{one_more, page};
+use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::StoreError;
@@ -140,11 +141,10 @@ async fn next_batch(
         all.sort_by_key(|one| (one.due_key, one.id));
         all.dedup_by_key(|one| one.id);
         let (all, next) = page(all, limit, |one: &FollowUp| (one.due_key, one.id));
-        let shown = if merges && !filter.is_of_one_child() {
-            MinutesOf::Sitting
-        } else {
-            MinutesOf::Children
-        };
+        // A case system files the minutes of each child.
+        let is_by_child =
+            filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
+        let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };
         let all = minutes_once(conn, caller, all, shown).await?;
         let all = if merges { reviews_once(conn, caller, all).await? } else { all };
         let mut found = Vec::new();

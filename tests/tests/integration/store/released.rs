@@ -116,8 +116,6 @@ fn without_later_work(path: &str, then: &mut Value, now: &mut Value) {
             "approve_minutes",
             "minutes",
         ];
-        // The sitting's task stands for those on each child's minutes, which `/records` and `/distribution` still have.
-        then.retain(|it| path != "/tasks" || task(it)["code"] != "minutes");
         let stored: Vec<Value> = then.iter().map(|it| task(it)["id"].clone()).collect();
         now.retain(|it| {
             stored.contains(&task(it)["id"]) || later.iter().all(|code| task(it)["code"] != *code)

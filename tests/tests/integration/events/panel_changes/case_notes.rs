@@ -61,14 +61,16 @@ on_both_databases!(
         let text = format!(
             "{title}\nDecided on 24 March 2026 by Permanence panel.\n\nReasons: It meets her needs.\n\
                 Timescale: 1 June 2026\n\nConditions:\n- Contact goes on.\n\n\
-                Actions:\n- Tell the child (Social worker, due 1 April 2026): At home."
+                Actions:\n- Carry out the decision within its timescale (Team manager, due 1 June 2026)\n\
+                - Tell the child (Social worker, due 1 April 2026): At home."
         );
         let expected = json!({ "effect": "decided", "title": title, "text": text, "outcomeLabel": "Approved",
             "requestType": "permanent_fostering_match", "requestTypeLabel": "Permanent fostering match",
             "panel": "permanence_panel", "panelLabel": "Permanence panel", "decidedByLabel": "Permanence panel",
             "caseExternalRefs": [{ "system": "lcs", "id": "case-CH-1" }],
             "bookingExternalRefs": [{ "system": "lcs", "id": format!("step-{}", id(&case)) }],
-            "actions": [{ "label": "Tell the child", "description": "At home.", "responsibleLabel": "Social worker", "dueOn": "2026-04-01" }] });
+            "actions": [{ "label": "Carry out the decision within its timescale", "description": null, "responsibleLabel": "Team manager", "dueOn": "2026-06-01" },
+                { "label": "Tell the child", "description": "At home.", "responsibleLabel": "Social worker", "dueOn": "2026-04-01" }] });
         assert_eq!(read, expected);
         assert_eq!(
             council.get(HEAD, &format!("/decisions/{}", id(&first))).ok().await["caseNote"],

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use super::{Office, act, only, own, why};
+use super::{Office, Role, act, only, own, why};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
 use crate::support::text;
@@ -89,6 +89,8 @@ on_both_databases!(
     async fn the_tasks_of_single_decisions_move_the_minutes_on(database: &TestDatabase) {
         let (office, _) = decided(database).await;
         let (clerk, minutes) = (office.clerk(), office.draft(json!({})).await);
+        let of_system = office.user("system", Role::IntegrationClient).all("/tasks").await;
+        assert_eq!(of_system.iter().filter(|it| it["followUp"]["code"] == "minutes").count(), 4);
         for task in clerk.all("/records?code=minutes").await {
             assert_eq!(steps(&office).await, ["record 2026-04-01"]);
             act(&clerk, &task, "completion", json!({})).await;

@@ -83,7 +83,7 @@ on_both_databases!(
     ) {
         let with = |events| json!({ "supervisingSocialWorker": "ssw", "careEvents": events });
         let day = Derby::on(database, "2026-03-02").await;
-        day.clerk.person("ssw", "Sam Example").create().await;
+        day.clerk.person("ssw", "Sam Example").set("roles", ["social_worker"]).create().await;
         let case = day.child("Wren", with(vec![admission(None)])).await;
         let action = json!({ "caseId": case, "description": "Visit the carers.", "responsibleRole": "supervising_social_worker" });
         let code = text(&day.clerk.post("/actions", action).created().await["code"]);
