@@ -111,7 +111,7 @@ impl Driver {
         }
         let open = json!({ "restricted": false, "reason": "An exercise." });
         self.server
-            .put(Officer, &(self.path(child) + "/restriction"), open)
+            .put(Head, &(self.path(child) + "/restriction"), open)
             .version("*")
             .send()
             .await?;
