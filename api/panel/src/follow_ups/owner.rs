@@ -8,7 +8,7 @@ use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_service::access::claims::Claim;
-use permanence_service::access::readers::{Guards, Ways, all_guards};
+use permanence_service::access::readers::{Access, Guards, Ways, all_guards};
 use permanence_service::access::store_claims::claims_on_cases;
 use permanence_service::access::store_readers::guards;
 use permanence_service::case_people::{needs_naming, staff_in_role};
@@ -181,7 +181,11 @@ impl<'a> Owner<'a> {
         if right_to_change(task) == Right::AccessManage {
             return false;
         }
-        let can = |person: &String| self.can_work(person, case) && self.is_user(person);
+        let guard = case.and_then(|it| self.staff.guards.get(&it.id));
+        let is_sealed = |person: &str| matches!(guard.map(|it| it.access(person, Ways::LASTING)), Some(Access::Without(it)) if it.covers(task.id.untyped()));
+        let can = |person: &String| {
+            self.can_work(person, case) && self.is_user(person) && !is_sealed(person)
+        };
         if let Some(id) = task.assignee_id.filter(|_| !self.has_lost_assignee(task, case)) {
             return !self
                 .staff
