@@ -26,6 +26,8 @@ use crate::follow_ups::record::FollowUpFilter;
 
 pub(crate) use bookings::settled_item;
 
+const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
+
 /// The records whose due work is done, also those outside the caller's scope.
 #[derive(Debug, Clone, Copy)]
 pub enum About<'a> {
@@ -113,7 +115,7 @@ pub async fn follow_change(context: &CouncilContext, about: About<'_>) {
     };
     if let Err(fault) = done {
         let error = &fault as &dyn std::error::Error;
-        tracing::warn!(target: children::LOG_TARGET, error, "the tasks were not updated after a change");
+        tracing::warn!(target: LOG_TARGET, error, "the tasks were not updated after a change");
     }
 }
 

@@ -220,6 +220,11 @@ async fn send(
     let operation = API.operations.get(operation).ok_or("an operation is missing")?;
     let mut url = stage.url(&operation.path, members);
     widen(&mut url, operation);
+    if let Some(case) =
+        members.get("caseId").and_then(Value::as_str).filter(|_| operation.id == "listTasks")
+    {
+        url.query_pairs_mut().append_pair("caseId", case);
+    }
     let mut request = stage.request(person, operation.method.clone(), url)?;
     if let Some(media) = &operation.sends {
         let mut body = members.clone();
