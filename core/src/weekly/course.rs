@@ -1,15 +1,24 @@
 //! What the tracker and the warnings read from a child's facts and timeline.
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 
 use super::timescale;
 use crate::Facts;
 use crate::care::{
-    LegalStatus, Placement, PlacementGroup, PlanEntry, PlanSource, Timeline, is_adoption_option,
+    LegalStatus, Placement, PlacementGroup, Plan, PlanEntry, PlanSource, Timeline,
+    is_adoption_option,
 };
 use crate::contract::fact;
 
 pub(super) const LEGAL_STATUS: &str = "legal_status";
+/// The time with a family after which a child counts as settled.
+pub(super) const SETTLING: Months = Months::new(6);
+/// The time in which moves are counted.
+const RECENT: Months = Months::new(12);
+/// The options that end with an order for the child's carers, and those orders.
+const CARERS_OPTIONS: [&str; 3] =
+    ["special_guardianship", "child_arrangements", "care_order_with_move_to_sgo_or_cao"];
+const CARERS_ORDERS: [&str; 2] = ["special_guardianship_order", "child_arrangements_order"];
 
 /// The present time in care. Facts come first, because a user can correct them by name.
 #[derive(Clone, Copy)]
@@ -28,7 +37,41 @@ impl Course<'_> {
     }
 
     pub(super) fn age(&self) -> Option<u32> {
-        self.as_of.years_since(self.facts.date(fact::DATE_OF_BIRTH)?)
+        self.age_on(self.as_of)
+    }
+
+    pub(super) fn age_on(&self, day: NaiveDate) -> Option<u32> {
+        day.years_since(self.facts.date(fact::DATE_OF_BIRTH)?)
+    }
+
+    /// The day of the move to the present carer.
+    pub(super) fn placed_on(&self) -> Option<NaiveDate> {
+        self.facts.date(fact::PLACEMENT_STARTED_ON)
+    }
+
+    /// Whether the child has been with the present carer for this long. Without the day of the move, the time in care counts.
+    pub(super) fn has_stayed(&self, time: Months) -> bool {
+        let since = self.placed_on().or(self.in_care_since());
+        since.and_then(|on| on.checked_add_months(time)).is_some_and(|day| day <= self.as_of)
+    }
+
+    pub(super) fn is_fostered(&self) -> bool {
+        self.lives_in(&["foster_placement", "connected_person"])
+    }
+
+    pub(super) fn is_long_term(&self) -> bool {
+        self.is_fostered() && self.facts.boolean(fact::MATCHED) == Some(true)
+    }
+
+    /// Whether the plan is special guardianship or child arrangements; `None` if the records leave that open.
+    pub(super) fn plans_order_for_carers(&self) -> Option<bool> {
+        let mut orders = self.facts.list(fact::LEGAL_ORDERS).iter().filter_map(|it| it.as_code());
+        match self.facts.code(fact::OPTION) {
+            _ if orders.any(|it| CARERS_ORDERS.contains(&it.as_str())) => Some(true),
+            Some(_) => Some(self.plans(&CARERS_OPTIONS)),
+            None if self.has_plan() == Some(true) => self.facts.boolean("plan_is_order_for_carers"),
+            None => None,
+        }
     }
 
     pub(super) fn has_status(&self, statuses: &[&str]) -> bool {
@@ -98,14 +141,23 @@ impl Course<'_> {
 
     /// The day on which the plan was chosen or given up. A list shows it only if an earlier list had another plan.
     pub(super) fn planned_on(&self) -> Option<NaiveDate> {
-        let is_listed = |entry: &PlanEntry| entry.source == PlanSource::Undated;
         let (last, earlier) = self.timeline.plans().split_last()?;
         if last.ended_on.is_some() || !last.entries.first().is_some_and(is_listed) {
             return last.ended_on.or(Some(last.started_on));
         }
-        let before = earlier.last()?;
-        let was_listed = before.entries.last().is_some_and(is_listed);
-        before.ended_on.filter(|on| was_listed || *on < last.started_on)
+        known_end(earlier.last()?, Some(last))
+    }
+
+    /// The day on which adoption ceased to be the plan. Later plans do not move it.
+    pub(super) fn adoption_given_up_on(&self) -> Option<NaiveDate> {
+        let plans = self.timeline.plans();
+        match plans.iter().rposition(|it| it.option().is_some_and(is_adoption_option)) {
+            Some(at) => known_end(plans.get(at)?, plans.get(at + 1)),
+            None => {
+                let first = plans.iter().find(|it| Some(it.started_on) >= self.status_since())?;
+                (!first.entries.first().is_some_and(is_listed)).then_some(first.started_on)
+            }
+        }
     }
 
     /// The day that the plan sets for itself.
@@ -134,10 +186,24 @@ impl Course<'_> {
         coded.take_while(|(_, is_long_term)| *is_long_term).last().map(|(day, _)| day)
     }
 
-    /// The days on which the child moved to another carer.
-    pub(super) fn moves(&self) -> impl Iterator<Item = NaiveDate> {
+    /// The days of the last twelve months on which the child moved to another carer.
+    pub(super) fn recent_moves(&self) -> impl Iterator<Item = NaiveDate> {
+        let after = self.as_of.checked_sub_months(RECENT).max(self.in_care_since());
         let homes = self.timeline.in_care().into_iter().flat_map(|time| &time.placements);
-        homes.skip(1).map(|home| home.started_on)
+        let moves = homes.skip(usize::from(!self.is_only_listed()));
+        moves.map(|home| home.started_on).filter(move |day| Some(*day) > after)
+    }
+
+    /// Whether no episode has the present placement, so that moves before it may be missing.
+    pub(super) fn is_home_only_listed(&self) -> bool {
+        let home = self.timeline.in_care().and_then(|time| time.placements.last());
+        home.is_none_or(|it| it.code.is_none())
+    }
+
+    /// The moves by the count in list 8. Episodes are more exact, because they show temporary stays.
+    pub(super) fn listed_moves(&self) -> Option<i64> {
+        let placements = self.facts.integer("placements_in_twelve_months");
+        placements.filter(|_| self.is_home_only_listed()).map(|count| count.saturating_sub(1))
     }
 
     /// Whether what the records show from this day may have begun before they do.
@@ -147,4 +213,15 @@ impl Course<'_> {
             day == first && (time.may_be_earlier || time.started_on < first)
         })
     }
+}
+
+fn is_listed(entry: &PlanEntry) -> bool {
+    entry.source == PlanSource::Undated
+}
+
+/// The end of a plan, unless that is only the day of the first list, which has the next plan.
+fn known_end(plan: &Plan, next: Option<&Plan>) -> Option<NaiveDate> {
+    let listed = next.filter(|it| it.entries.first().is_some_and(is_listed));
+    let was_listed = plan.entries.last().is_some_and(is_listed);
+    plan.ended_on.filter(|on| was_listed || listed.is_none_or(|next| *on < next.started_on))
 }

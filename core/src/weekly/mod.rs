@@ -8,6 +8,8 @@ mod rank;
 mod reason;
 mod situation;
 mod timescale;
+mod unseen;
+mod wait;
 
 use std::collections::BTreeMap;
 
@@ -18,6 +20,7 @@ pub use progress::{Progress, Stage};
 pub use rank::Rank;
 pub use reason::{Basis, Reason, length, long_date};
 pub use situation::Situation;
+pub use wait::{Wait, WaitState};
 
 use crate::evaluation::Severity;
 use crate::{Certainty, Code, Effect, Finding};
@@ -167,14 +170,17 @@ impl Assessment {
 
     /// The delays of the assessment of an earlier day that have ended. One that has only become unknown has not.
     pub fn resolved_since(&self, earlier: &Self, day: NaiveDate) -> Vec<Reason> {
-        let is_in_doubt = |reason: &Reason| {
-            self.unknown.iter().any(|it| {
-                (it.basis == Basis::Records && it.missing == [situation::IN_CARE])
-                    || (it.matter == reason.matter && it.due_on.is_none_or(|due| due < day))
-            })
-        };
         let late = earlier.overdue.iter().chain(&earlier.accepted);
-        late.filter(|it| !self.is_late(&it.matter) && !is_in_doubt(it)).cloned().collect()
+        late.filter(|it| self.has_resolved(&it.matter, day)).cloned().collect()
+    }
+
+    /// Whether a matter that was late on an earlier day is known to have ended.
+    pub fn has_resolved(&self, matter: &Code, day: NaiveDate) -> bool {
+        let is_in_doubt = self.unknown.iter().any(|it| {
+            (it.basis == Basis::Records && it.missing == [situation::IN_CARE])
+                || (it.matter == *matter && it.due_on.is_none_or(|due| due < day))
+        });
+        !self.is_late(matter) && !is_in_doubt
     }
 
     fn is_late(&self, matter: &Code) -> bool {

@@ -5,31 +5,30 @@
 use std::borrow::Cow;
 use std::sync::LazyLock;
 
-use chrono::{Months, NaiveDate};
+use chrono::NaiveDate;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::course::{Course, LEGAL_STATUS};
-use super::{Progress, length};
+use super::progress::RESIDENTIAL;
+use super::unseen::unseen;
+use super::{Progress, Wait, WaitState, length};
 use crate::calendar::Offset;
 use crate::care::Timeline;
 use crate::contract::fact;
 use crate::evaluator::{Extent, evaluate_several};
 use crate::rulebook::{Clause, ClauseKind, Council, Policy};
-use crate::{Capability, ClauseId, FactName, FactValue, Facts, Finding, NoCodedRules, Question};
+use crate::{
+    Capability, ClauseId, Code, FactName, FactValue, Facts, Finding, NoCodedRules, Question,
+};
 
 const PREFIX: &str = "PRACTICE-";
 const LIMIT: &str = "limit";
 /// The limit that turns a warning off.
 const OFF: &str = "off";
-/// The time in which moves are counted.
-const RECENT: Months = Months::new(12);
 
 /// The facts that the rules read as they are.
 const SHARED: [&str; 3] = [LEGAL_STATUS, fact::PLACEMENT_TYPE, "revocation_application_on"];
-
-/// The facts that depend on earlier placements.
-const WAITS: [&str; 2] = ["stage_since", "without_home_since"];
 
 #[derive(Deserialize)]
 struct File {
@@ -55,6 +54,11 @@ static USUAL: LazyLock<Option<Policy>> = LazyLock::new(|| rulebook(|_| None));
 pub struct Practice(Cow<'static, Policy>);
 
 impl Practice {
+    /// The matter of the warning that the whole [`Wait`] is too long.
+    pub const WHOLE_WAIT: &'static str = "permanent_home";
+    /// The matter of the warning that is a question about the record: years with one carer, and no long-term code.
+    pub const SAME_CARER: &'static str = "same_carer";
+
     /// With the usual limits. `None` only if the embedded rulebook is invalid.
     pub fn usual() -> Option<Self> {
         USUAL.as_ref().map(Cow::Borrowed).map(Self)
@@ -107,7 +111,31 @@ impl Practice {
         }
     }
 
-    /// The warnings about a child in care, the most telling first. Each states a length of time, and none needs a fact that may be missing.
+    /// The child's time in care without a permanent home, against these limits.
+    pub fn wait(
+        &self,
+        progress: &Progress,
+        facts: &Facts,
+        timeline: &Timeline,
+        as_of: NaiveDate,
+    ) -> Wait {
+        Wait::of(progress, &Course { facts, timeline, as_of }, |name| {
+            let id = format!("{PREFIX}{}", name.to_uppercase().replace('_', "-"));
+            Offset::read(self.0.clause(&id.parse().ok()?)?.values.get(LIMIT)?.as_str()?).ok()
+        })
+    }
+
+    /// What the warnings depend on and the child's files do not show, as words that can follow "Not checked:".
+    pub fn not_checked(
+        progress: &Progress,
+        facts: &Facts,
+        timeline: &Timeline,
+        as_of: NaiveDate,
+    ) -> Vec<&'static str> {
+        unseen(progress, &Course { facts, timeline, as_of })
+    }
+
+    /// The warnings about a child in care, the most telling first. None denies what the records do not show.
     pub fn findings(
         &self,
         progress: &Progress,
@@ -116,13 +144,15 @@ impl Practice {
         as_of: NaiveDate,
     ) -> Vec<Finding> {
         let child = Course { facts, timeline, as_of };
-        let question = Question { as_of, facts: input(progress, &child) };
+        let wait = self.wait(progress, facts, timeline, as_of);
+        let question = Question { as_of, facts: input(progress, &wait, &child) };
         let wanted = [(Capability::Exceptions, Extent::Findings)];
         // None of the rules is coded, so this cannot fail.
         let answers = evaluate_several(&self.0, wanted, &[&question], &NoCodedRules);
         let answers = answers.into_iter().flatten().flatten();
         let mut findings: Vec<Finding> = answers.flat_map(|answer| answer.findings).collect();
         for finding in &mut findings {
+            adapt(finding, progress, &wait, &child);
             finding.message = filled(&finding.message, &question, child.is_only_listed());
             finding.known_to = facts.date(fact::RECORDS_KNOWN_TO);
         }
@@ -174,18 +204,17 @@ fn rulebook<'a>(own_limit: impl Fn(&ClauseId) -> Option<&'a Value>) -> Option<Po
 }
 
 /// The facts of `practice.json`. A child without a date of birth counts as the youngest.
-fn input(progress: &Progress, child: &Course<'_>) -> Facts {
-    let year_ago = child.as_of.checked_sub_months(RECENT);
-    let moves: Vec<NaiveDate> = child.moves().filter(|day| Some(*day) > year_ago).collect();
-    let born = child.facts.date(fact::DATE_OF_BIRTH);
-    let admitted_at = progress.in_care_since.zip(born).and_then(|(on, born)| on.years_since(born));
+fn input(progress: &Progress, wait: &Wait, child: &Course<'_>) -> Facts {
+    let moves = i64::try_from(child.recent_moves().count()).unwrap_or(i64::MAX);
+    let admitted_at = progress.in_care_since.and_then(|on| child.age_on(on));
     let days = [
         ("stage_since", progress.since),
         ("legal_status_since", child.status_since()),
-        ("plan_or_status_since", child.planned_on().max(child.status_since())),
+        ("adoption_given_up_on", child.adoption_given_up_on().max(child.status_since())),
         ("plan_due_on", child.plan_due_on()),
-        ("without_home_since", child.home_lost_on().max(progress.in_care_since)),
-        ("first_recent_move_on", moves.first().copied()),
+        ("home_due_on", wait.late_after),
+        ("with_carer_since", child.placed_on()),
+        ("first_recent_move_on", child.recent_moves().next()),
     ];
     let days = days.into_iter().filter_map(|(name, day)| Some((name, day?)));
     let bounds = days.clone().filter(|(_, day)| child.may_be_earlier(*day));
@@ -194,13 +223,58 @@ fn input(progress: &Progress, child: &Course<'_>) -> Facts {
         (fact::LOWER_BOUNDS, FactValue::List(bounds.collect())),
         ("stage", progress.stage.code().map_or(FactValue::None, FactValue::Code)),
         ("plan_is_adoption", FactValue::Boolean(child.is_for_adoption())),
-        (fact::AGE, FactValue::Integer(child.age().unwrap_or(0).into())),
+        ("has_home", FactValue::Boolean(wait.state == WaitState::HasHome)),
+        ("home_is_unconfirmed", FactValue::Boolean(wait.state == WaitState::Unconfirmed)),
+        ("is_settling", FactValue::Boolean(progress.is_settling)),
         ("age_at_admission", FactValue::Integer(admitted_at.unwrap_or(0).into())),
-        ("recent_moves", FactValue::Integer(moves.len().try_into().unwrap_or(i64::MAX))),
+        ("recent_moves", FactValue::Integer(moves.max(child.listed_moves().unwrap_or(0)))),
     ];
     let shared = SHARED.map(|it| (it, child.facts.get(it).cloned().unwrap_or(FactValue::None)));
     let all = days.map(|(name, day)| (name, FactValue::Date(day))).chain(others).chain(shared);
     all.map(|(name, value)| (FactName::known(name), value)).collect()
+}
+
+/// Fits the words of a warning to the child's stage, and to what the records can show.
+fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course<'_>) {
+    let message = match finding.code.as_str() {
+        "long_without_permanent_home" => {
+            let (step, role) = progress.next_step();
+            finding.since = Some(wait.since);
+            (finding.next_step, finding.responsible_role) =
+                (Some(step.to_owned()), Code::new(role).ok());
+            let times = (wait.times > 1).then(|| format!(", over {} times in care", wait.times));
+            &format!(
+                "In care without a permanent home for {}{}.",
+                wait.words,
+                times.unwrap_or_default()
+            )
+        }
+        "long_wait_for_adopters" if child.facts.is_absent(fact::MATCHED_ON) => {
+            "On a placement order for {legal_status_since}, and not yet placed with adopters."
+        }
+        "adoption_plan_without_order" if child.facts.is_absent("adoption_consent_on") => {
+            "The plan is adoption, but for {stage_since} there has been no placement order."
+        }
+        "long_wait_after_match" if !child.is_for_adoption() => {
+            finding.matter = Code::new("long_term_match").ok();
+            finding.next_step =
+                Some("Record the placement as long-term, or that the match has ended.".to_owned());
+            "Matched with long-term carers {stage_since} ago, but the placement is not recorded as long-term."
+        }
+        "long_wait_for_family"
+            if child.plans(&["residential"])
+                && child.lives_in(&RESIDENTIAL)
+                && child.placed_on().and_then(|on| child.age_on(on)).is_some() =>
+        {
+            finding.next_step = Some("Review whether the child can live in a family.".to_owned());
+            "In residential care for {with_carer_since}, since before the age of 11."
+        }
+        "repeated_moves" if child.listed_moves().is_some() => {
+            "{recent_moves} moves in the last twelve months."
+        }
+        _ => return,
+    };
+    message.clone_into(&mut finding.message);
 }
 
 /// In a message, a number in braces stands for its value, and a date for the time since then.
@@ -208,7 +282,7 @@ fn filled(message: &str, question: &Question, is_only_listed: bool) -> String {
     let bounds = question.facts.list(fact::LOWER_BOUNDS);
     question.facts.iter().fold(message.to_owned(), |message, (name, value)| {
         let words = match value {
-            FactValue::Date(day) if is_only_listed && WAITS.contains(&name.as_str()) => {
+            FactValue::Date(day) if is_only_listed && name == "stage_since" => {
                 format!("up to {}", length(*day, question.as_of))
             }
             FactValue::Date(day) if bounds.contains(&FactValue::Code(name.to_code())) => {

@@ -1,9 +1,9 @@
 //! The permanence tracker: the one stage of each child in care, and since when.
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 use serde::{Deserialize, Serialize};
 
-use super::course::Course;
+use super::course::{Course, SETTLING};
 use super::{Basis, Reason, long_date};
 use crate::care::{ADULT_AGE, Timeline};
 use crate::contract::fact;
@@ -11,6 +11,10 @@ use crate::{Certainty, Code, Facts};
 
 /// The age from which a plan can be to live independently.
 const INDEPENDENT_FROM: u32 = 16;
+/// A child who moved into residential care below this age still needs a family, whatever the plan.
+const RESIDENTIAL_FROM: u32 = 11;
+/// The time in the planned residential care after which a child counts as settled.
+const SETTLING_IN_RESIDENTIAL: Months = Months::new(12);
 
 /// The legal statuses that last until a court decides.
 const BEFORE_COURT: [&str; 6] = [
@@ -21,9 +25,6 @@ const BEFORE_COURT: [&str; 6] = [
     "remand",
     "police_detention",
 ];
-/// The options that end with an order for the child's carers.
-const CARERS_ORDERS: [&str; 3] =
-    ["special_guardianship", "child_arrangements", "care_order_with_move_to_sgo_or_cao"];
 const INDEPENDENCE: [&str; 6] = [
     "staying_put",
     "supported_independent_living",
@@ -34,7 +35,8 @@ const INDEPENDENCE: [&str; 6] = [
 ];
 const OWN_HOMES: [&str; 3] =
     ["supported_accommodation", "supported_lodgings", "independent_living"];
-const RESIDENTIAL: [&str; 3] = ["residential", "residential_school", "care_establishment"];
+pub(super) const RESIDENTIAL: [&str; 3] =
+    ["residential", "residential_school", "care_establishment"];
 
 /// How far a child in care is on the way to a permanent home.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -50,15 +52,15 @@ pub enum Stage {
     WaitingForCourt,
     /// The child does not live where the plan says.
     LookingForFamily,
-    /// Adopters or long-term carers are approved, and the placement is not yet theirs.
+    /// The permanent home is chosen, and the child has not yet moved in or settled there.
     Matched,
-    /// The child lives with adopters, relatives or future guardians.
+    /// The child lives with adopters or future guardians.
     WaitingForOrder,
     /// The plan is to go home, or the child lives with a parent.
     GoingHome,
     /// The young person is 16 or older, and is to live independently.
     PreparingForIndependence,
-    /// The child lives in a long-term foster placement, or in the residential care that is planned.
+    /// The child has lived for six months with long-term foster carers, or for a year in the residential care that is planned.
     Settled,
 }
 
@@ -78,6 +80,12 @@ pub struct Progress {
     pub option: Option<Code>,
     /// The latest statutory review.
     pub last_review_on: Option<NaiveDate>,
+    /// Whether the plan is special guardianship or child arrangements. Annex A does not say which.
+    pub plans_order_for_carers: bool,
+    /// Whether the stage is [`Stage::Matched`] only because the child is new in the home.
+    pub is_settling: bool,
+    /// The day since which the child has a permanent home.
+    pub(super) home_since: Option<NaiveDate>,
 }
 
 impl Stage {
@@ -147,12 +155,28 @@ impl Progress {
             has_plan: if is_for_adoption { Some(true) } else { course.has_plan() },
             option: facts.code(fact::OPTION).cloned().or(adoption),
             last_review_on: timeline.in_care().and_then(|time| time.reviews.last().copied()),
+            plans_order_for_carers: course.plans_order_for_carers() == Some(true),
+            is_settling: stage == Stage::Matched
+                && !is_for_adoption
+                && (course.is_long_term() || !course.is_fostered()),
+            home_since: home_since(stage, &course),
         })
+    }
+
+    /// What usually comes next, and the role that sees to it.
+    pub(super) const fn next_step(&self) -> (&'static str, &'static str) {
+        match self.is_settling {
+            true => (
+                "Check at the next review that this home will last.",
+                "independent_reviewing_officer",
+            ),
+            false => self.stage.next_step(),
+        }
     }
 
     /// The stage as the reason for the child's row. The step is that of `pressing`, if the child has such a matter.
     pub fn reason(&self, pressing: Option<&Reason>) -> Option<Reason> {
-        let (step, role) = self.stage.next_step();
+        let (step, role) = self.next_step();
         let since = self.since.map(|day| format!(" since {}", long_date(day)));
         Some(Reason {
             matter: Code::new("stage").ok()?,
@@ -171,9 +195,27 @@ impl Progress {
     }
 }
 
+/// No home is permanent while a court has yet to decide, or adopters are sought.
+fn home_since(stage: Stage, child: &Course<'_>) -> Option<NaiveDate> {
+    let since = match stage {
+        Stage::WaitingForOrder if child.lives_in(&["adoptive_placement"]) => {
+            child.facts.date(fact::PLACED_FOR_ADOPTION_ON)
+        }
+        Stage::GoingHome if child.lives_in(&["with_parents"]) => child.proceedings_ended_on(),
+        Stage::Settled => child.long_term_since().filter(|_| child.is_long_term()),
+        Stage::Matched | Stage::WaitingForOrder | Stage::GoingHome
+            if child.is_long_term() && !child.is_for_adoption() =>
+        {
+            child.long_term_since()
+        }
+        _ => return None,
+    };
+    since.max(child.placed_on()).or(Some(child.as_of))
+}
+
 /// Where the child lives and what a court has ordered decide before the plan does.
 fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
-    let (facts, placed_on) = (child.facts, child.facts.date(fact::PLACEMENT_STARTED_ON));
+    let (facts, placed_on) = (child.facts, child.placed_on());
     if child.lives_in(&["adoptive_placement"]) {
         return (
             Stage::WaitingForOrder,
@@ -189,9 +231,13 @@ fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
     if child.is_for_adoption() {
         return stage_of_adoption(child);
     }
-    let is_fostered = child.lives_in(&["foster_placement", "connected_person"]);
+    let (is_fostered, is_long_term) = (child.is_fostered(), child.is_long_term());
     let is_with_relatives = child.lives_in(&["connected_person"]);
-    let is_long_term = is_fostered && facts.boolean(fact::MATCHED) == Some(true);
+    let plans_order = child.plans_order_for_carers();
+    let settled_after = |time| if child.has_stayed(time) { Stage::Settled } else { Stage::Matched };
+    let is_in_planned_residential = child.plans(&["residential"])
+        && child.lives_in(&RESIDENTIAL)
+        && child.age_on(placed_on.unwrap_or(child.as_of)) >= Some(RESIDENTIAL_FROM);
     let is_old_enough = child.age() >= Some(INDEPENDENT_FROM);
     let matched_on = facts.date("match_approved_on").filter(|_| is_fostered);
     let has_option = facts.code(fact::OPTION).is_some();
@@ -200,20 +246,22 @@ fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
         child.planned_on().max(child.proceedings_ended_on()).max(child.home_lost_on());
     match child.has_plan() {
         _ if child.plans(&["return_home"]) => (Stage::GoingHome, waiting_since),
-        _ if child.plans(&CARERS_ORDERS) && (is_with_relatives || is_long_term) => {
+        _ if plans_order == Some(true) && (is_with_relatives || is_long_term) => {
             (Stage::WaitingForOrder, in_place_since)
         }
-        _ if is_long_term => (Stage::Settled, child.long_term_since().max(placed_on)),
+        _ if is_long_term => (settled_after(SETTLING), child.long_term_since().max(placed_on)),
         _ if matched_on.is_some() => (Stage::Matched, matched_on),
         Some(false) => (Stage::NoPlan, child.planned_on()),
         _ if is_old_enough && (child.plans(&INDEPENDENCE) || child.lives_in(&OWN_HOMES)) => {
             (Stage::PreparingForIndependence, in_place_since)
         }
-        _ if child.plans(&["residential"]) && child.lives_in(&RESIDENTIAL) => {
-            (Stage::Settled, in_place_since)
+        _ if is_in_planned_residential => (settled_after(SETTLING_IN_RESIDENTIAL), in_place_since),
+        Some(true) if is_with_relatives && plans_order.is_none() => {
+            (Stage::WaitingForOrder, in_place_since)
         }
-        Some(true) if is_with_relatives => (Stage::WaitingForOrder, in_place_since),
-        Some(true) if has_option || is_fostered => (Stage::LookingForFamily, waiting_since),
+        Some(true) if has_option || is_fostered || plans_order == Some(true) => {
+            (Stage::LookingForFamily, waiting_since)
+        }
         _ => (Stage::PlanNotKnown, waiting_since),
     }
 }

@@ -1,0 +1,191 @@
+//! The one measure of drift: a child's time in care without a permanent home.
+//!
+//! It is the sum over all times in care since any adoption. A permanent home stops it, and nothing sets it back. Its limit
+//! follows the age at which the wait began, so that a birthday takes no child off a list.
+
+use chrono::{NaiveDate, TimeDelta};
+
+use super::course::{Course, SETTLING};
+use super::{Progress, Stage, length};
+use crate::calendar::Offset;
+use crate::care::{EndReason, Home, LegalStatus, Placement, PlacementGroup, Status, TimeInCare};
+use crate::contract::fact;
+
+/// Below this age, years with one foster carer are drift and not a missing code.
+const SCHOOL_AGE: u32 = 5;
+
+/// Whether a child in care still waits for a permanent home.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum WaitState {
+    /// The child has no permanent home.
+    Waiting,
+    /// The child has lived with one foster carer for years, and the placement is not coded as long-term.
+    Unconfirmed,
+    /// The young person prepares for independence, and is counted apart.
+    Independent,
+    /// The child lives with adopters, a parent or long-term carers, or has settled in the planned residential care.
+    HasHome,
+}
+
+/// A child's time in care without a permanent home.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Wait {
+    /// Whether it still runs.
+    pub state: WaitState,
+    /// Its length.
+    pub days: i64,
+    /// Its length in words, with "at least" or "up to" if the records do not show all of it.
+    pub words: String,
+    /// The number of times in care that it adds up.
+    pub times: usize,
+    /// The last day within the limit for the child's age; `None` unless the child waits and the limit is on.
+    pub due_on: Option<NaiveDate>,
+    /// The days of it that may have been in a long-term home without its code. They do not move a child up a list.
+    pub doubtful_days: i64,
+    /// The day on which it would have begun without its breaks.
+    pub(super) since: NaiveDate,
+    /// `due_on`, or the earlier day on which a finished step of this wait passed its own limit.
+    pub(super) late_after: Option<NaiveDate>,
+}
+
+impl Wait {
+    /// `limit` returns the period of the warning with a name, unless that is turned off.
+    pub(super) fn of(
+        progress: &Progress,
+        child: &Course<'_>,
+        limit: impl Fn(&str) -> Option<Offset>,
+    ) -> Self {
+        let state = state(progress, child, limit("same_carer"));
+        let all = child.timeline.times_in_care();
+        let times = all.rsplit(|it| it.end.is_some_and(EndReason::is_adoption)).next();
+        let earlier: Vec<&TimeInCare> =
+            times.into_iter().flatten().filter(|it| it.ended_on.is_some()).collect();
+        let first_day = progress.in_care_since.unwrap_or(child.as_of);
+        let last_day = progress.home_since.unwrap_or(child.as_of);
+        let before = earlier.iter().map(|time| {
+            days_without_home(
+                Some(time),
+                time.started_on,
+                time.ended_on.unwrap_or(first_day).min(first_day),
+            )
+        });
+        // A long-term home counts until the stage in which the child waits again.
+        let at_home = child.long_term_since().max(child.placed_on()).zip(progress.since);
+        let at_home = at_home.filter(|_| child.is_long_term() && state != WaitState::HasHome);
+        let at_home = at_home.map_or(0, |(from, to)| (to - from.max(first_day)).num_days().max(0));
+        let days = before.sum::<i64>()
+            + days_without_home(child.timeline.in_care(), first_day, last_day)
+                .saturating_sub(at_home)
+                .max(0);
+        let since = child.as_of - TimeDelta::days(days);
+        let whole = limit("time_in_care").filter(|_| state == WaitState::Waiting);
+        let due_on = whole.and_then(|it| it.from(since)).map(|end| {
+            let quarters = match child.age_on(since).unwrap_or(0) {
+                ..SCHOOL_AGE => 2,
+                SCHOOL_AGE..=10 => 3,
+                _ => 4,
+            };
+            since + (end - since) * quarters / 4
+        });
+        let late_after = due_on.map(|due| slow_step(child, &limit).map_or(due, |it| it.min(due)));
+        let words = format!("{}{}", bound(child, &earlier), length(since, child.as_of));
+        let doubtful_days = limit("same_carer").map_or(0, |it| doubtful_days(child, it));
+        Self {
+            state,
+            days,
+            doubtful_days,
+            words,
+            times: earlier.len() + 1,
+            due_on,
+            since,
+            late_after,
+        }
+    }
+}
+
+fn state(progress: &Progress, child: &Course<'_>, same_carer: Option<Offset>) -> WaitState {
+    let may_stay = child.facts.code(fact::OPTION).is_none()
+        || child.plans(&["permanent_fostering", "family_and_friends"]);
+    let years_on = child.placed_on().zip(same_carer).and_then(|(on, limit)| limit.from(on));
+    let is_unconfirmed = may_stay
+        && child.is_fostered()
+        && !child.has_placement_order()
+        && child.plans_order_for_carers() != Some(true)
+        && child.age() >= Some(SCHOOL_AGE)
+        && years_on.is_some_and(|day| day < child.as_of);
+    match progress.stage {
+        _ if progress.home_since.is_some() => WaitState::HasHome,
+        Stage::PreparingForIndependence => WaitState::Independent,
+        Stage::LookingForFamily | Stage::PlanNotKnown | Stage::Matched if is_unconfirmed => {
+            WaitState::Unconfirmed
+        }
+        _ => WaitState::Waiting,
+    }
+}
+
+/// The days of a period, less those in permanent homes that have ended.
+fn days_without_home(time: Option<&TimeInCare>, from: NaiveDate, to: NaiveDate) -> i64 {
+    let homes =
+        time.into_iter().flat_map(|time| time.placements.iter().filter_map(|it| lasting(time, it)));
+    let at_home: i64 =
+        homes.map(|(start, end)| (end.min(to) - start.max(from)).num_days().max(0)).sum();
+    ((to - from).num_days() - at_home).max(0)
+}
+
+/// The period for which an earlier placement was a permanent home. One that ended before the child could settle was none.
+fn lasting(time: &TimeInCare, home: &Home) -> Option<(NaiveDate, NaiveDate)> {
+    let end = home.ended_on?;
+    let is_family = matches!(home.group, Some(PlacementGroup::Adoptive | PlacementGroup::Parents));
+    let has_lasted = home.started_on.checked_add_months(SETTLING)? <= end;
+    let mut episodes =
+        time.episodes.iter().filter(|it| (home.started_on..end).contains(&it.started_on));
+    let coded = episodes.find(|it| {
+        it.placement.map(Placement::group) == home.group && (is_family || it.placement == home.code)
+    });
+    ((is_family || home.is_long_term) && has_lasted)
+        .then(|| (coded.map_or(home.started_on, |it| it.started_on), end))
+}
+
+/// The time beyond `limit` with each earlier foster carer, and before the first placement on record.
+fn doubtful_days(child: &Course<'_>, limit: Offset) -> i64 {
+    let Some(time) = child.timeline.in_care().filter(|_| !child.has_placement_order()) else {
+        return 0;
+    };
+    let fostered = time.placements.iter().filter(|it| it.is_foster_care() && !it.is_long_term);
+    let unknown = time.placements.first().map(|first| (time.started_on, first.started_on));
+    let periods = fostered.filter_map(|it| Some((it.started_on, it.ended_on?))).chain(unknown);
+    let periods = periods.filter(|(_, end)| child.age_on(*end) >= Some(SCHOOL_AGE));
+    periods.filter_map(|(start, end)| Some((end - limit.from(start)?).num_days().max(0))).sum()
+}
+
+/// The first day on which proceedings or section 20 passed their limit, if they have ended without a permanent home.
+fn slow_step(child: &Course<'_>, limit: &impl Fn(&str) -> Option<Offset>) -> Option<NaiveDate> {
+    let late_after = |status: &Status| {
+        let limit = match (status.status, child.age_on(status.started_on).unwrap_or(0)) {
+            (LegalStatus::InterimCareOrder, _) => limit("proceedings"),
+            (LegalStatus::Section20, ..SCHOOL_AGE) => {
+                limit("section_20_young").or(limit("section_20"))
+            }
+            (LegalStatus::Section20, SCHOOL_AGE..=15) => limit("section_20"),
+            _ => None,
+        };
+        let due = limit?.from(status.started_on)?;
+        (due < status.ended_on? && Some(due) > child.home_lost_on()).then_some(due)
+    };
+    child.timeline.in_care()?.legal_statuses.iter().filter_map(late_after).min()
+}
+
+/// The time before the first placement on record may have had a permanent home.
+fn bound(child: &Course<'_>, earlier: &[&TimeInCare]) -> &'static str {
+    let time = child.timeline.in_care();
+    let first_home = time.and_then(|it| it.placements.first()).map(|it| it.started_on);
+    if time.iter().chain(earlier).any(|it| it.may_be_earlier) {
+        "at least "
+    } else if child.is_only_listed() || first_home > child.in_care_since() {
+        "up to "
+    } else {
+        ""
+    }
+}
