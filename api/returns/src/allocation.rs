@@ -84,7 +84,15 @@ impl Allocations {
 pub(super) fn involvement(cells: &mut Cells<'_>) -> Option<Part> {
     let column = "INVO_PROFESSIONAL_ROLE_ID";
     let role = cells.text(column).to_ascii_lowercase().replace([' ', '_'], "");
-    let own = ["allocatedworker", "allocatedcaseworker", "allocatedsocialworker", "socialworker"];
+    // Since version 1.4.5 the SSD has the code `CW`, for case worker.
+    let own = [
+        "cw",
+        "caseworker",
+        "allocatedworker",
+        "allocatedcaseworker",
+        "allocatedsocialworker",
+        "socialworker",
+    ];
     if !own.contains(&role.as_str()) {
         return cells.refuse(Rule::RoleNotAllocated, column);
     }

@@ -217,7 +217,8 @@ impl Format {
 
     /// Columns that the table has but whose values are not stored.
     pub fn columns_not_kept(&self, table: Table) -> impl Iterator<Item = &str> {
-        self.columns(table).filter(move |name| !self.keeps(table, name))
+        self.columns(table)
+            .filter(move |name| !self.keeps(table, name) || *name == super::annex_a::VISITED)
     }
 
     pub fn is_kept(&self, table: Table) -> bool {
@@ -233,6 +234,7 @@ impl Format {
     pub fn columns_missing(&self, table: Table, columns: &BTreeSet<String>) -> Vec<&str> {
         self.list(table, |it| &it.keep)
             .filter(|name| !columns.contains(*name) && !super::allocation::OPTIONAL.contains(name))
+            .filter(|name| !super::annex_a::HINTS.contains(name))
             .filter(|name| {
                 Some(*name) != super::ssd::id_column(table) && *name != "CLAE_REFERRAL_ID"
             })

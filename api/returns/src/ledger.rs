@@ -8,6 +8,7 @@ use permanence_core::care::{CollectionYear, Source};
 use super::dates::Order;
 use super::delivered::Piece;
 use super::format::Table;
+use super::plans::PlanTexts;
 use super::report::{Action, Issue, Rule, Section, Severity};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,6 +31,7 @@ pub(super) struct Ledger {
     /// The day that the name of each section states, if its dates agree.
     pub(super) stated: Vec<Option<NaiveDate>>,
     pub(super) issues: Vec<Issue>,
+    pub(super) plans: PlanTexts,
     pub(super) today: NaiveDate,
     /// Whether the episodes reach beyond today.
     pub(super) is_ahead: bool,

@@ -38,6 +38,7 @@ mod names;
 mod onto;
 mod parts;
 pub mod plain;
+mod plans;
 mod reader;
 mod records;
 mod references;
@@ -66,6 +67,7 @@ pub use files::{Content, Conversion, Isolation, SourceFile, convert_workbook, is
 pub use identity::Identity;
 pub use merge::Child;
 pub use onto::{Years, onto};
+pub use plans::{PlanReading, PlanText};
 pub use reader::{Batch, Context, Reader, open, open_after, open_mapped};
 pub use refresh::{Declared, Holds, Merging, Refresh, Trial, is_majority, is_many, is_unusual};
 pub use released::{left_care_on, never_ended, open_claiming};

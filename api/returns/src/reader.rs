@@ -340,6 +340,12 @@ impl Reader {
     pub fn sections(&self) -> &[Section] {
         &self.ledger.sections
     }
+
+    /// Each distinct text of a plan in the rows so far.
+    #[must_use]
+    pub fn plan_texts(&self) -> Vec<crate::PlanText> {
+        self.ledger.plans.all()
+    }
 }
 
 fn rule(doubt: Doubt) -> Rule {

@@ -12,7 +12,8 @@ use super::described;
 use super::format::{Format, Standing, Table};
 use super::ledger::{Ledger, RowAt};
 use super::parts::Part;
-use super::report::{Action, Rule};
+use super::plans::PlanReading;
+use super::report::{Action, Rule, Severity};
 use super::ssd;
 use super::told::Facts;
 use super::unread::Unread;
@@ -154,6 +155,28 @@ impl Cells<'_> {
             self.unread.push(column.to_owned());
         }
         self.ledger.line(self.at, rule, action, Some(column));
+    }
+
+    /// A permanence plan. An option that is read from a phrase gets a notice, and a text that is not understood a warning.
+    pub(super) fn plan(&mut self, column: &str) -> PlanReading {
+        let text = self.row.text(column);
+        if text.is_empty() {
+            return PlanReading::Silent;
+        }
+        let (reading, is_published) = self.ledger.plans.read(text);
+        match reading {
+            PlanReading::NotUnderstood => {
+                self.note(Rule::ListPlanUnknown, Action::ValueNotUsed, column)
+            }
+            PlanReading::Option(_) | PlanReading::OrderForCarers if !is_published => {
+                self.note(Rule::ListPlanUnknown, Action::KeptAsItStands, column);
+                if let Some(issue) = self.ledger.issues.last_mut() {
+                    issue.severity = Severity::Notice;
+                }
+            }
+            _ => {}
+        }
+        reading
     }
 
     fn is_after_year(&self, day: NaiveDate) -> bool {

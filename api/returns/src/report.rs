@@ -312,7 +312,7 @@ rules! {
     ListLegalStatusUnknown = "list_legal_status_unknown", Warning, "The legal status contains no code of the return, and its words were not recognised.";
     ListLegalStatusSinceInvalid = "list_legal_status_since_invalid", Warning, "The first day of the legal status is not a date.";
     ListReviewInvalid = "list_review_invalid", Warning, "The day of the latest review is not a date.";
-    ListPlanUnknown = "list_plan_unknown", Warning, "The words of the permanence plan were not recognised.";
+    ListPlanUnknown = "list_plan_unknown", Warning, "The permanence plan is not a published spelling. It is used only if its words clearly name one plan.";
     ListPlacedInvalid = "list_placed_invalid", Warning, "The first day of the placement is not a date.";
     ListPlacementUnknown = "list_placement_unknown", Warning, "The type of placement contains no code of the return, and its words are ambiguous or were not recognised.";
     ListProviderUnknown = "list_provider_unknown", Warning, "The provider of the placement contains no code of the return, and its words were not recognised.";
@@ -335,7 +335,7 @@ rules! {
     StartWithoutEnd = "start_without_end_of_care", Warning, "The episode is coded as the start of care (S), but the one before it ended only because this one began (X1). Time limits count from the earlier start.";
     SheetOfRecords = "sheet_with_records", Warning, "The sheet seems to have records, but no known heading, so it was not read. If it continues another sheet, give it the same heading.";
     TableUnused = "table_not_used", Warning, "None of the rows of this table was used. Check that it is the right file, and not an older copy.";
-    ListOlder = "list_older", Warning, "The import has a newer list with most of these children, and that one was used. Remove this copy.";
+    ListOlder = "list_older", Warning, "The import has a newer list with most of these children, in this file or another, and that one was used. Remove the older copy.";
     ListStale = "list_stale", Warning, "The dates in the list stop more than four weeks before the day in its name. If it is an old list, children are listed as overdue in error. Check the export.";
     ReviewsFew = "reviews_implausible", Warning, "The table has far fewer reviews than these children need, or ends long before them. Children may be listed as overdue in error. Check the export.";
     LeaversImplausible = "leavers_implausible", Warning, "An unusual share of the children leaves care in one week. They are on no list. Check the export.";

@@ -204,6 +204,12 @@ fn beside<'a>(
 /// The row about the latest period of care. The others are reported.
 fn latest(rows: Rows, ledger: &mut Ledger) -> Option<(RowAt, Facts)> {
     let since = |facts: &Facts| facts.known.iter().filter_map(|told| told.holds_from).max();
+    let period = |facts: &Facts| {
+        [false, true]
+            .map(|is_in_care| (looked_after(&facts.known, is_in_care), is_in_care))
+            .into_iter()
+            .max()
+    };
     let mut counts: Option<(RowAt, Facts)> = None;
     for (at, mut facts) in rows {
         let Some((best, known)) = &mut counts else {
@@ -214,8 +220,12 @@ fn latest(rows: Rows, ledger: &mut Ledger) -> Option<(RowAt, Facts)> {
             ledger.take_back(&at, Rule::RowRepeated);
             continue;
         }
-        let is_later =
-            (ledger.drawn_on(&at), since(&facts)) > (ledger.drawn_on(best), since(known));
+        let is_later = match ledger.table(&at) {
+            Some(Table::AnnexAList8) if at.section == best.section => {
+                period(&facts) > period(known)
+            }
+            _ => (ledger.drawn_on(&at), since(&facts)) > (ledger.drawn_on(best), since(known)),
+        };
         let older = if is_later {
             if let Some(day) = ledger.drawn_on(best).filter(|day| Some(*day) < ledger.drawn_on(&at))
             {

@@ -11,7 +11,7 @@ use permanence_core::code::camel;
 use permanence_host::batch::Child;
 use permanence_host::plugins::Council;
 use permanence_returns::SourceFile;
-use permanence_returns::invented::{Wanted, invent, well_run};
+use permanence_returns::invented::{Wanted, invent, like_england, well_run};
 use permanence_service::config::Config;
 use serde_json::{Map, Value};
 
@@ -40,6 +40,9 @@ pub struct Options {
     /// up to 25 children with a delay: some are overdue under the law, and the others only wait too long
     #[arg(long, value_name = "FOLDER", conflicts_with = "rulebook")]
     files: Option<PathBuf>,
+    /// With --files, give the council England's proportions: 25 children drift among many ordinary waits
+    #[arg(long, requires = "files")]
+    england: bool,
     #[command(flatten)]
     rulebooks: Rulebooks,
 }
@@ -52,7 +55,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     };
     if let Some(folder) = &options.files {
         let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, as_of) };
-        return write_council(&wanted, folder, out);
+        return write_council(&wanted, options.england, folder, out);
     }
     let councils = options.rulebooks.at_least_one(config)?;
     let mut out = BufWriter::new(out);
@@ -87,7 +90,12 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     Ok(())
 }
 
-fn write_council(wanted: &Wanted, folder: &Path, out: &mut impl Write) -> Result<(), Failure> {
+fn write_council(
+    wanted: &Wanted,
+    is_like_england: bool,
+    folder: &Path,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
     if wanted.children > MAX_IN_COUNCIL {
         return Err(format!("with --files, --children must be at most {MAX_IN_COUNCIL}").into());
     }
@@ -97,14 +105,24 @@ fn write_council(wanted: &Wanted, folder: &Path, out: &mut impl Write) -> Result
     if std::fs::read_dir(folder).map_err(failed)?.next().is_some() {
         return Err(format!("--files: the folder {} is not empty", folder.display()).into());
     }
-    let council = well_run(wanted);
-    for file in &council.files {
+    let (files, lines): (_, Vec<String>) = if is_like_england {
+        let council = like_england(wanted);
+        (
+            council.files,
+            council.drifting.iter().map(|(child, kind)| format!("{child},{kind},")).collect(),
+        )
+    } else {
+        let council = well_run(wanted);
+        let lines = council
+            .overdue
+            .iter()
+            .map(|it| format!("{},{},{}", it.reference, it.delay.code(), it.due_on));
+        (council.files, lines.collect())
+    };
+    for file in &files {
         std::fs::write(folder.join(&file.name), &file.text).map_err(failed)?;
     }
-    writeln!(out, "reference,kind,due_on")?;
-    for child in &council.overdue {
-        writeln!(out, "{},{},{}", child.reference, child.delay.code(), child.due_on)?;
-    }
+    writeln!(out, "reference,kind,due_on\n{}", lines.join("\n"))?;
     Ok(())
 }
 

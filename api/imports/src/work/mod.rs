@@ -37,7 +37,7 @@ use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
 use permanence_returns::report::{Action, Issue, Rule};
-use permanence_returns::{Child, Holds, Reader, is_unusual};
+use permanence_returns::{Child, Holds, PlanText, Reader, is_unusual};
 use permanence_service::{ServiceError, Services};
 use permanence_store::coverage::import_coverage;
 use permanence_store::{Conn, StoreError};
@@ -78,16 +78,30 @@ const DATABASE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Processes an import that this process has claimed.
 pub async fn work_on(services: &Services, council: CouncilCode, import: Import) {
-    let id = import.id;
+    work_and_list_plans(services, council, import).await;
+}
+
+/// The same, and returns the texts of the plans in the files, which are not stored.
+pub async fn work_and_list_plans(
+    services: &Services,
+    council: CouncilCode,
+    import: Import,
+) -> Vec<PlanText> {
     let mut writer = Writer::new(services, council, import);
+    work(&mut writer).await;
+    writer.plan_texts
+}
+
+async fn work(writer: &mut Writer<'_>) {
+    let (id, services) = (writer.import.id, writer.services);
     let mut ended = match writer.progress.attempts {
-        ..=ATTEMPTS => run(&mut writer).await,
+        ..=ATTEMPTS => run(writer).await,
         _ => Err(Ended::Repeatedly),
     };
     if matches!(ended, Err(Ended::Reordered)) {
         // Records that were already imported are found again and stay unchanged.
         ended = match writer.begin_again().await {
-            Ok(()) => run(&mut writer).await,
+            Ok(()) => run(writer).await,
             ended => ended,
         };
     }
@@ -101,7 +115,7 @@ pub async fn work_on(services: &Services, council: CouncilCode, import: Import) 
         }
         Err(Ended::Failed(cause @ (ServiceError::Unavailable(_) | ServiceError::Busy(_)))) => {
             tracing::warn!(target: LOG_TARGET, import = %id, error = &cause as &dyn std::error::Error, "import interrupted; it continues when the database can be used again");
-            release_soon(&writer).await;
+            release_soon(writer).await;
             return;
         }
         Err(ended) => {
@@ -191,6 +205,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if lacks_many && !confirmed {
         writer.line(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()).await?;
     }
+    writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();
     sections.extend(plain::import(writer, &context, reader, sheets).await?);
     let result = result_of(&sections, reader.coverage(), &writer.progress, refresh.after);

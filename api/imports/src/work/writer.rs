@@ -3,6 +3,7 @@
 use std::time::Instant;
 
 use permanence_core::CouncilCode;
+use permanence_returns::PlanText;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Tx;
 use permanence_store::audit::record::Actor;
@@ -32,6 +33,7 @@ pub(crate) struct Writer<'a> {
     pub(crate) import: Import,
     pub(crate) progress: Progress,
     pub(crate) pace: Pace,
+    pub(crate) plan_texts: Vec<PlanText>,
     places: Places,
     statistics_at: u32,
 }
@@ -47,6 +49,7 @@ impl<'a> Writer<'a> {
                 true => Pace::fixed(MAX_CHILDREN),
                 false => Pace::new(MAX_CHILDREN),
             },
+            plan_texts: Vec::new(),
             statistics_at: FIRST_STATISTICS,
             import,
         }

@@ -2,7 +2,7 @@
 
 use permanence_core::PermanenceOption;
 
-use super::{born, happened, left};
+use super::{born, family, happened, left};
 use crate::records::Cells;
 use crate::report::Rule;
 use crate::told::Facts;
@@ -48,6 +48,7 @@ pub(crate) fn adoption(cells: &mut Cells<'_>) -> Option<Facts> {
         return Some(facts);
     }
     facts.days(DEPENDENTS, cells);
+    family(&mut facts, cells);
     // A child who is placed was matched, even if the list lacks the day.
     if cells.is_left_empty(MATCHED) && cells.text(PLACED).is_empty() {
         facts.none(Some(decided), &["matched_on"]);

@@ -3,10 +3,11 @@
 use chrono::NaiveDate;
 use permanence_core::PermanenceOption;
 use permanence_core::care::{EndReason, LegalStatus, PlacementGroup, provider_type};
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::words::{self, Ending};
-use super::{born, happened, left};
+use super::{born, family, happened, left};
+use crate::plans::PlanReading;
 use crate::records::{Cell, Cells};
 use crate::report::{Action, Rule};
 use crate::told::Facts;
@@ -22,6 +23,15 @@ const PLAN: &str = "WHAT_IS_THE_PERMANENCE_PLAN_FOR_THIS_CHILD";
 const PLACED: &str = "START_DATE_OF_MOST_RECENT_PLACEMENT";
 const PLACEMENT: &str = "PLACEMENT_TYPE";
 const PROVIDER: &str = "PLACEMENT_PROVIDER";
+const PLACEMENTS: &str = "NUMBER_OF_PLACEMENTS_IN_THE_LAST_12_MONTHS";
+/// It is read only to find the newest of a child's rows.
+pub(crate) const VISITED: &str = "DATE_OF_LAST_SOCIAL_WORK_VISIT";
+
+/// The dates that move on from one extract to the next.
+pub(crate) const MOVING_DATES: [&str; 6] = [STARTED, CEASED, STATUS_SINCE, REVIEW, PLACED, VISITED];
+
+/// Columns that are used if they can be read. No row is refused, and no list is faulted, because of them.
+pub(crate) const HINTS: [&str; 3] = [PLACEMENTS, VISITED, super::FAMILY];
 
 /// The columns that have a value for most children.
 pub(crate) const USUALLY_FILLED: [&str; 4] = [STATUS, REVIEW, PLAN, PLACEMENT];
@@ -42,7 +52,7 @@ pub(crate) const DEPENDENTS: Dependents = &[
     (PLACED, &["placement_started_on", "placed_for_adoption_on"]),
     (PROVIDER, &["provider_type"]),
     (REVIEW, &["reviews", "reviews_known_from", "reviews_known_to", "short_breaks_reviewed_on"]),
-    (PLAN, &["has_permanence_plan", "option"]),
+    (PLAN, &["has_permanence_plan", "option", "plan_is_order_for_carers"]),
 ];
 
 /// The facts of a row. Returns `None` if the row cannot be used; the report then has an issue for it.
@@ -87,6 +97,8 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     placement(&mut facts, started, cells);
     review(&mut facts, started, cells);
     plan(&mut facts, started, cells);
+    placement_count(&mut facts, cells);
+    family(&mut facts, cells);
     // The child is still in care by law, but the list knows nothing after that day.
     facts.known.iter_mut().for_each(|fact| fact.known_on = ended_on.filter(|_| !fits));
     Some(facts)
@@ -204,16 +216,13 @@ fn review(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
 }
 
 fn plan(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
-    let plan = coded(cells, PLAN, Rule::ListPlanUnknown, words::plan);
-    let drawn_on = cells.drawn_on();
-    match plan.or(cells.is_left_empty(PLAN).then_some("none")) {
-        Some("none") => facts.since(Some(started), "has_permanence_plan", false),
-        None | Some("other") => {}
-        Some(option) => {
-            facts.since(drawn_on, "has_permanence_plan", true);
-            if option != "plan" {
-                facts.since(drawn_on, "option", Value::from(option));
-            }
-        }
+    let plan = if cells.is_left_empty(PLAN) { PlanReading::NoPlan } else { cells.plan(PLAN) };
+    plan.add_to(facts, if plan == PlanReading::NoPlan { Some(started) } else { cells.drawn_on() });
+}
+
+/// A count that cannot be read leaves the moves "not checked". One placement is no move, and needs no fact.
+fn placement_count(facts: &mut Facts, cells: &Cells<'_>) {
+    if let Ok(count @ 2..) = cells.text(PLACEMENTS).trim_end_matches(".0").parse::<u8>() {
+        facts.since(cells.drawn_on(), "placements_in_twelve_months", count);
     }
 }

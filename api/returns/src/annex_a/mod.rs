@@ -18,12 +18,25 @@ mod words;
 use chrono::NaiveDate;
 
 pub(super) use adoption::{DEPENDENTS as LIST_10, adoption};
-pub(super) use looked_after::{DEPENDENTS as LIST_8, USUALLY_FILLED, looked_after};
+pub(super) use looked_after::{
+    DEPENDENTS as LIST_8, HINTS, MOVING_DATES, USUALLY_FILLED, VISITED, looked_after,
+};
 pub(super) use words::{code_by_phrases, legal_status};
 
 use crate::records::Cells;
 use crate::report::{Action, Rule};
 use crate::told::Facts;
+
+const FAMILY: &str = "FAMILY_IDENTIFIER";
+
+/// A text without a number, such as "Unknown", would make siblings of strangers.
+fn family(facts: &mut Facts, cells: &Cells<'_>) {
+    let is_id =
+        |id: &String| crate::cells::is_reference(id) && id.contains(|c| ('1'..='9').contains(&c));
+    if let Some(id) = cells.named(FAMILY).filter(is_id) {
+        facts.since(None, "sibling_group_id", id);
+    }
+}
 
 pub(super) fn born(facts: &mut Facts, cells: &mut Cells<'_>) {
     if let Some(day) = cells.day_or_none("DOB", Rule::BirthInvalid) {

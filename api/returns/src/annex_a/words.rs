@@ -29,7 +29,6 @@ struct Words {
     episode_start: Vec<Entry>,
     episode_end: Vec<Entry>,
     reason_ceased: Vec<Entry>,
-    plan: Vec<Entry>,
 }
 
 /// A placement, as far as the text describes it.
@@ -110,12 +109,6 @@ pub(super) fn ending(text: &str) -> Ending {
     }
     let order = PermanenceOption::order_facts().into_iter().find(|order| *order == found);
     order.map_or(Ending::Other, Ending::Order)
-}
-
-/// The option of a permanence plan: `plan` if the text leaves the option open, `other` if the plan is not a permanence
-/// plan, `none` if there is no plan.
-pub(super) fn plan(text: &str) -> Option<&'static str> {
-    entry(text, &words().plan).map(|entry| entry.is.as_str())
 }
 
 /// The code at the beginning of a text, after an optional list letter (`f) U6: …`), or the only code in the text.

@@ -27,6 +27,8 @@ pub(super) struct Life {
     pub(super) provisions: u64,
     /// The team and the worker, unless they are left to chance.
     pub(super) allocation: Option<(String, String)>,
+    /// What siblings have in common in list 10.
+    pub(super) family: Option<String>,
 }
 
 impl Life {
@@ -45,6 +47,7 @@ impl Life {
             need: chance.pick(&["N1", "N1", "N1", "N1", "N5", "N4", "N2", "N3"], "N1"),
             provisions: chance.between(1_000_000, 8_999_999),
             allocation: None,
+            family: None,
         }
     }
 

@@ -36,6 +36,10 @@ const CHILDREN_PER_WORKER: u32 = 19;
 /// List 8 includes the children who left care in the last six months, list 10 those of the last twelve.
 pub(super) fn write(lives: &[Life], wanted: &Wanted, chance: &mut Chance) -> [InventedFile; 2] {
     let (mut list_8, mut list_10) = (LIST_8.to_owned(), LIST_10.to_owned());
+    let has_families = lives.iter().any(|life| life.family.is_some());
+    if has_families {
+        list_10.insert_str(0, "Family identifier,");
+    }
     for life in lives {
         let is_listed =
             |months| life.left_on().is_none_or(|left| months_after(left, months) >= wanted.as_of);
@@ -43,7 +47,7 @@ pub(super) fn write(lives: &[Life], wanted: &Wanted, chance: &mut Chance) -> [In
             looked_after(&mut list_8, life, wanted, chance);
         }
         if is_listed(12) {
-            adoption(&mut list_10, life);
+            adoption(&mut list_10, life, has_families);
         }
     }
     [(8, list_8), (10, list_10)].map(|(number, text)| InventedFile {
@@ -81,10 +85,13 @@ fn looked_after(text: &mut String, life: &Life, wanted: &Wanted, chance: &mut Ch
     );
 }
 
-fn adoption(text: &mut String, life: &Life) {
+fn adoption(text: &mut String, life: &Life, has_families: bool) {
     let (Some(decision), Some(last)) = (life.adoption_decision(), life.episodes.last()) else {
         return;
     };
+    if has_families {
+        text.extend([life.family.as_deref().unwrap_or_default(), ","]);
+    }
     let is_placed = last.placement == Some(Placement::AdoptiveOrder);
     line(
         text,
@@ -103,7 +110,7 @@ fn adoption(text: &mut String, life: &Life) {
 }
 
 /// The team and the name of a worker. A large council uses the names again, with a number.
-fn allocation(worker: u64) -> (String, String) {
+pub(super) fn allocation(worker: u64) -> (String, String) {
     let worker = usize::try_from(worker).unwrap_or(0);
     let team = worker / FIRST_NAMES.len();
     let first = FIRST_NAMES.get(worker % FIRST_NAMES.len()).copied().unwrap_or_default();

@@ -5,7 +5,7 @@
 //! that a return cannot contain (letters, assessments, plans) is returned separately, to be recorded through the API.
 //! The module depends on no council and no rulebook: each policy decides which findings follow from a story.
 //!
-//! [`well_run()`] creates a council with few delays, which is known from its files alone.
+//! [`well_run()`] creates a council with few delays, which is known from its files alone, and [`like_england()`] an ordinary one.
 //! An [`InventedChild`] follows no story: its caller chooses each [`Turn`].
 
 mod chance;
@@ -24,7 +24,7 @@ use serde_json::{Map, Value};
 use chance::Chance;
 pub use stories::Story;
 pub use turns::{InventedChild, Plan, Turn};
-pub use well_run::{Delay, OverdueChild, WellRun, well_run};
+pub use well_run::{Delay, LikeEngland, OverdueChild, WellRun, like_england, well_run};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Wanted {

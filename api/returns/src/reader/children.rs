@@ -1,5 +1,6 @@
 //! Builds one child's data from its rows, and marks rows as unused if they turn out not to belong to a case.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
@@ -12,7 +13,7 @@ use crate::format::Table;
 use crate::merge::{self, Child};
 use crate::references::{Named, Whose};
 use crate::report::{Action, Issue, Rule};
-use crate::{cells, checks, dated, records, ssd};
+use crate::{annex_a, cells, checks, dated, dates, records, ssd};
 
 /// From this age on, the return has young people who have left care in its header.
 const CARE_LEAVER_AGE: u32 = 16;
@@ -20,6 +21,7 @@ const CARE_LEAVER_AGE: u32 = 16;
 impl Reader {
     pub(super) fn child(&mut self, mut whose: Whose<'_>) -> Child {
         self.drop_older_copies(&mut whose.rows);
+        self.put_newest_first(&mut whose.rows);
         self.drop_older_versions(&mut whose.rows);
         let mut rows = Vec::with_capacity(whose.rows.len());
         let mut pieces = BTreeMap::new();
@@ -85,6 +87,21 @@ impl Reader {
             sections.difference(&self.copies).any(|place| self.ledger.piece(*place) == list);
         self.count(&child, &sections);
         child
+    }
+
+    /// Some tools stack several extracts in one list 8. Of a child's rows about one time in care, the first then counts.
+    fn put_newest_first(&self, rows: &mut [Named<'_>]) {
+        let in_one_list = |one: &Named<'_>, next: &Named<'_>| {
+            one.table == Table::AnnexAList8 && one.at.section == next.at.section
+        };
+        for rows in rows.chunk_by_mut(in_one_list) {
+            rows.sort_by_key(|Named { at, row, .. }| {
+                let mut days = annex_a::MOVING_DATES
+                    .map(|it| Reverse(dates::written(row.text(it)).day(self.ledger.order(at))));
+                days.sort_unstable();
+                days
+            });
+        }
     }
 
     /// If the child's episodes are in two extracts of one year, the newer extract counts. Other rows are put in the order

@@ -10,11 +10,13 @@ use crate::delivered::Piece;
 use crate::format::Table;
 use crate::merge::Child;
 use crate::refresh::Losses;
-use crate::report::{Action, Issue, Rule};
+use crate::report::{Action, Issue, Rule, Severity};
 use crate::survey::Tally;
 
 /// With fewer reviews to expect, a table can be short by chance.
 const MIN_EXPECTED: i64 = 12;
+/// With fewer children, a list can have two rows for most of them by chance.
+const MIN_STACKED: u32 = 5;
 
 pub(super) struct Checks {
     /// The children who leave care, by table. `None` after the first import: the trial then counts them, and holds them back.
@@ -60,8 +62,17 @@ impl Reader {
             else {
                 continue;
             };
-            let rule = if self.copies.contains(&place) {
+            let is_stacked = piece.table == Table::AnnexAList8
+                && section.used >= MIN_STACKED
+                && section.read >= section.children * 2 - section.children / 4;
+            let rule = if self.copies.contains(&place) || is_stacked {
                 Rule::ListOlder
+            } else if piece.table == Table::SsdInvolvements
+                && section.read > 1
+                && section.used == 0
+                && !self.has_used(piece.table)
+            {
+                Rule::RoleNotAllocated
             } else if section.read > 1 && section.used == 0 {
                 Rule::TableUnused
             } else if leaving.get(&piece).is_some_and(|it| it.reason(piece.table).is_some()) {
@@ -78,8 +89,16 @@ impl Reader {
                 continue;
             };
             let issue = Issue::of_file(&section.file, rule, Action::KeptAsItStands);
-            self.ledger.issues.push(Issue { table: section.table, ..issue });
+            self.ledger.issues.push(Issue {
+                table: section.table,
+                severity: Severity::Warning,
+                ..issue
+            });
         }
+    }
+
+    fn has_used(&self, table: Table) -> bool {
+        self.ledger.sections.iter().any(|it| it.table == Some(table) && it.used > 0)
     }
 
     /// Whether the dates of a list stop long before the day in its name.

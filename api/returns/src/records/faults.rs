@@ -1,6 +1,7 @@
 //! Faults that a cell can have in any table.
 
 use super::Cells;
+use crate::annex_a::HINTS;
 use crate::cells;
 use crate::dates::{self, Written};
 use crate::format::{Format, Table};
@@ -10,7 +11,7 @@ impl Cells<'_> {
     /// Reports the cells that hold no value although they are not empty. Returns `None` if the row was rejected.
     pub(super) fn check(&mut self, table: Table) -> Option<()> {
         let (row, order) = (self.row, self.ledger.order(self.at));
-        for (column, text) in row.0.iter().copied() {
+        for (column, text) in row.0.iter().copied().filter(|(column, _)| !HINTS.contains(column)) {
             if cells::is_broken(text) {
                 let rule = match text {
                     cells::MERGED => Rule::CellMerged,

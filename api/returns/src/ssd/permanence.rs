@@ -2,11 +2,10 @@
 
 use permanence_core::PermanenceOption;
 use permanence_core::care::AdoptionDecision;
-use serde_json::{Map, Value};
 
 use crate::parts::Part;
 use crate::records::{Cell, Cells};
-use crate::report::{Action, Rule};
+use crate::report::Rule;
 use crate::told::Facts;
 use crate::unread::Dependents;
 
@@ -26,19 +25,6 @@ const ORDERS: [(&str, PermanenceOption<'static>); 3] = [
     ("adoption", PermanenceOption::ADOPTION),
     ("guardianship", PermanenceOption::SPECIAL_GUARDIANSHIP),
     ("arrangements", PermanenceOption::CHILD_ARRANGEMENTS),
-];
-
-/// The codes of the care plan, with the option that each stands for.
-const PLANS: [(&str, PermanenceOption<'static>); 9] = [
-    ("REMAINSUP", PermanenceOption::RETURN_HOME),
-    ("RETURN1M", PermanenceOption::RETURN_HOME),
-    ("RETURN6M", PermanenceOption::RETURN_HOME),
-    ("RETURNEV", PermanenceOption::RETURN_HOME),
-    ("LTRELFR", PermanenceOption::FAMILY_AND_FRIENDS),
-    ("LTFOST18", PermanenceOption::PERMANENT_FOSTERING),
-    ("RESPLMT", PermanenceOption::RESIDENTIAL),
-    ("SUPPLIV", PermanenceOption::SUPPORTED_INDEPENDENT_LIVING),
-    ("ADOPTION", PermanenceOption::ADOPTION),
 ];
 
 /// The decision to place for adoption becomes a record. The dates after it become facts, unless the decision was
@@ -93,35 +79,6 @@ pub(crate) fn care_plan(cells: &mut Cells<'_>) -> Option<Facts> {
     if ended.value().is_some_and(|end| drawn.is_none_or(|drawn| end <= drawn)) {
         return Some(facts);
     }
-    let column = "LACP_CLA_CARE_PLAN_JSON";
-    let text = cells.text(column);
-    let Ok(plans) = serde_json::from_str::<Map<String, Value>>(text) else {
-        if !text.is_empty() {
-            cells.note(Rule::ListPlanUnknown, Action::ValueNotUsed, column);
-        }
-        return Some(facts);
-    };
-    let is_ticked = |code: &str| plans.get(code).is_some_and(is_ticked);
-    let chosen = PLANS.iter().filter(|(code, _)| is_ticked(code));
-    let mut options: Vec<&str> = chosen.map(|(_, option)| option.code()).collect();
-    options.dedup();
-    if !options.is_empty() {
-        facts.since(Some(started), "has_permanence_plan", true);
-    }
-    if let [option] = options[..] {
-        facts.since(Some(started), "option", option);
-    }
+    cells.plan("LACP_CLA_CARE_PLAN_JSON").add_to(&mut facts, Some(started));
     Some(facts)
-}
-
-fn is_ticked(answer: &Value) -> bool {
-    match answer {
-        Value::Bool(answer) => *answer,
-        Value::String(text) => {
-            let text = text.trim().to_ascii_uppercase();
-            !matches!(text.as_str(), "" | "N" | "NO" | "0" | "FALSE" | "F")
-        }
-        Value::Number(number) => number.as_i64() != Some(0),
-        _ => false,
-    }
 }

@@ -4,14 +4,17 @@
 //! computed here and not by the evaluator, so that one can check the other.
 
 mod delays;
+mod england;
 mod paths;
 mod reviews;
 
 use chrono::NaiveDate;
 
 use super::chance::Chance;
+use super::life::Life;
 use super::{InventedFile, Wanted, after, before, lists, months_after, reference, returns};
 pub use delays::Delay;
+pub use england::{LikeEngland, like_england};
 use paths::Path;
 
 /// The files of a well-run council, and its overdue children.
@@ -38,6 +41,22 @@ pub struct OverdueChild {
 /// Generates a council whose files were drawn three days before `wanted.as_of`.
 #[must_use]
 pub fn well_run(wanted: &Wanted) -> WellRun {
+    let (mut delays, mut overdue) = (delays::planted(), Vec::new());
+    let (files, drawn_on) = council(wanted, |path, covered_from| {
+        let Some(delay) = delays.next() else { return path.in_care() };
+        let (life, due_on) = path.delayed(delay, covered_from);
+        overdue.push(OverdueChild { reference: path.reference.clone(), delay, due_on });
+        life
+    });
+    overdue.sort_by_key(|child| (child.delay, child.due_on));
+    WellRun { files, drawn_on, overdue }
+}
+
+/// The files of a council and their day. `in_care` invents each child in care, and gets the first day of the returns.
+fn council(
+    wanted: &Wanted,
+    mut in_care: impl FnMut(&mut Path, NaiveDate) -> Life,
+) -> (Vec<InventedFile>, NaiveDate) {
     let drawn_on = before(wanted.as_of, 3);
     let wanted = Wanted { as_of: drawn_on, ..*wanted };
     let covered_from = wanted.covered_from();
@@ -45,27 +64,21 @@ pub fn well_run(wanted: &Wanted) -> WellRun {
     // Three children leave each year for every ten in care.
     let leavers = u32::try_from(u64::from(wanted.children) * covered * 3 / 3_650).unwrap_or(0);
     let mut chance = Chance::new(wanted.seed);
-    let mut delays = delays::planted();
-    let (mut lives, mut overdue) = (Vec::new(), Vec::new());
+    let mut lives = Vec::new();
     for number in 1..=wanted.children.saturating_add(leavers) {
         let reference = reference(wanted.seed, number);
         let mut path = Path { reference, until: drawn_on, chance: chance.fork() };
         lives.push(if number > wanted.children {
             path.until = after(covered_from, path.chance.between(0, covered));
             path.left_care()
-        } else if let Some(delay) = delays.next() {
-            let (life, due_on) = path.delayed(delay, covered_from);
-            overdue.push(OverdueChild { reference: path.reference, delay, due_on });
-            life
         } else {
-            path.in_care()
+            in_care(&mut path, covered_from)
         });
     }
     lives.sort_by(|one, other| one.reference.cmp(&other.reference));
-    overdue.sort_by_key(|child| (child.delay, child.due_on));
     let mut files = returns::write(&lives, &wanted);
     files.extend(lists::write(&lives, &wanted, &mut chance));
-    WellRun { files, drawn_on, overdue }
+    (files, drawn_on)
 }
 
 fn days_between(first: NaiveDate, last: NaiveDate) -> u64 {

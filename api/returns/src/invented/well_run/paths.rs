@@ -9,11 +9,11 @@ use crate::invented::life::Life;
 use crate::invented::{after, before};
 
 pub(super) const FOSTERING: &str = "Long-term fostering";
-const ADOPTION: &str = "Adoption";
-const GUARDIANSHIP: &str = "SGO/CAO";
-const HOME: &str = "Return to family";
-const RESIDENTIAL: &str = "Long-term residential placement";
-const SUPPORTED: &str = "Supported living in the community";
+pub(super) const ADOPTION: &str = "Adoption";
+pub(super) const GUARDIANSHIP: &str = "SGO/CAO";
+pub(super) const HOME: &str = "Return to family";
+pub(super) const RESIDENTIAL: &str = "Long-term residential placement";
+pub(super) const SUPPORTED: &str = "Supported living in the community";
 
 /// The greatest age of a child in care, in days: some weeks short of 18 years.
 const MAX_AGE: u64 = 6_520;
@@ -156,7 +156,7 @@ impl Path {
         life
     }
 
-    fn accommodated(&mut self) -> Life {
+    pub(super) fn accommodated(&mut self) -> Life {
         let day = self.days_ago(10, 600);
         // The code for supported accommodation exists only since 2024.
         let has_code = CollectionYear::holding(day).first_year() >= 2024;

@@ -57,3 +57,18 @@ fn children_without_a_delay_have_every_review_in_time() {
         assert!(life.reviews.iter().all(|day| next(*day) <= months_after(*day, 6)), "{seed}");
     }
 }
+
+#[test]
+fn an_ordinary_council_has_the_proportions_of_england() {
+    let council = like_england(&Wanted::new(560, "2026-12-21".parse().unwrap()));
+    let list = council.files.iter().find(|it| it.name.contains("list-8")).unwrap();
+    let rows = list.text.lines().map(|line| line.split(',').collect::<Vec<_>>());
+    let in_care: Vec<_> = rows.filter(|row| row[8].is_empty()).collect();
+    assert_eq!((in_care.len(), council.drifting.len()), (560, 25));
+    let count =
+        |code: &str| in_care.iter().filter(|it| it[4] == code || it[11].starts_with(code)).count();
+    for (code, percent) in [("C1", 15), ("E1", 6), ("V2", 21), ("P1", 7), ("U", 67)] {
+        assert!((count(code) * 100 / 560).abs_diff(percent) <= 1, "{code}: {}", count(code));
+    }
+    assert!(((count("U1") + count("U4")) * 100 / count("U")).abs_diff(37) <= 1);
+}
