@@ -30,28 +30,15 @@ const STYLE: &str = "\
     .page{break-before:page}footer{margin-top:2em;font-size:9pt;color:#444}\
     @media print{body{max-width:none;margin:0;padding:0}.bar{print-color-adjust:exact}}";
 
-/// What an overview changes in [`STYLE`].
-const OVERVIEW: &str = "\
-    @page{size:A4 landscape;margin:12mm}\
-    body{font-size:9.5pt;max-width:297mm}h1{margin-bottom:.2em}h2{margin:1em 0 .2em}p{margin:.4em 0}td{padding-right:1.3em}\
-    main>table:first-of-type{table-layout:fixed;background:#eef3f8;print-color-adjust:exact}\
-    main>table:first-of-type th{border:0;font-weight:normal;padding:.8em 1em 0}\
-    main>table:first-of-type td{border:0;font-size:24pt;font-weight:bold;color:#2b5c8a;padding:0 .4em .15em}\
-    main>table:first-of-type td:first-child{color:#b3261e}\
-    figure{display:inline-block;vertical-align:top;width:32.8%;min-width:75mm;margin:.4em 0 0;break-inside:avoid}\
-    td svg{width:42mm}main>table{margin:.5em 0}p+table{break-before:avoid}tr:has(svg)>:first-child{min-width:34mm}\
-    @media print{body{font-size:8pt;line-height:1.3}}\
-    .chart{margin:.3em 0}.chart th{width:58%}.chart th,.chart td{padding-top:0}.chart td{white-space:nowrap;padding-right:2em}";
-
 #[must_use]
 pub fn html(document: &Document) -> String {
     render(document, "", "")
 }
 
-/// Renders a document as a wide page: its first table has the key figures, and charts are side by side. `data` is not shown.
+/// Renders a document as an overview: one sheet, whose first table has the key figures, and then the details. `data` is not shown.
 #[must_use]
 pub fn html_overview(document: &Document, data: &str) -> String {
-    render(document, OVERVIEW, data)
+    render(document, super::overview::STYLE, data)
 }
 
 /// The data that an overview was written with.
@@ -72,7 +59,11 @@ fn render(document: &Document, more_style: &str, data: &str) -> String {
     out.push_str("<meta name=\"viewport\" content=\"width=device-width\">\n<title>");
     escape(&mut out, &document.title);
     let _ = write!(out, "</title>\n<style>{STYLE}{more_style}</style>\n</head>\n<body>\n<main>\n");
-    for block in &document.blocks {
+    let first_break = document.blocks.iter().position(|it| *it == Block::PageBreak);
+    let sheet_ends = first_break.filter(|_| !more_style.is_empty());
+    out.extend(sheet_ends.map(|_| "<div class=\"sheet\">\n"));
+    for (at, block) in document.blocks.iter().enumerate() {
+        out.extend((sheet_ends == Some(at)).then_some("</div>\n"));
         write_block(&mut out, block);
         out.push('\n');
     }
@@ -117,9 +108,13 @@ fn write_block(out: &mut String, block: &Block) {
         Block::Timeline(timeline) => {
             picture(out, timeline);
             out.push_str("<p class=\"key\">");
-            for (label, colour) in SpanKind::iter().map(SpanKind::look) {
+            for kind in SpanKind::iter() {
+                let ((label, colour), height) = (kind.look(), 2.2 * kind.thickness());
                 let fill = hex::encode(colour);
-                let _ = write!(out, "<span><i style=\"background:#{fill}\"></i>{label}</span> ");
+                let _ = write!(
+                    out,
+                    "<span><i style=\"background:#{fill};height:{height:.2}em\"></i>{label}</span> "
+                );
             }
             out.push_str("</p>");
         }
@@ -160,7 +155,7 @@ fn picture(out: &mut String, timeline: &Timeline) {
         let fill = hex::encode(span.kind.look().1);
         let _ = write!(
             out,
-            "<rect x=\"{x:.1}\" y=\"{y:.0}\" width=\"{width:.1}\" height=\"{height:.0}\" fill=\"#{fill}\"/>"
+            "<rect x=\"{x:.1}\" y=\"{y:.1}\" width=\"{width:.1}\" height=\"{height:.1}\" fill=\"#{fill}\"/>"
         );
     }
     out.push_str("</svg>");
@@ -180,6 +175,18 @@ fn runs(out: &mut String, text: &Text) {
                 out.push_str("<strong>");
                 isolated(out, text);
                 out.push_str("</strong>");
+            }
+            Run::Link { text, to } => {
+                out.push_str("<a href=\"#");
+                escape(out, to);
+                out.push_str("\">");
+                isolated(out, text);
+                out.push_str("</a>");
+            }
+            Run::Anchor(name) => {
+                out.push_str("<span id=\"");
+                escape(out, name);
+                out.push_str("\"></span>");
             }
             Run::Break => out.push_str("<br>\n"),
             Run::Timeline(timeline) => picture(out, timeline),

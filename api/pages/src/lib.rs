@@ -9,6 +9,7 @@
 mod direction;
 mod html;
 mod model;
+mod overview;
 mod pack;
 mod pdf;
 mod spreadsheet;
@@ -19,6 +20,7 @@ mod workbook;
 
 pub use html::{html, html_overview, overview_data};
 pub use model::{Bar, Block, Document, Run, Text};
+pub use overview::fits_one_sheet;
 pub use pack::{Entry, Isolation, Omission, Pack, append_paper, isolate_papers};
 pub use pdf::{PdfError, PdfFile, pdf, pdf_file};
 pub use spreadsheet::{Cell, csv, is_formula};

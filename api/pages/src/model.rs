@@ -61,6 +61,12 @@ pub enum Run {
     Break,
     /// A small picture on a line of its own. PDF leaves it out.
     Timeline(Timeline),
+    /// A link to an anchor of the same document. PDF has only its text.
+    Link {
+        text: String,
+        to: String,
+    },
+    Anchor(String),
 }
 
 impl Text {
@@ -72,7 +78,8 @@ impl Text {
     #[must_use]
     pub fn plain(&self) -> String {
         let part = |run: &Run| match run {
-            Run::Plain(text) | Run::Bold(text) => text.clone(),
+            Run::Plain(text) | Run::Bold(text) | Run::Link { text, .. } => text.clone(),
+            Run::Anchor(_) => String::new(),
             Run::Break => "\n".to_owned(),
             Run::Timeline(timeline) => format!("{}\n", timeline.text),
         };

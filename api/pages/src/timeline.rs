@@ -35,17 +35,33 @@ pub enum SpanKind {
 }
 
 impl SpanKind {
-    /// Its name in the key, and its colour. The colours differ for colour-blind readers too.
+    /// Its share of the picture's height, which tells the kinds apart without their colours.
+    pub(crate) const fn thickness(self) -> f32 {
+        match self {
+            Self::NotInCare => 0.04,
+            Self::Placement => 0.1,
+            Self::InCare => 0.14,
+            Self::Section20 => 0.26,
+            Self::PermanentHome => 0.28,
+            Self::Proceedings => 0.38,
+            Self::CareOrder => 0.51,
+            Self::PlacementOrder => 0.64,
+        }
+    }
+
+    /// Its name in the key, and its colour. Each has a contrast of at least 3 with white.
     pub(crate) const fn look(self) -> (&'static str, [u8; 3]) {
         match self {
-            Self::NotInCare => ("Not in care", [0xe6, 0xe6, 0xe6]),
-            Self::InCare => ("In care", [0x9e, 0xc9, 0xe8]),
-            Self::Section20 => ("Section 20", [0xf0, 0xc8, 0x30]),
+            Self::NotInCare => ("Not in care", [0x8a, 0x8a, 0x8a]),
+            Self::InCare => ("In care", [0x3d, 0x8f, 0xc4]),
+            Self::Section20 => ("Section 20", [0xa0, 0x7c, 0x00]),
             Self::Proceedings => ("Interim order", [0xd5, 0x5e, 0x00]),
             Self::CareOrder => ("Care order", [0x2b, 0x5c, 0x8a]),
-            Self::PlacementOrder => ("Placement order", [0xcc, 0x79, 0xa7]),
-            Self::Placement => ("Placement", [0x77, 0x77, 0x77]),
-            Self::PermanentHome => ("Long-term, adoptive or with parents", [0x00, 0x9e, 0x73]),
+            Self::PlacementOrder => ("Placement order", [0xb0, 0x4f, 0x86]),
+            Self::Placement => ("Below: placement", [0x77, 0x77, 0x77]),
+            Self::PermanentHome => {
+                ("Below: long-term, adoptive or with parents", [0x00, 0x9e, 0x73])
+            }
         }
     }
 }
@@ -56,11 +72,12 @@ impl Span {
         let unit = width / f32::from(WHOLE);
         let (left, length) = (self.from, self.to.saturating_sub(self.from));
         let (left, length, gap) = (f32::from(left) * unit, f32::from(length) * unit, width / 160.0);
+        let thickness = height * self.kind.thickness();
         match self.kind {
             SpanKind::Placement | SpanKind::PermanentHome => {
-                [left, height * 0.65, (length - gap).max(gap / 2.0), height * 0.35]
+                [left, height * 0.72, (length - gap).max(gap / 2.0), thickness]
             }
-            _ => [left, 0.0, length, height * 0.55],
+            _ => [left, height * 0.64 - thickness, length, thickness],
         }
     }
 }

@@ -1,6 +1,7 @@
 //! `permanence report`: writes the weekly list from a council's files, without a server.
 
 mod earlier;
+mod notes;
 mod page;
 mod sheets;
 mod steps;
@@ -11,16 +12,20 @@ use std::path::{Path, PathBuf};
 
 use chrono::NaiveDate;
 use clap::Args;
+use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::care::CollectionYear;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::Window;
+use permanence_core::weekly::{Window, long_date};
+use permanence_drift::weekly::changes::Changes;
 use permanence_drift::weekly::lists::{ListKind, Weekly};
-use permanence_drift::weekly::page::{Named, PageOne};
+use permanence_drift::weekly::notes::Note;
+use permanence_drift::weekly::page::{NameStyle, PageOne};
+use permanence_drift::weekly::snapshot::Snapshot;
 use permanence_imports::record::ImportIssue;
 use permanence_imports::summary::{counted, place};
 use permanence_returns::report::Section;
-use permanence_returns::{is_majority, is_many};
+use permanence_returns::{PlanReading, PlanText, is_majority, is_many};
 use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
@@ -44,13 +49,19 @@ pub struct Options {
     council: Option<String>,
     #[command(flatten)]
     rulebooks: Rulebooks,
-    /// File to write: .xlsx for all lists, .html for page one, .csv for the children who need action
-    #[arg(long, value_name = "FILE", value_parser = output)]
-    out: Output,
+    /// Name of the council, for the title [default: that in its rulebook]
+    #[arg(long, value_name = "NAME")]
+    council_name: Option<String>,
+    /// File to write: .xlsx for all lists, .html for the weekly page, .csv for the children who need action; repeat it for several
+    #[arg(long, value_name = "FILE", value_parser = output, required = true)]
+    out: Vec<Output>,
+    /// Show `initials` or `full` names beside the references, if the files have names
+    #[arg(long, value_name = "STYLE", value_parser = name_style)]
+    names: Option<NameStyle>,
     /// Day of the list, such as 2026-03-31 [default: today]
     #[arg(long, value_name = "DATE", value_parser = date)]
     as_of: Option<NaiveDate>,
-    /// An earlier report as .html or .xlsx, to show which children are new; it can be the file of --out
+    /// An earlier report as .xlsx or .html, to show what has changed and to read its notes; it can be a file of --out
     #[arg(long, value_name = "FILE")]
     since: Option<PathBuf>,
     /// Number of weeks in which a time limit is due soon
@@ -84,7 +95,14 @@ struct Report {
     /// The edition of the day of the list.
     policy: Policy,
     lists: Weekly,
-    earlier: Option<Named>,
+    /// `None` under the law alone, unless a name is given.
+    council: Option<String>,
+    names: Option<NameStyle>,
+    earlier: Option<Snapshot>,
+    notes: Vec<Note>,
+    /// What is wrong with the notes, each as a sentence that names its row.
+    note_problems: Vec<String>,
+    plans: Vec<PlanText>,
     /// The errors and warnings of the import: those about whole files, then the errors, then the warnings.
     problems: Vec<Problem>,
     /// How each table was read.
@@ -99,51 +117,115 @@ struct Problem {
 
 /// Reads the files and writes the report.
 pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
-    let path = &options.out.path;
-    let unwritable = |cause: std::io::Error| {
-        format!("--out: {} cannot be written: {}", path.display(), cause.kind())
-    };
-    let folder = path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    // Find out before the work that it cannot be saved.
-    tempfile::tempfile_in(folder).map_err(unwritable)?;
-    let earlier = options.since.as_deref().map(earlier::read).transpose()?;
-    let report = Report { earlier, ..work::compute(options, config)? };
-    if report.earlier.as_ref().is_some_and(|it| it.on > report.lists.window.as_of) {
-        return Err("--since: that report is of a later day than this one".into());
+    for output in &options.out {
+        // Find out before the work that it cannot be saved.
+        tempfile::tempfile_in(output.folder()).map_err(|cause| output.unwritable(&cause))?;
     }
-    let bytes = match options.out.format {
-        Format::Workbook => permanence_pages::workbook(&sheets::all(&report))?,
-        Format::Page => {
-            let named = serde_json::to_string(&report.lists.named())?;
-            permanence_pages::html_overview(&page::page(&report), &named).into_bytes()
-        }
-        Format::Csv => sheets::csv(&report),
-    };
+    let earlier = options.since.as_deref().map(earlier::read).transpose()?;
+    for output in options.out.iter().filter(|it| matches!(it.format, Format::Workbook)) {
+        earlier::keep_notes(&output.path, earlier.as_ref())?;
+    }
+    let report = work::compute(options, config, earlier)?;
+    let changes = report.earlier.as_ref().map(|it| Changes::between(it, &report.lists));
+    let page = report.page_one(changes.as_ref());
+    let mut files = Vec::new();
+    for output in &options.out {
+        let bytes = match output.format {
+            Format::Workbook => permanence_pages::workbook(&sheets::all(&report, &page))?,
+            Format::Page => permanence_pages::html_overview(
+                &page::page(&report, &page),
+                &earlier::data(&report)?,
+            )
+            .into_bytes(),
+            Format::Csv => sheets::csv(&report, &page),
+        };
+        let mut file =
+            NamedTempFile::new_in(output.folder()).map_err(|cause| output.unwritable(&cause))?;
+        file.write_all(&bytes).map_err(|cause| output.unwritable(&cause))?;
+        files.push((output, file));
+    }
     // An earlier report is replaced only by a complete one.
-    let mut file = NamedTempFile::new_in(folder).map_err(unwritable)?;
-    file.write_all(&bytes).map_err(unwritable)?;
-    file.persist(path).map_err(|failed| unwritable(failed.error))?;
-    for line in report.warnings().into_iter().chain(first_problems(&report.problems)) {
+    for (output, file) in files {
+        file.persist(&output.path).map_err(|failed| output.unwritable(&failed.error))?;
+    }
+    let of_notes = report.note_problems.iter().map(|it| format!("  {it}"));
+    for line in
+        report.warnings().into_iter().chain(first_problems(&report.problems)).chain(of_notes)
+    {
         writeln!(std::io::stderr(), "{line}")?;
     }
     let [overdue, soon, missing] = [ListKind::Overdue, ListKind::DueSoon, ListKind::MissingData]
         .map(|it| report.lists.count(it));
     let children = counted(report.lists.checked(), "child", "children");
-    writeln!(out, "{}. {}", report.policy.council.name, report.lists.dates())?;
+    writeln!(out, "{}. {}", report.council_name(), report.lists.dates())?;
     writeln!(out, "{children}: {overdue} overdue, {soon} due soon, {missing} with missing data.")?;
     let [waiting, in_care] =
         [ListKind::WaitingLongest, ListKind::Tracker].map(|it| report.lists.count(it));
     writeln!(out, "Waiting too long: {waiting} of the {in_care} in care.")?;
-    for line in report.page_one().news().into_iter().chain(report.lists.not_checked()) {
+    for line in changes.as_ref().map(news).into_iter().chain(report.lists.not_checked()) {
         writeln!(out, "{line}")?;
     }
-    Ok(writeln!(out, "Written to {}.", path.display())?)
+    Ok(writeln!(
+        out,
+        "Written to {}.",
+        options.out.iter().map(|it| it.path.display()).join(" and ")
+    )?)
+}
+
+/// The children of each cause, in one line.
+fn news(changes: &Changes<'_>) -> String {
+    let mut causes = changes.by_cause().map(|(cause, all)| {
+        let more = if all.len() > MAX_SHOWN { ", ..." } else { "" };
+        let names = all.iter().take(MAX_SHOWN).map(|it| it.reference).join(", ");
+        format!("{}: {} ({names}{more}).", cause.label(), all.len())
+    });
+    let causes = if changes.all.is_empty() { "No change.".to_owned() } else { causes.join(" ") };
+    format!("Since {}: {causes}", long_date(changes.since))
+}
+
+impl Output {
+    fn folder(&self) -> &Path {
+        self.path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."))
+    }
+
+    fn unwritable(&self, cause: &std::io::Error) -> String {
+        format!("--out: {} cannot be written: {}", self.path.display(), cause.kind())
+    }
 }
 
 impl Report {
-    fn page_one(&self) -> PageOne<'_> {
-        let Self { lists, policy, earlier, .. } = self;
-        PageOne { lists, policy, cautions: self.warnings(), earlier: earlier.as_ref() }
+    fn page_one<'a>(&'a self, changes: Option<&'a Changes<'a>>) -> PageOne<'a> {
+        let Self { lists, policy, notes, .. } = self;
+        PageOne {
+            lists,
+            policy,
+            council: self.council.as_deref(),
+            cautions: self.warnings(),
+            changes,
+            notes,
+            names: self.names,
+        }
+    }
+
+    fn council_name(&self) -> &str {
+        self.council.as_deref().unwrap_or(&self.policy.council.name)
+    }
+
+    /// What the text of a plan was read as, and how.
+    fn reading(&self, plan: &PlanText) -> [String; 2] {
+        let what = match plan.reading {
+            PlanReading::Option(option) => &self.label(Some(option)),
+            PlanReading::OrderForCarers => "Special guardianship or child arrangements",
+            PlanReading::Open => "A plan, parallel or other",
+            PlanReading::NoPlan => "No plan",
+            _ => "Not known",
+        };
+        let how = match plan.reading {
+            _ if plan.is_published => "Published spelling",
+            PlanReading::NotUnderstood => "Its words do not clearly name one plan: correct it",
+            _ => "From its words: check it",
+        };
+        [what, how].map(str::to_owned)
     }
 
     /// What a reader must know before trusting the list.
@@ -162,7 +244,21 @@ impl Report {
         let implausible = implausible.then(|| {
             "Most children are overdue under the law, which is unlikely. Check that the files have all reviews and plans.".to_owned()
         });
-        self.lists.cautions().into_iter().chain(implausible).chain(faulty).collect()
+        let notes = (!self.note_problems.is_empty()).then(|| {
+            format!("Notes that could not be used as written: {}.", self.note_problems.len())
+        });
+        let version = self.earlier.as_ref().is_some_and(Snapshot::lacks_matters).then(|| {
+            "The earlier report is from version 1.0, so some changes come from the new limits."
+                .to_owned()
+        });
+        let nameless =
+            self.names.filter(|style| self.lists.children().all(|it| style.of(it).is_none()));
+        let nameless = nameless.map(|_| "No file has the children's names.".to_owned());
+        self.lists
+            .cautions()
+            .into_iter()
+            .chain([implausible, faulty, notes, version, nameless].into_iter().flatten())
+            .collect()
     }
 
     /// A code in words; empty if there is none.
@@ -203,6 +299,10 @@ fn output(text: &str) -> Result<Output, &'static str> {
         _ => return Err("the name must end in .xlsx, .html or .csv"),
     };
     Ok(Output { path, format })
+}
+
+fn name_style(text: &str) -> Result<NameStyle, &'static str> {
+    serde_json::from_value(text.into()).map_err(|_| "expected initials or full")
 }
 
 pub(super) fn date(text: &str) -> Result<NaiveDate, &'static str> {

@@ -1,6 +1,6 @@
 //! Creating and reading exception reports on overdue children.
 
-use chrono::{DateTime, Months, NaiveDate, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::weekly::Window;
@@ -15,6 +15,7 @@ use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
 use crate::exceptions::listing::exception_page;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use crate::weekly::notes::latest_review_date;
 use crate::weekly::outlook::{OfPanels, Whom, evaluate};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -58,7 +59,7 @@ async fn plan(
     let today = context.services.today();
     let child = child_of(context, new.case_id).await?;
     refuse_closed(&child.case)?;
-    let latest = today.checked_add_months(Months::new(12)).unwrap_or(today);
+    let latest = latest_review_date(today);
     if new.accepted_until.is_some_and(|until| until <= today || until > latest) {
         let message = "The review date must be after today, and at most a year ahead.";
         return Err(ServiceError::invalid("/acceptedUntil", "out_of_range", message));

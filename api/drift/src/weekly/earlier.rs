@@ -23,6 +23,8 @@ use serde::de::DeserializeOwned;
 
 use super::lists::Compared;
 use super::outlook::{Evaluated, OfPanels, Whom, evaluate};
+use super::snapshot::Listed;
+use super::sources::{not_in_files, not_used};
 use super::store::{Past, past_at};
 use super::tracked::Tracked;
 use crate::weekly::caseload::entry::Entry;
@@ -57,21 +59,26 @@ pub(crate) async fn compare(
         let window = Window { as_of: day, weeks: 0 };
         let today = if is_rewound { day } else { context.services.today() };
         let seen = evaluate(context, &panels, &children, (window, today), Whom::Listed)?;
-        let before: HashMap<CaseId, Evaluated> =
-            children.iter().map(|child| child.case.id).zip(seen).collect();
+        let before: HashMap<CaseId, (&Child, Evaluated)> =
+            children.iter().zip(seen).map(|(child, seen)| (child.case.id, (child, seen))).collect();
         let compared = |entry: &Arc<Entry>| {
-            let seen = before
-                .get(&entry.case.id)
-                .filter(|it| it.is_listed && entry.not_in_files.is_empty());
-            let then = seen.map(|it| it.assess(window, &entry.reports)).unwrap_or_default();
-            let tracked = seen.map(|it| Tracked::of(it, &then, window, &entry.reports));
+            let seen = before.get(&entry.case.id).filter(|(_, it)| it.is_listed);
+            let then = seen.map(|(_, it)| it.assess(window, &entry.reports)).unwrap_or_default();
+            let was_in_files = |(child, it): &&(&Child, Evaluated)| {
+                not_in_files(child, &it.outlook.situation, day).is_none()
+            };
+            let listed = seen.filter(was_in_files).map(|(child, it)| {
+                let mut then = then.clone();
+                then.unknown.extend(not_used(child, &it.outlook.situation));
+                Listed::of(&Tracked::of(it, &then, window, &entry.reports), &then)
+            });
             let compared = Compared {
                 new: entry.now.new_since(&then),
-                resolved: match entry.is_accounted_for {
+                resolved: match entry.is_accounted_for && entry.not_in_files.is_empty() {
                     true => entry.now.resolved_since(&then, day),
                     false => Vec::new(),
                 },
-                was_named: is_rewound.then(|| tracked.is_some_and(|it| it.is_named(&then))),
+                before: is_rewound.then(|| listed.unwrap_or_default()),
             };
             (entry.case.id, Arc::new(compared))
         };

@@ -1,10 +1,10 @@
 //! The assessed children of a council as lists: their rows, their order and their counts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Bound;
 use std::sync::Arc;
 
-use chrono::NaiveDate;
+use chrono::{NaiveDate, TimeDelta};
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::facts::Dictionary;
@@ -13,17 +13,15 @@ use permanence_core::{ClauseId, Code};
 use permanence_store::ids::CaseId;
 use strum::VariantArray;
 
+use super::families::Families;
 pub use super::missing::MissingFact;
 use super::missing::{Counts, missing_facts};
-use super::page::Named;
+use super::snapshot::{Listed, Snapshot};
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
 
 /// The owner of a step for which no rule names a role.
 const DEFAULT_OWNER: &str = "social_worker";
-
-/// The lists whose children page one names.
-const NAMED: [ListKind; 3] = [ListKind::WaitingLongest, ListKind::Overdue, ListKind::Questions];
 
 /// A list of children.
 #[dto(code)]
@@ -47,7 +45,7 @@ pub enum ListKind {
     Tracker,
     /// A warning of drift applies. The child who has waited for the largest part of their life comes first.
     WaitingLongest,
-    /// The record probably has a gap, such as no plan beside a long-term placement.
+    /// The record probably has a gap, such as no plan beside a long-term placement, or years with one carer and no long-term code.
     Questions,
 }
 
@@ -61,6 +59,9 @@ pub struct Weekly {
     pub is_complete: bool,
     /// Number of rows that the newest files and syncs could not use. Their children may be on no list.
     pub refused_rows: usize,
+    pub(super) families: Families,
+    /// The cases into which a duplicate was merged after the day `since`.
+    pub(super) merged: HashSet<CaseId>,
     parts: Vec<Arc<Lists>>,
 }
 
@@ -69,11 +70,10 @@ pub struct Weekly {
 pub(crate) struct Lists {
     rows: BTreeMap<ListKind, BTreeMap<(Rank, String), ListedChild>>,
     missing: Counts,
-    /// The children who lack a fact, also those for whom it is not checked.
-    lacking: Vec<ListedChild>,
+    /// Every case, also those on no list.
+    all: Vec<ListedChild>,
     stages: BTreeMap<Stage, usize>,
-    /// The children whom page one named on the earlier day, if that is known.
-    named_before: Option<Vec<Arc<Entry>>>,
+    unseen: BTreeSet<&'static str>,
     overdue_in_law: usize,
     checked: usize,
     known_to: Option<NaiveDate>,
@@ -92,8 +92,8 @@ struct ListedChild {
 pub(crate) struct Compared {
     pub(super) new: Vec<Reason>,
     pub(super) resolved: Vec<Reason>,
-    /// Whether page one named the child; `None` without the records of that day.
-    pub(super) was_named: Option<bool>,
+    /// `None` without the records of that day.
+    pub(super) before: Option<Listed>,
 }
 
 /// A child on one list.
@@ -116,7 +116,16 @@ impl Weekly {
     ) -> Self {
         let missing =
             missing_facts(parts.iter().map(|it| &it.missing), dictionary, is_untracked_step);
-        Self { window, since, is_complete: true, refused_rows: 0, missing, parts }
+        Self {
+            window,
+            since,
+            is_complete: true,
+            refused_rows: 0,
+            families: Families::default(),
+            merged: HashSet::new(),
+            missing,
+            parts,
+        }
     }
 
     /// The rows of a list, in its order.
@@ -140,7 +149,7 @@ impl Weekly {
         let keep = |_: &Entry, reason: &Reason| reason.missing.iter().any(|it| it == fact);
         match list {
             ListKind::MissingData => {
-                self.sorted(self.parts.iter().flat_map(|it| &it.lacking), list, keep)
+                self.sorted(self.parts.iter().flat_map(|it| &it.all), list, keep)
             }
             _ => self.sorted(self.of(list).flat_map(BTreeMap::values), list, keep),
         }
@@ -162,29 +171,47 @@ impl Weekly {
         rows.sorted_by_key(Row::key).collect()
     }
 
-    /// The children whom page one names.
-    pub fn named(&self) -> Named {
-        let keys = NAMED.into_iter().flat_map(|list| self.of(list)).flat_map(BTreeMap::keys);
-        Named { on: self.window.as_of, references: keys.map(|(_, it)| it.clone()).collect() }
+    /// The list `waiting_longest` in [the order of the page](super::words::ORDER_OF_WAITING), with siblings together.
+    pub fn waiting(&self) -> Vec<Row<'_>> {
+        let (mut rows, as_of) = (self.rows(ListKind::WaitingLongest), self.window.as_of);
+        rows.sort_by_key(|Row { child, main, .. }| {
+            let due_on =
+                child.tracked.wait.as_ref().and_then(|it| {
+                    it.due_on?.checked_add_signed(TimeDelta::days(it.doubtful_days))
+                });
+            (
+                due_on.is_none(),
+                Rank::by_wait(due_on.or(main.due_on).unwrap_or(as_of), &child.situation, as_of),
+            )
+        });
+        self.families.together(rows, |row| row.child.case.id)
     }
 
-    /// Those whom it named on the day `since`.
-    pub(super) fn named_before(&self) -> Option<Named> {
-        self.parts.iter().find(|part| part.named_before.is_some())?;
-        let children = self.parts.iter().flat_map(|part| &part.named_before).flatten();
-        Some(Named {
-            on: self.since?,
-            references: children.map(|it| it.case.reference.clone()).collect(),
-        })
+    /// Every case, also those on no list.
+    pub fn children(&self) -> impl Iterator<Item = &Entry> {
+        self.parts.iter().flat_map(|part| &part.all).map(|it| &*it.child)
     }
 
-    /// Every case whose reference is on page one.
-    pub(super) fn on_page_one(&self) -> BTreeSet<CaseId> {
-        let lists = NAMED.into_iter().chain([ListKind::NotInFiles]).flat_map(|list| self.of(list));
-        let now = lists.flat_map(BTreeMap::values).map(|it| &it.child);
-        now.chain(self.parts.iter().flat_map(|part| &part.named_before).flatten())
-            .map(|it| it.case.id)
-            .collect()
+    pub fn snapshot(&self) -> Snapshot {
+        snapshot(
+            self.window.as_of,
+            self.children().map(|it| (it, Listed::of(&it.tracked, &it.now))),
+        )
+    }
+
+    /// That of the day `since`, if the council had records then.
+    pub(super) fn earlier(&self) -> Option<Snapshot> {
+        let all = self.parts.iter().flat_map(|part| &part.all);
+        let mut known = all
+            .filter_map(|it| Some((&*it.child, it.compared.as_ref()?.before.clone()?)))
+            .peekable();
+        known.peek()?;
+        Some(snapshot(self.since?, known))
+    }
+
+    /// What the warnings need and no file shows.
+    pub(super) fn unseen(&self) -> BTreeSet<&'static str> {
+        self.parts.iter().flat_map(|part| &part.unseen).copied().collect()
     }
 
     /// Every stage with its number of children.
@@ -239,13 +266,7 @@ impl Lists {
                 }
             }
             lists.count(child);
-            if let Some(was_named) = listed.compared.as_ref().and_then(|it| it.was_named) {
-                lists
-                    .named_before
-                    .get_or_insert_default()
-                    .extend(was_named.then(|| Arc::clone(child)));
-            }
-            lists.lacking.extend((!child.now.unknown.is_empty()).then_some(listed));
+            lists.all.push(listed);
         }
         lists
     }
@@ -259,6 +280,7 @@ impl Lists {
             usize::from(child.now.overdue.iter().any(|it| it.basis == Basis::Law));
         self.known_to = self.known_to.max(child.situation.known_to.filter(|_| child.is_listed));
         self.missing.add(child);
+        self.unseen.extend(&child.tracked.unseen);
         if let Some(progress) = &child.tracked.progress {
             *self.stages.entry(progress.stage).or_default() += 1;
             if let Some(day) = child.tracked.all_known_to {
@@ -266,6 +288,11 @@ impl Lists {
             }
         }
     }
+}
+
+fn snapshot<'a>(on: NaiveDate, all: impl Iterator<Item = (&'a Entry, Listed)>) -> Snapshot {
+    let named = all.filter(|(_, listed)| !listed.matters.is_empty());
+    Snapshot { on, children: named.map(|(child, it)| (child.case.reference.clone(), it)).collect() }
 }
 
 /// Which reasons a list has: what is not checked is no missing data.
@@ -311,6 +338,10 @@ impl ListedChild {
 }
 
 impl<'a> Row<'a> {
+    pub fn reasons(&self) -> impl Iterator<Item = &'a Reason> {
+        std::iter::once(self.main).chain(self.further.iter().copied())
+    }
+
     /// Whether a fact that the row lacks is missing data, and not something that no source shows.
     pub fn is_missing(&self, fact: &str) -> bool {
         !self.child.unchecked.has_fact(fact) && !self.child.unchecked.has_reason(self.main)

@@ -4,15 +4,19 @@
 //! log, so it needs no job on that day.
 
 pub(crate) mod caseload;
+pub mod changes;
 mod earlier;
+mod families;
 pub mod lists;
 mod missing;
+pub mod notes;
 pub(crate) mod outlook;
 pub mod page;
 pub mod picture;
 mod refused;
 pub mod routes;
 pub mod service;
+pub mod snapshot;
 pub(crate) mod sources;
 pub(crate) mod store;
 mod store_refused;

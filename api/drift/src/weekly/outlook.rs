@@ -8,7 +8,7 @@ use permanence_core::care::{CareState, Doubt, Timeline};
 use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Assessment, Outlook, Practice, Progress, Situation, Window};
+use permanence_core::weekly::{Assessment, Outlook, Practice, Progress, Situation, Wait, Window};
 use permanence_core::{Answer, Capability, FactName, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
 use permanence_panel::due_work::postponed::{OverdueRequests, overdue_requests};
@@ -17,6 +17,7 @@ use permanence_service::fact_sheet::not_accepted;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::earlier::was_open;
+use super::families::Kin;
 use super::service::assess;
 use super::sources::{all_known_to, question};
 use super::store::ReportOn;
@@ -26,7 +27,11 @@ use super::unchecked::{Reach, Unchecked};
 pub(crate) struct Evaluated {
     pub outlook: Outlook,
     pub progress: Option<Progress>,
+    pub wait: Option<Wait>,
     pub warnings: Vec<Finding>,
+    /// What the warnings need and no file shows.
+    pub unseen: Vec<&'static str>,
+    pub kin: Kin,
     pub unchecked: Unchecked,
     pub timeline: Timeline,
     pub all_known_to: Option<NaiveDate>,
@@ -116,6 +121,12 @@ pub(crate) fn evaluate(
             progress.iter().flat_map(|it| practice.findings(it, facts, &timeline, window.as_of));
         Evaluated {
             warnings: warnings.collect(),
+            wait: progress.as_ref().map(|it| practice.wait(it, facts, &timeline, window.as_of)),
+            unseen: progress
+                .iter()
+                .flat_map(|it| Practice::not_checked(it, facts, &timeline, window.as_of))
+                .collect(),
+            kin: child.kin,
             progress,
             unchecked,
             outlook: Outlook { situation: child.situation, findings, ahead },
@@ -140,6 +151,7 @@ pub(crate) struct ChildQuestions {
     pub ahead: Asked,
     timeline: Timeline,
     reach: Reach,
+    kin: Kin,
     all_known_to: Option<NaiveDate>,
     care: CareState,
     doubts: Vec<Doubt>,
@@ -179,6 +191,7 @@ pub(crate) fn questions(
         now,
         ahead,
         reach: Reach::of(&sheet),
+        kin: Kin::of(&sheet),
         all_known_to: all_known_to(&sheet),
         care,
         doubts: sheet.doubts(care),

@@ -32,11 +32,21 @@ pub fn picture(
         spans
             .extend(time.placements.iter().map(|it| span(of_home(it), it.started_on, it.ended_on)));
     }
+    let statuses = last.legal_statuses.iter().map(|it| {
+        format!(
+            "{} for {}",
+            it.status.fact().replace('_', " "),
+            length(it.started_on, it.ended_on.unwrap_or(as_of))
+        )
+    });
+    let statuses = statuses.reduce(|all, next| format!("{all}, then {next}"));
     let text = format!(
-        "Times in care: {}. Length of the latest: {}. Its placements on record: {}.",
+        "Times in care: {}. Length of the latest: {}. Its placements on record: {}, of which meant to last: {}. Its legal status: {}.",
         times.len(),
         length(last.started_on, last.ended_on.unwrap_or(as_of)),
-        last.placements.len()
+        last.placements.len(),
+        last.placements.iter().filter(|it| of_home(it) == SpanKind::PermanentHome).count(),
+        statuses.as_deref().unwrap_or("no history on record")
     );
     Some(Timeline { text, spans })
 }

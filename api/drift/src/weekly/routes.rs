@@ -9,8 +9,8 @@ use permanence_http::{Listing, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
 
 use super::lists::{ListKind, Row};
-use super::refused::refused_rows;
-use super::service::{WeeklyQuestion, has_open, weekly};
+use super::page::NameStyle;
+use super::service::{WeeklyQuestion, add_for_page, has_open, weekly};
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
 use crate::weekly::caseload::A_WEEK;
@@ -52,6 +52,8 @@ pub struct ListOverdueChildren {
     #[serde(default)]
     #[schema(example = false)]
     pub page_one: bool,
+    /// With `pageOne`: what to show beside each reference. Default: nothing.
+    pub names: Option<NameStyle>,
 }
 
 /// List overdue children
@@ -92,6 +94,10 @@ async fn list_overdue_children(
         let message = "Page one has all lists: leave out `list`, `fact` and `fillIn`.";
         return Err(Problem::bad_query("/pageOne", "invalid_value", message));
     }
+    if query.names.is_some() && !query.page_one {
+        let message = "Only page one has this choice: add `pageOne=true`.";
+        return Err(Problem::bad_query("/names", "invalid_value", message));
+    }
     let compares = query.page_one || matches!(list, ListKind::New | ListKind::Resolved);
     let question = WeeklyQuestion {
         window: Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) },
@@ -112,8 +118,8 @@ async fn list_overdue_children(
         return Ok(WeeklyAnswer::fill_in(&lists, query.fact.as_deref()));
     }
     if query.page_one {
-        lists.refused_rows = refused_rows(&context).await?;
-        return Ok(WeeklyAnswer::page_one(&lists, context.policy(as_of)?));
+        add_for_page(&context, &mut lists).await?;
+        return Ok(WeeklyAnswer::page_one(&lists, context.policy(as_of)?, query.names));
     }
     let limit = usize::from(query.limit);
     let rows = match &query.fact {

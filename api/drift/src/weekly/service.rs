@@ -1,18 +1,24 @@
 //! Computes the weekly list for a caller. Nothing is stored.
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::service::visible;
-use permanence_core::weekly::{Assessment, Outlook, Window};
+use permanence_core::weekly::{Assessment, Outlook, Reported, Window};
 use permanence_core::{ClauseId, Finding};
 use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_returns::reference_key;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use super::caseload::Selection;
 use super::caseload::group::Group;
+use super::families::Families;
 use super::lists::{Lists, Weekly};
-use super::store::ReportOn;
+use super::notes::Note;
+use super::refused::refused_rows;
+use super::snapshot::Snapshot;
+use super::store::{ReportOn, case_ids, merged_since};
 
 /// Request for the weekly list; an empty filter does not restrict it.
 #[derive(Debug, Clone)]
@@ -42,9 +48,64 @@ pub async fn weekly(
     question: WeeklyQuestion,
 ) -> Result<Weekly, ServiceError> {
     catch_up(context, About::Council, Extent::Status).await?;
+    let has_closed = question.since.unwrap_or(question.window.as_of) < context.services.today();
+    lists(context, &Selection::of(context, &question, has_closed).await?, &question).await
+}
+
+/// The same for `permanence report`, with the children of an earlier report and its notes. Their references are corrected
+/// if a spreadsheet has added or dropped leading zeros since.
+///
+/// # Errors
+/// As [`weekly`].
+pub async fn weekly_after(
+    context: &CouncilContext,
+    question: WeeklyQuestion,
+    earlier: Option<&mut Snapshot>,
+    notes: &mut [Note],
+) -> Result<Weekly, ServiceError> {
+    catch_up(context, About::Council, Extent::Status).await?;
+    let mut cases = Selection::of(context, &question, true).await?;
+    if let Some(earlier) = earlier {
+        let ids =
+            context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?;
+        let alike = ids.keys().into_group_map_by(|it| reference_key(it));
+        let current =
+            |reference: &String| match alike.get(&reference_key(reference)).map(Vec::as_slice) {
+                Some([only]) => String::clone(only),
+                _ => reference.clone(),
+            };
+        earlier.children =
+            earlier.children.iter().map(|(it, listed)| (current(it), listed.clone())).collect();
+        notes.iter_mut().for_each(|note| note.reference = current(&note.reference));
+        cases.include(earlier.children.keys().filter_map(|it| ids.get(it).copied()));
+    }
+    cases.notes = notes;
+    let mut lists = lists(context, &cases, &question).await?;
+    lists.families = Families::load(context, &lists).await?;
+    Ok(lists)
+}
+
+/// Adds what only a server's page needs.
+pub(super) async fn add_for_page(
+    context: &CouncilContext,
+    lists: &mut Weekly,
+) -> Result<(), ServiceError> {
+    let since = lists.since.unwrap_or(lists.window.as_of);
+    let merged = context
+        .work()
+        .list(async move |conn, caller| merged_since(conn, &caller.council, since).await);
+    lists.merged = merged.await?;
+    lists.refused_rows = refused_rows(context).await?;
+    lists.families = Families::load(context, lists).await?;
+    Ok(())
+}
+
+async fn lists(
+    context: &CouncilContext,
+    cases: &Selection<'_>,
+    question: &WeeklyQuestion,
+) -> Result<Weekly, ServiceError> {
     let (window, since) = (question.window, question.since);
-    let has_closed = since.unwrap_or(window.as_of) < context.services.today();
-    let cases = Selection::of(context, &question, has_closed).await?;
     let sort = |group: &Group| Lists::of(group, window.as_of, since.is_some());
     let parts = match since {
         Some(_) => cases.sums(|sums| &sums.compared_lists, sort).await?,
@@ -71,8 +132,14 @@ pub(super) async fn has_open(
 }
 
 pub(crate) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {
-    Assessment::with_reports(outlook, window, |finding: &Finding| {
-        let mut made = reports.iter().filter(|report| report.dates.on <= window.as_of);
-        made.find(|report| report.is_about(finding)).map(|report| report.dates)
-    })
+    Assessment::with_reports(outlook, window, |finding| latest_report(finding, window, reports))
+}
+
+pub(super) fn latest_report(
+    finding: &Finding,
+    window: Window,
+    reports: &[ReportOn],
+) -> Option<Reported> {
+    let mut made = reports.iter().filter(|report| report.dates.on <= window.as_of);
+    made.find(|report| report.is_about(finding)).map(|report| report.dates)
 }

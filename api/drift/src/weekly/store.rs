@@ -1,17 +1,19 @@
-//! Reads what has changed in a council since an earlier time, and the exception reports on its cases.
+//! Reads what has changed in a council since an earlier time, the exception reports on its cases, and what links cases.
 
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use diesel::{ExpressionMethods as _, QueryDsl as _};
+use permanence_cases::merged::MERGED_INTO;
 use permanence_core::care::Coverage;
+use permanence_core::panel::BookingStatus;
 use permanence_core::weekly::Reported;
 use permanence_core::{ClauseId, Code, CouncilCode, Finding};
 use permanence_store::columns::code;
 use permanence_store::coverage::import_coverage_at;
-use permanence_store::ids::{CaseId, ExceptionReportId};
-use permanence_store::schema::{audit_events, exception_reports};
+use permanence_store::ids::{CaseId, ExceptionReportId, ItemId};
+use permanence_store::schema::{audit_events, bookings, cases, exception_reports};
 use permanence_store::{Conn, Document, Moment, StoreError, of_cases, on};
 use serde::Deserialize;
 
@@ -59,7 +61,8 @@ pub struct ReportOn {
     pub id: ExceptionReportId,
     pub code: Code,
     pub dates: Reported,
-    about: Topic,
+    /// `None` for a note, whose `code` is that of a whole matter.
+    about: Option<Topic>,
 }
 
 /// What a report keeps of its finding beside the code.
@@ -71,9 +74,15 @@ struct Topic {
 }
 
 impl ReportOn {
+    pub(super) fn of_matter(matter: &Code, dates: Reported) -> Self {
+        Self { id: ExceptionReportId::generate(), code: matter.clone(), dates, about: None }
+    }
+
     /// Unrelated clauses can raise findings with the same code.
     pub(crate) fn is_about(&self, finding: &Finding) -> bool {
-        let Topic { clauses, matter } = &self.about;
+        let Some(Topic { clauses, matter }) = &self.about else {
+            return self.code == *finding.matter.as_ref().unwrap_or(&finding.code);
+        };
         self.code == finding.code
             && (*matter == finding.matter || clauses.iter().any(|id| finding.clauses.contains(id)))
     }
@@ -93,8 +102,47 @@ pub async fn reports_on(
     let mut reports: HashMap<CaseId, Vec<ReportOn>> = HashMap::new();
     for (case_id, id, flag, finding, on, accepted_until) in rows.into_iter().rev() {
         let (dates, about) = (Reported { on, accepted_until }, Topic::deserialize(&finding.0)?);
-        let report = ReportOn { id, code: code(flag)?, dates, about };
+        let report = ReportOn { id, code: code(flag)?, dates, about: Some(about) };
         reports.entry(case_id).or_default().push(report);
     }
     Ok(reports)
+}
+
+/// The cases that are booked with siblings, each with the item that they share.
+pub(super) async fn joint_bookings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<(CaseId, ItemId)>, StoreError> {
+    let joint = bookings::table
+        .filter(bookings::council.eq(council.as_str()))
+        .filter(bookings::item_id.is_not_null())
+        .filter(
+            bookings::status
+                .eq_any([BookingStatus::Listed, BookingStatus::Decided].map(BookingStatus::as_str)),
+        );
+    let rows: Vec<(CaseId, Option<ItemId>)> =
+        on!(conn, load(joint.select((bookings::case_id, bookings::item_id))))?;
+    Ok(rows.into_iter().filter_map(|(case, item)| Some((case, item?))).collect())
+}
+
+/// Every case of a council by its reference.
+pub(super) async fn case_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<HashMap<String, CaseId>, StoreError> {
+    let all = cases::table.filter(cases::council.eq(council.as_str()));
+    let rows: Vec<(String, CaseId)> = on!(conn, load(all.select((cases::reference, cases::id))))?;
+    Ok(rows.into_iter().collect())
+}
+
+/// The cases into which a duplicate was merged after a day.
+pub(super) async fn merged_since(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    day: NaiveDate,
+) -> Result<HashSet<CaseId>, StoreError> {
+    let closed =
+        cases::table.filter(cases::council.eq(council.as_str())).filter(cases::closed_on.gt(day));
+    let details: Vec<Document> = on!(conn, load(closed.select(cases::details)))?;
+    Ok(details.iter().filter_map(|it| CaseId::deserialize(it.0.get(MERGED_INTO)?).ok()).collect())
 }

@@ -1,20 +1,28 @@
 //! What the tracker and page one say about a child: the stage, the warnings of drift, and the questions about the record.
 
 use chrono::NaiveDate;
-use permanence_core::weekly::{Assessment, Basis, Outlook, Progress, Reason, Stage, Window};
+use permanence_core::Finding;
+use permanence_core::weekly::{
+    Assessment, Basis, Outlook, Practice, Progress, Reason, Stage, Wait, WaitState, Window,
+};
 use permanence_pages::timeline::Timeline;
 
 use super::outlook::Evaluated;
 use super::picture::picture;
-use super::service::assess;
+use super::service::latest_report;
+use super::snapshot::Topic;
 use crate::weekly::store::ReportOn;
 
 const PLAN: &str = "permanence_plan";
+const MOVES: &str = "repeated_moves";
 
 #[derive(Default)]
 pub struct Tracked {
     /// `None` unless the child is in care.
     pub progress: Option<Progress>,
+    pub wait: Option<Wait>,
+    /// What the warnings need and no file shows.
+    pub(crate) unseen: Vec<&'static str>,
     /// The last day of the oldest data on which the child's results depend.
     pub(crate) all_known_to: Option<NaiveDate>,
     /// The stage as a reason.
@@ -39,19 +47,26 @@ impl Tracked {
         window: Window,
         reports: &[ReportOn],
     ) -> Self {
-        let warnings = Outlook { findings: seen.warnings.clone(), ..Outlook::default() };
-        let Assessment { overdue: mut waiting, accepted, .. } = assess(&warnings, window, reports);
-        waiting.sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
+        let Assessment { overdue: mut warnings, mut accepted, .. } =
+            assess_warnings(&seen.warnings, window, reports);
+        for reasons in [&mut warnings, &mut accepted] {
+            reasons
+                .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
+        }
+        let (asked, waiting): (Vec<_>, Vec<_>) =
+            warnings.into_iter().partition(|it| it.matter == Practice::SAME_CARER);
         let open = seen.warnings.iter().filter(|it| waiting.iter().any(|own| own.code == it.code));
-        let pressing = waiting.first().or(now.overdue.first());
+        let pressing = waiting.first().or(now.overdue.first()).or(asked.first());
         let mut tracked = Self {
             stage: seen.progress.as_ref().and_then(|progress| progress.reason(pressing)),
             progress: seen.progress.clone(),
+            wait: seen.wait.clone(),
+            unseen: seen.unseen.clone(),
             all_known_to: seen.all_known_to,
             waiting_since: open.filter_map(|it| it.since).min(),
             waiting,
             accepted,
-            questions: questions(seen.progress.as_ref(), now),
+            questions: [questions(seen.progress.as_ref(), now), asked].concat(),
             picture: None,
         };
         if tracked.is_named(now) {
@@ -66,15 +81,54 @@ impl Tracked {
         !(self.waiting.is_empty() && self.questions.is_empty() && now.overdue.is_empty())
     }
 
+    pub fn state(&self) -> Option<WaitState> {
+        self.wait.as_ref().map(|it| it.state)
+    }
+
+    /// Each matter once, accepted or not. A duty that is shown as a question is still a duty.
+    pub(crate) fn matters<'a>(
+        &'a self,
+        now: &'a Assessment,
+    ) -> impl Iterator<Item = (Topic, &'a Reason)> {
+        let duties = now.overdue.iter().chain(&now.accepted).map(|it| (Topic::Duty, it));
+        let warnings = self.waiting.iter().chain(&self.accepted);
+        let topic = |it: &Reason| {
+            if it.matter == Practice::SAME_CARER { Topic::Question } else { Topic::Wait }
+        };
+        let questions = self
+            .questions
+            .iter()
+            .filter(|it| now.overdue.iter().all(|duty| duty.matter != it.matter));
+        duties
+            .chain(warnings.map(move |it| (topic(it), it)))
+            .chain(questions.map(|it| (Topic::Question, it)))
+    }
+
     /// Whether an overdue matter is more likely a gap in the record.
     pub fn is_question(&self, reason: &Reason) -> bool {
         self.questions.iter().any(|it| it.matter == reason.matter)
     }
 }
 
+/// The whole wait and a slow step are the same delay, so a report on one counts for the other.
+fn assess_warnings(warnings: &[Finding], window: Window, reports: &[ReportOn]) -> Assessment {
+    let is =
+        |finding: &Finding, matter: &str| finding.matter.as_ref().is_some_and(|it| it == matter);
+    let outlook = Outlook { findings: warnings.to_vec(), ..Outlook::default() };
+    Assessment::with_reports(&outlook, window, |finding| {
+        let is_same_delay = |other: &&Finding| {
+            let either = |matter| is(finding, matter) || is(other, matter);
+            either(Practice::WHOLE_WAIT) && !either(MOVES)
+        };
+        let all = warnings.iter().filter(is_same_delay).chain([finding]);
+        all.filter_map(|it| latest_report(it, window, reports)).max_by_key(|it| it.on)
+    })
+}
+
 fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
-    let is_settled =
-        progress.is_some_and(|it| it.stage == Stage::Settled && it.has_plan != Some(true));
+    let is_settled = progress.is_some_and(|it| {
+        (it.stage == Stage::Settled || it.is_settling) && it.has_plan != Some(true)
+    });
     let no_plan =
         now.overdue.iter().filter(|it| is_settled && it.matter == PLAN).map(|it| Reason {
             message: "No plan is recorded, although the placement is long-term. Was one agreed?"

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use permanence_cases::facts::sheet::Sheet;
+use permanence_core::care::Teller;
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::mechanism::Mechanism;
@@ -12,12 +13,17 @@ use permanence_core::vocabulary::Supplier;
 use permanence_core::weekly::Reason;
 use permanence_core::{Certainty, Code, FactName, Finding};
 
-/// What the sources of a child can show, beside episodes and reviews.
+const OF_REVIEWS: [&str; 3] =
+    [fact::REVIEWS, fact::FIRST_STATUTORY_REVIEW_ON, "short_breaks_reviewed_on"];
+
+/// What the sources of a child can show, beside episodes.
 #[derive(Clone, Copy)]
 pub(super) struct Reach {
     steps: bool,
     plans: bool,
     matches: bool,
+    /// A return must not have the reviews of short breaks (its check 399).
+    reviews: bool,
 }
 
 /// What could not be checked for a child.
@@ -32,7 +38,11 @@ pub(crate) struct Unchecked {
 impl Reach {
     pub(super) fn of(sheet: &Sheet<'_>) -> Self {
         let mut listed = sheet.child.listed.iter().flat_map(|list| &list.facts);
+        let has_breaks = sheet.value("legal_status").is_some_and(|it| it == "short_breaks");
+        let is_in_returns_only = sheet.child.listed.is_empty()
+            && sheet.child.events.iter().all(|it| Teller::of(&it.source) == Teller::Ssda903);
         Self {
+            reviews: !(has_breaks && is_in_returns_only),
             steps: sheet.complete.steps.is_some(),
             plans: sheet.complete.plans.is_some(),
             matches: listed.any(|it| it.name == fact::MATCHED_ON),
@@ -54,7 +64,8 @@ impl Reach {
             dictionary.get(&name).is_some()
                 && !starts.iter().any(|start| snake(start) == name)
                 && !rejected.contains(name.as_str())
-                && !self.shows(dictionary.vocabulary().supplier(&name))
+                && (!self.shows(dictionary.vocabulary().supplier(&name))
+                    || (!self.reviews && OF_REVIEWS.contains(&name.as_str())))
         };
         let (mut facts, mut hidden, mut open) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for finding in findings.iter().filter(|it| it.certainty == Certainty::CannotBeKnown) {

@@ -12,8 +12,9 @@ use serde_json::json;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::Schema;
 
+use super::changes::Changes;
 use super::lists::{ListKind, Weekly};
-use super::page::PageOne;
+use super::page::{NameStyle, PageOne};
 use super::views::OverdueChild;
 use super::views_summary::OverdueSummary;
 
@@ -46,10 +47,20 @@ impl WeeklyAnswer {
         Self::Page(page)
     }
 
-    pub(super) fn page_one(lists: &Weekly, policy: &Policy) -> Self {
-        let earlier = lists.named_before();
-        let page = PageOne { lists, policy, cautions: lists.cautions(), earlier: earlier.as_ref() };
-        Self::PageOne(About::cases(lists.on_page_one(), Overview("permanence", page.document())))
+    pub(super) fn page_one(lists: &Weekly, policy: &Policy, names: Option<NameStyle>) -> Self {
+        let earlier = lists.earlier();
+        let changes = earlier.as_ref().map(|it| Changes::between(it, lists));
+        let (council, cautions) = (Some(policy.council.name.as_str()), lists.cautions());
+        let page = PageOne {
+            lists,
+            policy,
+            council,
+            cautions,
+            changes: changes.as_ref(),
+            notes: &[],
+            names,
+        };
+        Self::PageOne(About::cases(page.cases(), Overview("permanence", page.document())))
     }
 
     /// One row for each child and missing fact that a table can give, child by child.

@@ -4,15 +4,20 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::ClauseId;
+use permanence_core::Code;
+use permanence_core::care::EndReason;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_core::weekly::{self, Practice, Progress, Reason, long_date};
 
-use super::lists::{ListKind, Row, Weekly};
+use super::lists::{Entry, ListKind, Row, Weekly};
 
 /// Age of the data in days from which readers are warned.
 pub(super) const STALE_AFTER: i64 = 14;
 
-pub const ORDER_OF_WAITING: &str = "These are warnings of good practice, not breaches of the law. The child who has waited for the largest part of their life comes first.";
+/// These clauses read the facts of ordinary reviews, whose descriptions would mislead.
+const REVIEWS_OF_BREAKS: [&str; 2] = ["ENG-REVIEW-04", "ENG-REVIEW-05"];
+
+pub const ORDER_OF_WAITING: &str = "The wait is all time in care without a permanent home. Its limit is good practice, not law, and is shorter for younger children. First comes the child who has been past it for the largest part of their life.";
 
 /// Where a reason comes from.
 #[dto(code)]
@@ -59,10 +64,45 @@ pub fn further(row: &Row<'_>) -> Vec<String> {
 pub fn plan(progress: &Progress, vocabulary: &Vocabulary) -> String {
     match (&progress.option, progress.has_plan) {
         (Some(option), _) => vocabulary.label(option),
-        (None, Some(true)) => "SGO/CAO, parallel or other".to_owned(),
+        _ if progress.plans_order_for_carers => "SGO/CAO".to_owned(),
+        (None, Some(true)) => "Parallel, other or not named".to_owned(),
         (None, Some(false)) => "None".to_owned(),
         (None, None) => "Not known".to_owned(),
     }
+}
+
+/// The permanent home of a child who has one, as a sentence.
+pub(super) fn home(child: &Entry) -> String {
+    let place = match child.situation.placement.as_ref().map(Code::as_str) {
+        Some("adoptive_placement") => "with adopters",
+        Some("with_parents") => "with a parent",
+        Some("connected_person") => "long-term with relatives or friends",
+        Some("foster_placement") => "with long-term foster carers",
+        _ => "in the planned residential care, and has settled there",
+    };
+    format!("Lives {place}.")
+}
+
+/// How a child left care, as a sentence; `None` for any other child.
+pub(super) fn leaving(child: &Entry) -> Option<String> {
+    use EndReason::{
+        ChildArrangementsOrder, Custody, Died, HomePlanned, HomeUnplanned, IndependentSupported,
+        IndependentUnsupported, OtherCouncil, StayedPut,
+    };
+    let how = match child.end {
+        Some(end) if end.is_adoption() => "Adopted",
+        Some(end) if end.is_special_guardianship() => "Special guardianship order",
+        Some(ChildArrangementsOrder) => "Child arrangements order",
+        Some(HomePlanned) => "Went home as planned",
+        Some(HomeUnplanned) => "Went home, not as planned,",
+        Some(IndependentSupported | IndependentUnsupported) => "Began to live independently",
+        Some(StayedPut) => "Stayed with the carers as an adult",
+        Some(OtherCouncil) => "Another council took over",
+        Some(Custody) => "Sentenced to custody",
+        Some(Died) => "Died",
+        _ => "Care ended",
+    };
+    Some(format!("{how} on {}.", long_date(child.care.left_on()?)))
 }
 
 pub fn children(count: usize) -> String {
@@ -110,12 +150,24 @@ impl Weekly {
 
     /// One sentence on what no source can show.
     pub fn not_checked(&self) -> Option<String> {
+        let facts = self.unchecked(true).join("; ");
+        (!facts.is_empty()).then(|| format!("Not checked, because no file shows it: {facts}."))
+    }
+
+    /// The parts of that sentence.
+    pub(super) fn unchecked(&self, with_clauses: bool) -> Vec<String> {
         let facts = self.missing.iter().filter(|fact| fact.not_checked > 0).map(|fact| {
             let (first, rest) = fact.description.split_at_checked(1).unwrap_or_default();
             let rest = rest.split(". ").next().unwrap_or_default().trim_end_matches('.');
-            format!("{}{rest} ({})", first.to_lowercase(), cited(&fact.clauses))
+            let clauses = with_clauses.then(|| format!(" ({})", cited(&fact.clauses)));
+            let of_breaks = fact.clauses.iter().all(|it| REVIEWS_OF_BREAKS.contains(&it.as_str()));
+            let (first, rest) = if of_breaks && !fact.clauses.is_empty() {
+                ("", "the reviews of short breaks")
+            } else {
+                (first, rest)
+            };
+            format!("{}{rest}{}", first.to_lowercase(), clauses.unwrap_or_default())
         });
-        let facts = facts.collect::<Vec<_>>().join("; ");
-        (!facts.is_empty()).then(|| format!("Not checked, because no file shows it: {facts}."))
+        facts.chain(self.unseen().into_iter().map(str::to_owned)).unique().collect()
     }
 }

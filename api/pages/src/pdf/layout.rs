@@ -302,12 +302,13 @@ impl Writer<'_> {
         let (node, mut x) = (self.node(None, Role::Paragraph), MARGIN);
         let shown =
             SpanKind::iter().filter(|kind| timeline.spans.iter().any(|it| it.kind == *kind));
-        for (label, colour) in shown.map(SpanKind::look) {
+        for kind in shown {
+            let ((label, colour), height) = (kind.look(), 14.0 * kind.thickness());
             let label = self.label(label, SMALL);
             if x + SIZE + lines::width(&label) > MARGIN + USABLE {
                 (x, self.y) = (MARGIN, self.y + line_height(SMALL));
             }
-            self.mark(Mark::Filled { x, y: self.y + 2.5, width: SMALL, height: 6.0, colour });
+            self.mark(Mark::Filled { x, y: self.y + 9.0 - height, width: SMALL, height, colour });
             self.draw(&label, x + SIZE, self.y, SMALL, node);
             x += 2.0 * SIZE + lines::width(&label);
         }

@@ -34,9 +34,9 @@ pub(super) fn lines(
     let mut lines = Vec::new();
     for runs in text.0.split(|run| *run == Run::Break) {
         let parts = runs.iter().filter_map(|run| match run {
-            Run::Plain(part) => Some((part.as_str(), all_bold)),
+            Run::Plain(part) | Run::Link { text: part, .. } => Some((part.as_str(), all_bold)),
             Run::Bold(part) => Some((part.as_str(), true)),
-            Run::Break | Run::Timeline(_) => None,
+            Run::Break | Run::Timeline(_) | Run::Anchor(_) => None,
         });
         let clusters = shaper.clusters(&parts.collect::<Vec<_>>());
         let mut rest = clusters.as_slice();

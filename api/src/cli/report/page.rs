@@ -1,17 +1,29 @@
-//! The report as a page: page one, then the files and their problems.
+//! The report as a page: the weekly page, then the files and their problems.
 
 use permanence_core::care::Teller;
 use permanence_core::weekly::long_date;
-use permanence_drift::weekly::page::tally;
+use permanence_drift::weekly::page::{PageOne, tally};
 use permanence_imports::summary::place;
 use permanence_pages::{Document, Text};
 use permanence_returns::format::{Format, Table};
 use permanence_returns::report::Section;
 
 use super::Report;
+use super::sheets::PLANS;
 
-pub(super) fn page(report: &Report) -> Document {
-    let mut page = report.page_one().document();
+pub(super) fn page(report: &Report, weekly: &PageOne<'_>) -> Document {
+    let mut page = weekly.document();
+    if !report.note_problems.is_empty() {
+        page.heading(2, "Problems in the notes")
+            .list(report.note_problems.iter().map(|it| it.as_str().into()).collect());
+    }
+    if !report.plans.is_empty() {
+        let rows = report.plans.iter().map(|it| {
+            let [what, how] = report.reading(it);
+            [it.text.clone(), what, how, it.rows.to_string()].map(Text::from).to_vec()
+        });
+        page.heading(2, "How the plans were read").table(&PLANS, rows.collect());
+    }
     page.heading(2, "Files").table(&["File", "Up to", "Children", "Rows not used"], files(report));
     if !report.problems.is_empty() {
         let kinds = tally(report.problems.iter().map(|it| {

@@ -3,18 +3,21 @@
 use permanence_core::Certainty;
 use permanence_core::code::camel;
 use permanence_core::rulebook::Clause;
-use permanence_core::weekly::{Progress, Rank, length, long_date};
+use permanence_core::weekly::{Progress, Rank, WaitState, length, long_date};
+use permanence_drift::weekly::changes::{Change, Changes};
 use permanence_drift::weekly::lists::{ListKind, MissingFact, Row, owner};
+use permanence_drift::weekly::page::PageOne;
 use permanence_drift::weekly::words::{Basis, ORDER_OF_WAITING, cited, further, plan};
 use permanence_imports::summary::TableSummary;
 use permanence_pages::{Cell, Sheet};
 
-use super::{Problem, Report};
+use super::{Problem, Report, earlier, news, notes};
 
 /// The sheets with the children of page one.
 pub(super) const NAMED: [&str; 3] = ["Action now", "Waiting longest", "Questions"];
 pub(super) const ABOUT: &str = "About";
 pub(super) const AS_OF: &str = "As of";
+pub(super) const PLANS: [&str; 4] = ["Text in the files", "Read as", "How", "Rows"];
 
 /// A column of a list of children: its heading, and the cell of a row.
 type Column = (&'static str, fn(&Report, &Row<'_>) -> Cell);
@@ -57,53 +60,131 @@ const PLAN: Column = ("Plan", |report, row| {
 });
 const REVIEW: Column = ("Last review", |_, row| of_stage(row, |it| it.last_review_on.into()));
 const PROGRESS: [Column; 5] = [STAGE, SINCE, IN_CARE, PLAN, REVIEW];
-const NEW: Column = ("New", |report, row| match &report.earlier {
-    Some(earlier) if !earlier.references.contains(&row.child.case.reference) => text("New"),
-    _ => Cell::Empty,
-});
+const WAIT: [Column; 3] = [
+    ("Without a permanent home", |_, row| {
+        row.child.tracked.wait.as_ref().map(|it| &it.words).into()
+    }),
+    ("Days without", |_, row| number(row.child.tracked.wait.as_ref().map(|it| it.days))),
+    ("Permanent home", |_, row| {
+        text(match row.child.tracked.state() {
+            Some(WaitState::HasHome) => "Yes",
+            Some(WaitState::Unconfirmed) => "To be confirmed",
+            Some(WaitState::Independent) => "Preparing for independence",
+            _ => "No",
+        })
+    }),
+];
 
-pub(super) fn all(report: &Report) -> Vec<Sheet> {
-    let list = |name: &'static str, list: ListKind, columns: &[&[Column]]| {
-        children(report, name, &report.lists.rows(list), &columns.concat())
+pub(super) fn all(report: &Report, page: &PageOne<'_>) -> Vec<Sheet> {
+    let (lists, [_, longest, asked]) = (&report.lists, NAMED);
+    let list = |name, rows: &[Row<'_>], columns: &[&[Column]]| {
+        children(report, name, rows, &columns.concat())
     };
-    let [_, waiting, questions] = NAMED;
+    let (duties, waiting) = (lists.duties(), lists.waiting());
+    let [questions, in_care, due] =
+        [ListKind::Questions, ListKind::Tracker, ListKind::DueSoon].map(|it| lists.rows(it));
+    let mut without_row: Vec<_> = report.notes.iter().collect();
+    // The warnings of a row are one wait. Any other row takes a note on its first reason.
+    let mut for_notes = |mut sheet: Sheet, rows: &[Row<'_>], more: &[Column]| {
+        sheet.head.extend(more.iter().map(|(heading, _)| *heading).chain(notes::HEAD));
+        for (cells, row) in sheet.rows.iter_mut().zip(rows) {
+            let reasons =
+                if sheet.name == longest { row.reasons().collect() } else { vec![row.main] };
+            without_row.retain(|it| !notes::is_in_row(it, row.child, &reasons));
+            cells.extend(more.iter().map(|(_, cell)| cell(report, row)));
+            cells.extend(notes::cells(report, row.child, &reasons));
+        }
+        with_names(report, sheet, rows)
+    };
     let soon = [REASON, DUE, STEP, OWNER, BASIS, CLAUSES, FURTHER, KNOWN_TO];
     let tracker = [STAGE, TIME, PLAN, STEP, OWNER, SINCE, IN_CARE, REVIEW, FURTHER];
+    let of_waiting =
+        list(longest, &waiting, &[&[REASON, STEP, OWNER], &PROGRESS, &[CLAUSES, FURTHER]]);
+    let of_questions = list(asked, &questions, &[&[REASON, STEP, OWNER], &PROGRESS]);
     let mut sheets = vec![
-        action(report, &report.lists.duties()),
-        list(
-            waiting,
-            ListKind::WaitingLongest,
-            &[&[REASON, STEP, OWNER], &PROGRESS, &[CLAUSES, FURTHER, NEW]],
-        ),
-        list(questions, ListKind::Questions, &[&[REASON, STEP, OWNER], &PROGRESS, &[NEW]]),
-        list("Tracker", ListKind::Tracker, &[&tracker]),
-        list("Due soon", ListKind::DueSoon, &[&soon, &PROGRESS]),
+        for_notes(action(report, page, &duties), &duties, &[]),
+        for_notes(with_new(page, of_waiting, &waiting), &waiting, &WAIT),
+        for_notes(with_new(page, of_questions, &questions), &questions, &[]),
+        with_names(report, list("Tracker", &in_care, &[&tracker, &WAIT]), &in_care),
+        with_names(report, list("Due soon", &due, &[&soon, &PROGRESS]), &due),
         missing(report),
         missing_by_child(report),
         problems(report),
-        clauses(report),
-        about(report),
+        clauses(page),
+        about(report, page),
     ];
     let absent = report.lists.rows(ListKind::NotInFiles);
     if !absent.is_empty() {
         sheets.push(children(report, "No longer in the files", &absent, &[REASON, KNOWN_TO]));
     }
+    sheets.extend(page.changes.map(changes));
+    sheets.extend([
+        notes::sheet(report, without_row.into_iter()),
+        plans(report),
+        earlier::sheet(&lists.snapshot()),
+    ]);
     sheets
 }
 
+fn with_new(page: &PageOne<'_>, mut sheet: Sheet, rows: &[Row<'_>]) -> Sheet {
+    sheet.head.push("New");
+    for (cells, row) in sheet.rows.iter_mut().zip(rows) {
+        let is_new =
+            page.changes.is_some_and(|all| row.reasons().any(|it| all.is_new(row.child, it)));
+        cells.push(text(if is_new { "New" } else { "" }));
+    }
+    sheet
+}
+
+fn with_names(report: &Report, mut sheet: Sheet, rows: &[Row<'_>]) -> Sheet {
+    if let Some(style) = report.names {
+        sheet.head.insert(1, "Known as");
+        sheet
+            .rows
+            .iter_mut()
+            .zip(rows)
+            .for_each(|(cells, row)| cells.insert(1, style.of(row.child).as_ref().into()));
+    }
+    sheet
+}
+
+fn changes(changes: &Changes<'_>) -> Sheet {
+    let row = |it: &Change<'_>| {
+        vec![
+            text(it.reference),
+            it.child.and_then(|it| it.case.team.as_ref()).into(),
+            text(it.cause.label()),
+            text(&it.detail),
+        ]
+    };
+    Sheet {
+        name: "Changes",
+        head: vec!["Reference", "Team", "Change", "What happened"],
+        rows: changes.all.iter().map(row).collect(),
+    }
+}
+
+fn plans(report: &Report) -> Sheet {
+    let rows = report.plans.iter().map(|it| {
+        let [what, how] = report.reading(it);
+        vec![text(&it.text), text(&what), text(&how), number(Some(it.rows))]
+    });
+    Sheet { name: "Plans", head: PLANS.to_vec(), rows: rows.collect() }
+}
+
 /// The children who need action, with headings for programs.
-pub(super) fn csv(report: &Report) -> Vec<u8> {
-    let sheet = action(report, &report.lists.rows(ListKind::Overdue));
+pub(super) fn csv(report: &Report, page: &PageOne<'_>) -> Vec<u8> {
+    let sheet = action(report, page, &report.lists.rows(ListKind::Overdue));
     let head: Vec<String> =
         sheet.head.iter().map(|it| camel(&it.to_lowercase().replace(' ', "_"))).collect();
     permanence_pages::csv(&head.iter().map(String::as_str).collect::<Vec<_>>(), sheet.rows)
 }
 
-fn action(report: &Report, rows: &[Row<'_>]) -> Sheet {
+fn action(report: &Report, page: &PageOne<'_>, rows: &[Row<'_>]) -> Sheet {
     let columns = [REASON, DAYS, DUE, STEP, OWNER, BASIS, CLAUSES, FURTHER, CERTAINTY, KNOWN_TO];
     let [name, ..] = NAMED;
-    let mut sheet = children(report, name, rows, &[&columns[..], &PROGRESS, &[NEW]].concat());
+    let mut sheet =
+        with_new(page, children(report, name, rows, &[&columns[..], &PROGRESS].concat()), rows);
     // With it a reader can restore the order after sorting.
     let at = CHILD.len() + columns.len();
     sheet.head.insert(at, "Rank");
@@ -175,17 +256,17 @@ fn problems(report: &Report) -> Sheet {
     }
 }
 
-fn clauses(report: &Report) -> Sheet {
+fn clauses(page: &PageOne<'_>) -> Sheet {
     let lists = [ListKind::Tracker, ListKind::Overdue, ListKind::DueSoon, ListKind::MissingData];
     let row = |it: &Clause| vec![text(it.id.as_str()), text(&it.says), text(&it.at)];
-    let rows = report.page_one().clauses(&lists).iter().map(row).collect();
+    let rows = page.clauses(&lists).iter().map(row).collect();
     Sheet { name: "Clauses", head: vec!["Clause", "What it says", "Source"], rows }
 }
 
-fn about(report: &Report) -> Sheet {
+fn about(report: &Report, page: &PageOne<'_>) -> Sheet {
     let lists = &report.lists;
     let mut rows = vec![
-        ("Council", text(&report.policy.council.name)),
+        ("Council", text(report.council_name())),
         (AS_OF, Cell::Day(lists.window.as_of)),
         ("Data up to", lists.known_to().into()),
         ("Due soon means by", Cell::Day(lists.window.last_day())),
@@ -194,9 +275,12 @@ fn about(report: &Report) -> Sheet {
         ("Waiting longest", text(ORDER_OF_WAITING)),
     ];
     rows.extend(lists.stages().map(|(stage, count)| (stage.label(), number(Some(count)))));
-    rows.extend(report.page_one().news().map(|line| ("Changes", text(&line))));
+    rows.extend(page.figures().map(|(name, count)| (name, number(Some(count)))));
+    rows.extend(page.changes.map(|it| ("Changes", text(&news(it)))));
     rows.extend(lists.not_checked().map(|line| ("Not checked", text(&line))));
-    rows.extend(report.warnings().iter().map(|line| ("Warning", text(line))));
+    rows.extend(
+        page.cautions.iter().chain(&report.note_problems).map(|line| ("Warning", text(line))),
+    );
     let files = report.tables.iter().map(|table| {
         let day = table.last_day.map(|day| format!("; up to {}", long_date(day)));
         format!("{}{}", TableSummary::from(table.clone()), day.unwrap_or_default())

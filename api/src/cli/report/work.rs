@@ -10,7 +10,7 @@ use std::time::Duration;
 use indicatif::ProgressBar;
 use itertools::Itertools as _;
 use permanence_core::care::CollectionYear;
-use permanence_drift::weekly::service::{WeeklyQuestion, weekly};
+use permanence_drift::weekly::service::{WeeklyQuestion, weekly_after};
 use permanence_host::plugins::{Council, Councils, from_document};
 use permanence_http::app::AppState;
 use permanence_http::auth::Authenticator;
@@ -18,10 +18,11 @@ use permanence_imports::record::{Import, ImportStatus, IssueFilter};
 use permanence_imports::service;
 use permanence_imports::service::{Arriving, ImportResult, Progress};
 use permanence_imports::summary::counted;
-use permanence_imports::work::work_on;
+use permanence_imports::work::work_and_list_plans;
 use permanence_panel::people::names::Names;
+use permanence_returns::PlanText;
 use permanence_returns::format::Table;
-use permanence_returns::report::Section;
+use permanence_returns::report::{Rule, Section};
 use permanence_service::config::{Config, Database};
 use permanence_service::rights::Rights;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError};
@@ -29,7 +30,8 @@ use permanence_store::audit::record::Actor;
 use permanence_store::{CaseScope, Store};
 use serde_json::Value;
 
-use super::{Options, Problem, Report, first_problems, steps};
+use super::earlier::Earlier;
+use super::{Options, Problem, Report, first_problems, notes, steps};
 use crate::cli::remote::{Content, FileToSend};
 use crate::cli::{Failure, hints, import};
 
@@ -44,13 +46,19 @@ const LAW_ALONE: &str = r#"{
     "editions": [{"edition": {"id": "law", "title": "No local policy"}}]
 }"#;
 
-pub(super) fn compute(options: &Options, mut config: Config) -> Result<Report, Failure> {
+pub(super) fn compute(
+    options: &Options,
+    mut config: Config,
+    earlier: Option<Earlier>,
+) -> Result<Report, Failure> {
     let (councils, council) = council(options, &config)?;
     if options.council.is_none() || !options.rulebooks.files.is_empty() {
         // The configured councils are not loaded.
         config.councils.retain(|key, _| key.replace('_', "-") == council.code().as_str());
     }
-    with_temporary_database(config, councils, council, async |it| report(options, it).await)
+    with_temporary_database(config, councils, council, async |it| {
+        report(options, it, earlier).await
+    })
 }
 
 /// Works on an empty database. Its folder is removed afterwards, also after an error or a signal.
@@ -131,7 +139,7 @@ pub(in crate::cli) async fn import_and_warn(
     paths: &[PathBuf],
     year: Option<CollectionYear>,
 ) -> Result<(), Failure> {
-    let (_, result, problems) = read(context, paths, year, None).await?;
+    let Imported { result, problems, .. } = read(context, paths, year, None, false).await?;
     require_children(&result, &problems)?;
     if !problems.is_empty() {
         let lines = first_problems(&problems).join("\n");
@@ -140,12 +148,20 @@ pub(in crate::cli) async fn import_and_warn(
     Ok(())
 }
 
+struct Imported {
+    files: Vec<FileToSend>,
+    result: ImportResult,
+    problems: Vec<Problem>,
+    plans: Vec<PlanText>,
+}
+
 async fn read(
     context: &CouncilContext,
     paths: &[PathBuf],
     year: Option<CollectionYear>,
     mapping: Option<&Path>,
-) -> Result<(Vec<FileToSend>, ImportResult, Vec<Problem>), Failure> {
+    with_names: bool,
+) -> Result<Imported, Failure> {
     for path in paths {
         path.metadata().map_err(|cause| {
             format!("{} cannot be read: {}", path.display(), hints::if_missing(&cause, SAMPLE))
@@ -159,9 +175,12 @@ async fn read(
         return Err(format!("no CSV, XML, workbook or ZIP files found; {SAMPLE}").into());
     }
     writeln!(stderr(), "Reading {} ...", counted(files.len(), "file", "files"))?;
-    let import = import(context, upload(context, &files, year, &mapping).await?).await?;
-    let problems = problems(context, &import).await?;
-    Ok((files, serde_json::from_value(import.result)?, problems))
+    let (import, plans) =
+        import(context, upload(context, &files, year, &mapping, with_names).await?).await?;
+    let mut problems = problems(context, &import).await?;
+    // A table of the council's own may have the names.
+    problems.retain(|it| it.issue.rule != Rule::NamesAbsent.id());
+    Ok(Imported { files, result: serde_json::from_value(import.result)?, problems, plans })
 }
 
 fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), Failure> {
@@ -172,11 +191,27 @@ fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), F
     Ok(())
 }
 
-async fn report(options: &Options, context: &CouncilContext) -> Result<Report, Failure> {
-    let (files, mut result, mut problems) =
-        read(context, &options.paths, options.year, options.mapping.as_deref()).await?;
+async fn report(
+    options: &Options,
+    context: &CouncilContext,
+    earlier: Option<Earlier>,
+) -> Result<Report, Failure> {
+    let as_of = options.as_of.unwrap_or_else(|| context.services.today());
+    let (mut earlier, written) =
+        earlier.map_or((None, Vec::new()), |it| (Some(it.snapshot), it.notes));
+    if earlier.as_ref().is_some_and(|it| it.on > as_of) {
+        return Err("--since: that report is of a later day than this one".into());
+    }
+    let Imported { files, mut result, mut problems, plans } = read(
+        context,
+        &options.paths,
+        options.year,
+        options.mapping.as_deref(),
+        options.names.is_some(),
+    )
+    .await?;
     // Last week's report may be among the files. A file with data is never replaced.
-    if let Some(own) = files.iter().find(|file| is_at(file, &options.out.path)) {
+    for own in files.iter().filter(|file| options.out.iter().any(|it| is_at(file, &it.path))) {
         let is_own = |name: &str| name.starts_with(&own.name);
         // Its sheet of missing facts has rows only if someone has filled it in.
         let has_data =
@@ -187,16 +222,32 @@ async fn report(options: &Options, context: &CouncilContext) -> Result<Report, F
         result.sections.retain(|it| !is_own(&it.file));
         problems.retain(|it| !it.issue.file.as_deref().is_some_and(is_own));
     }
+    // Of the earlier report, only the filled-in values are meant to be imported.
+    for own in files.iter().filter(|file| options.since.iter().any(|it| is_at(file, it))) {
+        problems.retain(|Problem { issue, .. }| {
+            issue.rule != Rule::SheetOfRecords.id()
+                || !issue.file.as_ref().is_some_and(|it| it.starts_with(&own.name))
+        });
+    }
     require_children(&result, &problems)?;
-    let as_of = options.as_of.unwrap_or_else(|| context.services.today());
     steps::track(context, options.steps_tracked_from, &result.sections, as_of).await?;
     writeln!(stderr(), "Checking the time limits of each child ...")?;
     let mut question = WeeklyQuestion::on(as_of);
     question.window.weeks = options.weeks;
+    let mut notes: Vec<_> = written.iter().map(|it| it.checked(as_of)).collect();
+    let lists = weekly_after(context, question, earlier.as_mut(), &mut notes).await?;
+    let (notes, note_problems) = notes::settle(&written, notes, &lists);
+    let policy = context.policy(as_of)?.clone();
+    let has_rules = options.council.is_some() || !options.rulebooks.files.is_empty();
     Ok(Report {
-        policy: context.policy(question.window.as_of)?.clone(),
-        earlier: None,
-        lists: weekly(context, question).await?,
+        council: options.council_name.clone().or(has_rules.then(|| policy.council.name.clone())),
+        names: options.names,
+        policy,
+        earlier,
+        notes,
+        note_problems,
+        plans,
+        lists,
         problems,
         tables: result.sections,
     })
@@ -212,9 +263,11 @@ async fn upload(
     files: &[FileToSend],
     year: Option<CollectionYear>,
     mapping: &Value,
+    with_names: bool,
 ) -> Result<Import, Failure> {
     let CouncilContext { services, caller, .. } = context;
     let mut arriving = Arriving::begin(services, caller)?;
+    arriving.declared.store_names = with_names;
     arriving.map(mapping).map_err(with_faults)?;
     let mut chunk = vec![0; 1 << 16];
     for file in files {
@@ -247,21 +300,27 @@ fn with_faults(error: ServiceError) -> Failure {
     format!("nothing was read{}", lines.collect::<String>()).into()
 }
 
-/// Does the work of a queued import, with a progress bar, and returns the finished import.
-async fn import(context: &CouncilContext, queued: Import) -> Result<Import, Failure> {
+/// Does the work of a queued import, with a progress bar, and returns the finished import with its plans.
+async fn import(
+    context: &CouncilContext,
+    queued: Import,
+) -> Result<(Import, Vec<PlanText>), Failure> {
     let CouncilContext { services, caller, .. } = context;
     let (id, bar) = (queued.id, ProgressBar::new(0));
     let running = Import { status: ImportStatus::Running, ..queued };
-    let mut work = std::pin::pin!(work_on(services, caller.council.clone(), running));
-    while tokio::time::timeout(Duration::from_millis(200), &mut work).await.is_err() {
+    let mut work = std::pin::pin!(work_and_list_plans(services, caller.council.clone(), running));
+    let plans = loop {
+        if let Ok(plans) = tokio::time::timeout(Duration::from_millis(200), &mut work).await {
+            break plans;
+        }
         let progress = Progress::of(&service::get(services, caller, id).await?.import);
         bar.set_length(progress.children.into());
         bar.set_position(progress.children_done.into());
-    }
+    };
     bar.finish_and_clear();
     let import = service::get(services, caller, id).await?.import;
     match import.status {
-        ImportStatus::Succeeded => Ok(import),
+        ImportStatus::Succeeded => Ok((import, plans)),
         _ => Err(
             "the files could not be imported; check that the temporary folder (TMPDIR) has room"
                 .into(),

@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use permanence_cases::child::children_load;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_core::care::{ADULT_AGE, CareState};
+use permanence_core::Code;
+use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::weekly::{Assessment, Reason, Situation, Window};
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
@@ -12,7 +13,10 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
+use crate::weekly::families::Kin;
+use crate::weekly::notes::Note;
 use crate::weekly::outlook::{OfPanels, Whom, evaluate};
+use crate::weekly::snapshot::Topic;
 use crate::weekly::sources;
 use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
@@ -28,6 +32,10 @@ pub struct Entry {
     pub(crate) is_in_caseload: bool,
     /// Whether a matter can count as resolved. It cannot if the child has only gone out of sight.
     pub(crate) is_accounted_for: bool,
+    pub(crate) care: CareState,
+    /// Why the latest time in care ended.
+    pub(crate) end: Option<EndReason>,
+    pub(crate) kin: Kin,
     pub situation: Situation,
     pub(crate) judged: Judged,
     /// The latest first.
@@ -39,11 +47,25 @@ pub struct Entry {
     pub(crate) not_in_files: Vec<Reason>,
 }
 
+impl Entry {
+    /// The child's duties, warnings and questions, accepted or not.
+    pub fn matters(&self) -> impl Iterator<Item = (Topic, &Reason)> {
+        self.tracked.matters(&self.now)
+    }
+
+    /// Whether the records leave open if a matter still applies.
+    #[must_use]
+    pub fn may_have(&self, matter: &Code) -> bool {
+        !self.is_accounted_for || self.now.unknown.iter().any(|it| it.matter == *matter)
+    }
+}
+
 pub(super) async fn entries(
     context: &CouncilContext,
     cases: Vec<Case>,
     window: Window,
     whom: Whom,
+    notes: &[Note],
 ) -> Result<Vec<Entry>, ServiceError> {
     let load = context.work().list(async move |conn, caller| {
         let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
@@ -51,6 +73,11 @@ pub(super) async fn entries(
         Ok::<_, StoreError>((children_load(conn, &caller.council, cases).await?, reports))
     });
     let (children, mut reports) = load.await?;
+    for case in children.iter().map(|it| &it.case) {
+        for note in notes.iter().filter(|it| it.reference == case.reference) {
+            reports.entry(case.id).or_default().extend(note.reports());
+        }
+    }
     let panels = OfPanels::load(context, &children, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
         let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
@@ -83,6 +110,9 @@ pub(super) async fn entries(
                 is_listed,
                 is_in_caseload,
                 is_accounted_for,
+                care: seen.care,
+                end: seen.timeline.times_in_care().last().and_then(|it| it.end),
+                kin: seen.kin,
                 situation: outlook.situation,
                 judged,
                 reports,

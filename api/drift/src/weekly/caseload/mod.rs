@@ -22,6 +22,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use crate::weekly::earlier::compare;
+use crate::weekly::notes::Note;
 use crate::weekly::outlook::Whom;
 use crate::weekly::service::WeeklyQuestion;
 use entry::entries;
@@ -50,6 +51,8 @@ pub(crate) struct Selection<'a> {
     window: Window,
     since: Option<NaiveDate>,
     pub(crate) groups: Vec<Arc<Group>>,
+    /// Only for a command, whose cache serves no other request.
+    pub(super) notes: &'a [Note],
 }
 
 /// Cases with their places.
@@ -86,7 +89,7 @@ impl<'a> Selection<'a> {
                 }));
             }
         }
-        Ok(Self { context, window, since, groups })
+        Ok(Self { context, window, since, groups, notes: &[] })
     }
 
     /// One case, open or closed, if it is within the caller's scope.
@@ -99,10 +102,24 @@ impl<'a> Selection<'a> {
             case_get(conn, &caller.council, &caller.scope, id).await
         });
         let window = Window { as_of, weeks: 0 };
-        let entry =
-            entries(context, read.await?.into_iter().collect(), window, Whom::All).await?.pop();
+        let entry = entries(context, read.await?.into_iter().collect(), window, Whom::All, &[])
+            .await?
+            .pop();
         let place = Place { entry: Arc::new(entry.map(Arc::new).into()), ..Place::default() };
-        Ok(Self { context, window, since: None, groups: vec![Group::of([(id, place)])] })
+        Ok(Self {
+            context,
+            window,
+            since: None,
+            groups: vec![Group::of([(id, place)])],
+            notes: &[],
+        })
+    }
+
+    /// Adds cases whatever the scope, such as those of adults who have left care.
+    pub(super) fn include(&mut self, ids: impl Iterator<Item = CaseId>) {
+        let others = ids.filter(|id| self.groups.iter().all(|it| !it.places.contains_key(id)));
+        let group = Group::of(others.map(|id| (id, Place::default())));
+        self.groups.push(group);
     }
 
     /// One of the sums of each group. `add_up` computes those that are missing, after their children are evaluated.
@@ -130,7 +147,7 @@ impl<'a> Selection<'a> {
             });
             let mut cases = read.await?;
             cases.retain(|case| merged_into(case).is_none());
-            let entries = entries(context, cases, window, Whom::Listed).await?;
+            let entries = entries(context, cases, window, Whom::Listed, self.notes).await?;
             Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
         };
         self.fill(places, |place| &place.entry, assess).await?;

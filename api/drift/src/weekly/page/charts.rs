@@ -18,6 +18,11 @@ pub(super) fn stages(lists: &Weekly) -> Block {
     )
 }
 
+pub(super) fn by_stage(title: &str, rows: &[Row<'_>]) -> Block {
+    let stages = rows.iter().filter_map(|row| row.child.tracked.progress.as_ref());
+    chart(title, tally(stages.map(|it| it.stage.label().to_owned())))
+}
+
 pub(super) fn by_reason(title: &str, rows: &[Row<'_>]) -> Block {
     chart(title, tally(rows.iter().map(|row| row.main.matter.label())))
 }

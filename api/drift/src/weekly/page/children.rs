@@ -1,99 +1,127 @@
-//! The tables of children on page one.
+//! How the page names a child, and says what the matter is.
 
 use itertools::Itertools as _;
-use permanence_core::weekly::{length, long_date};
+use permanence_api_macros::dto;
+use permanence_core::weekly::{Reason, Stage, length};
 use permanence_core::{Certainty, Code};
-use permanence_pages::{Document, Run, Text};
+use permanence_pages::Run;
 
-use super::PageOne;
-use crate::weekly::lists::{Row, owner};
-use crate::weekly::words::{Basis, cited, further, plan};
+use super::{PageOne, bold, plain};
+use crate::weekly::lists::{Entry, owner};
+use crate::weekly::words::plan;
 
-/// Below this age in years, the months are shown too.
+/// Below this age in years, it is given in months.
 const MONTHS_UNTIL: u32 = 2;
 
-impl PageOne<'_> {
-    pub(super) fn table(&self, page: &mut Document, rows: &[Row<'_>], with_delay: bool) {
-        let head = ["Child", "From birth to today", "Stage", "Reason", "Next step"];
-        let line = |row: &Row<'_>| {
-            let step = titled(&self.label(owner(row.main)), &row.main.next_step);
-            vec![
-                self.child(row),
-                self.life(row),
-                self.stage(row),
-                self.reason(row, with_delay),
-                step,
-            ]
+/// What stands beside the reference of a child whose name is on record.
+#[dto(code)]
+pub enum NameStyle {
+    /// The first letter of each name.
+    Initials,
+    /// The given names and the family name.
+    Full,
+}
+
+impl NameStyle {
+    #[must_use]
+    pub fn of(self, child: &Entry) -> Option<String> {
+        let names = child.case.given_name.iter().chain(&child.case.family_name);
+        let mut words = names.flat_map(|it| it.split_whitespace());
+        let name = match self {
+            Self::Full => words.join(" "),
+            Self::Initials => words
+                .filter_map(|it| it.chars().next())
+                .map(|it| format!("{}.", it.to_uppercase()))
+                .join(""),
         };
-        page.table(&head, rows.iter().map(line).collect());
-    }
-
-    fn child(&self, row: &Row<'_>) -> Text {
-        let (case, child, as_of) = (&row.child.case, &row.child.situation, self.lists.window.as_of);
-        let age = match child.age(as_of).zip(child.date_of_birth) {
-            Some((years, born)) if years < MONTHS_UNTIL => format!("age {}", length(born, as_of)),
-            Some((years, _)) => format!("age {years}"),
-            None => "age not known".to_owned(),
-        };
-        let is_new = self.earlier.is_some_and(|it| !it.references.contains(&case.reference));
-        let staff = case.team.iter().chain(&case.social_worker).join(", ");
-        let mut text = titled(&case.reference, &format!("{age}\n{staff}"));
-        if is_new {
-            text.0.extend([Run::Break, Run::Bold("New".to_owned())]);
-        }
-        text
-    }
-
-    fn life(&self, row: &Row<'_>) -> Text {
-        let (tracked, as_of) = (&row.child.tracked, self.lists.window.as_of);
-        let days = tracked.progress.iter().flat_map(|it| {
-            let reviewed =
-                it.last_review_on.map(|day| format!("Last review {}", day.format("%d/%m/%Y")));
-            it.in_care_since
-                .map(|day| format!("In care {}", length(day, as_of)))
-                .into_iter()
-                .chain(reviewed)
-        });
-        let mut text = Text::from(days.collect::<Vec<_>>().join("\n"));
-        text.0.splice(..0, tracked.picture.iter().map(|it| Run::Timeline((**it).clone())));
-        text
-    }
-
-    fn stage(&self, row: &Row<'_>) -> Text {
-        let (child, progress) = (&row.child.situation, row.child.tracked.progress.as_ref());
-        let codes = child.legal_status.iter().chain(&child.placement);
-        let state = codes.map(|code| self.label(code.as_str())).join(", ");
-        let vocabulary = self.policy.dictionary().vocabulary();
-        let planned =
-            progress.map(|it| format!("Plan: {}", plan(it, vocabulary))).unwrap_or_default();
-        titled(progress.map_or("", |it| it.stage.label()), &format!("{state}\n{planned}"))
-    }
-
-    fn reason(&self, row: &Row<'_>, with_delay: bool) -> Text {
-        let (main, as_of) = (row.main, self.lists.window.as_of);
-        let mut lines = vec![main.message.clone()];
-        if !main.clauses.is_empty() {
-            let (basis, title) = (Basis::of(main).label(), main.matter.label());
-            lines.push(format!("{basis}: {title} ({})", cited(&main.clauses)));
-        }
-        lines.extend(further(row).iter().map(|reason| format!("Also: {reason}")));
-        if let Some(day) = main.known_to.filter(|day| Some(*day) != self.lists.known_to()) {
-            lines.push(format!("From data up to {}.", long_date(day)));
-        }
-        let delay = main.due_on.filter(|_| with_delay).map(|due| {
-            let bound = if main.certainty == Certainty::AtLeast { "At least " } else { "" };
-            format!("{bound}{} overdue, due {}", length(due, as_of), due.format("%d/%m/%Y"))
-        });
-        titled(&delay.unwrap_or_default(), &lines.join("\n"))
-    }
-
-    fn label(&self, code: &str) -> String {
-        let vocabulary = self.policy.dictionary().vocabulary();
-        Code::new(code).map(|code| vocabulary.label(&code)).unwrap_or_default()
+        (!name.is_empty()).then_some(name)
     }
 }
 
-fn titled(title: &str, text: &str) -> Text {
-    let title = (!title.is_empty()).then(|| [Run::Bold(title.to_owned()), Run::Break]);
-    Text(title.into_iter().flatten().chain(Text::from(text).0).collect())
+impl PageOne<'_> {
+    pub(super) fn name(&self, child: &Entry) -> Vec<Run> {
+        let name = self.names.and_then(|style| style.of(child)).map(|it| plain(format!(" {it}")));
+        [bold(&child.case.reference)].into_iter().chain(name).collect()
+    }
+
+    /// The name and the age, and whether the child in the row above is a sibling.
+    pub(super) fn child(&self, child: &Entry, above: Option<&Entry>) -> Vec<Run> {
+        let family = |it: &Entry| self.lists.families.of(it.case.id);
+        let sibling = above.filter(|it| family(it) == family(child));
+        let mut runs = self.name(child);
+        runs.push(plain(format!(", {}", self.age(child))));
+        runs.push(Run::Break);
+        runs.extend(sibling.map(|it| plain(format!("Sibling of {}. ", it.case.reference))));
+        runs
+    }
+
+    pub(super) fn age(&self, child: &Entry) -> String {
+        let as_of = self.lists.window.as_of;
+        match child.situation.age(as_of).zip(child.situation.date_of_birth) {
+            Some((years, born)) if years < MONTHS_UNTIL => length(born, as_of),
+            Some((years, _)) => format!("age {years}"),
+            None => "age not known".to_owned(),
+        }
+    }
+
+    /// The word "New", if the child is newly listed for one of these reasons.
+    pub(super) fn mark<'r>(
+        &self,
+        child: &Entry,
+        reasons: impl IntoIterator<Item = &'r Reason>,
+    ) -> Vec<Run> {
+        match self
+            .changes
+            .is_some_and(|it| reasons.into_iter().any(|reason| it.is_new(child, reason)))
+        {
+            true => vec![bold("New"), plain(": ")],
+            false => Vec::new(),
+        }
+    }
+
+    pub(super) fn delay(&self, reason: &Reason) -> Option<String> {
+        let bound = if reason.certainty == Certainty::AtLeast { "at least " } else { "" };
+        Some(format!("{bound}{}", length(reason.due_on?, self.lists.window.as_of)))
+    }
+
+    pub(super) fn step(&self, reason: &Reason) -> String {
+        let role = match owner(reason) {
+            "independent_reviewing_officer" => "Reviewing officer".to_owned(),
+            role => Code::new(role).map(|it| self.label(&it)).unwrap_or_default(),
+        };
+        format!("{role}: {}", reason.next_step)
+    }
+
+    /// The stage, the legal status and the plan.
+    pub(super) fn stage(&self, child: &Entry) -> String {
+        let Some(progress) = &child.tracked.progress else { return String::new() };
+        let stage = match progress.stage {
+            _ if progress.is_settling => "New in the planned home",
+            Stage::GoingHome
+                if child.situation.placement.as_ref().is_some_and(|it| it == "with_parents") =>
+            {
+                "At home"
+            }
+            Stage::GoingHome => "Waiting to go home",
+            stage => stage.label(),
+        };
+        let times = child
+            .tracked
+            .wait
+            .as_ref()
+            .filter(|it| it.times > 1)
+            .map(|it| format!("In care {} times", it.times));
+        let status = child.situation.legal_status.as_ref().map(|it| self.label(it));
+        let planned = (progress.has_plan == Some(true))
+            .then(|| format!("Plan: {}", plan(progress, self.policy.dictionary().vocabulary())));
+        [Some(stage.to_owned()), times, status, planned].into_iter().flatten().join(". ") + "."
+    }
+
+    pub(super) fn note(&self, child: &Entry, reason: &Reason) -> Option<&str> {
+        self.notes.iter().find(|it| it.is_about(child, reason)).map(|it| it.text.as_str())
+    }
+
+    pub(super) fn label(&self, code: &Code) -> String {
+        self.policy.dictionary().vocabulary().label(code)
+    }
 }

@@ -1,9 +1,15 @@
 //! The weekly list, from a council's files to the children who need action.
 
+mod changes;
+mod council;
 mod files;
 mod list;
+mod measure;
+mod notes;
+mod other_tools;
 mod report;
 mod second_week;
+mod sheet;
 mod tracker;
 mod well_run;
 

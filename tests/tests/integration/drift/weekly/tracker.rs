@@ -1,12 +1,11 @@
 //! Every child in care has one stage, and a child who drifts is named, from files and from a server.
 
-use std::collections::BTreeMap;
 use std::process::Command;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
-use tempfile::TempDir;
 
+use super::council::{folder_of, import, report, rows};
 use super::{on, page, references};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
@@ -38,53 +37,12 @@ U16 | 2013-05-01 | Long-term residential placement | 2026-01-05 S C2 K3 | lookin
 ";
 
 fn children() -> impl Iterator<Item = [&'static str; 6]> {
-    let cells = |line: &'static str| line.split('|').map(str::trim).collect::<Vec<_>>();
-    CHILDREN.trim().lines().map(move |line| cells(line).try_into().unwrap())
-}
-
-/// Three returns and list 8, up to 27 February 2026.
-fn files() -> BTreeMap<String, String> {
-    let mut files = BTreeMap::new();
-    let mut add = |name: String, head: &str, row: String| {
-        *files.entry(name).or_insert_with(|| format!("{head}\n")) += &format!("{row}\n");
-    };
-    for [child, born, plan, episodes, ..] in children() {
-        let episodes: Vec<Vec<&str>> =
-            episodes.split(", ").map(|it| it.split(' ').collect()).collect();
-        for year in 2023..2026 {
-            let (first, last) = (format!("{year}-04-01"), format!("{}-03-31", year + 1));
-            let drawn = if year == 2025 { " 2026-02-27" } else { "" };
-            for (at, episode) in episodes.iter().enumerate() {
-                let end = episodes.get(at + 1).map(|next| next[0]);
-                if episode[0] <= &*last && end.is_none_or(|end| end >= &*first) {
-                    let end = end
-                        .filter(|end| *end <= &*last)
-                        .map_or(",".into(), |it| format!("{it},X1"));
-                    let name = format!("{year}-{}{drawn}/episodes.csv", year - 1999);
-                    let head = "CHILD,DECOM,RNE,LS,PLACE,DEC,REC,CIN,PLACE_PROVIDER";
-                    add(name, head, format!("{child},{},{end},N1,PR1", episode.join(",")));
-                }
-            }
-        }
-        let (first, last) = (&episodes[0], episodes.last().unwrap());
-        let ordered = episodes.iter().find(|it| it[2] == last[2]).unwrap()[0];
-        let placed = episodes.iter().rfind(|it| ["S", "P"].contains(&it[1])).unwrap()[0];
-        let head = "Child Unique ID,Date of Birth,What is the permanence plan for this child?,\
-            Date Started to be Looked After,Start date of current legal status,Child's Legal Status,\
-            Start Date of Most Recent Placement,Placement Type,Date of Latest Statutory Review,\
-            Date Ceased to be Looked After,Reason Ceased to be Looked After";
-        let row =
-            [child, born, plan, first[0], ordered, last[2], placed, last[3], "2026-02-02", "", ""];
-        add("List 8 2026-02-27.csv".to_owned(), head, row.join(","));
-    }
-    files
+    rows(CHILDREN).map(|row| row.try_into().unwrap())
 }
 
 async fn imported(database: &TestDatabase, council: &'static str) -> Day {
     let day = Day::at(database, council, "2026-03-02T09:30:00Z").await;
-    let files =
-        files().into_iter().map(|(name, content)| json!({ "name": name, "content": content }));
-    day.by(Role::IntegrationClient).import_files(files.collect::<Vec<_>>()).await;
+    import(&day, CHILDREN, "2026-02-27").await;
     day
 }
 
@@ -127,7 +85,7 @@ on_both_databases!(
         assert_eq!(reason["basis"], "practice");
         assert_eq!(
             reason["message"],
-            "On a placement order for 2 years 3 months, and no adopters are matched."
+            "On a placement order for 2 years 3 months, and not yet placed with adopters."
         );
 
         assert_eq!(references(&page(&day, Role::HeadOfService, "list=questions").await), ["N02"]);
@@ -147,7 +105,7 @@ async fn page_one_of_a_server_has_only_the_children_in_the_callers_scope() {
     let whole =
         day.get(Role::HeadOfService, "/overdue-children?pageOne=true").await.expect(200).text;
     assert!(whole.contains("<strong>D01</strong>") && !whole.contains("N01"), "{whole}");
-    assert!(!whole.contains("New since"), "there were no records a week ago");
+    assert!(!whole.contains("Since "), "there were no records a week ago");
     let own = day.get(Role::SocialWorker, "/overdue-children?pageOne=true").await.expect(200).text;
     assert!(!own.contains("D01") && own.contains("No child has a warning"), "{own}");
     let counts = day.get(Role::PerformanceAnalyst, "/exceptions/summary").ok().await;
@@ -201,41 +159,21 @@ async fn a_child_whose_care_staff_have_ended_is_back_once_a_file_has_a_new_time_
     }
 }
 
-fn folder() -> TempDir {
-    let folder = tempfile::tempdir().unwrap();
-    for (name, content) in files() {
-        let path = folder.path().join("in").join(name);
-        std::fs::create_dir_all(path.parent().unwrap()).unwrap();
-        std::fs::write(path, content).unwrap();
-    }
-    folder
-}
-
-/// What the command printed.
-fn report(folder: &TempDir, arguments: &str) -> String {
-    let mut command = Command::new(library("permanence"));
-    command.args(["report", "in"]).args(arguments.split(' '));
-    let ended =
-        command.current_dir(folder).env_clear().env("TMPDIR", folder.path()).output().unwrap();
-    String::from_utf8([ended.stderr, ended.stdout].concat()).unwrap()
-}
-
 #[test]
-fn page_one_begins_with_the_stages_and_names_who_waits_under_the_law_alone() {
-    let folder = folder();
+fn page_one_begins_with_the_breaches_and_names_who_waits_under_the_law_alone() {
+    let folder = folder_of(CHILDREN);
     let printed = report(&folder, "--as-of 2026-03-02 --out week.html");
     assert!(printed.contains("Waiting too long: 14 of the 21 in care."), "{printed}");
     let page = std::fs::read_to_string(folder.path().join("week.html")).unwrap();
     let body = page.split_once("<main>").unwrap().1;
     let parts = [
-        "by stage",
-        ">Waiting longest<",
-        ">D02<",
-        "<svg",
-        "In care proceedings for 1 year 8 months",
-        ">Overdue duties<",
+        ">Breaches of the law<",
         ">U16<",
-        "Questions about the record</h2>",
+        ">Waiting longest<",
+        ">D01<",
+        "In care proceedings for 1 year 8 months",
+        "<svg",
+        "Questions about the record</h3>",
         ">N02<",
         "reg. 27A",
         "List 8 2026-02-27.csv",
@@ -246,7 +184,7 @@ fn page_one_begins_with_the_stages_and_names_who_waits_under_the_law_alone() {
 
 #[test]
 fn a_rulebook_changes_a_limit_and_the_next_report_says_what_is_new() {
-    let folder = folder();
+    let folder = folder_of(CHILDREN);
     let write = |limits: &str| {
         let rules = format!(
             "format: 2\ncouncil: {{ code: anytown, name: Anytown, gss: E00000000 }}\npractice: {{ {limits} }}\n"
@@ -260,7 +198,8 @@ fn a_rulebook_changes_a_limit_and_the_next_report_says_what_is_new() {
             &folder,
             &format!("--as-of 2026-03-03 --rulebook anytown.yaml --since {out} --out {out}"),
         );
-        let news = "New since 2 March 2026: 1 child (N05). No longer named: 1 child (D11).";
+        let news =
+            "Since 2 March 2026: Newly overdue: 1 (N05). Warning ended, still waiting: 1 (D11).";
         assert!(printed.contains(news), "{printed}");
     }
     assert!(
@@ -343,7 +282,7 @@ fn a_fresh_file_does_not_hide_old_data() {
 
 #[test]
 fn only_the_kinds_of_step_that_a_table_shows_are_judged() {
-    let folder = folder();
+    let folder = folder_of(CHILDREN);
     let mut new = Command::new(library("permanence"));
     new.args(["rulebook", "new", "anytown"]).current_dir(&folder);
     assert!(new.output().unwrap().status.success());

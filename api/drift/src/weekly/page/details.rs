@@ -1,0 +1,110 @@
+//! The sections after the first sheet that are about the whole council.
+
+use itertools::Itertools as _;
+use permanence_core::rulebook::Clause;
+use permanence_core::weekly::long_date;
+use permanence_pages::{Document, Text};
+
+use super::teams::team_of;
+use super::{PageOne, charts, target};
+use crate::weekly::changes::Change;
+use crate::weekly::lists::{ListKind, MissingFact};
+
+impl PageOne<'_> {
+    pub(super) fn add_changes(&self, page: &mut Document) {
+        let Some(changes) = self.changes.filter(|it| !it.all.is_empty()) else { return };
+        let row = |all: &[Change<'_>]| {
+            let Change { cause, child, reference, .. } = all.first()?;
+            Some(vec![
+                Text::bold(cause.label()),
+                child.map_or(Text::bold(reference), |it| Text(self.name(it))),
+                child.map_or("", team_of).into(),
+                all.iter().map(|it| &it.detail).join("\n").into(),
+            ])
+        };
+        let rows = changes
+            .all
+            .chunk_by(|one, next| (one.cause, one.reference) == (next.cause, next.reference));
+        page.heading(2, target("changes", format!("Changes since {}", long_date(changes.since))));
+        page.table(&["Change", "Child", "Team", "What happened"], rows.filter_map(row).collect());
+    }
+
+    pub(super) fn add_accepted(&self, page: &mut Document) {
+        let mut rows = Vec::new();
+        for row in self.lists.rows(ListKind::Accepted) {
+            for ((until, note), reasons) in
+                &row.reasons().chunk_by(|it| (it.accepted_until, self.note(row.child, it)))
+            {
+                let words = reasons
+                    .map(|it| it.message.clone())
+                    .chain(note.map(|it| format!("Note: {it}")))
+                    .join("\n");
+                let until = until.map(long_date).unwrap_or_default();
+                rows.push(vec![
+                    Text(self.name(row.child)),
+                    team_of(row.child).into(),
+                    until.into(),
+                    words.into(),
+                ]);
+            }
+        }
+        if !rows.is_empty() {
+            page.heading(2, target("accepted", "Accepted delays"))
+                .table(&["Child", "Team", "Until", "Delay"], rows);
+        }
+    }
+
+    pub(super) fn add_rest(&self, page: &mut Document) {
+        let lists = self.lists;
+        let [waiting, soon, absent] =
+            [ListKind::WaitingLongest, ListKind::DueSoon, ListKind::NotInFiles]
+                .map(|it| lists.rows(it));
+        page.heading(2, target("stages", "Stages")).blocks.push(charts::stages(lists));
+        page.blocks.extend(
+            (!waiting.is_empty()).then(|| charts::by_stage("Waiting too long, by stage", &waiting)),
+        );
+        if !soon.is_empty() {
+            page.heading(
+                2,
+                target("due", format!("Due by {}", long_date(lists.window.last_day()))),
+            );
+            page.blocks
+                .extend([charts::by_reason("By reason", &soon), charts::by_team("By team", &soon)]);
+        }
+        self.add_unknown(page);
+        if !absent.is_empty() {
+            page.heading(2, "No longer in the files")
+                .paragraph(absent.iter().map(|it| &it.child.case.reference).join(", "));
+        }
+        let clauses =
+            self.clauses(&[ListKind::WaitingLongest, ListKind::Overdue, ListKind::Questions]);
+        if !clauses.is_empty() {
+            let rows = clauses.into_iter().map(|it: Clause| vec![it.says.into(), it.at.into()]);
+            page.heading(2, "Duties and limits").table(&["Rule", "Source"], rows.collect());
+        }
+    }
+
+    fn add_unknown(&self, page: &mut Document) {
+        let row = |fact: &MissingFact| {
+            let cells = [&fact.with_missing_data().to_string(), &fact.description, &fact.remedy];
+            cells.map(|it| it.as_str().into()).to_vec()
+        };
+        if self.lists.count(ListKind::MissingData) > 0 {
+            let missing = self.lists.missing.iter().filter(|fact| fact.with_missing_data() > 0);
+            page.heading(2, target("missing", "Missing data"))
+                .paragraph("The records do not show whether these children are overdue.")
+                .table(
+                    &["Children", "What is missing", "What would settle it"],
+                    missing.map(row).collect(),
+                );
+        }
+        let unchecked = self.lists.unchecked(false);
+        if !unchecked.is_empty() {
+            page.heading(2, target("unchecked", "Not checked"));
+            page.paragraph(format!(
+                "Not checked, because no file shows it: {}.",
+                unchecked.join("; ")
+            ));
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The first sheet of the page. The step `page` of `./test` prints it in a browser.
+
+use std::process::Command;
+
+use permanence_api::auth::Role;
+use serde_json::json;
+
+use super::council::{Workbook, add, folder_of, html, import, report};
+use super::{on, page};
+use crate::on_both_databases;
+use crate::support::{Callers, library};
+
+/// In the order of their waits.
+const CHILDREN: &str = "
+S1 | 2023-01-10 | Adoption | 2023-06-01 S E1 U6
+S2 | 2022-01-10 | Adoption | 2023-06-01 S E1 U6
+S3 | 2020-01-10 | Adoption | 2023-06-01 S E1 U6
+";
+
+fn first_sheet(page: &str) -> &str {
+    page.split_once("<div class=\"page\">").unwrap().0
+}
+
+fn is_in_order(page: &str, parts: &[&str]) -> bool {
+    parts.iter().map(|it| page.find(it).unwrap_or_else(|| panic!("{it}: {page}"))).is_sorted()
+}
+
+#[test]
+fn in_a_council_like_england_the_sheet_has_most_drifting_children_and_the_workbook_all() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut invent = Command::new(library("permanence"));
+    invent
+        .args("invent --england --children 560 --seed 2 --as-of 2026-03-02 --files in".split(' '));
+    let table = String::from_utf8(invent.current_dir(&folder).output().unwrap().stdout).unwrap();
+    let drifting: Vec<&str> =
+        table.lines().skip(1).map(|it| it.split(',').next().unwrap()).collect();
+    let printed = report(
+        &folder,
+        "--as-of 2026-03-02 --council-name Anytown --out week.html --out week.xlsx",
+    );
+    assert!(drifting.len() == 25 && !printed.contains("The files have"), "{printed}");
+    let (page, book) = (html(&folder), Workbook::open(&folder));
+    let lists =
+        ["Waiting longest", "Action now", "Questions"].map(|it| book.lines(it, &["Reference"]));
+    assert!(drifting.iter().all(|child| lists[..2].iter().flatten().any(|it| it == child)));
+    assert!(lists.iter().flatten().all(|it| page.contains(it)));
+    let sheet = first_sheet(&page);
+    assert!(drifting.iter().filter(|it| sheet.contains(**it)).count() >= 15, "{sheet}");
+    let rest = format!("Also waiting too long</a>: {}.", lists[0].len() - 20);
+    assert!(is_in_order(
+        sheet,
+        &[
+            "Anytown",
+            "Unlawful accommodation",
+            "No plan for",
+            "Review overdue",
+            "Waiting longest",
+            &rest
+        ]
+    ));
+    assert!(!page.contains("PRACTICE-") && !page.contains("ENG-"));
+}
+
+#[test]
+fn siblings_stand_together_and_names_are_a_choice() {
+    let folder = folder_of(CHILDREN);
+    add(&folder, "names.csv", "reference,givenName,familyName\nS1,Wren,Example\n");
+    let list = "Child Unique ID,Family identifier,Date of Decision that Child Should be Placed for Adoption,\
+        Date of Decision that Child Should No Longer be Placed for Adoption\nS1,F7,2023-06-01,\nS2,Unknown,2023-06-01,\nS3,F7,2023-06-01,\n";
+    add(&folder, "List 10 2026-02-27.csv", list);
+    for (option, shown) in
+        [("", ""), (" --names initials", " W.E."), (" --names full", " Wren Example")]
+    {
+        report(&folder, &format!("--as-of 2026-03-02 --out week.html{option}"));
+        let page = html(&folder);
+        assert!(is_in_order(
+            &page,
+            &[&format!(">S1</strong>{shown}, age 3"), ">S3<", "Sibling of S1", ">S2<"]
+        ));
+        assert_eq!(page.contains("Wren"), option.ends_with("full"));
+    }
+}
+
+on_both_databases!(
+    async fn a_hidden_sibling_is_not_named_on_a_servers_page(database: &TestDatabase) {
+        let day = on(database, "2026-03-02").await;
+        import(&day, CHILDREN, "2026-02-27").await;
+        let list = page(&day, Role::HeadOfService, "list=waiting_longest").await;
+        let path = |at: usize, rest: &str| {
+            format!("/cases/{}/{rest}", list["items"][at]["caseId"].as_str().unwrap())
+        };
+        let sibling = json!({ "kind": "sibling", "details": { "person": "S1" } });
+        day.post(Role::HeadOfService, &path(2, "care-events"), &sibling).created().await;
+        let read = async || {
+            day.get(Role::PanelAdministrator, "/overdue-children?pageOne=true&names=initials")
+                .await
+                .expect(200)
+                .text
+        };
+        assert!(is_in_order(&read().await, &[">S1<", ">S3<", "Sibling of S1", ">S2<"]));
+        let restriction =
+            json!({ "restricted": true, "people": [], "reason": "A relative works here." });
+        let version = day.get(Role::HeadOfService, &path(0, "restriction")).await;
+        day.put(Role::HeadOfService, &path(0, "restriction"), restriction)
+            .if_match(version.etag())
+            .ok()
+            .await;
+        let page = read().await;
+        assert!(
+            is_in_order(&page, &["is incomplete", ">S2<", ">S3<"]) && !page.contains("S1"),
+            "{page}"
+        );
+        day.get(Role::HeadOfService, "/overdue-children?names=full").await.expect(400);
+    }
+);
