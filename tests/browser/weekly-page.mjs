@@ -1,0 +1,84 @@
+// Opens the weekly page of invented councils in Chromium. It must meet WCAG 2.2 AA as far as axe can tell, and its first sheet
+// must print on one side of A4. Usage: weekly-page.mjs PROGRAM FOLDER. The folder gets the pages, their prints and the README's picture.
+// @ts-check
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+
+// The packages of the checks are in the working directory, not beside this file.
+const require = createRequire(`${process.cwd()}/`);
+const [program, folder] = process.argv.slice(2);
+const [LAST_WEEK, TODAY] = ["2026-12-14", "2026-12-21"];
+const WCAG = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
+
+/** @type {(command: string, ...words: string[]) => string} */
+const run = (command, ...words) => execFileSync(command, words, { cwd: folder, encoding: "utf8", stdio: "pipe" });
+
+/**
+ * Writes the files of a council with England's proportions, and returns the references of its drifting children.
+ * @param {string} files
+ * @param {number} children
+ * @returns {string[]}
+ */
+function invent(files, children) {
+  const table = run(program, "invent", "--england", "--children", `${children}`, "--as-of", LAST_WEEK, "--files", files);
+  return table.trim().split("\n").slice(1).map((line) => line.split(",")[0]);
+}
+
+/**
+ * Checks a page, and returns the text of its first printed sheet.
+ * @param {string} name
+ * @returns {Promise<string>}
+ */
+async function check(name) {
+  const [page, html] = [await browser.newPage(), readFileSync(join(folder, `${name}.html`), "utf8")];
+  await page.setContent(html);
+  await page.evaluate(require("axe-core").source);
+  /** @type {{ id: string, nodes: { html: string }[] }[]} */
+  const violations = await page.evaluate(`axe.run({ runOnly: ${JSON.stringify(WCAG)}, resultTypes: ["violations"] }).then((it) => it.violations)`);
+  assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], `${name}: axe found violations`);
+  for (const [, target] of html.matchAll(/href="#([^"]+)"/g)) assert(html.includes(`id="${target}"`), `${name}: no section ${target}`);
+
+  await page.pdf({ path: join(folder, `${name}.pdf`), preferCSSPageSize: true });
+  assert.match(run("pdfinfo", `${name}.pdf`), /\(A4\)/);
+  const [first, second] = run("pdftotext", "-layout", "-l", "2", `${name}.pdf`, "-").split("\f");
+  const next = await page.locator(".page + h2").first().innerText();
+  assert.equal(second.trim().split("\n")[0], next, `${name}: the first sheet runs over`);
+  assert.doesNotMatch(first, /(ENG|PRACTICE)-[A-Z]/, `${name}: the first sheet has clause codes`);
+  return first;
+}
+
+mkdirSync(folder, { recursive: true });
+const files = mkdtempSync(join(folder, "files-"));
+const browser = await require("playwright-core").chromium.launch({
+  executablePath: run("sh", "-c", "command -v chromium").trim(),
+  args: ["--disable-gpu", "--disable-quic"],
+});
+try {
+  const ordinary = join(files, "ordinary");
+  const drifting = invent(ordinary, 560);
+  const report = ["report", ordinary, "--council-name", "Anytown Council", "--out", "ordinary.html"];
+  run(program, ...report, "--as-of", LAST_WEEK);
+  run(program, ...report, "--as-of", TODAY, "--since", "ordinary.html");
+  const sheet = await check("ordinary");
+  const whole = run("pdftotext", "ordinary.pdf", "-");
+  assert.deepEqual(drifting.filter((it) => !whole.includes(it)), [], "drifting children are on no page");
+  const named = drifting.filter((it) => sheet.includes(it)).length;
+  console.log(`The first sheet names ${named} of the ${drifting.length} drifting children.`);
+  assert(named >= 15);
+  run("pdftoppm", "-png", "-r", "120", "-singlefile", "ordinary.pdf", "weekly-list");
+
+  // Long names, many teams, old data, a policy and many changes all take room.
+  const crowded = join(files, "crowded");
+  const rows = invent(crowded, 80).map((it, at) => `${it},Wilhelmina Maximiliana,Wolfeschlegel-Example,CHILDREN IN CARE AND CARE LEAVERS WEST ${at}`);
+  writeFileSync(join(crowded, "names.csv"), ["reference,givenName,familyName,team", ...rows].join("\n"));
+  const again = ["report", crowded, "--council", "bradford", "--names", "full", "--out", "crowded.html"];
+  run(program, ...again, "--as-of", LAST_WEEK);
+  run(program, ...again, "--as-of", "2027-03-01", "--since", "crowded.html");
+  assert.match(await check("crowded"), /Wilhelmina/);
+} finally {
+  await browser.close();
+  rmSync(files, { recursive: true });
+}
