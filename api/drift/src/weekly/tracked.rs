@@ -14,6 +14,8 @@ use super::snapshot::Topic;
 use crate::weekly::store::ReportOn;
 
 const PLAN: &str = "permanence_plan";
+/// The finding on a placement that may be unlawful. No file can settle it, and it is too grave to stay "not checked".
+pub(super) const UNLISTED_PLACEMENT: &str = "unlisted_placement_under_16";
 const MOVES: &str = "repeated_moves";
 
 #[derive(Default)]
@@ -137,5 +139,10 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
             ..it.clone()
         });
     let gaps = now.unknown.iter().filter(|it| it.basis == Basis::Records).cloned();
-    gaps.chain(no_plan).collect()
+    let unlisted = now.unknown.iter().filter(|it| it.code == UNLISTED_PLACEMENT).map(|it| Reason {
+        message: "The child is under 16, in a type of placement that the law does not list. Is it lawful?".to_owned(),
+        next_step: "Check that the placement is lawful and record that, or move the child.".to_owned(),
+        ..it.clone()
+    });
+    unlisted.chain(gaps).chain(no_plan).collect()
 }

@@ -3,8 +3,8 @@
 use calamine::{Data, DataType as _, Range};
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::Code;
-use permanence_core::weekly::{Basis, Reason};
+use permanence_core::weekly::Reason;
+use permanence_core::{Certainty, Code};
 use permanence_drift::weekly::lists::{Entry, Weekly};
 use permanence_drift::weekly::notes::{Note, latest_review_date};
 use permanence_pages::{Cell, Sheet};
@@ -120,7 +120,7 @@ pub(super) fn settle(
         let reasons = reasons(child, &note);
         let is_gap = note.accepted_until.is_some()
             && !reasons.is_empty()
-            && reasons.iter().all(|it| it.basis == Basis::Records);
+            && reasons.iter().all(|it| it.certainty == Certainty::CannotBeKnown);
         let fault = written
             .fault(lists.window.as_of)
             .or(is_gap.then_some("A gap in the records must be corrected."));

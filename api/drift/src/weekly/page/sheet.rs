@@ -7,17 +7,19 @@ use permanence_pages::{Block, Document, Run, Text, fits_one_sheet};
 use super::teams::Team;
 use super::{PageOne, bold, joined, link, plain};
 use crate::weekly::lists::{Entry, ListKind, Row};
+use crate::weekly::tracked::UNLISTED_PLACEMENT;
 use crate::weekly::words::{ORDER_OF_WAITING, children};
 
 const MAX_WAITING: usize = 20;
 /// The children of the gravest kinds of breach are named up to this number, even if fewer who wait fit then.
 const MIN_GRAVEST: usize = 8;
 /// The kinds of breach that put a child in a home that the law does not allow.
-const GRAVEST: usize = 3;
+const GRAVEST: usize = 4;
 
-/// The matters of the law in a manager's words, the gravest first: where the child lives, then the plan, then its reviews.
-const BREACHES: [(&str, &str); 11] = [
+/// The matters or findings of the law in a manager's words, the gravest first: where the child lives, then the plan, then its reviews.
+const BREACHES: [(&str, &str); 12] = [
     ("unregistered_accommodation", "Unlawful accommodation"),
+    (UNLISTED_PLACEMENT, "Placement may be unlawful"),
     ("temporary_approval", "Carers without approval"),
     ("placement_with_parents", "With parents without due steps"),
     ("leaving_care", "Left care without due steps"),
@@ -52,7 +54,10 @@ impl Room {
 pub(super) fn gravity(reason: &Reason) -> (Basis, usize) {
     (
         reason.basis,
-        BREACHES.iter().position(|(it, _)| reason.matter == *it).unwrap_or(BREACHES.len()),
+        BREACHES
+            .iter()
+            .rposition(|(it, _)| reason.matter == *it || reason.code == *it)
+            .unwrap_or(BREACHES.len()),
     )
 }
 
@@ -115,9 +120,20 @@ impl PageOne<'_> {
 
     fn breaches(&self, page: &mut Document, duties: &[Row<'_>], room: Room) {
         let all = duties.iter().flat_map(|row| row.reasons().map(|it| (row.child, it)));
-        let all = all.filter(|(_, it)| it.basis == Basis::Law).sorted_by_key(|(child, it)| {
-            (gravity(it), &it.matter, Rank::by_delay(it, &child.situation, self.lists.window.as_of))
-        });
+        let asked = self.lists.rows(ListKind::Questions);
+        let asked = asked
+            .iter()
+            .map(|row| (row.child, row.main))
+            .filter(|(_, it)| it.code == UNLISTED_PLACEMENT);
+        let all = all.chain(asked).filter(|(_, it)| it.basis == Basis::Law).sorted_by_key(
+            |(child, it)| {
+                (
+                    gravity(it),
+                    &it.matter,
+                    Rank::by_delay(it, &child.situation, self.lists.window.as_of),
+                )
+            },
+        );
         let row = |kind: &[(&Entry, &Reason)]| {
             let (_, first) = kind.first()?;
             let (_, place) = gravity(first);
@@ -147,7 +163,9 @@ impl PageOne<'_> {
         };
         let rows: Vec<_> = all
             .as_slice()
-            .chunk_by(|one, next| one.1.matter == next.1.matter)
+            .chunk_by(|one, next| {
+                one.1.matter == next.1.matter && gravity(one.1) == gravity(next.1)
+            })
             .filter_map(row)
             .collect();
         page.heading(2, "Breaches of the law");

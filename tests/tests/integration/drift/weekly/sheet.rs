@@ -62,6 +62,18 @@ fn in_a_council_like_england_the_sheet_has_most_drifting_children_and_the_workbo
 }
 
 #[test]
+fn a_placement_in_doubt_is_named_but_not_called_unlawful() {
+    let folder = folder_of(
+        "Z1 | 2014-01-01 | Residential | 2026-01-05 S C2 Z1\nK3 | 2012-01-01 | Residential | 2026-01-05 S C2 K3",
+    );
+    report(&folder, "--as-of 2026-03-02 --out week.html");
+    assert!(is_in_order(
+        first_sheet(&html(&folder)),
+        &["Unlawful accommodation: 1", ">K3<", "may be unlawful: 1", ">Z1<"]
+    ));
+}
+
+#[test]
 fn siblings_stand_together_and_names_are_a_choice() {
     let folder = folder_of(CHILDREN);
     add(&folder, "names.csv", "reference,givenName,familyName\nS1,Wren,Example\n");
