@@ -87,7 +87,8 @@ impl Siblings {
         let (Some(sibling), Some(parameter)) = (sibling, call.operation.in_path.last()) else {
             return Ok(());
         };
-        let open = send(stage, &administrator(), "listTasks", &Map::new()).await?;
+        let of_sibling = Map::from_iter([("caseId".to_owned(), sibling.as_str().into())]);
+        let open = send(stage, &administrator(), "listTasks", &of_sibling).await?;
         let is_same = |it: &&Value| {
             ["kind", "code"].iter().all(|name| it.get(name) == task.get(name))
                 && text(it, "caseId") == Some(sibling)
