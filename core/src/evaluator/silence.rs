@@ -50,7 +50,9 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
         finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
         // The short format reads a wider list of the same hearings too.
         let is_wider = |name: &&FactName| {
-            let mut narrower = ["_also_before_care", "_ever"].into_iter().filter_map(|it| name.as_str().strip_suffix(it));
+            let mut narrower = ["_also_before_care", "_ever"]
+                .into_iter()
+                .filter_map(|it| name.as_str().strip_suffix(it));
             narrower.any(|it| steps.contains(it))
         };
         finding.missing.extend(steps.iter().filter(|it| !is_wider(it)).map(FactName::camel));

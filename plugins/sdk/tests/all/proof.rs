@@ -27,7 +27,15 @@ impl CouncilPlugin for Anytown {
 }
 
 /// The files that the checks read.
-const FILES: [&str; 7] = ["rulebook/council.yaml", "rulebook/clauses.yaml", "rulebook/checkpoints.yaml", "register.csv", "cases/clauses.yaml", "stories/permanence_plan.yaml", "POLICY.md"];
+const FILES: [&str; 7] = [
+    "rulebook/council.yaml",
+    "rulebook/clauses.yaml",
+    "rulebook/checkpoints.yaml",
+    "register.csv",
+    "cases/clauses.yaml",
+    "stories/permanence_plan.yaml",
+    "POLICY.md",
+];
 
 /// A copy of that council.
 struct Council(TempDir);
