@@ -55,6 +55,15 @@ impl Course<'_> {
         since.and_then(|on| on.checked_add_months(time)).is_some_and(|day| day <= self.as_of)
     }
 
+    /// Neither is a home, however long the stay.
+    pub(super) fn is_in_secure_unit_or_hospital(&self) -> bool {
+        let home = self.timeline.in_care().and_then(|time| time.placements.last());
+        matches!(
+            home.and_then(|it| it.code),
+            Some(Placement::SecureHome | Placement::HealthEstablishment)
+        )
+    }
+
     pub(super) fn is_fostered(&self) -> bool {
         self.lives_in(&["foster_placement", "connected_person"])
     }

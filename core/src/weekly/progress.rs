@@ -84,6 +84,8 @@ pub struct Progress {
     pub plans_order_for_carers: bool,
     /// Whether the stage is [`Stage::Matched`] only because the child is new in the home.
     pub is_settling: bool,
+    /// The end of the last placement that was meant to last.
+    pub home_lost_on: Option<NaiveDate>,
     /// The day since which the child has a permanent home.
     pub(super) home_since: Option<NaiveDate>,
 }
@@ -159,6 +161,7 @@ impl Progress {
             is_settling: stage == Stage::Matched
                 && !is_for_adoption
                 && (course.is_long_term() || !course.is_fostered()),
+            home_lost_on: course.home_lost_on(),
             home_since: home_since(stage, &course),
         })
     }
@@ -237,6 +240,7 @@ fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
     let settled_after = |time| if child.has_stayed(time) { Stage::Settled } else { Stage::Matched };
     let is_in_planned_residential = child.plans(&["residential"])
         && child.lives_in(&RESIDENTIAL)
+        && !child.is_in_secure_unit_or_hospital()
         && child.age_on(placed_on.unwrap_or(child.as_of)) >= Some(RESIDENTIAL_FROM);
     let is_old_enough = child.age() >= Some(INDEPENDENT_FROM);
     let matched_on = facts.date("match_approved_on").filter(|_| is_fostered);

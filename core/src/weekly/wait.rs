@@ -3,9 +3,9 @@
 //! It is the sum over all times in care since any adoption. A permanent home stops it, and nothing sets it back. Its limit
 //! follows the age at which the wait began, so that a birthday takes no child off a list.
 
-use chrono::{NaiveDate, TimeDelta};
+use chrono::{Months, NaiveDate, TimeDelta};
 
-use super::course::{Course, SETTLING};
+use super::course::Course;
 use super::{Progress, Stage, length};
 use crate::calendar::Offset;
 use crate::care::{EndReason, Home, LegalStatus, Placement, PlacementGroup, Status, TimeInCare};
@@ -13,6 +13,9 @@ use crate::contract::fact;
 
 /// Below this age, years with one foster carer are drift and not a missing code.
 const SCHOOL_AGE: u32 = 5;
+
+/// A home that ended sooner was not permanent. Otherwise a row of breakdowns would leave no wait at all.
+const LASTING: Months = Months::new(24);
 
 /// Whether a child in care still waits for a permanent home.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -106,7 +109,9 @@ impl Wait {
 }
 
 fn state(progress: &Progress, child: &Course<'_>, same_carer: Option<Offset>) -> WaitState {
-    let may_stay = child.facts.code(fact::OPTION).is_none()
+    // For a younger child, a parallel plan says that another home is still sought.
+    let is_open = child.plans_order_for_carers() == Some(false) && child.age() <= Some(10);
+    let may_stay = (child.facts.code(fact::OPTION).is_none() && !is_open)
         || child.plans(&["permanent_fostering", "family_and_friends"]);
     let years_on = child.placed_on().zip(same_carer).and_then(|(on, limit)| limit.from(on));
     let is_unconfirmed = may_stay
@@ -134,11 +139,11 @@ fn days_without_home(time: Option<&TimeInCare>, from: NaiveDate, to: NaiveDate) 
     ((to - from).num_days() - at_home).max(0)
 }
 
-/// The period for which an earlier placement was a permanent home. One that ended before the child could settle was none.
+/// The period for which an earlier placement was a permanent home.
 fn lasting(time: &TimeInCare, home: &Home) -> Option<(NaiveDate, NaiveDate)> {
     let end = home.ended_on?;
     let is_family = matches!(home.group, Some(PlacementGroup::Adoptive | PlacementGroup::Parents));
-    let has_lasted = home.started_on.checked_add_months(SETTLING)? <= end;
+    let has_lasted = home.started_on.checked_add_months(LASTING)? <= end;
     let mut episodes =
         time.episodes.iter().filter(|it| (home.started_on..end).contains(&it.started_on));
     let coded = episodes.find(|it| {

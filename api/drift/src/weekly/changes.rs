@@ -10,10 +10,14 @@ use permanence_core::weekly::{Practice, Reason, WaitState, long_date};
 
 use super::lists::{Entry, Weekly};
 use super::snapshot::{Listed, Matter, Snapshot, Topic};
+use super::tracked::UNLISTED_PLACEMENT;
 use super::words::{home, leaving};
 
 /// The age from which the law allows supported accommodation.
 const BAN_ENDS_AT: u32 = 16;
+/// The matters of the warnings that need a known plan.
+const OF_THE_PLAN: [&str; 3] =
+    ["plan_and_legal_status_disagree", "plan_and_placement_disagree", "plan_past_its_date"];
 const NOT_IN_FILES: &str = "The files no longer have this child, and show no end of care.";
 
 /// Why something changed, in the order in which a page lists them.
@@ -230,10 +234,40 @@ impl<'a> Comparison<'a, '_> {
             }
             (.., Topic::Question) => Cause::NewQuestion,
             (.., Topic::Duty) if was_named => Cause::NewDuty,
+            (.., Topic::Wait)
+                if was_waiting
+                    && reason.matter == Practice::WHOLE_WAIT
+                    && self.child.tracked.waiting.len() == 1 =>
+            {
+                Cause::StillWaiting
+            }
             (.., Topic::Wait) if was_named => Cause::NewWarning,
             _ => Cause::NewlyOverdue,
         };
-        Some((cause, reason.message.clone()))
+        let event = self.setback().filter(|_| topic == Topic::Wait);
+        Some((cause, event.iter().chain([&reason.message]).join(" ")))
+    }
+
+    /// What has made the child wait again since the earlier day.
+    fn setback(&self) -> Option<String> {
+        let progress = self.child.tracked.progress.as_ref()?;
+        let events = [
+            ("Came into care", progress.in_care_since),
+            ("The permanent placement ended", progress.home_lost_on),
+        ];
+        events.into_iter().find_map(|(what, on)| {
+            Some(format!("{what} on {}.", long_date(on.filter(|it| *it > self.since)?)))
+        })
+    }
+
+    /// Whether a warning that follows from the plan has ended only because the plan is no longer known.
+    fn has_lost_plan(&self, matter: &Matter) -> bool {
+        let tracked = &self.child.tracked;
+        matter.name.as_ref().is_some_and(|it| OF_THE_PLAN.contains(&it.as_str()))
+            && tracked.progress.as_ref().is_some_and(|it| it.has_plan != Some(true))
+            && tracked.state() != Some(WaitState::Waiting)
+            && tracked.waiting.is_empty()
+            && !self.has_found_home()
     }
 
     /// Why a matter of the earlier day is no longer listed; `None` if another change says it, or the child waits as before.
@@ -248,6 +282,19 @@ impl<'a> Comparison<'a, '_> {
             _ if !child.is_accounted_for => Some((
                 Cause::NotKnown,
                 "The case is closed, and no end of care is recorded.".to_owned(),
+            )),
+            // The new question says it.
+            Topic::Duty
+                if child.tracked.questions.iter().any(|it| {
+                    it.code == UNLISTED_PLACEMENT && Some(&it.matter) == matter.name.as_ref()
+                }) =>
+            {
+                None
+            }
+            Topic::Wait if self.has_lost_plan(matter) => Some((
+                Cause::NotKnown,
+                "The plan is now missing or cannot be read, so the child may still be waiting."
+                    .to_owned(),
             )),
             Topic::Duty => {
                 Some(self.end_of_duty(matter.name.as_ref(), label.as_deref().unwrap_or("The duty")))
@@ -288,7 +335,14 @@ impl<'a> Comparison<'a, '_> {
                 format!("{label}: the records no longer show whether it is overdue."),
             );
         }
-        if name.is_some_and(|it| it == "unregistered_accommodation") && self.has_turned(BAN_ENDS_AT)
+        let is_supported = self
+            .child
+            .situation
+            .placement
+            .as_ref()
+            .is_some_and(|it| it == "supported_accommodation");
+        if name.map_or(is_supported, |it| it == "unregistered_accommodation")
+            && self.has_turned(BAN_ENDS_AT)
         {
             return (Cause::DutyEnded, format!("{label}: the ban ended on the 16th birthday."));
         }

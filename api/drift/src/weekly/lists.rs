@@ -180,7 +180,9 @@ impl Weekly {
                     it.due_on?.checked_add_signed(TimeDelta::days(it.doubtful_days))
                 });
             (
-                due_on.is_none(),
+                due_on.is_none()
+                    && child.tracked.state()
+                        != Some(permanence_core::weekly::WaitState::Unconfirmed),
                 Rank::by_wait(due_on.or(main.due_on).unwrap_or(as_of), &child.situation, as_of),
             )
         });

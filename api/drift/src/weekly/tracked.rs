@@ -50,7 +50,7 @@ impl Tracked {
         reports: &[ReportOn],
     ) -> Self {
         let Assessment { overdue: mut warnings, mut accepted, .. } =
-            assess_warnings(&seen.warnings, window, reports);
+            assess_warnings(seen, window, reports);
         for reasons in [&mut warnings, &mut accepted] {
             reasons
                 .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
@@ -113,7 +113,12 @@ impl Tracked {
 }
 
 /// The whole wait and a slow step are the same delay, so a report on one counts for the other.
-fn assess_warnings(warnings: &[Finding], window: Window, reports: &[ReportOn]) -> Assessment {
+/// It ends when the child comes back into care or loses a home.
+fn assess_warnings(seen: &Evaluated, window: Window, reports: &[ReportOn]) -> Assessment {
+    let (warnings, from) = (
+        &seen.warnings[..],
+        seen.progress.as_ref().and_then(|it| it.in_care_since.max(it.home_lost_on)),
+    );
     let is =
         |finding: &Finding, matter: &str| finding.matter.as_ref().is_some_and(|it| it == matter);
     let outlook = Outlook { findings: warnings.to_vec(), ..Outlook::default() };
@@ -123,7 +128,9 @@ fn assess_warnings(warnings: &[Finding], window: Window, reports: &[ReportOn]) -
             either(Practice::WHOLE_WAIT) && !either(MOVES)
         };
         let all = warnings.iter().filter(is_same_delay).chain([finding]);
-        all.filter_map(|it| latest_report(it, window, reports)).max_by_key(|it| it.on)
+        all.filter_map(|it| latest_report(it, window, reports))
+            .filter(|it| Some(it.on) >= from)
+            .max_by_key(|it| it.on)
     })
 }
 

@@ -111,6 +111,7 @@ fn read(text: &str) -> (PlanReading, bool) {
         return ticked(text).map_or((PlanReading::NotUnderstood, false), |it| (it, true));
     }
     published(text)
+        .filter(|_| !text.contains('?'))
         .map_or_else(|| (by_phrases(text), false), |key| (PlanReading::of_key(key), true))
 }
 

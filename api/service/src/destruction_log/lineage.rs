@@ -211,18 +211,18 @@ mod tests {
     fn only_an_undisputed_past_is_the_databases_own() {
         let id = |name: u8| format!("{name:032}").parse::<AnyId>().expect("an id");
         for (log, state, expected) in [
-            ("a-1 ba1", "recovered moved", &[Own, Own][..]),
-            ("a-1 ba1", "recovered", &[Own, SamePlace]),
-            ("a-1 ba1", "", &[SamePlace, SamePlace]),
-            ("a-1 ba1", "moved", &[SamePlace, SamePlace]),
-            ("a-1 ba1", "running", &[Other, Other]),
-            ("a-1 ba2 cb2", "", &[SamePlace, Other, Other]),
-            ("a-1 ba2", "running recovered moved", &[Own, Other]),
-            ("a-1 ba2", "recovered moved", &[Own, Unclear]),
-            ("a-1 ba2 ca1 db2", "recovered moved", &[Own, Other, Own, Unclear]),
-            ("a-1 ba9 ca1", "recovered moved", &[Own, Unclear, Unclear]),
-            ("a-1 ba1 ca1", "recovered moved", &[Unclear, Unclear, Unclear]),
-            ("a-1 bc1 cb1", "recovered moved", &[Own, Unclear, Unclear]),
+            ("a-1 xa1", "recovered moved", &[Own, Own][..]),
+            ("a-1 xa1", "recovered", &[Own, SamePlace]),
+            ("a-1 xa1", "", &[SamePlace, SamePlace]),
+            ("a-1 xa1", "moved", &[SamePlace, SamePlace]),
+            ("a-1 xa1", "running", &[Other, Other]),
+            ("a-1 xa2 cx2", "", &[SamePlace, Other, Other]),
+            ("a-1 xa2", "running recovered moved", &[Own, Other]),
+            ("a-1 xa2", "recovered moved", &[Own, Unclear]),
+            ("a-1 xa2 ca1 dx2", "recovered moved", &[Own, Other, Own, Unclear]),
+            ("a-1 xa9 ca1", "recovered moved", &[Own, Unclear, Unclear]),
+            ("a-1 xa1 ca1", "recovered moved", &[Unclear, Unclear, Unclear]),
+            ("a-1 xc1 cx1", "recovered moved", &[Own, Unclear, Unclear]),
         ] {
             let period = |word: &[u8]| Period {
                 council: CouncilCode::new("anytown").expect("a code"),

@@ -61,6 +61,10 @@ pub(super) fn gravity(reason: &Reason) -> (Basis, usize) {
     )
 }
 
+fn breach(reason: &Reason) -> String {
+    BREACHES.get(gravity(reason).1).map_or(reason.matter.label(), |(_, it)| (*it).to_owned())
+}
+
 impl PageOne<'_> {
     pub(super) fn sheet(&self, title: &str, teams: &[Team<'_>]) -> Vec<Block> {
         let (duties, waiting) = (self.lists.duties(), self.lists.waiting());
@@ -137,8 +141,7 @@ impl PageOne<'_> {
         let row = |kind: &[(&Entry, &Reason)]| {
             let (_, first) = kind.first()?;
             let (_, place) = gravity(first);
-            let label =
-                BREACHES.get(place).map_or(first.matter.label(), |(_, it)| (*it).to_owned());
+            let label = breach(first);
             let most = if place < GRAVEST { room.breaches.max(MIN_GRAVEST) } else { room.breaches };
             let together = self.lists.families.together(kind.to_vec(), |(it, _)| it.case.id);
             let named = together.into_iter().take(most).map(|(child, reason)| {
@@ -169,7 +172,21 @@ impl PageOne<'_> {
             .filter_map(row)
             .collect();
         page.heading(2, "Breaches of the law");
-        if rows.is_empty() {
+        // A manager can accept a delay, but that does not make it lawful.
+        let accepted = self
+            .lists
+            .children()
+            .flat_map(|it| &it.now.accepted)
+            .filter(|it| it.basis == Basis::Law);
+        let accepted =
+            accepted.sorted_by_key(|it| (gravity(it), &it.matter)).map(breach).dedup_with_count();
+        let accepted = accepted.map(|(count, label)| format!("{label}: {count}")).join(". ");
+        if !accepted.is_empty() {
+            page.paragraph(Text(vec![
+                link("Accepted for now", "accepted"),
+                plain(format!(". {accepted}.")),
+            ]));
+        } else if rows.is_empty() {
             page.paragraph("No legal duty is known to be overdue.");
         }
         page.table(&["Gravest first", "Children"], rows);
@@ -186,7 +203,6 @@ impl PageOne<'_> {
             let child = row.child;
             let waited = child.tracked.wait.as_ref().map_or("", |it| match it.state {
                 WaitState::HasHome => "Has a home",
-                WaitState::Unconfirmed => "To be confirmed",
                 _ => &it.words,
             });
             // The whole wait has its own column, so a slow step or the stage explains it.

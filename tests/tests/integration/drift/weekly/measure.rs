@@ -17,6 +17,9 @@ SLOW1 | 2024-07-01 | Adoption | 2024-07-02 S V2 U6, 2024-12-20 L C1 U6, 2025-10-
 BACK3 | 2022-03-01 | Return to family | 2024-04-02 S V2 U6, 2024-09-02 E4A, 2025-01-02 S V2 U6, 2025-06-05 E4A, 2025-10-02 S V2 U6 | Going home | 1 year 3 months | waits
 ADOPT1 | 2021-03-01 | Fostering | 2023-04-03 S E1 U6, 2024-06-03 P E1 A6, 2025-01-06 E11, 2025-12-02 S V2 U6 | Looking for a family | 3 months |
 LOST1 | 2012-01-01 | Fostering | 2023-04-03 S C2 U6, 2023-08-10 T C2 U4, 2026-01-02 P C2 U6 | Looking for a family | 6 months |
+LOST3 | 2018-01-01 | Fostering | 2024-03-02 S C2 U4, 2024-11-04 P C2 U4, 2025-06-02 P C2 U4, 2026-01-02 P C2 U6 | Looking for a family | 2 years | waits
+SECURE1 | 2011-01-01 | Residential | 2023-09-02 S C2 K1 | Looking for a family | 2 years 6 months | waits
+OPEN1 | 2017-01-01 | Parallel Plan | 2023-09-02 S C2 U6 | Looking for a family | 2 years 6 months | waits
 AGE5 | 2021-03-01 | Fostering | 2025-01-02 S C2 U6 | Looking for a family | 1 year 2 months | waits
 AGE7 | 2019-01-01 | Residential | 2024-03-02 S C2 K2 | Looking for a family | 2 years | waits
 AGE11 | 2015-03-01 | Fostering | 2020-05-01 S V2 U4 | Settled | 0 days | waits
