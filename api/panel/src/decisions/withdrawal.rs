@@ -2,7 +2,7 @@
 //! transaction; the earlier state stays in the history, with the reason.
 
 use permanence_cases::store::case_get;
-use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
 use permanence_core::life_cycle::{BookingMove, DecisionMove};
 use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::fact_sheet::local_day;
@@ -26,9 +26,10 @@ use super::store::decision_get;
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::follow_ups::cancellation::cancel_in_txn;
-use crate::follow_ups::corrections::put_right_in_txn;
+use crate::follow_ups::corrections::{close_as_in_txn, due_after, is_closed_as, put_right_in_txn};
 use crate::follow_ups::judgement::is_approved;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::follow_ups::service::Origin;
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::letters::record::ISSUED_DIGEST;
 use crate::minutes::record::MinutesItem;
@@ -56,7 +57,7 @@ pub async fn withdraw(
     let withdrawal = Withdrawal { reason, corrected_by: None };
     context
         .work()
-        .write(async move |unit| withdraw_in_txn(unit, decision, withdrawal).await)
+        .write(async move |unit| withdraw_in_txn(unit, decision, withdrawal, &[]).await)
         .await?;
     get(context, id).await
 }
@@ -124,9 +125,29 @@ pub async fn correct(
             Replacement::Judged(planned) => planned.1.id,
             Replacement::Past(past) => past.id,
         });
-        withdraw_in_txn(unit, decision, Withdrawal { reason, corrected_by }).await?;
+        let mut kept = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+        let was_minuted = kept.iter().any(is_approved);
+        // With the same outcome, what has been done need not be done again.
+        kept.retain(|old| {
+            let Replacement::Judged(planned) = &replacement else { return false };
+            let mut new =
+                planned.2.iter().map(|it| it.clone().into_follow_up(Origin::default(), unit.now));
+            planned.1.outcome == decision.outcome && new.any(|new| is_closed_as(old, &new))
+        });
+        withdraw_in_txn(unit, decision, Withdrawal { reason, corrected_by }, &kept).await?;
         match replacement {
-            Replacement::Judged(planned) => write_in_txn(unit, *planned).await,
+            Replacement::Judged(mut planned) => {
+                for draft in planned.2.iter_mut().filter(|it| was_minuted && it.code == *MINUTES) {
+                    draft.due_on = draft.due_on.map(|on| on.max(due_after(local_day(unit.now))));
+                }
+                let mut decided = write_in_txn(unit, *planned).await?;
+                for new in &mut decided.follow_ups {
+                    if let Some(old) = kept.iter().find(|old| is_closed_as(old, new)) {
+                        *new = close_as_in_txn(unit, old, new.clone()).await?;
+                    }
+                }
+                Ok(decided)
+            }
             Replacement::Past(past) => {
                 let case = case_get(unit.tx, unit.council, unit.scope, past.case_id).await?;
                 let case = case.ok_or(ServiceError::NotFound)?;
@@ -225,11 +246,12 @@ async fn withdrawn(
     Ok(decision)
 }
 
-/// Stores the withdrawn decision, and undoes what followed from it.
+/// Stores the withdrawn decision, and undoes what followed from it, apart from the `kept` actions.
 async fn withdraw_in_txn(
     unit: &mut Unit<'_>,
     mut decision: Decision,
     withdrawal: Withdrawal,
+    kept: &[FollowUp],
 ) -> Result<(), ServiceError> {
     if let Some(sitting_id) = decision.sitting_id {
         sitting_lock_in_txn(unit.tx, unit.council, sitting_id).await?;
@@ -237,7 +259,8 @@ async fn withdraw_in_txn(
     let why = Some(withdrawal.reason.clone());
     decision.note(|details| details.withdrawal = Some(withdrawal));
     let decision = unit.update(decision, why.clone()).await?;
-    let follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+    let mut follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
+    follow_ups.retain(|it| !kept.contains(it));
     put_right_in_txn(unit, &decision, &follow_ups).await?;
     cancel_in_txn(unit, follow_ups, DECISION_WITHDRAWN).await?;
     if let Some(id) = decision.booking_id {

@@ -42,7 +42,7 @@ pub(super) async fn update_tasks(
 ) -> Result<(), ServiceError> {
     let today = context.services.today();
     let filter = SittingFilter {
-        to: today.pred_opt(),
+        to: Some(today),
         status: vec![SittingStatus::Held],
         ..SittingFilter::default()
     };
@@ -74,7 +74,7 @@ pub(super) async fn update_tasks(
         if let Some(step) = progress.next() {
             let mut required = of_children(&progress, Step::Write);
             if required.is_none()
-                && (past.contains(&id)
+                && ((past.contains(&id) && *held_on < today)
                     || !progress.tasks.is_empty()
                     || !progress.revisions.is_empty())
             {

@@ -1,7 +1,7 @@
 //! Creates tasks to correct the effects that withdrawing a decision cannot undo: sent letters, completed actions and
 //! approved minutes.
 
-use chrono::Days;
+use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::code::{MINUTES, PANEL_ADMINISTRATOR, task};
@@ -12,12 +12,62 @@ use serde_json::json;
 
 use super::completion::complete_by_record_in_txn;
 use super::judgement::is_approved;
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin, create_in_txn};
 use super::store::follow_up_list_of_sittings;
 use crate::decisions::record::Decision;
 use crate::minutes::record::Minutes;
 use crate::minutes::store::minutes_list_of_sitting;
+
+/// The day by which a mistake is to be put right.
+pub(crate) fn due_after(today: NaiveDate) -> NaiveDate {
+    today.checked_add_days(Days::new(7)).unwrap_or(today)
+}
+
+/// Whether a user has closed an action, and the corrected decision asks for the same one.
+pub(crate) fn is_closed_as(old: &FollowUp, new: &FollowUp) -> bool {
+    let is_closed = (old.completed_on.is_some() && !old.is_completed_by_record())
+        || old.details().cancelled_by.is_some();
+    is_closed
+        && old.status != FollowUpState::Open
+        && [old.kind, new.kind] == [FollowUpKind::Action; 2]
+        && (&old.code, old.details().description) == (&new.code, new.details().description)
+}
+
+/// Closes the new action in the same way.
+pub(crate) async fn close_as_in_txn(
+    unit: &mut Unit<'_>,
+    old: &FollowUp,
+    new: FollowUp,
+) -> Result<FollowUp, ServiceError> {
+    let FollowUp { status, completed_on, completed_by, note, details, .. } = old.clone();
+    unit.update(FollowUp { status, completed_on, completed_by, note, details, ..new }, None).await
+}
+
+/// Asks for a correction of minutes that were approved with a withdrawn decision, because nobody refreshed the draft.
+pub(crate) async fn outdated_in_txn(
+    unit: &mut Unit<'_>,
+    marked: &Minutes,
+) -> Result<(), ServiceError> {
+    for item in marked
+        .content
+        .items
+        .iter()
+        .filter(|it| it.decision.as_ref().is_some_and(|it| it.withdrawn_on.is_some()))
+    {
+        let draft =
+            Draft::own(task::CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
+        let draft = draft.map(|it| it.with(|it| it.operation = Some("draftMinutes".to_owned())));
+        let origin = Origin {
+            case_id: Some(item.case_id),
+            booking_id: Some(item.booking_id),
+            sitting_id: Some(marked.sitting_id),
+            decision_id: None,
+        };
+        create_in_txn(unit, origin, Vec::from_iter(draft)).await?;
+    }
+    Ok(())
+}
 
 /// Creates the tasks for a withdrawn decision with these follow-ups. They do not belong to the decision, which requires
 /// nothing any more.
@@ -27,7 +77,7 @@ pub(crate) async fn put_right_in_txn(
     follow_ups: &[FollowUp],
 ) -> Result<(), ServiceError> {
     let today = local_day(unit.now);
-    let due_on = today.checked_add_days(Days::new(7)).unwrap_or(today);
+    let due_on = due_after(today);
     let own = |code: &str| {
         let mut draft = Draft::own(code, PANEL_ADMINISTRATOR, due_on)?;
         draft.details.insert("withdrawnDecisionId".to_owned(), json!(decision.id));

@@ -38,8 +38,19 @@ pub(crate) async fn minutes_once(
     if ids.is_empty() {
         return Ok(all);
     }
-    let others = follow_up_list_of_sittings(conn, &caller.council, &ids, &ON_MINUTES).await?;
+    let others = follow_up_list_of_sittings(
+        conn,
+        &caller.council,
+        &ids,
+        &[&ON_MINUTES[..], &[CORRECT_MINUTES]].concat(),
+    )
+    .await?;
     let stands_for = |other: &FollowUp, one: &FollowUp| match shown {
+        MinutesOf::Sitting if other.code == *CORRECT_MINUTES => {
+            other.status == FollowUpState::Open
+                && one.code == *MINUTES
+                && one.booking_id == other.booking_id
+        }
         MinutesOf::Sitting => {
             other.status == FollowUpState::Open
                 && Step::of(other)
@@ -47,6 +58,7 @@ pub(crate) async fn minutes_once(
         }
         MinutesOf::Children => {
             other.case_id.is_some()
+                && other.code != *CORRECT_MINUTES
                 && other.kind == one.kind
                 && other.status != FollowUpState::Cancelled
         }

@@ -19,7 +19,7 @@ use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::due_work::{About, follow_change};
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
-use crate::follow_ups::corrections::corrected_in_txn;
+use crate::follow_ups::corrections::{corrected_in_txn, outdated_in_txn};
 use crate::follow_ups::distribution::Sending;
 use crate::follow_ups::judgement::{is_approved, load_any, refuse_forbidden};
 use crate::follow_ups::minutes_steps::{MINUTES_VERSION, Progress, Step, revision_of};
@@ -83,7 +83,9 @@ pub(crate) async fn approve_for_caller(
             approval.store_in_txn(unit).await?;
         }
         corrected_in_txn(unit, &minutes).await?;
-        Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
+        let seen = shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?;
+        outdated_in_txn(unit, &seen.shown.minutes).await?;
+        Ok(seen)
     });
     with_next_task(context, write.await?).await
 }

@@ -120,6 +120,14 @@ impl Records<'_> {
     fn other_sitting(&self, task: &FollowUp) -> Option<NaiveDate> {
         let (diary, due_on) = (&self.shared.diary, task.due_on.filter(|_| task.code != *RATIFY)?);
         let (panel, _) = diary.sittings.get(&task.sitting_id?)?;
+        // The panel can have asked to see the case later than its policy would.
+        let is_review = |it: &&FollowUp| {
+            it.code == *REVIEW && it.decision_id.is_some() && it.decision_id == task.decision_id
+        };
+        let review_on = self.file.follow_ups.iter().find(is_review).and_then(|it| it.due_on);
+        if let Some(on) = review_on.filter(|on| *on > due_on && brings_back(self.policy, task)) {
+            return diary.days.first_from(panel, on).or(Some(on));
+        }
         let day = diary.days.in_place_of(panel, due_on);
         let day = match is_due_at_sitting(self.policy, &task.code, &task.clauses) {
             true => day.or_else(|| diary.days.first_from(panel, due_on)),

@@ -116,7 +116,7 @@ on_both_databases!(
         let body = json!({ "description": "Train", "assigneeRef": "sw-2", "responsibleRole": "social_worker" });
         let made = office.post(admin, "/actions", body).created().await;
         assert_eq!(mine(&office, Role::SocialWorker).await, ["Visit", "Ring"]);
-        assert_eq!(mine(&office, admin).await, ["Train"]);
+        assert_eq!(mine(&office, admin).await, ["Visit", "Ring", "Train"], "sw-2 has no account");
 
         let has_left = [("/assigneeRef".to_owned(), "has_left".to_owned())];
         let body = json!({ "description": "Write", "assigneeRef": "sw-3" });

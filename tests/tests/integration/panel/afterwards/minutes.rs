@@ -72,6 +72,28 @@ on_both_databases!(
         assert!(steps(&office).await.is_empty());
     }
 
+    async fn a_correction_keeps_done_actions_and_reaches_the_minutes(database: &TestDatabase) {
+        let office = Office::open(database, "derby").await;
+        let child = office.booked("CH-1", json!({})).await;
+        office.on("03-25");
+        let later = json!({ "reviewOn": "2026-05-20" });
+        let decision = office.decide(&child.booking, "deferred", later).await;
+        let (clerk, chair, worker) = (office.clerk(), office.chair(), office.worker());
+        assert_eq!(only(&worker, "book_next_available_panel").await["dueOn"], "2026-05-27");
+        act(&worker, &only(&worker, "visit_child").await, "completion", json!({})).await;
+        let minutes = office.draft(json!({})).await;
+
+        let right = json!({ "reason": "A slip.", "decision": { "outcome": "deferred", "rationale": "The right words." } });
+        chair
+            .post(&format!("/decisions/{}/correction", text(&decision["id"])), right)
+            .created()
+            .await;
+        assert!(own(&worker, "visit_child").await.is_empty());
+        assert!(own(&clerk, "review_completed_actions").await.is_empty());
+        chair.post(&format!("{minutes}/approval"), json!({})).ok().await;
+        assert_eq!(only(&clerk, "correct_minutes").await["dueOn"], "2026-04-01");
+    }
+
     async fn late_minutes_are_chased_once_also_after_a_completion_by_mistake(
         database: &TestDatabase,
     ) {
