@@ -165,6 +165,10 @@ fn references(rule: &Rule, found: &mut Checker<'_>) {
         }
     }
     for code in &rule.book_as {
+        if rulebook.panels.iter().any(|panel| panel.request_types.is_empty()) {
+            found.listed("request_types", [code]);
+            continue;
+        }
         let heard = rulebook.panels.iter().flat_map(|panel| &panel.request_types);
         let hint = "Add it to the types of request of a panel";
         found.among(code, "a type of request that a panel hears", heard, hint);

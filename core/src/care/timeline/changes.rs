@@ -57,6 +57,8 @@ impl Timeline {
             _ => Scope::PreparedLegalStatus,
         };
         let usual = before(Days::new(SpanChange::USUAL_DAYS_BEFOREHAND.into()));
-        self.ends.push(End { of, on, scope, keeps_from: prepared_from.max(usual) });
+        // A fact from before a breakdown is more likely about the carers whom the child has lost.
+        let keeps_from = if is_sudden { on } else { prepared_from.max(usual) };
+        self.ends.push(End { of, on, scope, keeps_from });
     }
 }

@@ -73,7 +73,7 @@ fn each_subject_answers_its_examples() {
 fn a_clause_that_does_not_fit_its_code_fails_its_examples() {
     for (old, new, words) in [
         ("9 calendar_months", "8 calendar_months", "flagged is true"),
-        ("limit:", "limt:", "values.limit"),
+        ("limit:", "limits:", "values.limit"),
         ("quorum: most_members", "quorum: most_membres", "no code"),
         ("frequency: in_recess", "quorum: in_recess", "names another subject"),
         ("    panel: board\n", "", "needs the clause's panel"),

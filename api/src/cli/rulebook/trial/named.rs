@@ -44,7 +44,7 @@ const AFTER_THE_STEP: [(Life, &str); 6] = [
     (Life::Returns, "the child goes home and comes back"),
     (Life::NewPlan, "the plan changes"),
     (Life::NewStatus, "the legal status changes"),
-    (Life::PlannedMove, "it is done again three days before a planned move"),
+    (Life::PlannedMove, "a planned move follows three days after it was repeated"),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

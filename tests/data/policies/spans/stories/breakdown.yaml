@@ -9,8 +9,8 @@ steps:
 - include: agreed
   with: { day: 2025-06-03, request: permanent_fostering_match }
 - social_worker createCareEvent: { kind: review, startedOn: 2025-06-03 }
-- day: 2025-09-22
-- social_worker putCaseFact: { fact: confirmedForGoodOn, value: 2025-09-22 }
+- day: 2025-10-02
+- social_worker putCaseFact: { fact: confirmedForGoodOn, value: 2025-10-02 }
 - team_manager listExceptions:
   lacks: { items: [{ finding: { clauses: [ANY-MATCH] } }, { finding: { clauses: [OLD-MATCH] } }, { finding: { clauses: [ANY-CARERS] } }, { finding: { clauses: [ANY-CONFIRMED] } }, { finding: { clauses: [ANY-REVIEW] } }] }
 - day: 2026-05-05
