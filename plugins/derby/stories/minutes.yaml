@@ -19,12 +19,18 @@ steps:
   finds: { DER-MINUTES-02: { code: minutes_overdue, dueOn: 2026-04-01 } }
 - panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   refused: { DER-DISTRIBUTION-01: distribution_before_approval }
+- panel_administrator listDistributions:
+  name: to_send
+- panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
+  omits: [completeDistribution, completeTask]
 - panel_administrator draftMinutes: {}
 - panel_chair getMinutesPage:
   says: [Write a My Life My Journey note for the child]
 - panel_chair approveSittingMinutes: {}
 - panel_administrator listCheckpoints:
   clears: [DER-MINUTES-02]
+- panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
+  says: [completeDistribution, completeTask]
 - panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   clears: [DER-DISTRIBUTION-01]
   has: { details: { accepted: true, error: null } }

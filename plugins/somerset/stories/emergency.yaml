@@ -45,7 +45,9 @@ steps:
   lacks: { findings: [{ code: retrospective_item_missing }] }
 
 # An emergency decision that no one books.
-- panel_chair recordUrgentDecision: { <<: *move, decidedBy: deputy_director_children_and_families, timescale: 2026-02-21 }
+- panel_administrator createPerson: { reference: head_of_service, name: Sam Example, kind: staff, roles: [deputy_director_children_and_families] }
+- head_of_service recordUrgentDecision: { requestType: placement_move, outcome: ratified, rationale: The carer is in hospital., timescale: 2026-02-21 }
+  has: { decidedBy: deputy_director_children_and_families }
 - day: 2026-03-06
 - panel_administrator completeTask: { followUpId: $ratify_urgent_decision }
 - team_manager listExceptions:

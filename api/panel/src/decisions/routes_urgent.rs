@@ -34,7 +34,7 @@ pub struct UrgentDecisionRecord {
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "permanence_panel")]
     pub panel: Option<String>,
-    /// Role that decided. Default: the caller's role.
+    /// Role that decided. Default: the caller's role, or else their only post that the policy accepts.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
     pub decided_by: Option<String>,
@@ -120,7 +120,9 @@ async fn record_urgent_decision(
     body: Json<UrgentDecisionRecord>,
 ) -> Reply<Created<DecisionView>> {
     let context = who.context()?;
+    let names_role = body.0.decided_by.is_some();
     let new = body.0.read(&context)?;
+    let new = if names_role { new } else { urgent::in_own_post(&context, new).await? };
     let record = |once| urgent::record(&context, new, once);
     record_once(&context, &key, record).await
 }

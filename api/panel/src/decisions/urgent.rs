@@ -2,6 +2,7 @@
 //! reasons.
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_cases::child::child_load;
 use permanence_cases::closure::refuse_after_closure;
 use permanence_cases::record::Case;
@@ -24,6 +25,7 @@ use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
+use crate::posts::service::Posts;
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -58,6 +60,32 @@ pub async fn record(
         add_follow_ups_in_txn(unit, decided, case, drafts).await
     })
     .await
+}
+
+/// Names the caller's own post as the decider, if the policy refuses their role and accepts exactly one of their posts.
+pub(super) async fn in_own_post(
+    context: &CouncilContext,
+    new: NewUrgentDecision,
+) -> Result<NewUrgentDecision, ServiceError> {
+    let may_decide = async |new: &NewUrgentDecision| match plan(context, new.clone()).await {
+        Err(ServiceError::Refused(faults) | ServiceError::Invalid(faults)) => {
+            faults.iter().all(|it| it.pointer != "/decidedBy")
+        }
+        _ => true,
+    };
+    if may_decide(&new).await {
+        return Ok(new);
+    }
+    let on = new.decision.decided_on.unwrap_or_else(|| context.services.today());
+    let (posts, mut accepted) = (Posts::of(context, on).await?, Vec::new());
+    for post in posts.all().into_iter().filter_map(|it| Code::new(it).ok()) {
+        let mut other = NewUrgentDecision { decided_by: post.clone(), ..new.clone() };
+        other.decision.decided_by = Some(post);
+        if may_decide(&other).await {
+            accepted.push(other);
+        }
+    }
+    Ok(accepted.into_iter().exactly_one().unwrap_or(new))
 }
 
 async fn plan(

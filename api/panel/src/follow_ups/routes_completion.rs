@@ -145,7 +145,7 @@ pub(crate) async fn shown(
 ) -> Reply<Tagged<FollowUpView>> {
     let names = names(context, std::slice::from_ref(done)).await?;
     let view = FollowUpView::new(done, context.services.today()).naming(done, &names);
-    Ok(Tagged::computed(view, done.version))
+    Ok(Tagged::computed(view.checked(context, done).await, done.version))
 }
 
 impl SendingRecord {

@@ -8,15 +8,17 @@ use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_http::{ETag, Operations};
 use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::approval::approvable;
 use super::for_post::right_to_change;
+use super::judgement::refuse_forbidden;
 use super::management::is_cancellable;
 use super::minutes_steps::{MINUTES_VERSION, Step, UNTIL_APPROVAL};
 use super::own::IMPORTED_ROW;
-use super::record::{FollowUp, FollowUpKind};
+use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::siblings::{ABOUT_CARERS, JOINT_DIGEST};
 use crate::letters::record::ISSUED_DIGEST;
 use crate::people::names::Names;
@@ -120,6 +122,21 @@ impl FollowUpView {
         self.child = case.map(ChildName::from);
         self.assignee_name =
             follow_up.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
+        self
+    }
+
+    /// Takes back the offer to send a document that the policy does not allow to go out yet.
+    pub(crate) async fn checked(mut self, context: &CouncilContext, follow_up: &FollowUp) -> Self {
+        if follow_up.kind != FollowUpKind::Distribution || follow_up.status != FollowUpState::Open {
+            return self;
+        }
+        // A fault in the rules must not keep anyone from reading the task.
+        let check = refuse_forbidden(context, follow_up, context.services.today()).await;
+        if matches!(check, Err(ServiceError::Refused(_))) {
+            for name in [completed_by(follow_up.kind), "completeTask"] {
+                self.operations.refuse(name, "The policy does not allow it to be sent yet.");
+            }
+        }
         self
     }
 }
