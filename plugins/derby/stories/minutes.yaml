@@ -19,7 +19,7 @@ steps:
   finds: { DER-MINUTES-02: { code: minutes_overdue, dueOn: 2026-04-01 } }
 - panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   refused: { DER-DISTRIBUTION-01: distribution_before_approval }
-- panel_administrator listDistribution:
+- panel_administrator listDistribution: { status: open }
   name: to_send
 - panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
   omits: [completeDistribution, completeTask]
