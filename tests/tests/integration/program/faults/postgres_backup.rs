@@ -20,7 +20,10 @@ const READS: &str = "/var/lib/permanence/reads";
 
 /// Runs the documented commands that begin with this program and the one after it.
 async fn documented(program: &str, database: &TestDatabase, folder: &Path, reads: &Path) {
-    let manual = include_str!("../../../../../docs/operations.md");
+    let manual = concat!(
+        include_str!("../../../../../docs/operations.md"),
+        include_str!("../../../../../docs/restoring.md")
+    );
     let lines = manual.lines().filter_map(|line| line.strip_prefix("$ "));
     let commands: Vec<_> = lines.skip_while(|line| !line.starts_with(program)).take(2).collect();
     assert_eq!(commands.len(), 2, "the manual has no {program}");
