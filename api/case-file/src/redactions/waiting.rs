@@ -135,7 +135,7 @@ async fn is_held_or_in_care(
         return Ok(true);
     }
     let Some(child) = child_load(conn, council, &CaseScope::all(), case.id).await? else {
-        return Ok(false);
+        return Ok(true);
     };
     let shared = Dictionary::new(Vocabulary::shared(), &BTreeMap::new());
     // Records that cannot be read do not show that the child has left.
