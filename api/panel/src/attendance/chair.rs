@@ -61,7 +61,7 @@ pub(super) fn name_deputies(
     })
 }
 
-/// A finding if the chair whom the list names is not on it, or the planned one sent apologies and nobody replaces them.
+/// A finding if the chair whom the list names is not on it, or the planned one sent apologies and has no substitute.
 pub(super) fn not_present(
     sitting: &Sitting,
     session: Option<&Code>,

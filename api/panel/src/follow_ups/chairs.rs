@@ -77,6 +77,6 @@ fn in_chair(sitting: &Sitting, session: Option<&Code>, there: &[&Attendance]) ->
         there.iter().filter(|it| matches!(it.capacity, Capacity::Member | Capacity::Substitute));
     let found =
         sitting.filter(|it| chairs(&it.role) || it.substitute_for.as_ref().is_some_and(chairs));
-    // An entry that names nobody could be any chair.
+    // An entry without a name could be any chair.
     found.map(|it| it.person_ref.clone()).collect::<Option<_>>().unwrap_or_default()
 }

@@ -44,7 +44,7 @@ pub(crate) async fn close_as_in_txn(
     unit.update(FollowUp { status, completed_on, completed_by, note, details, ..new }, None).await
 }
 
-/// Asks for a correction of minutes that were approved with a withdrawn decision, because nobody refreshed the draft.
+/// Asks for a correction of minutes that were approved with a withdrawn decision, because the draft was not refreshed.
 pub(crate) async fn outdated_in_txn(
     unit: &mut Unit<'_>,
     marked: &Minutes,

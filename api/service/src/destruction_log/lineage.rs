@@ -35,7 +35,7 @@ pub struct Database {
     pub head: i64,
     /// Whether it recorded a restore, a failover or a crash of PostgreSQL in its last period.
     pub has_recovered: bool,
-    /// Whether this process has served it since an earlier comparison, so that nobody can have put back a snapshot.
+    /// Whether this process has served it since an earlier comparison, so that no one can have put back a snapshot.
     pub is_running: bool,
 }
 

@@ -81,7 +81,7 @@ impl Database {
     }
 }
 
-/// Whether a recovery was recorded in this period. Without one: whether nobody has worked since the last recovery.
+/// Whether a recovery was recorded in this period. Without one: whether no one has worked since the last recovery.
 async fn has_recovered(
     conn: &mut Conn,
     council: &CouncilCode,

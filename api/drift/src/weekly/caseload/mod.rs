@@ -115,7 +115,7 @@ impl<'a> Selection<'a> {
         })
     }
 
-    /// Adds cases whatever the scope, such as those of adults who have left care.
+    /// Adds cases regardless of the scope, such as those of adults who have left care.
     pub(super) fn include(&mut self, ids: impl Iterator<Item = CaseId>) {
         let others = ids.filter(|id| self.groups.iter().all(|it| !it.places.contains_key(id)));
         let group = Group::of(others.map(|id| (id, Place::default())));

@@ -201,7 +201,7 @@ impl Records<'_> {
             let scope = fact.and_then(|it| dictionary.scope(Scoped::Facts, it.as_str()));
             return Some((scope, task.details().occasion_on?));
         };
-        // The letter and the minutes of a decision are owed whatever happens next.
+        // The letter and the minutes of a decision are always needed.
         if task.kind != FollowUpKind::Action {
             return Some((Some(Scope::Child), on));
         }
