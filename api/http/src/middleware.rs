@@ -7,13 +7,13 @@ use std::time::Instant;
 use actix_web::body::{BoxBody, MessageBody};
 use actix_web::dev::{Extensions, ServiceRequest, ServiceResponse};
 use actix_web::error::InternalError;
-use actix_web::http::Method;
 use actix_web::http::header::{
     CACHE_CONTROL, CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue, IF_NONE_MATCH, VARY,
     X_CONTENT_TYPE_OPTIONS,
 };
+use actix_web::http::{ConnectionType, Method};
 use actix_web::middleware::Next;
-use actix_web::{Error, HttpMessage, HttpRequest, web};
+use actix_web::{Error, HttpMessage, HttpRequest, HttpResponse, web};
 use futures_util::FutureExt;
 use tracing::Instrument;
 
@@ -41,6 +41,8 @@ pub async fn edge(
         // HEAD is handled like GET; the connection omits the body.
         request.head_mut().method = Method::GET;
     }
+    // Java's client offers HTTP/2 in every request. The framework then closes the connection without saying so, and the client reuses it.
+    let closes = request.head().connection_type() == ConnectionType::Upgrade;
     let metrics = request.app_data::<web::Data<Metrics>>().cloned();
     let state = request.app_data::<web::Data<LatestState>>().map(|latest| latest.get());
     if let Some(state) = &state {
@@ -73,6 +75,12 @@ pub async fn edge(
             metrics.record(method.as_str(), &pattern, status, micros);
         }
         tracing::info!(target: LOG_TARGET, method = %method, pattern, status, micros, "answered");
+        let finish = |response: &mut HttpResponse| {
+            stamp(response.headers_mut(), &id, path);
+            if closes {
+                response.head_mut().set_connection_type(ConnectionType::Close);
+            }
+        };
         match answered {
             Ok(mut response) => {
                 let allowance = response.request().extensions().get::<Allowance>().copied();
@@ -88,13 +96,13 @@ pub async fn edge(
                 if let Some(IgnoredNulls(pointers)) = ignored {
                     response.headers_mut().insert(IgnoredNulls::HEADER, pointers);
                 }
-                stamp(response.headers_mut(), &id, path);
+                finish(response.response_mut());
                 Ok(response)
             }
             // The request was consumed by the failed call, so the response is returned as an error.
             Err(problem) => {
                 let mut response = problem.respond(id.as_str());
-                stamp(response.headers_mut(), &id, path);
+                finish(&mut response);
                 Err(InternalError::from_response(problem, response).into())
             }
         }

@@ -49,3 +49,23 @@ async fn an_idle_connection_is_closed_after_the_configured_time() {
     // It waits no longer for a first request.
     ask(&mut unused).await;
 }
+
+#[tokio::test]
+async fn a_client_that_offers_another_protocol_learns_that_the_connection_closes() {
+    let app = server("60").await;
+    let too_long = format!("x-request-id: {}\r\n", "a".repeat(300));
+    for (path, more, status) in
+        [("/health/live", "", 200), ("/v1/councils", "", 401), ("/health/live", &too_long, 400)]
+    {
+        let address = app.address().trim_start_matches("http://");
+        let mut connection = TcpStream::connect(address).await.expect("a connection");
+        let offer = "connection: Upgrade, HTTP2-Settings\r\nupgrade: h2c\r\n";
+        let request = format!("GET {path} HTTP/1.1\r\nhost: localhost\r\n{offer}{more}\r\n");
+        connection.write_all(request.as_bytes()).await.expect("it is sent");
+        let mut answer = String::new();
+        let read = timeout(Duration::from_secs(30), connection.read_to_string(&mut answer)).await;
+        assert!(matches!(read, Ok(Ok(_))), "{read:?}");
+        assert!(answer.starts_with(&format!("HTTP/1.1 {status} ")), "{answer}");
+        assert!(answer.contains("connection: close\r\n"), "{answer}");
+    }
+}
