@@ -88,6 +88,6 @@ fn the_documented_life_cycles_are_those_of_the_code() {
         ("exception report", drawn::<ExceptionReportState>()),
     ] {
         let diagram = format!("```mermaid\n{drawn}```\n");
-        assert_generated("docs/panels.md", name, &diagram);
+        assert_generated("docs/life-cycles.md", name, &diagram);
     }
 }
