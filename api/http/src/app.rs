@@ -34,14 +34,19 @@ pub struct AppState {
 pub type State = Data<AppState>;
 
 /// The state for requests that begin now.
-pub(crate) struct LatestState(Mutex<State>);
+pub struct LatestState(Mutex<State>);
 
 impl LatestState {
-    pub(crate) fn new(state: State) -> Self {
+    pub fn new(state: State) -> Self {
         Self(Mutex::new(state))
     }
 
-    pub(crate) fn get(&self) -> State {
+    /// Requests that have begun keep the former state.
+    pub fn replace(&self, state: State) {
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = state;
+    }
+
+    pub fn get(&self) -> State {
         let mut state = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if !state.services.is_latest() {
             let services = state.services.latest();

@@ -9,19 +9,31 @@ use actix_web::middleware::{Condition, from_fn};
 use actix_web::web::Data;
 use actix_web::{App, HttpResponse, HttpServer, web};
 use permanence_service::Services;
+use permanence_service::outbound::is_local;
 
 use crate::app::{AppState, LatestState};
 use crate::description::Description;
 use crate::metrics::Metrics;
 use crate::router::{Router, dispatch};
 use crate::{
-    BodyLimit, Configure, FormLimit, RequestId, Routes, UploadLimit, UploadRoom, docs,
-    installation_metrics, middleware,
+    BodyLimit, Configure, FormLimit, Routes, UploadLimit, UploadRoom, docs, installation_metrics,
+    middleware,
 };
 
 /// Time in which a new connection must send its first request. The framework counts it from a clock that stands still while a thread
 /// works, so with its default of five seconds a busy server answers prompt requests with 408.
 const FIRST_REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// What a command adds to the server of the API.
+#[derive(Clone)]
+pub struct Extras<T> {
+    /// Operations that the API description leaves out.
+    pub routes: Configure,
+    /// Application data for their handlers.
+    pub data: T,
+    /// Whether web pages on this machine can use the server, from any port.
+    pub allows_local_origins: bool,
+}
 
 /// Builds a server with these routes, ready to be awaited. It stops on SIGTERM and lets open requests finish.
 pub fn build_server_with(
@@ -29,13 +41,25 @@ pub fn build_server_with(
     listener: TcpListener,
     routes: Configure,
 ) -> std::io::Result<Server> {
-    let router = Data::new(Router::new(Routes::of(routes)).map_err(std::io::Error::other)?);
-    let state = Data::new(state);
+    let none = Extras { routes: |_| (), data: (), allows_local_origins: false };
+    build_extended_server(Data::new(LatestState::new(Data::new(state))), listener, routes, none)
+}
+
+/// The same with extras, and with a state that the caller can replace.
+pub fn build_extended_server<T: Clone + Send + 'static>(
+    latest: Data<LatestState>,
+    listener: TcpListener,
+    routes: Configure,
+    extras: Extras<T>,
+) -> std::io::Result<Server> {
+    let endpoints = [routes, extras.routes].into_iter().flat_map(Routes::of).collect();
+    let router = Data::new(Router::new(endpoints).map_err(std::io::Error::other)?);
+    let state = latest.get();
+    let config = state.config.clone();
     let settings = state.config.server.clone();
     let description =
         Data::new(Description::new(routes, settings.published_path(), state.examples.clone()));
     let uploads = UploadRoom::of(UploadLimit(settings.upload_limit));
-    let latest = Data::new(LatestState::new(state.clone()));
     let metrics = Data::new(Metrics::default());
     if settings.metrics_port != 0 {
         let address = (settings.host, settings.metrics_port);
@@ -43,9 +67,10 @@ pub fn build_server_with(
     }
     // Each server thread builds its own application from these shared data.
     let application = move || {
-        let config = &state.config;
         let origins = config.cors.allowed_origins();
+        let local = extras.allows_local_origins;
         App::new()
+            .app_data(extras.data.clone())
             .app_data(latest.clone())
             .app_data(metrics.clone())
             .app_data(router.clone())
@@ -56,7 +81,7 @@ pub fn build_server_with(
             .app_data(FormLimit(config.server.form_limit))
             .configure(|services| docs::configure(services, config.server.published_path()))
             .default_service(web::to(dispatch))
-            .wrap(Condition::new(!origins.is_empty(), cors(&origins)))
+            .wrap(Condition::new(local || !origins.is_empty(), cors(&origins, local)))
             .wrap(from_fn(middleware::edge))
     };
     let server = HttpServer::new(application)
@@ -67,22 +92,11 @@ pub fn build_server_with(
     Ok(server.listen(listener)?.run())
 }
 
-fn cors(origins: &[String]) -> Cors {
+fn cors(origins: &[String], allows_local: bool) -> Cors {
     let cors = Cors::default()
         .allowed_methods(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"])
-        .allowed_headers([
-            "authorization",
-            "content-type",
-            "accept",
-            "if-match",
-            "if-none-match",
-            "idempotency-key",
-            "traceparent",
-            "tracestate",
-            "request-id",
-            "request-context",
-        ])
-        .allowed_header(RequestId::HEADER)
+        // Libraries add headers of their own, and a browser gives no reason if one is refused. The origin and the token protect the API.
+        .allow_any_header()
         .expose_headers([
             "content-disposition",
             "deprecation",
@@ -99,6 +113,7 @@ fn cors(origins: &[String]) -> Cors {
             "unprintable-characters",
             "www-authenticate",
         ])
+        .allowed_origin_fn(move |origin, _| allows_local && origin.to_str().is_ok_and(is_local))
         .max_age(3600);
     origins.iter().fold(cors, |cors, origin| cors.allowed_origin(origin))
 }

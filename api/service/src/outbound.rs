@@ -6,10 +6,15 @@ use reqwest::{Client, ClientBuilder, Url};
 
 /// A client for this address. It uses the proxy of the environment (`HTTPS_PROXY`), unless the address is on this machine.
 pub fn client_for(address: &str) -> ClientBuilder {
-    match Url::parse(address).is_ok_and(|url| is_loopback(&url)) {
+    match is_local(address) {
         true => Client::builder().no_proxy(),
         false => Client::builder(),
     }
+}
+
+/// Whether the text is a URL on this machine.
+pub fn is_local(address: &str) -> bool {
+    Url::parse(address).is_ok_and(|url| is_loopback(&url))
 }
 
 /// Whether the address means this machine.

@@ -17,8 +17,9 @@ async fn a_page_on_another_origin_can_use_every_method_and_header() {
     let app = TestApp::with(TestDatabase::sqlite(), councils(), NOW, &settings).await;
     let preflight = app.ask(Method::OPTIONS, "/v1/councils").header("origin", ORIGIN);
     let preflight = preflight.header("access-control-request-method", "HEAD");
-    let preflight = preflight.header("access-control-request-headers", "traceparent,tracestate");
-    preflight.send().await.expect(200);
+    let headers = "authorization,baggage,cache-control,sentry-trace,traceparent,x-requested-with";
+    let allowed = preflight.header("access-control-request-headers", headers).await.expect(200);
+    assert_eq!(allowed.header("access-control-allow-headers"), headers);
 
     let response = app.get("/health/live").header("origin", ORIGIN).send().await.expect(200);
     let exposed: Vec<&str> = response.header("access-control-expose-headers").split(", ").collect();
