@@ -232,7 +232,7 @@ impl TestDatabase {
 }
 
 /// Writes a copy of an SQLite file that is migrated once for all tests.
-pub(crate) fn write_migrated_sqlite(path: &Path) {
+pub fn write_migrated_sqlite(path: &Path) {
     static MIGRATED: LazyLock<Vec<u8>> = LazyLock::new(|| {
         let database = TestDatabase::empty_sqlite().migrated();
         fs::read(database.url()).expect("the file")

@@ -2,7 +2,7 @@
 //!
 //! The demo is a client of the API: it imports invented files like a council would, and prints the list that any caller gets.
 
-mod children;
+pub(super) mod children;
 mod panel;
 
 use std::io::Write;
@@ -13,7 +13,7 @@ use clap::Args;
 use permanence_events::mail::{Mailer, send_due, send_forever};
 use permanence_http::app::{AppState, StartError};
 use permanence_http::auth::{DevelopmentKey, Minted};
-use permanence_returns::invented::Wanted;
+use permanence_returns::invented::{Wanted, well_run};
 use permanence_service::config::{Auth, Config};
 use permanence_service::rights::Role;
 use permanence_store::clock::Clock;
@@ -55,10 +55,10 @@ pub struct Options {
     rulebooks: Rulebooks,
 }
 
-struct Council {
-    code: String,
-    name: String,
-    children: u32,
+pub(super) struct Council {
+    pub code: String,
+    pub name: String,
+    pub children: u32,
 }
 
 /// Fills a database, prints a summary and serves the API.
@@ -115,7 +115,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
         for (council, place) in councils.iter().zip(0..) {
             let seed = options.seed.wrapping_add(place);
             let wanted = Wanted { seed, ..Wanted::new(council.children, as_of) };
-            children::fill(&remote, council, &wanted).await?;
+            children::fill(&remote, council, well_run(&wanted).files).await?;
             let panel = Panel::open(&remote, &council.code, as_of).await?;
             panel.fill().await?;
             messages += send_due(&services, &council.code.parse()?).await?.accepted;

@@ -22,6 +22,7 @@ mod remote;
 pub mod report;
 pub mod rulebook;
 pub(crate) mod rulebooks;
+mod sandbox;
 pub mod secrets;
 pub mod serve;
 pub mod token;
@@ -57,6 +58,8 @@ fn version() -> &'static str {
 // `--help` has this order: first steps, data and rules, then the care of a server.
 #[derive(Debug, Subcommand)]
 enum Command {
+    /// Start a server for tests: one small council, a token for each role, a reset and a movable clock
+    Sandbox(sandbox::Options),
     /// Start a server with invented children
     Demo(demo::Options),
     /// Write the list of overdue children from a council's files, without a server
@@ -187,6 +190,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Report(options) => report::run(options, config()?, &mut stdout()),
         Command::Restore(options) => backup::restore(options, &config()?, &mut stdout()),
         Command::Rulebook(options) => rulebook::run(options, config()?, &mut stdout()),
+        Command::Sandbox(options) => sandbox::run(options, cli.config.as_deref(), &mut stdout()),
         Command::Secrets(options) => secrets::run(options, &config()?, &mut stdout()),
         Command::Serve { rulebooks, repair, migrate } => {
             let config = config()?;

@@ -40,11 +40,7 @@ const REBUILD_AGAIN_AFTER: Duration = Duration::from_secs(600);
 
 /// Starts the work; it stops with this runtime.
 pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()> {
-    let Services { reads, store, last_success, .. } = services.clone();
-    actix_web::rt::spawn(async move {
-        let moved = || LastSuccess::now(&last_success.reads);
-        reads.drain_forever(&store, DRAIN_EVERY, moved).await
-    });
+    actix_web::rt::spawn(finish_requests(services)?);
     let memory = MemoryLimit::configured()?;
     if let Some(limit) = memory {
         actix_web::rt::spawn(limit.keep_forever(services.clone()));
@@ -62,7 +58,6 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     if config.mail.is_on() {
         actix_web::rt::spawn(send_forever(services.clone()));
     }
-    let worker = Worker::start(services.clone(), LOOK_FOR_IMPORTS_EVERY)?;
     let folders = &config.imports;
     let watcher = (!folders.folders.is_empty()).then(|| {
         let every = Duration::from_secs(folders.look_every_seconds);
@@ -70,10 +65,23 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     });
     let watcher = watcher.transpose()?;
     actix_web::rt::spawn(async move {
-        let _working = (worker, watcher);
+        let _working = watcher;
         std::future::pending::<()>().await;
     });
     Ok(())
+}
+
+/// The work that requests leave behind: imports, and moving reads to the audit trail. It stops when the future is dropped.
+pub(crate) fn finish_requests(
+    services: &Services,
+) -> std::io::Result<impl Future<Output = ()> + use<>> {
+    let worker = Worker::start(services.clone(), LOOK_FOR_IMPORTS_EVERY)?;
+    let Services { reads, store, last_success, .. } = services.clone();
+    Ok(async move {
+        let _working = worker;
+        let moved = || LastSuccess::now(&last_success.reads);
+        reads.drain_forever(&store, DRAIN_EVERY, moved).await;
+    })
 }
 
 /// Checks the environment variables that [`start`] reads.

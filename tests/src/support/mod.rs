@@ -12,6 +12,7 @@ mod process;
 mod random;
 pub mod receiver;
 mod request;
+mod sandbox;
 pub mod smtp;
 mod spec;
 mod wait;
@@ -27,6 +28,7 @@ pub use pdf::pdf;
 pub use process::{FaultyDisk, Process, kill};
 pub use random::Random;
 pub use request::{Answered, Asked};
+pub use sandbox::Sandbox;
 pub use spec::{Operation, Spec};
 pub use wait::{wait_closely, wait_until};
 

@@ -244,7 +244,7 @@ pub fn kill(process: u32) {
     signal(process, Signal::KILL);
 }
 
-fn signal(process: u32, signal: Signal) {
+pub(super) fn signal(process: u32, signal: Signal) {
     let id = i32::try_from(process).ok().and_then(Pid::from_raw).expect("an id");
     kill_process(id, signal).expect("it runs");
 }

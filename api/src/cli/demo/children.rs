@@ -4,7 +4,7 @@ use std::io::Write;
 
 use futures_util::{StreamExt as _, TryStreamExt as _};
 use indicatif::{ProgressBar, ProgressStyle};
-use permanence_returns::invented::{Wanted, well_run};
+use permanence_returns::invented::InventedFile;
 use reqwest::Method;
 use serde_json::{Value, json};
 
@@ -39,13 +39,13 @@ const FAMILY_NAMES: [&str; 12] = [
     "Riddle",
 ];
 
-/// Imports the files of a well-run council, and names the children in care, because returns have no names.
-pub(super) async fn fill(
+/// Imports invented files, and names the children in care, because returns have no names.
+pub(in crate::cli) async fn fill(
     remote: &Remote,
     council: &Council,
-    wanted: &Wanted,
+    files: Vec<InventedFile>,
 ) -> Result<(), Failure> {
-    let files = well_run(wanted).files.into_iter().map(|file| FileToSend {
+    let files = files.into_iter().map(|file| FileToSend {
         name: file.name,
         content: Content::Bytes(file.text.into_bytes()),
         year: None,

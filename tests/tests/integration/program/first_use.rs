@@ -36,11 +36,11 @@ fn advises(home: &Path, line: &str, settings: &[(&str, &str)], hint: &str) {
 }
 
 #[test]
-fn the_help_begins_with_demo_report_and_serve() {
+fn the_help_begins_with_sandbox_demo_report_and_serve() {
     let help = succeeds(Path::new("."), "--help", &[]);
     let commands = help.lines().skip_while(|line| *line != "Commands:").skip(1);
     let names: Vec<_> = commands.filter_map(|line| line.split_whitespace().next()).collect();
-    assert!(names.starts_with(&["demo", "report", "serve"]), "{help}");
+    assert!(names.starts_with(&["sandbox", "demo", "report", "serve"]), "{help}");
 }
 
 #[test]

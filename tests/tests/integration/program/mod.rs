@@ -10,6 +10,7 @@ mod installing;
 mod operating;
 mod plugin_authors;
 mod rulebook_commands;
+mod sandbox;
 mod scheduled_backups;
 mod secrets;
 mod stories;

@@ -1,0 +1,168 @@
+//! `permanence sandbox`: a strict server with one small council, for the tests of other projects.
+//!
+//! It begins with the built-in configuration and reads no other, so it cannot learn of an installation's database, folders or
+//! mail server.
+
+mod connection_file;
+mod controls;
+mod instance;
+mod records;
+mod routes;
+mod staff;
+mod tokens;
+
+use std::io::Write;
+use std::net::{IpAddr, Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use actix_web::web::Data;
+use chrono::{DateTime, Datelike as _, Utc};
+use clap::Args;
+use permanence_core::CouncilCode;
+use permanence_host::plugins::Council;
+use permanence_http::server::{Extras, build_extended_server};
+use permanence_service::config::{Config, Cors};
+
+use self::connection_file::ConnectionFile;
+use self::controls::Sandbox;
+use self::instance::Setup;
+use self::routes::SandboxView;
+use super::rulebooks::Rulebooks;
+use super::{Failure, hints};
+
+/// Options of the command.
+#[derive(Debug, Args)]
+pub(super) struct Options {
+    /// Code of the council [default: the first one]
+    #[arg(long, value_name = "CODE")]
+    council: Option<CouncilCode>,
+    #[command(flatten)]
+    rulebooks: Rulebooks,
+    /// File for the address and the tokens; it appears when the server is ready
+    #[arg(long, default_value = "sandbox.json")]
+    file: PathBuf,
+    /// Port; 0 takes a free one
+    #[arg(long, default_value_t = 8080)]
+    port: u16,
+    /// Address to listen on; everyone who can reach it gets the tokens
+    #[arg(long, default_value = "127.0.0.1")]
+    host: IpAddr,
+    /// Time of the clock at the start and after a reset
+    #[arg(long, value_name = "TIME", default_value = "2026-03-02T09:00:00Z", value_parser = start)]
+    now: DateTime<Utc>,
+    /// Number of looked-after children, 24 to 2,000
+    #[arg(long, default_value_t = 24, value_parser = clap::value_parser!(u32).range(24..=2_000))]
+    children: u32,
+    /// Seed of the random data; another number gives other children
+    #[arg(long, default_value_t = 1)]
+    seed: u64,
+    /// Origin of a front end that is not on localhost, such as `https://panels.example.org`; repeat for several
+    #[arg(long, value_name = "URL", value_parser = origin)]
+    origin: Vec<String>,
+    /// Deliver webhooks, also to private addresses and without TLS
+    #[arg(long)]
+    webhooks: bool,
+}
+
+/// Serves until a signal arrives, and then removes its data and its file.
+pub(super) fn run(
+    options: &Options,
+    config_file: Option<&Path>,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let config = configuration(options)?;
+    super::serve::log(&config)?;
+    let is_setting =
+        |name: &str| name.starts_with("PERMANENCE__") || name.starts_with("PERMANENCE_FILE__");
+    if config_file.is_some()
+        || std::env::vars_os().any(|(name, _)| name.to_str().is_some_and(is_setting))
+    {
+        tracing::warn!(
+            "the sandbox ignores the configuration file and the variables PERMANENCE__…; `permanence sandbox --help` lists its options"
+        );
+    }
+    let system = actix_web::rt::System::new();
+    let stop = super::stop_signal(system.runtime().tokio_runtime())?;
+    let file = ConnectionFile::prepare(&options.file)?;
+    let listener = TcpListener::bind((options.host, options.port)).map_err(|cause| {
+        let Options { host, port, .. } = options;
+        format!("port {port} of {host} cannot be used ({cause}); `--port 0` takes a free one")
+    })?;
+    let council = council(options, &config)?;
+    let folder = tempfile::Builder::new().prefix("permanence-sandbox-").tempdir();
+    let folder = folder
+        .map_err(|cause| format!("no temporary folder can be created ({cause}); set TMPDIR"))?;
+    let setup = Setup::new(config, council, folder.path(), options)?;
+    system.block_on(async {
+        tokio::select! {
+            biased;
+            _ = stop => Ok(()),
+            served = serve(options, setup, listener, file, out) => served,
+        }
+    })
+}
+
+async fn serve(
+    options: &Options,
+    setup: Setup,
+    listener: TcpListener,
+    file: ConnectionFile,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    let snapshot = records::create(&setup, options).await?;
+    let mut address = listener.local_addr()?;
+    if address.ip().is_unspecified() {
+        address.set_ip(Ipv4Addr::LOCALHOST.into());
+    }
+    let sandbox = Data::new(Sandbox::open(setup, snapshot, format!("http://{address}")).await?);
+    let extras =
+        Extras { routes: routes::configure, data: sandbox.clone(), allows_local_origins: true };
+    let server =
+        build_extended_server(sandbox.state.clone(), listener, crate::routes::configure, extras)?;
+    let view = SandboxView::of(&sandbox)?;
+    let (SandboxView { url, council, now, .. }, children) = (&view, options.children);
+    let _published = file.publish(&view)?;
+    writeln!(
+        out,
+        "A sandbox of {council} with {children} invented children, at {now}\n\
+        Address and tokens: {}\nDocumentation: {url}/docs/\nPress Ctrl-C to stop it and delete its data.",
+        options.file.display()
+    )?;
+    out.flush()?;
+    Ok(server.await?)
+}
+
+fn configuration(options: &Options) -> Result<Config, Failure> {
+    let settings = [("MODE", "development"), ("STRICT", "true"), ("LOG__FILTER", "warn")];
+    let settings = settings.map(|(key, value)| (format!("PERMANENCE__{key}"), value.to_owned()));
+    let mut config = super::configured(None, settings.into_iter())?;
+    config.cors.origins.clone_from(&options.origin);
+    config.webhooks.allow_private_addresses = options.webhooks;
+    Ok(config)
+}
+
+fn council(options: &Options, config: &Config) -> Result<Arc<Council>, Failure> {
+    let councils = options.rulebooks.at_least_one(config)?;
+    let council = match &options.council {
+        Some(code) => councils.get(code.as_str()),
+        None if options.rulebooks.files.len() > 1 => {
+            return Err("a sandbox has one council; choose it with --council".into());
+        }
+        None => councils.iter().next(),
+    };
+    Ok(council.cloned().ok_or_else(|| hints::unknown_council(&councils))?)
+}
+
+fn start(text: &str) -> Result<DateTime<Utc>, &'static str> {
+    // The children have five years of returns, and the law is applied from 2011 on.
+    let time = text.parse().ok().filter(|time: &DateTime<Utc>| (2017..2100).contains(&time.year()));
+    time.ok_or("expected a time from 2017 to 2099, such as 2026-03-02T09:00:00Z")
+}
+
+fn origin(text: &str) -> Result<String, &'static str> {
+    let origin = Cors { origins: vec![text.to_owned()] }.allowed_origins().pop();
+    origin.ok_or(
+        "expected a scheme, a host and optionally a port, such as https://panels.example.org",
+    )
+}

@@ -1,0 +1,75 @@
+//! The file with the address and the tokens. It exists only while the server is ready, so a test can wait for it.
+
+use std::fs::{File, TryLockError};
+use std::io::{self, BufReader, ErrorKind, Write as _};
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
+use tempfile::NamedTempFile;
+
+use super::routes::SandboxView;
+
+/// The file before it has its name.
+pub(super) struct ConnectionFile {
+    path: PathBuf,
+    draft: NamedTempFile,
+}
+
+/// The file is removed with this value.
+pub(super) struct Published {
+    path: PathBuf,
+    /// Its lock shows that the sandbox is running.
+    _file: File,
+}
+
+impl ConnectionFile {
+    /// Fails at once if the path cannot be used.
+    pub fn prepare(path: &Path) -> Result<Self, String> {
+        let prepare = || {
+            remove_stale(path)?;
+            let draft = NamedTempFile::new_in(path.parent().unwrap_or(path))?;
+            draft.as_file().lock()?;
+            Ok(Self { path: path.to_owned(), draft })
+        };
+        prepare().map_err(|cause| unusable(path, &cause))
+    }
+
+    pub fn publish(self, content: &SandboxView) -> Result<Published, String> {
+        let Self { path, mut draft } = self;
+        let publish = || {
+            writeln!(draft, "{}", serde_json::to_string_pretty(content)?)?;
+            Ok(Published { _file: draft.persist_noclobber(&path)?, path: path.clone() })
+        };
+        publish().map_err(|cause| unusable(&path, &cause))
+    }
+}
+
+impl Drop for Published {
+    fn drop(&mut self) {
+        // A test may have removed its folder already.
+        drop(std::fs::remove_file(&self.path));
+    }
+}
+
+/// Removes the file of a sandbox that was killed, and no other.
+fn remove_stale(path: &Path) -> io::Result<()> {
+    let foreign = || io::Error::other("it exists, and is not the file of a sandbox");
+    let file = match path.symlink_metadata() {
+        Ok(found) if found.is_file() => File::open(path)?,
+        Ok(_) => return Err(foreign()),
+        Err(cause) if cause.kind() == ErrorKind::NotFound => return Ok(()),
+        Err(cause) => return Err(cause),
+    };
+    let content: Value = serde_json::from_reader(BufReader::new(&file)).unwrap_or_default();
+    if ["api", "council", "tokens"].iter().any(|field| content.get(field).is_none()) {
+        return Err(foreign());
+    }
+    match file.try_lock() {
+        Err(TryLockError::WouldBlock) => Err(io::Error::other("another sandbox is using it")),
+        _ => std::fs::remove_file(path),
+    }
+}
+
+fn unusable(path: &Path, cause: &io::Error) -> String {
+    format!("{} cannot be written ({cause}); name another with --file", path.display())
+}

@@ -1,0 +1,151 @@
+//! The state of a sandbox between two resets: a database with its caches and its background work.
+//!
+//! A reset replaces all of it, so no cache needs to know about resets.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::AtomicI64;
+use std::time::Duration;
+
+use chrono::{DateTime, Utc};
+use permanence_events::webhooks::worker::deliver_forever;
+use permanence_host::plugins::Council;
+use permanence_http::app::AppState;
+use permanence_service::Services;
+use permanence_service::config::Config;
+use permanence_store::clock::Clock;
+use permanence_store::{Store, StoreError, Tx};
+use tokio::sync::oneshot;
+use tokio::task::LocalSet;
+
+use super::Options;
+use super::tokens::Tokens;
+use crate::cli::{Failure, runtime};
+use crate::jobs::background::finish_requests;
+
+const DATABASE: &str = "sandbox.db";
+const DATABASE_LOG: &str = "sandbox.db-wal";
+
+const LOOK_FOR_REQUESTS_EVERY: Duration = Duration::from_millis(200);
+
+/// What all instances of a sandbox share.
+pub(super) struct Setup {
+    pub council: Arc<Council>,
+    pub tokens: Tokens,
+    pub start: DateTime<Utc>,
+    /// The clock, in seconds since 1970.
+    pub now: &'static AtomicI64,
+    config: Config,
+    folder: PathBuf,
+    delivers_webhooks: bool,
+}
+
+/// Its background work stops and its files are removed with this value.
+pub(super) struct Instance {
+    pub state: AppState,
+    folder: PathBuf,
+    _running: oneshot::Sender<()>,
+}
+
+/// The folder with a copy of a database.
+pub(super) struct Snapshot(PathBuf);
+
+impl Setup {
+    pub fn new(
+        config: Config,
+        council: Arc<Council>,
+        folder: &Path,
+        options: &Options,
+    ) -> Result<Self, Failure> {
+        Ok(Self {
+            tokens: Tokens::new(&config, council.code())?,
+            council,
+            start: options.now,
+            now: Box::leak(Box::new(AtomicI64::new(options.now.timestamp()))),
+            config,
+            folder: folder.to_owned(),
+            delivers_webhooks: options.webhooks,
+        })
+    }
+
+    pub fn clock(&self) -> Clock {
+        Clock::Moved(self.now)
+    }
+}
+
+impl Instance {
+    /// Starts with the records of the snapshot, or with none.
+    pub async fn start(setup: &Setup, snapshot: Option<&Snapshot>) -> Result<Self, Failure> {
+        let folder = tempfile::tempdir_in(&setup.folder)?;
+        let database = folder.path().join(DATABASE);
+        let mut config = setup.config.clone();
+        config.database.url = database.display().to_string();
+        let store = match snapshot {
+            None => Store::temporary(&database)?,
+            Some(Snapshot(from)) => {
+                copy_database(from, folder.path())?;
+                Store::connect(&config.database.url).await?
+            }
+        };
+        let auth = setup.tokens.authenticator(&config);
+        let councils = std::iter::once(Arc::clone(&setup.council)).collect();
+        let state = AppState::new(config, setup.clock(), auth, store, councils)?;
+        let (services, delivers_webhooks) = (state.services.clone(), setup.delivers_webhooks);
+        let (running, dropped) = oneshot::channel();
+        let instance = Self { state, folder: folder.path().to_owned(), _running: running };
+        let (report, started) = oneshot::channel();
+        std::thread::Builder::new().name("sandbox".to_owned()).spawn(move || {
+            let journal = Arc::downgrade(&services.reads);
+            if let Err(cause) = work(services, delivers_webhooks, report, dropped) {
+                tracing::error!(%cause, "the background work cannot start");
+            }
+            // A request that began before the reset still needs the files.
+            while journal.strong_count() > 0 {
+                std::thread::sleep(LOOK_FOR_REQUESTS_EVERY);
+            }
+            drop(folder);
+        })?;
+        started.await.map_err(|_| "the sandbox has no background work; the log has the cause")?;
+        Ok(instance)
+    }
+
+    /// Copies the files while it holds the write lock. A backup would put a recovery into the audit trail and the feed.
+    pub async fn into_snapshot(self, setup: &Setup) -> Result<Snapshot, StoreError> {
+        let AppState { store, services, .. } = &self.state;
+        services.reads.drain(store).await?;
+        store.empty_log().await?;
+        let (from, to) = (self.folder.clone(), setup.folder.clone());
+        let copy = async move |_: &mut Tx| {
+            copy_database(&from, &to)?;
+            Ok(Snapshot(to))
+        };
+        store.write_once(copy).await
+    }
+}
+
+/// Does the background work on a runtime of its own, so that the tasks which it starts end with it.
+fn work(
+    services: Services,
+    delivers_webhooks: bool,
+    started: oneshot::Sender<()>,
+    until: oneshot::Receiver<()>,
+) -> std::io::Result<()> {
+    let (runtime, tasks) = (runtime()?, LocalSet::new());
+    tasks.spawn_local(finish_requests(&services)?);
+    if delivers_webhooks {
+        tasks.spawn_local(deliver_forever(services));
+    }
+    if started.send(()).is_ok() {
+        // The sender is only ever dropped.
+        let _ = tasks.block_on(&runtime, until);
+    }
+    Ok(())
+}
+
+fn copy_database(from: &Path, to: &Path) -> std::io::Result<()> {
+    std::fs::copy(from.join(DATABASE), to.join(DATABASE))?;
+    if from.join(DATABASE_LOG).exists() {
+        std::fs::copy(from.join(DATABASE_LOG), to.join(DATABASE_LOG))?;
+    }
+    Ok(())
+}
