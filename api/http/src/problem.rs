@@ -114,7 +114,7 @@ pub struct FieldError {
     /// Location of the error as a JSON Pointer (RFC 6901); empty for the whole part.
     #[schema(max_length = 2000, example = "/facts/panelDate")]
     pub pointer: String,
-    /// Code of the error.
+    /// Code of the error. The guide "Codes" at `/docs/` lists those of the server; a council's rules add their own.
     #[schema(max_length = 100, example = "wrong_type")]
     pub code: String,
     /// Description of the error. It never contains the submitted value.

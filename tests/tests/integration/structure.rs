@@ -5,6 +5,7 @@
 //! that no longer works is noticed.
 
 mod builds;
+mod codes;
 mod contract;
 mod dependencies;
 mod documents;

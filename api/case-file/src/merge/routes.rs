@@ -155,14 +155,14 @@ async fn merge_cases(
 }
 
 fn name(stem: &str, id: Option<Uuid>, key: Option<ExternalRef>) -> Result<Name, ServiceError> {
-    let code = match (id, key) {
-        (Some(id), None) => return Ok(Name::Id(id.into())),
-        (None, Some(key)) => return Ok(Name::External(key)),
-        (None, None) => "required",
-        (Some(_), Some(_)) => "not_both",
-    };
     let message = format!("Send either `{stem}Id` or `{stem}Ref`.");
-    Err(ServiceError::invalid(format!("/{stem}Id"), code, message))
+    let refusal = |code| ServiceError::invalid(format!("/{stem}Id"), code, message);
+    match (id, key) {
+        (Some(id), None) => Ok(Name::Id(id.into())),
+        (None, Some(key)) => Ok(Name::External(key)),
+        (None, None) => Err(refusal("required")),
+        (Some(_), Some(_)) => Err(refusal("not_both")),
+    }
 }
 
 /// Undo the merge of a duplicate

@@ -45,7 +45,7 @@ pub struct SyncResult {
 /// What was wrong or notable, and what was done. It never contains a value about the child.
 #[dto(from(issue: &SyncIssue))]
 pub struct SyncIssueView {
-    /// The rule, as in the report of an import, or the code of an error in a care event.
+    /// The rule, as in the report of an import, or the code of an error in a care event. The guide "Codes" at `/docs/` lists them.
     #[rule(len(1, 50))]
     #[schema(example = "correction_kept")]
     pub rule: String,

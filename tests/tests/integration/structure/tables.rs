@@ -13,7 +13,7 @@ use super::root;
 
 /// Checks the part of a document between `<!-- generated: {name} -->` and `<!-- end -->`, or writes it.
 #[track_caller]
-fn assert_generated(document: &str, name: &str, table: &str) {
+pub(super) fn assert_generated(document: &str, name: &str, table: &str) {
     let path = root().join(document);
     let text = std::fs::read_to_string(&path).expect("the document is there");
     let begin = format!("<!-- generated: {name} -->\n");
