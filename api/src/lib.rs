@@ -4,6 +4,7 @@
 //! `permanence_api` that `tests/tests/integration/structure/released_paths.rs` lists are stable.
 
 pub mod cli;
+mod examples;
 pub mod jobs;
 mod paths;
 pub mod reference;

@@ -10,20 +10,38 @@ macro_rules! guides {
 
 /// Groups and operations are in the order of the work. A group has at most 20 operations.
 pub const REFERENCE: Reference = Reference {
-    core: "getMe getCouncil listCodes syncCases putExternalPerson mergeCases createImport getImport listCases
-        getCaseOverview listOverdueChildren createSitting listSittings getAgenda getNextFreeSitting createBooking
-        getBooking submitPaperwork recordAttendance recordDecision getDecision draftMinutes approveSittingMinutes
-        listTasks completeTask listEvents",
+    core: "getMe getCouncil listCodes listMembers
+        syncCases putExternalPerson listConflicts mergeCases createImport getImport listEvents
+        createCase listCases getCase getCaseOverview listOverdueChildren
+        createSitting listSittings getSitting getAgenda getNextFreeSitting
+        createBooking listBookings getBooking moveBooking withdrawBooking
+        submitPaperwork uploadPaperFile downloadPaperFile
+        recordAttendance recordRecommendation recordDecision listDecisions getDecision
+        draftMinutes listMinutes getMinutes getMinutesPage approveSittingMinutes distributeMinutes
+        listTasks getFollowUp completeTask draftLetter getLetterPage",
     samples: include_str!("first_calls.sh"),
     first: Group {
         name: "Start here",
         about: "Send a child, find who needs action, take the child through a sitting, and follow the changes. Each call has a `curl` sample for the demo: run them in this order in one shell, with `jq` installed.",
-        operations: "getCouncil syncCases listOverdueChildren createSitting createBooking submitPaperwork
+        operations:
+            "getCouncil syncCases listOverdueChildren createSitting createBooking submitPaperwork
             recordAttendance getBooking recordDecision listTasks listEvents",
     },
     groups: GROUPS,
     guides: guides![
-        "first-day", "first-panel", "api", "permissions", "integration", "imports", "conflicts", "panels", "clients", "deployment", "glossary"
+        "sandbox",
+        "first-day",
+        "first-panel",
+        "api",
+        "codes",
+        "permissions",
+        "integration",
+        "imports",
+        "conflicts",
+        "panels",
+        "clients",
+        "deployment",
+        "glossary"
     ],
     moved: &[
         ("api-design", "api"),

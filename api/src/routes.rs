@@ -83,5 +83,6 @@ pub fn configure(routes: &mut Routes) {
         .configure(policy::statute::routes::configure)
         .configure(policy::guidance::routes::configure)
         .configure(reports::council::routes::configure)
-        .configure(reports::council::routes_figures::configure);
+        .configure(reports::council::routes_figures::configure)
+        .describe(crate::examples::add);
 }

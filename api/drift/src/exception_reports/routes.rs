@@ -165,8 +165,9 @@ async fn get_exception_report(
 /// in which order. `signOff.missing` lists the roles that still have to sign; the report is signed off once that list
 /// is empty.
 ///
-/// If the caller does not hold the post, the signature is recorded on its behalf. One person's signatures never count for two
-/// posts, so a child's social worker cannot sign off their own report.
+/// Sign for a post that you hold. A `panel_administrator` or an `integration_client` can record the signature of another person,
+/// with their `name`. Other callers get 422 with `post_not_held`; without strict mode it is only a warning. One person's
+/// signatures never count for two posts, so a child's social worker cannot sign off their own report.
 #[op(post "/v1/councils/{council}/exception-reports/{reportId}/signatures", tag = "Drift", also(409, 503))]
 async fn sign_off_exception_report(
     who: Authz<scope::ExceptionsWrite>,

@@ -98,7 +98,7 @@ pub struct DecisionRecord {
     pub member_views: Vec<MemberViewRecord>,
     /// Decision of the chair, if the members did not agree.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
-    #[schema(example = "approved")]
+    #[schema(example = json!(null))]
     pub chair_decision: Option<String>,
     /// Role that decided. Default: as in the council's policy.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]

@@ -45,6 +45,7 @@ pub struct MemberViewRecord {
     #[schema(example = "Contact with the siblings is not settled.")]
     pub view: Option<String>,
     /// Whether the member dissents.
+    #[schema(example = false)]
     pub dissents: bool,
 }
 

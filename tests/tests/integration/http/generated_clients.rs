@@ -6,7 +6,18 @@ use serde_json::json;
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers, Day, NOW, TestApp, councils};
+use crate::support::{Callers, Day, NOW, Spec, TestApp, councils};
+
+/// `openapi-typescript` makes a field with a `default` required, so the description says the default in words.
+#[test]
+fn no_field_of_a_body_has_a_default() {
+    let spec = Spec::of_this_build();
+    for (name, schema) in spec.document()["components"]["schemas"].as_object().expect("schemas") {
+        for (field, said) in schema["properties"].as_object().into_iter().flatten() {
+            assert!(said.get("default").is_none(), "{name}.{field}");
+        }
+    }
+}
 
 on_both_databases!(
     /// The body is what the generated C# client (generator `csharp`, library `httpclient`) sends to change the team.

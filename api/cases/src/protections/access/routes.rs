@@ -81,9 +81,9 @@ pub struct CaseAccessGrant {
     /// End of the access. Absent: open-ended.
     #[schema(example = json!(null))]
     pub until_at: Option<DateTime<Utc>>,
-    /// Whether to exclude the person from the case instead.
+    /// Whether to exclude the person from the case instead. Default: false.
     #[serde(default)]
-    #[schema(default = false, example = false)]
+    #[schema(example = false)]
     pub excluded: bool,
 }
 

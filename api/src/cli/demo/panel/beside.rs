@@ -50,6 +50,7 @@ impl Panel<'_> {
             if let Some(delivery) =
                 self.page(&format!("webhooks/{webhook}/deliveries")).await?.last()
             {
+                self.own("listWebhookDeliveries", "webhookId", &json!(webhook));
                 self.own("redeliverWebhook", "deliveryId", &delivery["id"]);
                 break;
             }

@@ -46,6 +46,7 @@ impl Panel<'_> {
         self.ratification(urgent).await?;
         let path = format!("/sittings/{}/minutes", text(&sitting, "/id"));
         if let Some(minutes) = self.post(&path, json!({})).await? {
+            self.own("listMinutes", "sittingId", at(&sitting, "/id"));
             self.value("minutesId", at(&minutes, "/minutes/id"));
         }
         for operation in ["recordDecision", "adjournBooking"] {

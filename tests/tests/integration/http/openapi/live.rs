@@ -58,8 +58,8 @@ fn fault(status: u16, text: &str) -> Option<String> {
     (status >= 300 || is_refused).then(|| format!("{status} {text}"))
 }
 
-/// Sends every example to a new demo, in this order.
-async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) {
+/// Sends every example to a new demo, in this order. Returns each response under the id of its operation.
+async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) -> Vec<(String, String)> {
     let folder = tempfile::tempdir().expect("a folder");
     let place = folder.path().to_owned();
     let start = tokio::task::spawn_blocking(move || Demo::start(&place, now));
@@ -76,19 +76,21 @@ async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) {
         })
         .collect();
     operations.sort_by_key(|(_, _, said)| order(&plain(&said["operationId"])));
-    let mut failed = Vec::new();
+    let (mut failed, mut responses) = (Vec::new(), Vec::new());
     for (path, method, operation) in operations {
         let (status, text) = call(&client, &demo, path, method, operation).await;
         if let Some(fault) = fault(status, &text) {
             failed.push(format!("{}: {fault}", operation["operationId"]));
         }
+        responses.push((plain(&operation["operationId"]), text));
     }
     assert!(failed.is_empty(), "{}", failed.join("\n"));
+    responses
 }
 
 #[tokio::test]
-async fn the_examples_work_in_the_order_of_the_page() {
-    all_work("2026-03-02T09:00:00Z", |_| 0).await;
+async fn the_examples_work_in_the_order_of_the_page_and_get_the_recorded_responses() {
+    super::recorded::check(&all_work("2026-03-02T09:00:00Z", |_| 0).await);
 }
 
 #[tokio::test]

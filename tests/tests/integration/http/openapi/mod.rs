@@ -2,6 +2,7 @@
 
 mod compatibility;
 mod live;
+mod recorded;
 mod released;
 
 use std::collections::BTreeSet;

@@ -1,0 +1,120 @@
+//! The examples in `openapi/responses.json` are what the demo responds.
+//!
+//! With `PERMANENCE_WRITE_PAGES=1`, those that differ are recorded again. The others keep their ids, so the file changes little.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use regex::Regex;
+use serde_json::Value;
+
+use crate::support::Spec;
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/responses.json");
+
+/// Their response is the description itself.
+const DESCRIPTIONS: [&str; 4] = ["getOpenApi", "getCoreOpenApi", "getOpenApi30", "getSwagger"];
+
+/// Their values depend on when the background work ran, so only their fields are compared.
+const TIMED: [&str; 8] = [
+    "exportCase",
+    "getCaseAsOf",
+    "getCaseHistory",
+    "listSittingChanges",
+    "listWebhookDeliveries",
+    "listWebhooks",
+    "redeliverWebhook",
+    "verifyAuditChain",
+];
+
+/// An example has no real council, no secret and no time of this machine.
+const REPLACED: [(&str, &str); 11] = [
+    ("derby", "anytown"),
+    ("bradford", "northtown"),
+    ("dudley", "westtown"),
+    ("east-riding", "easttown"),
+    ("somerset", "southtown"),
+    ("Derby|Bradford|Dudley|East Riding|Somerset", "Anytown"),
+    ("(?:DER|BRA|DUD|ERY|SOM)-([A-Z])", "ANY-$1"),
+    (r#""nextCursor":"[^"]+"#, r#""nextCursor":"eyJ2IjoxfQ"#),
+    (r#"whsec_[^"]+"#, "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"),
+    ("/calendars/[^/]+", "/calendars/q83vEjRWeJCrze8SNFZ4kKvN7xI0VniQ"),
+    (r"[0-9-]{10}T[0-9:]{8}\.[0-9]+Z", "2026-03-02T09:00:00Z"),
+];
+
+/// Ids, hashes and version numbers, which differ between runs or builds.
+static VARYING: LazyLock<Regex> = LazyLock::new(|| {
+    Regex::new(r"[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f-]{27}|^[0-9]+\.[0-9]+\.[0-9]+$")
+        .expect("a pattern")
+});
+
+/// Takes the text of each operation's response.
+pub(super) fn check(responses: &[(String, String)]) {
+    let before = std::fs::read_to_string(FILE).expect("the file");
+    let mut recorded: BTreeMap<String, Value> = serde_json::from_str(&before).expect("JSON");
+    let replaced = REPLACED.map(|(pattern, with)| (Regex::new(pattern).expect("a pattern"), with));
+    let (mut lines, mut stale) = (Vec::new(), Vec::new());
+    for (id, text) in responses.iter().filter(|(id, _)| !DESCRIPTIONS.contains(&id.as_str())) {
+        let text = replaced
+            .iter()
+            .fold(text.clone(), |text, (it, with)| it.replace_all(&text, *with).into_owned());
+        let Ok(real) = serde_json::from_str(&text) else { continue };
+        let known =
+            recorded.remove(id).filter(|it| is_excerpt(it, &real, TIMED.contains(&id.as_str())));
+        stale.extend(known.is_none().then(|| id.clone()));
+        lines.push(format!("\"{id}\": {}", known.unwrap_or_else(|| shortened(real))));
+    }
+    stale.extend(recorded.into_keys());
+    if std::env::var_os("PERMANENCE_WRITE_PAGES").is_some() {
+        return std::fs::write(FILE, format!("{{\n{}\n}}\n", lines.join(",\n"))).expect("a file");
+    }
+    assert!(
+        stale.is_empty(),
+        "the responses of {stale:?} have changed: run this test with PERMANENCE_WRITE_PAGES=1, build, and run `permanence openapi`"
+    );
+}
+
+fn shortened(value: Value) -> Value {
+    match value {
+        Value::Array(items) if items.iter().all(Value::is_object) => {
+            items.into_iter().take(1).map(shortened).collect()
+        }
+        Value::Object(fields) => {
+            fields.into_iter().map(|(name, it)| (name, shortened(it))).collect()
+        }
+        other => other,
+    }
+}
+
+/// Whether the example is the response, apart from objects that its lists leave out.
+fn is_excerpt(example: &Value, real: &Value, only_fields: bool) -> bool {
+    let fits = |example, real| is_excerpt(example, real, only_fields);
+    match (example, real) {
+        (Value::Object(some), Value::Object(all)) => {
+            some.len() == all.len()
+                && some.iter().all(|(name, it)| all.get(name).is_some_and(|real| fits(it, real)))
+        }
+        (Value::Array(some), Value::Array(all)) => {
+            (only_fields || some.len() == all.len() || some.iter().any(Value::is_object))
+                && some.iter().all(|it| all.iter().any(|real| fits(it, real)))
+        }
+        _ if only_fields => true,
+        (Value::String(one), Value::String(other)) => {
+            VARYING.replace_all(one, "*") == VARYING.replace_all(other, "*")
+        }
+        _ => example == real,
+    }
+}
+
+#[test]
+fn the_example_of_each_response_in_json_is_a_recorded_one() {
+    let recorded: Value =
+        serde_json::from_slice(&std::fs::read(FILE).expect("the file")).expect("JSON");
+    let operations = Spec::of_this_build().operations();
+    for operation in operations.iter().filter(|it| !DESCRIPTIONS.contains(&it.id.as_str())) {
+        let responses = operation.said["responses"].as_object().expect("responses").values();
+        for content in responses.filter_map(|it| it["content"].get("application/json")) {
+            assert_eq!(content["example"], recorded[&operation.id], "{}", operation.id);
+        }
+    }
+}
