@@ -444,3 +444,9 @@ rules:
     severity: error
     given: "$.components.schemas..properties[?(@property.match(/(password|passwd|clientSecret|privateKey)/i) && @ && !@.writeOnly && !@['x-shown-once'])]"
     then: { function: falsy }
+
+overrides:
+  # The rule takes the schema of a fact in this example for a schema of the description.
+  - files: ["permanence.json#/paths/~1v1~1councils~1%7Bcouncil%7D~1facts/get/responses/200/content/application~1json/example"]
+    rules:
+      array-items: off
