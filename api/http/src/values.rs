@@ -3,6 +3,7 @@
 use chrono::NaiveTime;
 use permanence_api_macros::dto;
 use permanence_core::Code;
+use serde_json::{Map, Value};
 
 use crate::problem::{FieldError, Problem};
 use crate::{Patch, Reply};
@@ -72,4 +73,11 @@ pub struct Reason {
 
 fn invalid(pointer: &str, code: &str, message: &str) -> Problem {
     Problem::invalid(vec![FieldError::body(pointer, code, message)])
+}
+
+/// A rulebook's JSON Schema for a form library, whose default validator may refuse the draft that `$schema` names.
+pub fn form_schema(schema: &Map<String, Value>) -> Value {
+    let mut schema = schema.clone();
+    schema.shift_remove("$schema");
+    Value::Object(schema)
 }

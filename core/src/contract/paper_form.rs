@@ -25,10 +25,33 @@ impl Papers {
 
     /// JSON Schema (2020-12) of the body of `submitPaperwork` for an entry of a checklist. `answer` is that on `question`.
     pub fn schema(policy: &Policy, question: &Question, answer: &Answer, entry: &Code) -> Value {
+        Self::schemas(policy, question, answer, [entry]).pop().unwrap_or_default()
+    }
+
+    /// The same for several entries, in their order.
+    pub fn schemas<'a>(
+        policy: &Policy,
+        question: &Question,
+        answer: &Answer,
+        entries: impl IntoIterator<Item = &'a Code>,
+    ) -> Vec<Value> {
+        let before = missing(policy, question, None);
+        entries
+            .into_iter()
+            .map(|entry| Self::form(policy, question, answer, entry, &before))
+            .collect()
+    }
+
+    fn form(
+        policy: &Policy,
+        question: &Question,
+        answer: &Answer,
+        entry: &Code,
+        before: &BTreeSet<Code>,
+    ) -> Value {
         let dictionary = policy.dictionary();
         let documents: Vec<Code> =
             entry.as_str().split('|').filter_map(|it| Code::new(it).ok()).collect();
-        let before = missing(policy, question, None);
         let lacking = documents.iter().flat_map(|it| missing(policy, question, Some(it)));
         let contents = lacking.filter(|it| !before.contains(it)).collect();
         let document = titled("Paper", dictionary.choice(&documents));
@@ -39,8 +62,7 @@ impl Papers {
         ] {
             let codes: Vec<Code> = Vec::from_iter(codes);
             if !codes.is_empty() {
-                let list =
-                    json!({ "title": title, "type": "array", "items": dictionary.choice(&codes) });
+                let list = json!({ "title": title, "type": "array", "items": dictionary.choice(&codes), "uniqueItems": true });
                 members.insert(name.to_owned(), list);
             }
         }

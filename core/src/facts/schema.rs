@@ -1,4 +1,6 @@
 //! The JSON Schema of facts. A code list is written once, under `$defs`, and referenced.
+//!
+//! No schema has `$schema`: the default validators of form libraries refuse one that names the draft 2020-12.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,7 +15,6 @@ impl Dictionary {
     pub fn schema<'a>(&self, names: impl IntoIterator<Item = &'a FactName>) -> Value {
         let writer = Writer { dictionary: self, lists: RefCell::default(), labelled: false };
         let schema = json!({
-            "$schema": "https://json-schema.org/draft/2020-12/schema",
             "type": "object",
             "properties": writer.properties(names.into_iter().collect()),
             "additionalProperties": false
@@ -28,7 +29,7 @@ impl Dictionary {
     }
 
     /// The JSON Schema of one of these codes, each with its label. Without codes it accepts any.
-    pub(crate) fn choice(&self, codes: &[Code]) -> Value {
+    pub fn choice(&self, codes: &[Code]) -> Value {
         if codes.is_empty() {
             return any_code();
         }
@@ -89,7 +90,8 @@ impl Writer<'_> {
             FactType::Boolean => json!({ "type": "boolean" }),
             FactType::Integer => json!({ "type": "integer" }),
             FactType::Text => json!({ "type": "string", "maxLength": 4000 }),
-            FactType::Answer => json!({ "type": ["boolean", "string", "integer", "array"] }),
+            // A form library shows the first type.
+            FactType::Answer => json!({ "type": ["string", "boolean", "integer", "array"] }),
             FactType::Code(list) => self.code(list.as_ref()),
             FactType::List(of) => {
                 json!({ "type": "array", "items": self.of(of), "maxItems": 1000 })

@@ -51,7 +51,11 @@ pub(super) fn schema(
         match MEMBERS.iter().find(|(name, _)| need.fact == *name) {
             Some((_, member)) => required.extend(need.is_required.then_some(*member)),
             None => {
-                facts.extend(field(dictionary, need).map(|field| (need.fact.camel(), field)));
+                facts.extend(
+                    dictionary
+                        .field(&need.fact, &need.values)
+                        .map(|field| (need.fact.camel(), field)),
+                );
                 required_facts.extend(need.is_required.then(|| need.fact.camel()));
             }
         }
@@ -62,7 +66,6 @@ pub(super) fn schema(
         members.insert("facts".into(), titled("What the policy asks for", facts));
     }
     json!({
-        "$schema": "https://json-schema.org/draft/2020-12/schema",
         "title": dictionary.vocabulary().label(outcome),
         "type": "object",
         "properties": members,
@@ -86,7 +89,7 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
     let view = json!({ "type": "object", "required": ["role", "dissents"], "properties": {
         "role": titled("Member", dictionary.choice(if posts.is_empty() { &acting } else { &posts })),
         "view": titled("View", text(4000)),
-        "dissents": { "title": "Dissents", "type": "boolean" },
+        "dissents": { "title": "Dissents", "type": "boolean", "default": false },
     } });
     let action = json!({ "type": "object", "required": ["action"], "properties": {
         "action": {
@@ -117,18 +120,26 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
     members.into_iter().map(|(name, title, it)| (name.to_owned(), titled(title, it))).collect()
 }
 
-/// The field for a fact: its simplest form, with only the values that the rule accepts.
-fn field(dictionary: &Dictionary, need: &Need) -> Option<Value> {
-    let definition = dictionary.get(need.fact.as_str())?;
-    let schema = described(&definition.means, of_kind(dictionary, &definition.kind, &need.values));
-    Some(titled(&dictionary.label(&need.fact), schema))
+impl Dictionary {
+    /// The field of a form for a fact: its simplest type, but a text rather than a tick box. Any `values` are its only choices.
+    pub fn field(&self, name: &FactName, values: &[Value]) -> Option<Value> {
+        let definition = self.get(name.as_str())?;
+        let schema = described(&definition.means, of_kind(self, &definition.kind, values));
+        Some(titled(&self.label(name), schema))
+    }
 }
 
 fn of_kind(dictionary: &Dictionary, kind: &FactType, values: &[Value]) -> Value {
     let codes: Option<Vec<Code>> = values.iter().map(|it| Code::new(it.as_str()?).ok()).collect();
     match (kind, values) {
         (FactType::OneOf(kinds), _) => {
-            kinds.first().map_or_else(|| json!({}), |kind| of_kind(dictionary, kind, values))
+            let text = kinds.iter().find(|it| {
+                **it == FactType::Text
+                    && values.is_empty()
+                    && kinds.first() == Some(&FactType::Boolean)
+            });
+            text.or(kinds.first())
+                .map_or_else(|| json!({}), |kind| of_kind(dictionary, kind, values))
         }
         (FactType::List(of), _) => {
             let items = of_kind(dictionary, of, values);

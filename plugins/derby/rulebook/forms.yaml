@@ -486,7 +486,7 @@ forms:
           type: string
           maxLength: 4000
           description: "Other children placed in the home, and what they mean for this child"
-        signed: { title: Signed, type: [boolean, string], maxLength: 200, description: "The signature, or that it was given" }
+        signed: { title: Signed, type: [string, boolean], maxLength: 200, description: "The signature, or that it was given" }
         signatoryName: { type: string, maxLength: 200, description: Who signed }
         signatoryRole: { type: string, maxLength: 200, description: The role of the person who signed }
         signedOn: { type: string, format: date, description: The day of the signature }

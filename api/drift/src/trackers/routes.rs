@@ -10,7 +10,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, created, once};
-use permanence_http::values::optional_code;
+use permanence_http::values::{form_schema, optional_code};
 use permanence_http::{
     About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query,
     Reply, Routes, Tagged,
@@ -106,6 +106,7 @@ pub struct TrackerSectionView {
         "type": "object",
         "properties": { "nextStep": { "type": "string", "maxLength": 2000 } }
     }))]
+    #[value(form_schema(&section.schema))]
     pub schema: Value,
 }
 

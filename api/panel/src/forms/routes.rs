@@ -7,6 +7,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::InEdition;
 use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
+use permanence_http::values::form_schema;
 use permanence_http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use serde_json::Value;
 
@@ -91,6 +92,7 @@ pub struct FormView {
         "required": ["childName"],
         "properties": { "childName": { "type": "string", "maxLength": 200 } }
     }))]
+    #[value(form_schema(&form.schema))]
     pub schema: Value,
 }
 

@@ -16,7 +16,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{FollowUpId, IssuedLetterId};
 use serde_json::{Map, Value, json};
 
-use super::people::People;
+use super::people::{People, with_printable_names};
 use super::record::{ISSUED_DIGEST, IssuedLetter, digest_of};
 use super::store::issued_letter_create_in_txn;
 use super::text;
@@ -195,7 +195,7 @@ async fn ask(
     let dictionary = context.policy(as_of)?.dictionary();
     let people = People::load(context, &decision, &letter.code, &letter.details).await?;
     let mut asked = people.added_to(asked, dictionary);
-    for (name, value) in read_sent("/facts", facts, dictionary)?.iter() {
+    for (name, value) in read_sent("/facts", &with_printable_names(facts), dictionary)?.iter() {
         asked.insert(name.clone(), value.clone());
     }
     let mut answer = context.ask(Capability::FollowUp, as_of, asked).await?;

@@ -181,6 +181,17 @@ pub(crate) async fn without_known_names(
     Ok(drafts)
 }
 
+/// Leaves out a name that is not a text, such as `true`. A letter cannot print it, so it must not count as stated.
+pub(super) fn with_printable_names(facts: &Map<String, Value>) -> Map<String, Value> {
+    let names = [fact::CHILD_NAME, fact::ADDRESSEE_NAMES, fact::PANEL_CHAIR_NAME].map(camel);
+    let is_kept =
+        |name: &String, value: &mut Value| !names.contains(name) || !texts(value).is_empty();
+    let mut facts = facts.clone();
+    facts.retain(is_kept);
+    facts.values_mut().filter_map(Value::as_object_mut).for_each(|it| it.retain(is_kept));
+    facts
+}
+
 /// The person for whom a decision was recorded, or the chair who recorded it.
 fn chair_who_decided(decision: &Decision) -> Option<String> {
     let recorder = decision.details().recorded_by;

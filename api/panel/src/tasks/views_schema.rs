@@ -1,40 +1,77 @@
 //! The form with which a task is completed.
 
-use permanence_core::code::camel;
+use itertools::Itertools as _;
+use permanence_core::code::{camel, snake};
 use permanence_core::contract::Output;
 use permanence_core::rulebook::Policy;
-use permanence_service::codes::label;
+use permanence_core::{Code, FactName};
+use permanence_service::codes::{known_code, label};
 use serde_json::{Map, Value, json};
 
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
 
 pub(super) fn schema(policy: &Policy, task: &FollowUp) -> Value {
-    let text = |title: &str| json!({ "title": title, "type": "string" });
     let day = json!({ "title": "Completed on", "type": "string", "format": "date" });
-    let mut members = Map::from_iter([("completedOn".into(), day), ("note".into(), text("Note"))]);
+    let mut members =
+        Map::from_iter([("completedOn".into(), day), ("note".into(), text("Note", 2000))]);
     let mut required: Vec<&str> = Vec::new();
     match task.kind {
         FollowUpKind::Action => {}
-        FollowUpKind::Record => drop(members.insert("reference".into(), text("Reference"))),
+        FollowUpKind::Record => drop(members.insert("reference".into(), text("Reference", 200))),
         _ => {
             let roles = recipients(task);
             required.extend(roles.is_empty().then_some("sentTo"));
-            let list = json!({ "title": "Sent to", "type": "array", "items": { "type": "string" }, "default": roles });
-            members.insert("sentTo".into(), list);
+            members.insert("sentTo".into(), sent_to(policy, task.kind, &roles));
+        }
+    }
+    if task.kind == FollowUpKind::Distribution {
+        for (name, title) in [
+            ("legalAdviceTaken", "Legal advice was taken on a recipient outside the panel"),
+            ("chairConsent", "The chair consented to a recipient outside the panel"),
+        ] {
+            members.insert(name.into(), json!({ "title": title, "type": "boolean" }));
         }
     }
     if task.kind == FollowUpKind::Letter {
-        let facts = missing_facts(policy, task);
-        let names: Vec<&String> = facts.keys().collect();
-        required.extend((!names.is_empty()).then_some("facts"));
-        members.insert("text".into(), text("Further text"));
+        // The result replaces the draft, so the form begins with all that the draft has.
+        let draft = task.details().draft.unwrap_or_default();
+        let further = text("Further text", 20000);
         members.insert(
-            "facts".into(),
-            json!({ "type": "object", "properties": facts, "required": names }),
+            "text".into(),
+            draft.text.into_iter().fold(further, |field, it| with(field, "default", it)),
         );
+        let drafted = draft.facts.into_iter().map(|(name, value)| {
+            let field = with(shape_of(&value), "title", label(policy, &snake(&name)));
+            (name, with(field, "default", value))
+        });
+        let missing = missing_facts(policy, task);
+        let names: Vec<String> = missing.keys().cloned().collect();
+        required.extend((!names.is_empty()).then_some("facts"));
+        let facts: Map<String, Value> = drafted.chain(missing).collect();
+        members.insert("facts".into(), json!({ "title": "What the letter states", "type": "object", "properties": facts, "required": names }));
     }
     json!({ "type": "object", "properties": members, "required": required })
+}
+
+/// The policy's recipients are chosen already. A document can also go to the posts of the panels and those that rules name.
+fn sent_to(policy: &Policy, kind: FollowUpKind, named: &[Code]) -> Value {
+    let (rulebook, dictionary) = (&policy.rulebook, policy.dictionary());
+    let mut roles: Vec<Code> = named.to_vec();
+    if named.is_empty() || kind == FollowUpKind::Distribution {
+        let posts = rulebook.panels.iter().flat_map(|it| &it.members).map(|it| &it.role);
+        let others =
+            posts.chain(rulebook.rules.iter().filter_map(|it| it.responsible.as_ref())).unique();
+        roles.extend(
+            others
+                .filter(|it| !named.contains(it) && known_code(policy, "roles", "", it).is_ok())
+                .cloned(),
+        );
+    }
+    json!({
+        "title": "Sent to", "type": "array", "items": dictionary.choice(&roles),
+        "uniqueItems": true, "minItems": 1, "default": named,
+    })
 }
 
 /// What a letter lacked when it was required, or last drafted.
@@ -42,13 +79,40 @@ fn missing_facts(policy: &Policy, letter: &FollowUp) -> Map<String, Value> {
     let first = || letter.details.get(Output::MissingContent.name())?.as_array().cloned();
     let missing =
         letter.details().draft.map(|draft| draft.missing).or_else(first).unwrap_or_default();
-    let field = |name: &str| {
-        let dictionary = policy.dictionary();
-        let mut field = dictionary
-            .get(name)
-            .map_or_else(|| json!({}), |fact| dictionary.labelled_schema(&fact.kind));
-        field.as_object_mut()?.insert("title".into(), label(policy, name).into());
-        Some((camel(name), field))
+    let field = |entry: &str| {
+        // Of several alternatives the first is asked for.
+        let name = entry.split('|').next()?;
+        let field = policy.dictionary().field(&FactName::new(name).ok()?, &[])?;
+        Some((camel(name), with(field, "title", label(policy, name))))
     };
     missing.iter().filter_map(Value::as_str).filter_map(field).collect()
+}
+
+/// The schema of a field that can hold this value. A fact can have several types, and a form library shows only one.
+fn shape_of(value: &Value) -> Value {
+    match value {
+        Value::Null => json!({ "type": ["string", "null"] }),
+        Value::Bool(_) => json!({ "type": "boolean" }),
+        Value::Number(_) => json!({ "type": "number" }),
+        Value::String(_) => json!({ "type": "string" }),
+        Value::Array(all) => {
+            json!({ "type": "array", "items": shape_of(all.first().unwrap_or(&Value::Null)) })
+        }
+        Value::Object(members) => {
+            let members: Map<String, Value> =
+                members.iter().map(|(name, it)| (name.clone(), shape_of(it))).collect();
+            json!({ "type": "object", "properties": members })
+        }
+    }
+}
+
+fn text(title: &str, longest: u32) -> Value {
+    json!({ "title": title, "type": "string", "minLength": 1, "maxLength": longest })
+}
+
+fn with(mut schema: Value, keyword: &str, value: impl Into<Value>) -> Value {
+    if let Value::Object(keywords) = &mut schema {
+        keywords.insert(keyword.into(), value.into());
+    }
+    schema
 }
