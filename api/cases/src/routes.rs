@@ -237,17 +237,20 @@ async fn list_cases(
         descending,
         limit: query.limit,
     };
+    let (caller, today) = (who.caller(), who.services().today());
     let wanted = RetentionFilter { due_on: query.disposal_due_on, adopted: query.adopted };
     if wanted != RetentionFilter::default() {
-        let (cases, next) =
-            retention::list(who.services(), &who.caller(), question, wanted).await?;
-        return listing
-            .complete(who.sees_all())
-            .page(cases.iter().map(|(case, it)| CaseView::new(case, it)), next);
+        let (cases, next) = retention::list(who.services(), &caller, question, wanted).await?;
+        return listing.complete(who.sees_all()).page(
+            cases.iter().map(|(case, it)| CaseView::new(case, it).checked(case, &caller, today)),
+            next,
+        );
     }
     let (cases, next) =
-        service::list_with(who.services(), &who.caller(), question, Details::Shown).await?;
-    listing.complete(who.sees_all()).page(cases.iter().map(CaseView::from), next)
+        service::list_with(who.services(), &caller, question, Details::Shown).await?;
+    listing
+        .complete(who.sees_all())
+        .page(cases.iter().map(|it| CaseView::from(it).checked(it, &caller, today)), next)
 }
 
 /// Create a case

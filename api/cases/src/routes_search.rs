@@ -80,11 +80,13 @@ async fn search_cases(
         descending: false,
         limit: query.limit,
     };
+    let caller = who.caller();
     let (cases, next) =
-        service::list_with(who.services(), &who.caller(), question, Details::Shown).await?;
-    listing
-        .complete(who.sees_all())
-        .page(cases.iter().map(CaseView::from), next.map(|next| (search, next)))
+        service::list_with(who.services(), &caller, question, Details::Shown).await?;
+    listing.complete(who.sees_all()).page(
+        cases.iter().map(|it| CaseView::from(it).checked(it, &caller, who.services().today())),
+        next.map(|next| (search, next)),
+    )
 }
 
 /// Identifies a search without revealing the names in it.

@@ -6,6 +6,7 @@
 use diesel::prelude::*;
 use diesel::sql_types::Text;
 use permanence_core::CouncilCode;
+use permanence_service::access::covers;
 use permanence_service::{Caller, ServiceError, case_people};
 use permanence_store::ids::CaseId;
 use permanence_store::keyset::{after, before};
@@ -149,15 +150,10 @@ pub async fn case_is_visible(
     scope: &CaseScope,
     case: &Case,
 ) -> Result<bool, StoreError> {
-    if scope.hidden.contains(&case.id) {
-        return Ok(false);
-    }
-    let own = scope.worker.is_some() && case.social_worker == scope.worker;
-    let of_team = case.team.as_ref().is_some_and(|team| scope.teams.contains(team));
-    if scope.all || own || of_team || scope.cases.contains(&case.id) {
+    if covers(scope, case.id, case.social_worker.as_ref(), case.team.as_ref()) {
         return Ok(true);
     }
-    if scope.person.is_none() {
+    if scope.person.is_none() || scope.hidden.contains(&case.id) {
         return Ok(false);
     }
     let heard = within_scope!(@heard council, scope).filter(bookings::case_id.eq(case.id));

@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_http::{ETag, Operations, Reply, Tagged};
+use permanence_service::access::claims::refuse_only_named;
 use permanence_service::access::sealed::sealed_up_to;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
@@ -93,7 +94,7 @@ pub struct CaseView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateCase", "createBooking"]))]
-    #[value(operations(case))]
+    #[value(operations(case).on(Some(case)))]
     pub operations: Operations,
     /// The case into which this one was merged.
     #[value(merged_into(case).map(Into::into))]
@@ -139,10 +140,21 @@ impl CaseView {
         Self { retention: Some(retention.into()), ..Self::from(case) }
     }
 
+    /// Takes back the offers that the caller's post on the case does not allow.
+    #[must_use]
+    pub fn checked(mut self, case: &Case, caller: &Caller, today: NaiveDate) -> Self {
+        let post = refuse_only_named(caller, case, today);
+        self.operations.require(["closeCase", "reopenCase"].map(|name| (name, post.clone())));
+        self
+    }
+
     /// The current state of the case, with its retention and its version.
     pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
         let retention = retention::service::get(services, caller, case).await?;
-        Ok(Tagged::with_tag(Self::new(case, &retention), tag(case, &retention)))
+        Ok(Tagged::with_tag(
+            Self::new(case, &retention).checked(case, caller, services.today()),
+            tag(case, &retention),
+        ))
     }
 
     /// The same with the warnings about the child's records.

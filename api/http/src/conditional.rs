@@ -55,6 +55,12 @@ impl ETag {
     }
 }
 
+impl From<ETag> for String {
+    fn from(tag: ETag) -> Self {
+        tag.0
+    }
+}
+
 /// The tag as the service sent it. A proxy that compresses responses marks their tags as weak: nginx turns `"v2"` into `W/"v2"`.
 /// Apache turns it into `"v2-gzip"` or `"v2-br"`.
 ///

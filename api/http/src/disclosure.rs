@@ -17,14 +17,13 @@ use permanence_core::panel::{
 use permanence_core::retention::RetentionBasis;
 use permanence_core::weekly::Stage;
 use permanence_core::{Answer, Capability, Certainty, Finding};
-use permanence_service::rights::Rights;
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use crate::openapi::{Answers, Sketch};
 use crate::problem::FieldError;
-use crate::{Json, NoContent, Operations, Page, Patch, Restrict, Tagged};
+use crate::{Json, NoContent, Operations, Page, Patch, Permissions, Restrict, Tagged};
 
 /// What the audit log needs to know of a response.
 #[derive(Debug, Clone, Default)]
@@ -74,7 +73,7 @@ impl<T> About<T> {
 }
 
 impl<T: Restrict> Restrict for About<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.response.restrict(rights);
     }
 }

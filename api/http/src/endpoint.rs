@@ -1,17 +1,14 @@
 //! An operation as data: `#[op]` declares one, the router calls it, and the API description describes it.
 
-use std::sync::Arc;
-
 use actix_web::body::BoxBody;
 use actix_web::dev::Payload;
 use actix_web::http::Method;
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse, Responder};
 use futures_util::future::LocalBoxFuture;
-use permanence_service::rights::{Principal, Rights};
 use serde_json::Value;
 
 use crate::openapi::Sketch;
-use crate::{Deprecated, Discloses, Disclosure, Reference};
+use crate::{Deprecated, Discloses, Disclosure, Permissions, Reference};
 
 /// Reads the arguments of a handler from the request, in their order, and calls it.
 pub type Call = fn(HttpRequest, Payload) -> LocalBoxFuture<'static, Result<HttpResponse, Error>>;
@@ -34,8 +31,8 @@ pub fn respond<T>(mut answer: T, request: &HttpRequest) -> HttpResponse
 where
     T: Discloses + Responder<Body = BoxBody>,
 {
-    let rights = request.extensions().get::<Arc<Principal>>().map(|caller| Rights::of(caller));
-    answer.restrict(rights.unwrap_or_default());
+    let permissions = request.extensions_mut().remove::<Permissions>();
+    answer.restrict(&permissions.unwrap_or_default());
     let mut found = Disclosure::default();
     answer.disclose(&mut found);
     request.extensions_mut().insert(found);

@@ -65,7 +65,7 @@ pub use faults::field_errors;
 pub use form::{Form, FormLimit, FormParts, JsonOrForm, Part};
 pub use idempotency::Idempotency;
 pub use merge_patch::{Changes, Clearable, MERGE_PATCH_JSON};
-pub use operations::{NotOffered, Operations, Restrict, UnofferedOperation};
+pub use operations::{NotOffered, Operations, Permissions, Restrict, UnofferedOperation};
 pub use page::{Listing, Page, PageRequest, default_limit, is_limit};
 pub use parameters::{Path, Query};
 pub use partial::{PartReader, Partial};

@@ -6,7 +6,11 @@
 use std::borrow::Cow;
 
 use permanence_service::ServiceError;
+use permanence_service::access::covers;
+use permanence_service::records::Case;
 use permanence_service::rights::{Right, Rights};
+use permanence_store::CaseScope;
+use permanence_store::ids::CaseId;
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
@@ -14,35 +18,79 @@ use crate::{Json, Overview, Page, Printed, Spreadsheet, Tagged};
 
 /// Operations on a record, each with the permission that it requires, and the reason if it is not offered.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Operations(Vec<(&'static str, Right, Option<Cow<'static, str>>)>);
+pub struct Operations {
+    all: Vec<(&'static str, Right, Option<Cow<'static, str>>)>,
+    case: Option<Allocation>,
+}
+
+/// What decides whether a permission covers a case.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct Allocation {
+    id: CaseId,
+    worker: Option<String>,
+    team: Option<String>,
+}
 
 impl Operations {
     /// The operations that the state of a record allows.
     pub fn of<const N: usize>(all: [(&'static str, Right, bool); N]) -> Self {
         let reason = |is_allowed: bool| (!is_allowed).then_some(Cow::Borrowed(NOT_NOW));
-        Self(all.map(|(name, right, is_allowed)| (name, right, reason(is_allowed))).into())
+        Self {
+            all: all.map(|(name, right, is_allowed)| (name, right, reason(is_allowed))).into(),
+            case: None,
+        }
     }
 
     /// The operations whose own checks pass. The error of a check is the reason.
     pub fn checked<const N: usize>(
         all: [(&'static str, Right, Result<(), ServiceError>); N],
     ) -> Self {
-        let reason = |error: ServiceError| match error {
-            ServiceError::Invalid(faults) => faults.into_iter().map(|it| it.message).collect(),
-            other => Cow::Owned(other.to_string()),
+        Self {
+            all: all.map(|(name, right, check)| (name, right, check.err().map(reason))).into(),
+            case: None,
+        }
+    }
+
+    /// Names the case of the record, which a permission must cover.
+    #[must_use]
+    pub fn on(self, case: Option<&Case>) -> Self {
+        let of = |it: &Case| Allocation {
+            id: it.id,
+            worker: it.social_worker.clone(),
+            team: it.team.clone(),
         };
-        Self(all.map(|(name, right, check)| (name, right, check.err().map(reason))).into())
+        Self { case: case.map(of), ..self }
+    }
+
+    /// Leaves an operation out of both lists, if it has no use for this record.
+    #[must_use]
+    pub fn without_if(mut self, has_no_use: bool, name: &str) -> Self {
+        self.all.retain(|it| !has_no_use || it.0 != name);
+        self
     }
 
     /// Offers an operation to a caller who may call it without its usual permission.
     pub fn add(&mut self, name: &'static str, right: Right) {
-        self.0.push((name, right, None));
+        match self.all.iter_mut().find(|it| it.0 == name) {
+            Some(known) => known.1 = right,
+            None => self.all.push((name, right, None)),
+        }
     }
 
-    /// Takes back the offer of an operation that the policy would refuse.
+    /// Takes back the offer of an operation.
     pub fn refuse(&mut self, name: &str, why: &'static str) {
-        for (.., reason) in self.0.iter_mut().filter(|it| it.0 == name) {
-            reason.get_or_insert(Cow::Borrowed(why));
+        self.require([(name, Err(ServiceError::Conflict(why.into())))]);
+    }
+
+    /// Takes back each offer whose further check has failed. An earlier reason stays.
+    pub fn require<'a>(
+        &mut self,
+        checks: impl IntoIterator<Item = (&'a str, Result<(), ServiceError>)>,
+    ) {
+        for (name, check) in checks {
+            if let Some(offer) = self.all.iter_mut().find(|it| it.0 == name && it.2.is_none()) {
+                offer.2 = check.err().map(reason);
+            }
         }
     }
 
@@ -53,11 +101,31 @@ impl Operations {
     }
 }
 
+const LOG_TARGET: &str = "permanence_api::http::operations";
+
 const NOT_NOW: &str = "The status of the record does not allow it.";
+
+/// In characters, as the API description has it.
+const MAX_REASON: usize = 500;
+
+fn reason(error: ServiceError) -> Cow<'static, str> {
+    match error {
+        ServiceError::Conflict(why) => why.into(),
+        ServiceError::ConflictAt(fault) => fault.message.into(),
+        ServiceError::Invalid(faults) | ServiceError::Refused(faults) => {
+            faults.iter().take(1).flat_map(|it| it.message.chars()).take(MAX_REASON).collect()
+        }
+        // A fault in the rules must not keep anyone from reading the record.
+        other => {
+            tracing::warn!(target: LOG_TARGET, error = %other, "offer not checked");
+            "It could not be checked. Try again.".into()
+        }
+    }
+}
 
 impl Serialize for Operations {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.0.iter().filter(|it| it.2.is_none()).map(|it| it.0))
+        serializer.collect_seq(self.all.iter().filter(|it| it.2.is_none()).map(|it| it.0))
     }
 }
 
@@ -78,7 +146,7 @@ pub struct UnofferedOperation {
 
 impl Serialize for NotOffered {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.0.0.iter().filter_map(|(name, _, reason)| {
+        serializer.collect_seq(self.0.all.iter().filter_map(|(name, _, reason)| {
             let reason = reason.as_ref()?.to_string();
             Some(UnofferedOperation { operation: (*name).to_owned(), reason })
         }))
@@ -86,21 +154,50 @@ impl Serialize for NotOffered {
 }
 
 impl Restrict for NotOffered {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.0.restrict(rights);
+    }
+}
+
+/// A caller's permissions, for the records of one response.
+#[derive(Debug, Clone, Default)]
+pub struct Permissions {
+    pub(crate) held: Rights,
+    /// Those that may cover fewer cases than the response has: they come from another role, or access is for an emergency.
+    pub(crate) narrower: Vec<(Right, CaseScope)>,
+    /// The case in the path of the request, for records that do not name theirs.
+    pub(crate) case_id: Option<CaseId>,
+}
+
+impl Permissions {
+    fn covers(&self, right: Right, case: Option<&Allocation>) -> bool {
+        self.narrower.iter().filter(|it| it.0 == right).all(|(_, scope)| match case {
+            Some(it) => covers(scope, it.id, it.worker.as_ref(), it.team.as_ref()),
+            None => self.case_id.is_none_or(|id| !scope.hidden.contains(&id)),
+        })
+    }
+}
+
+impl From<Rights> for Permissions {
+    fn from(held: Rights) -> Self {
+        Self { held, ..Self::default() }
     }
 }
 
 /// A response, or a part of one, that can contain [`Operations`]. `#[dto]` derives it.
 pub trait Restrict {
     /// Removes the operations that a caller with these permissions may not call. A type with parts passes the call on.
-    fn restrict(&mut self, _rights: Rights) {}
+    fn restrict(&mut self, _rights: &Permissions) {}
 }
 
 impl Restrict for Operations {
-    fn restrict(&mut self, rights: Rights) {
-        for (_, _, reason) in self.0.iter_mut().filter(|(_, right, _)| !rights.has(*right)) {
-            *reason = Some("None of your roles has the permission for it.".into());
+    fn restrict(&mut self, rights: &Permissions) {
+        for (_, right, reason) in &mut self.all {
+            if !rights.held.has(*right) {
+                *reason = Some("None of your roles has the permission for it.".into());
+            } else if !rights.covers(*right, self.case.as_ref()) {
+                *reason = Some("Your permission for it does not cover this child.".into());
+            }
         }
     }
 }
@@ -112,31 +209,31 @@ impl Restrict for Overview {}
 impl<H> Restrict for Spreadsheet<H> {}
 
 impl<T: Restrict> Restrict for Option<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.iter_mut().for_each(|part| part.restrict(rights));
     }
 }
 
 impl<T: Restrict> Restrict for Vec<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.iter_mut().for_each(|part| part.restrict(rights));
     }
 }
 
 impl<T: Restrict> Restrict for Json<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.0.restrict(rights);
     }
 }
 
 impl<T: Restrict> Restrict for Tagged<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.body.restrict(rights);
     }
 }
 
 impl<T: Restrict> Restrict for Page<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         self.items.restrict(rights);
     }
 }
@@ -165,11 +262,11 @@ mod tests {
             created.stored().ok().map(|stored| stored.body)
         };
         assert_eq!(stored(&created), Some(json!([{ "operations": ["close"] }])));
-        created.restrict(Rights::default());
+        created.restrict(&Permissions::default());
         assert_eq!(stored(&created), Some(json!([{ "operations": [] }])));
 
         let mut about = About::no_case(Json(record));
-        about.restrict(Rights::default());
+        about.restrict(&Permissions::default());
         let request = actix_web::test::TestRequest::get().to_http_request();
         let body = actix_web::Responder::respond_to(about, &request).into_body();
         let body = actix_web::body::MessageBody::try_into_bytes(body).unwrap_or_default();

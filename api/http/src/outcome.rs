@@ -85,7 +85,7 @@ pub fn once<T: 'static, V: Serialize + Restrict + 'static>(
     let rights = caller.rights;
     Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
         let stored = answer(made).ok().and_then(|mut created| {
-            created.restrict(rights);
+            created.restrict(&rights.into());
             created.into_first_answer().ok()
         });
         stored

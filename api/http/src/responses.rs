@@ -7,7 +7,6 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::{ETAG, LOCATION, RETRY_AFTER};
 use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, Responder};
 use permanence_service::replay::cases_in;
-use permanence_service::rights::Rights;
 use permanence_store::idempotency::FirstAnswer;
 use serde::Serialize;
 use serde_json::Value;
@@ -15,7 +14,7 @@ use utoipa::ToSchema;
 
 use crate::openapi::{Answers, Sketch};
 use crate::problem::Problem;
-use crate::{Discloses, Disclosure, ETag, Restrict};
+use crate::{Discloses, Disclosure, ETag, Permissions, Restrict};
 
 /// Return type of every handler.
 pub type Reply<T> = Result<T, Problem>;
@@ -199,7 +198,7 @@ impl Responder for NoContent {
 }
 
 impl<T: Restrict> Restrict for Created<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         if let CreatedBody::Fresh(body) = &mut self.body {
             body.restrict(rights);
         }
@@ -207,7 +206,7 @@ impl<T: Restrict> Restrict for Created<T> {
 }
 
 impl<T: Restrict> Restrict for Accepted<T> {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         if let CreatedBody::Fresh(body) = &mut self.body {
             body.restrict(rights);
         }

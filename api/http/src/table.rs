@@ -10,7 +10,7 @@ use serde_json::{Map, Value, json};
 use utoipa::ToSchema;
 
 /// Members that say what a client can do next, and nothing about the record.
-const LEFT_OUT: [&str; 2] = ["etag", "operations"];
+const LEFT_OUT: [&str; 4] = ["etag", "operations", "notOffered", "nextOperation"];
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.

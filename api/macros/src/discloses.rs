@@ -27,7 +27,7 @@ pub(crate) fn implement<'a>(
         }
 
         impl ::permanence_http::Restrict for #name {
-            fn restrict(&mut self, _rights: ::permanence_http::auth::Rights) { #restrict }
+            fn restrict(&mut self, _rights: &::permanence_http::Permissions) { #restrict }
         }
     }
 }

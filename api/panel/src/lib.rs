@@ -17,6 +17,7 @@ pub mod letters;
 pub mod mail;
 pub mod members;
 pub mod minutes;
+pub mod offers;
 pub mod papers;
 pub mod people;
 pub mod posts;

@@ -16,8 +16,8 @@ use permanence_http::outcome::admits;
 use permanence_http::problem::Problem;
 use permanence_http::values::Reason;
 use permanence_http::{
-    IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply, Routes,
-    Tagged,
+    ETag, IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply,
+    Routes, Tagged,
 };
 use permanence_service::{Caller, ServiceError, Services};
 use serde_json::Value;
@@ -106,6 +106,11 @@ pub struct CaseFactView {
     #[schema(example = json!(null))]
     #[value(None)]
     pub warnings: Option<Vec<RecordWarning>>,
+    /// Version, to send as `If-Match` when changing the fact.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(fact.version).into())]
+    pub etag: String,
 }
 
 /// A value of the fact in another source; it does not apply.

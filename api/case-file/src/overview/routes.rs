@@ -35,6 +35,9 @@ use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::record::FormFilter;
 use permanence_panel::forms::service as forms;
 use permanence_panel::forms::views::FormSubmissionView;
+use permanence_panel::offers::bookings::BookingOffers;
+use permanence_panel::offers::decisions::DecisionOffers;
+use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::service as tasks;
 use permanence_service::{CouncilContext, ServiceError};
@@ -105,7 +108,7 @@ async fn care_records(
     let child = child_of(context, case.id).await?;
     let sheet = child.sheet(context.policy(today)?.dictionary(), today)?;
     Ok(CaseOverview {
-        case: CaseView::new(case, &retention),
+        case: CaseView::new(case, &retention).checked(case, caller, today),
         facts: facts.iter().map(CaseFactView::from).collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(&sheet.timeline, sheet.complete),
@@ -139,12 +142,19 @@ async fn add_panel_records(
     let people = tasks.iter().filter_map(|task| task.assignee_id);
     let names = Names::load(context, cases, people, []).await?;
 
-    view.bookings =
-        Some(bookings.iter().map(|one| BookingSummary::new(one, Some(case), today)).collect());
+    let offers = BookingOffers::of_list(context, &bookings).await?;
+    view.bookings = Some(
+        bookings
+            .iter()
+            .map(|one| BookingSummary::new(one, Some(case), today).checked(&offers))
+            .collect(),
+    );
+    let offers = DecisionOffers::of_list(context, &context.caller.scope, &decisions).await?;
     view.decisions =
-        Some(decisions.iter().map(|one| DecisionSummary::new(one, Some(case))).collect());
+        Some(decisions.iter().map(|one| DecisionSummary::new(one, Some(case), &offers)).collect());
+    let offers = TaskOffers::of_list(context, &tasks, |_| Some(case)).await?;
     view.tasks =
-        Some(tasks.iter().map(|one| FollowUpView::new(one, today).naming(one, &names)).collect());
+        Some(tasks.iter().map(|one| FollowUpView::listed(one, today, &names, &offers)).collect());
     Ok(())
 }
 
@@ -169,8 +179,7 @@ async fn add_drift_records(
 
     [view.route, view.plan, view.tracking] = answers.map(|answer| Some(Assessment::of(&[&answer])));
     view.exceptions = Some(exceptions.into_iter().map(|one| exception_view(one, today)).collect());
-    view.exception_reports =
-        Some(reports.iter().map(|one| ExceptionReportView::new(one, &names)).collect());
+    view.exception_reports = Some(ExceptionReportView::list(context, &reports, &names).await?);
     view.tracker_entries =
         Some(entries.iter().map(|one| TrackerEntryView::new(one, &names)).collect());
     Ok(())

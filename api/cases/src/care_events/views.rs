@@ -3,8 +3,8 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Finding;
-use permanence_http::Operations;
 use permanence_http::problem::Problem;
+use permanence_http::{ETag, Operations};
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
 use permanence_store::ids::CareEventId;
@@ -61,6 +61,10 @@ pub struct CareEventView {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub warnings: Option<Vec<RecordWarning>>,
+    /// Version, to send as `If-Match` when changing the event.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
 }
 
 impl CareEventView {
@@ -89,6 +93,7 @@ impl CareEventView {
             source: event.source.clone(),
             external_refs: event.external_refs(),
             withdrawn_on: event.withdrawn_on,
+            etag: ETag::version(event.version).into(),
             counts: None,
             findings: None,
             warnings: None,

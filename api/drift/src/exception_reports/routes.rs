@@ -108,7 +108,7 @@ async fn list_exception_reports(
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
     listing
         .complete(who.sees_all())
-        .page(found.iter().map(|one| ExceptionReportView::new(one, &names)), next)
+        .page(ExceptionReportView::list(&context, &found, &names).await?, next)
 }
 
 /// Create an exception report
@@ -197,5 +197,9 @@ async fn tagged(
     report: &ExceptionReport,
 ) -> Reply<Tagged<ExceptionReportView>> {
     let names = Names::load(context, [report.case_id], [], []).await?;
-    Ok(Tagged::new(ExceptionReportView::new(report, &names), report.version))
+    let mut views =
+        ExceptionReportView::list(context, std::slice::from_ref(report), &names).await?;
+    let mut view = views.pop().ok_or_else(Problem::not_found)?;
+    view.not_offered = Some(view.operations.not_offered());
+    Ok(Tagged::new(view, report.version))
 }

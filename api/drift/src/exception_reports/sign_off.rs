@@ -5,10 +5,12 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, Utc};
 use permanence_cases::child::Child;
+use permanence_cases::record::Case;
 use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{Capability, ClauseId, Code, FactName, FactValue};
+use permanence_panel::offers::any_of;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::record::OnBehalf;
 use permanence_panel::posts::service::Posts;
@@ -49,46 +51,14 @@ pub async fn sign(
         return Err(ServiceError::invalid("/signedAt", "in_the_future", message));
     }
     known_code(context.policy(report.as_of)?, "roles", "/role", &new.role)?;
-    if report.status.after(ExceptionReportMove::Sign).is_none() {
-        return Err(signed_off());
-    }
-    let signed = report.signatures.iter().any(|one| one.role == new.role && !one.set_aside);
-    if signed && !report.sign_off.missing.contains(&new.role) {
-        let message = "This role has already signed.";
-        return Err(ServiceError::Conflict(message.into()));
-    }
     let posts = Posts::of(context, local_day(signed_at)).await?;
-    let mut signature = Signature {
-        on_behalf: posts.on_behalf(&new.role, Some(&child.case)),
-        set_aside: false,
-        role: new.role,
-        name: new.name,
-        signed_at,
-        recorded_by: context.caller.actor.id.clone(),
-    };
-    OnBehalf::check(context, signature.on_behalf.as_slice(), "/role")?;
-    let is_unnamed = signature.name.as_deref().is_none_or(|name| name.trim().is_empty());
-    if context.services.is_strict() && signature.on_behalf.is_some() && is_unnamed {
-        let message = "Name the person whose signature you are recording.";
-        return Err(ServiceError::invalid("/name", "required", message));
-    }
-    let mut people: Vec<String> =
-        report.signatures.iter().map(|one| one.recorded_by.clone()).collect();
-    people.push(signature.recorded_by.clone());
-    people.extend(child.case.social_worker.clone());
+    let signers = report.signatures.iter().map(|one| one.recorded_by.clone());
+    let people: Vec<String> = signers
+        .chain([context.caller.actor.id.clone()])
+        .chain(child.case.social_worker.clone())
+        .collect();
     let names = Names::load(context, [], [], people).await?;
-    weigh(&mut report, &child.case, &names, &mut signature);
-    let is_repeated = |old: &Signature| {
-        old.set_aside && (&old.role, &old.recorded_by) == (&signature.role, &signature.recorded_by)
-    };
-    if signature.set_aside
-        && (context.services.is_strict() || report.signatures.iter().any(is_repeated))
-    {
-        let message =
-            "One person cannot sign for two posts. Another person has to sign for this one.";
-        return Err(ServiceError::Conflict(message.into()));
-    }
-    report.signatures.push(signature);
+    add_signature(context, &mut report, (&child.case, &names, &posts), new, signed_at)?;
     judge(context, &child, &mut report).await?;
     work.write(async move |unit| unit.update(report, None).await).await
 }
@@ -134,6 +104,84 @@ pub(crate) async fn judge(
         results,
         clauses: clauses.into_iter().collect(),
     };
+    Ok(())
+}
+
+pub(super) fn signable(report: &ExceptionReport) -> Result<(), ServiceError> {
+    report.status.after(ExceptionReportMove::Sign).map(drop).ok_or_else(signed_off)
+}
+
+/// The caller's posts, if they can sign only for these.
+pub(super) async fn signing_posts<'a>(
+    context: &'a CouncilContext,
+    reports: &[ExceptionReport],
+) -> Result<Option<Posts<'a>>, ServiceError> {
+    if !Posts::are_required(context) || reports.iter().all(|it| signable(it).is_err()) {
+        return Ok(None);
+    }
+    Ok(Some(Posts::of(context, context.services.today()).await?))
+}
+
+/// Checks that the caller can still sign for any post.
+pub(super) fn may_sign(
+    context: &CouncilContext,
+    report: &ExceptionReport,
+    names: &Names,
+    posts: &Posts<'_>,
+) -> Result<(), ServiceError> {
+    let Some(case) = names.case(report.case_id) else { return Ok(()) };
+    let own = posts.all().into_iter().filter_map(|it| Code::new(it).ok());
+    any_of(report.sign_off.missing.iter().cloned().chain(own).map(|role| {
+        let new = NewSignature { role, name: None, signed_at: None };
+        add_signature(
+            context,
+            &mut report.clone(),
+            (case, names, posts),
+            new,
+            context.services.now(),
+        )
+    }))
+}
+
+fn add_signature(
+    context: &CouncilContext,
+    report: &mut ExceptionReport,
+    (case, names, posts): (&Case, &Names, &Posts<'_>),
+    new: NewSignature,
+    signed_at: DateTime<Utc>,
+) -> Result<(), ServiceError> {
+    signable(report)?;
+    let signed = report.signatures.iter().any(|one| one.role == new.role && !one.set_aside);
+    if signed && !report.sign_off.missing.contains(&new.role) {
+        let message = "This role has already signed.";
+        return Err(ServiceError::Conflict(message.into()));
+    }
+    let mut signature = Signature {
+        on_behalf: posts.on_behalf(&new.role, Some(case)),
+        set_aside: false,
+        role: new.role,
+        name: new.name,
+        signed_at,
+        recorded_by: context.caller.actor.id.clone(),
+    };
+    OnBehalf::check(context, signature.on_behalf.as_slice(), "/role")?;
+    let is_unnamed = signature.name.as_deref().is_none_or(|name| name.trim().is_empty());
+    if context.services.is_strict() && signature.on_behalf.is_some() && is_unnamed {
+        let message = "Name the person whose signature you are recording.";
+        return Err(ServiceError::invalid("/name", "required", message));
+    }
+    weigh(report, case, names, &mut signature);
+    let is_repeated = |old: &Signature| {
+        old.set_aside && (&old.role, &old.recorded_by) == (&signature.role, &signature.recorded_by)
+    };
+    if signature.set_aside
+        && (context.services.is_strict() || report.signatures.iter().any(is_repeated))
+    {
+        let message =
+            "One person cannot sign for two posts. Another person has to sign for this one.";
+        return Err(ServiceError::Conflict(message.into()));
+    }
+    report.signatures.push(signature);
     Ok(())
 }
 

@@ -3,16 +3,17 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::views::ChildName;
-use permanence_core::life_cycle::ExceptionReportMove;
 use permanence_core::{Code, Effect, Finding};
-use permanence_http::Operations;
+use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::record::{ExceptionReport, ExceptionReportStatus, SignOff, Signature};
+use super::sign_off::{may_sign, signable, signing_posts};
 
 /// An exception report on an overdue child.
 #[dto(from(report: &ExceptionReport, names: &Names))]
@@ -76,12 +77,23 @@ pub struct ExceptionReportView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["signOffExceptionReport"]))]
-    #[value(operations(report))]
+    #[value(operations(report).on(names.case(report.case_id)))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the report.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(report.version).into())]
+    pub etag: String,
+    /// Operations that the caller cannot call now, each with the reason. Only when this one record is read or changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    #[schema(value_type = Option<Vec<UnofferedOperation>>)]
+    #[value(None)]
+    pub not_offered: Option<NotOffered>,
 }
 
 /// A signature on a report.
@@ -146,6 +158,26 @@ fn warnings(report: &ExceptionReport) -> Vec<Finding> {
 }
 
 fn operations(report: &ExceptionReport) -> Operations {
-    let can_be_signed = report.status.after(ExceptionReportMove::Sign).is_some();
-    Operations::of([("signOffExceptionReport", Right::ExceptionsWrite, can_be_signed)])
+    Operations::checked([("signOffExceptionReport", Right::ExceptionsWrite, signable(report))])
+}
+
+impl ExceptionReportView {
+    /// Each report, with the offer to sign it if a post of the caller can.
+    pub async fn list(
+        context: &CouncilContext,
+        reports: &[ExceptionReport],
+        names: &Names,
+    ) -> Result<Vec<Self>, ServiceError> {
+        let posts = signing_posts(context, reports).await?;
+        let view = |report| {
+            let mut view = Self::new(report, names);
+            view.operations.require(
+                posts
+                    .iter()
+                    .map(|it| ("signOffExceptionReport", may_sign(context, report, names, it))),
+            );
+            view
+        };
+        Ok(reports.iter().map(view).collect())
+    }
 }

@@ -5,7 +5,7 @@ use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
 use permanence_cases::views::ChildName;
 use permanence_core::Finding;
-use permanence_http::Operations;
+use permanence_http::{ETag, Operations};
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
@@ -75,12 +75,17 @@ pub struct TrackerEntryView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateTrackerEntry", "transferTrackerEntry"]))]
-    #[value(operations(entry))]
+    #[value(operations(entry).on(names.case(entry.case_id)))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the entry.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(entry.version).into())]
+    pub etag: String,
 }
 
 /// Feedback on a child in a section.

@@ -5,9 +5,8 @@ use actix_web::{HttpRequest, HttpResponse, Responder};
 use permanence_core::rulebook::Policy;
 use permanence_http::openapi::{Answers, Sketch};
 use permanence_http::{
-    About, Discloses, Disclosure, Heading, Overview, Page, Restrict, Spreadsheet,
+    About, Discloses, Disclosure, Heading, Overview, Page, Permissions, Restrict, Spreadsheet,
 };
-use permanence_service::rights::Rights;
 use serde_json::json;
 use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::Schema;
@@ -95,7 +94,7 @@ impl Responder for WeeklyAnswer {
 }
 
 impl Restrict for WeeklyAnswer {
-    fn restrict(&mut self, rights: Rights) {
+    fn restrict(&mut self, rights: &Permissions) {
         if let Self::Page(page) = self {
             page.restrict(rights);
         }

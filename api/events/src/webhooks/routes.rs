@@ -6,8 +6,8 @@ use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::{
-    Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, NoContent, Operations, Page,
-    Patch, Path, PublicAddress, Query, RemovalCondition, Reply, Routes, Tagged, given,
+    Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, NoContent, Operations,
+    Page, Patch, Path, PublicAddress, Query, RemovalCondition, Reply, Routes, Tagged, given,
 };
 use permanence_service::audit::kinds::in_feed;
 use uuid::Uuid;
@@ -135,6 +135,11 @@ pub struct WebhookView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the webhook.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(webhook.version).into())]
+    pub etag: String,
 }
 
 /// A setting of a webhook that has no effect.

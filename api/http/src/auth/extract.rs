@@ -29,7 +29,7 @@ use crate::app::State;
 use crate::audited::ids_in;
 use crate::openapi::{Sketch, Takes, text_schema};
 use crate::problem::{Problem, ProblemCode};
-use crate::{Matched, RequestId};
+use crate::{Matched, Permissions, RequestId};
 
 const LOG_TARGET: &str = "permanence_api::auth::extract";
 
@@ -116,6 +116,25 @@ impl<S: Scope> Authz<S> {
         let principal = &self.principal;
         let reach = if right == S::RIGHT { self.reach } else { principal.reach(right) };
         self.limits.scope(principal, reach, right)
+    }
+
+    /// The permissions to change records that may not cover all cases of this operation.
+    fn narrower_scopes(&self) -> Vec<(Right, CaseScope)> {
+        let read_only = &self.limits.read_only;
+        let is_narrower = |right: &Right| {
+            let reach = self.principal.reach(*right);
+            !reach.is_none() && (!read_only.is_empty() || (!reach.council && reach != self.reach))
+        };
+        let scope = |right: Right| {
+            let mut scope = self.scope_of(right);
+            scope.hidden.extend(read_only);
+            (right, scope)
+        };
+        let changing = Right::ALL
+            .iter()
+            .copied()
+            .filter(|it| it.is_about_children() && !it.is_for_emergencies());
+        changing.filter(is_narrower).map(scope).collect()
     }
 }
 
@@ -240,6 +259,7 @@ impl<S: Scope> FromRequest for Authz<S> {
         let council = route.and_then(|route| CouncilCode::new(route.variable("council")?).ok());
         let operation = route.and_then(|route| route.operation);
         let address = Address::of(request, route);
+        let case_id = route.and_then(|route| route.variable("caseId")?.parse().ok());
         let request_id = extensions.get::<RequestId>().map(|id| id.as_str().to_owned());
         let state = request.app_data::<State>().cloned();
         let (caller, request) = (authenticate(request), request.clone());
@@ -277,7 +297,13 @@ impl<S: Scope> FromRequest for Authz<S> {
                 state,
                 scope,
             };
-            request.extensions_mut().insert(who.caller());
+            let caller = who.caller();
+            request.extensions_mut().insert(Permissions {
+                held: caller.rights,
+                narrower: who.narrower_scopes(),
+                case_id,
+            });
+            request.extensions_mut().insert(caller);
             Ok(who)
         })
     }

@@ -99,9 +99,7 @@ pub async fn record(
     list: AttendanceList,
 ) -> Result<Attended, ServiceError> {
     let before = current(Some(sitting(context, id).await?), &admits)?;
-    if matches!(before.status, SittingStatus::Cancelled | SittingStatus::Skipped) {
-        return Err(ServiceError::Conflict("The sitting is cancelled or skipped.".into()));
-    }
+    takes_attendance(&before)?;
     check(context, &before, &list)?;
     let (work, today) = (context.work(), context.services.today());
     catch_up(context, About::Sitting(id), Extent::Status).await?;
@@ -344,4 +342,11 @@ pub fn of_booking(sitting: SittingId, booking: BookingId, attendance: &[Attendan
         own.partition(|entry| entry.is_for(booking));
     let away = Some(away).filter(|away| !away.is_empty());
     json!({ "sittingId": sitting, "bookingId": booking, "attendance": there, "away": away })
+}
+
+pub(crate) fn takes_attendance(sitting: &Sitting) -> Result<(), ServiceError> {
+    if matches!(sitting.status, SittingStatus::Cancelled | SittingStatus::Skipped) {
+        return Err(ServiceError::Conflict("The sitting is cancelled or skipped.".into()));
+    }
+    Ok(())
 }

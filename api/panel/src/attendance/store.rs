@@ -99,3 +99,13 @@ pub async fn attendance_replace_in_txn(
     }
     Ok(())
 }
+
+pub(crate) async fn attendance_list_of_sittings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[SittingId],
+) -> Result<Vec<Attendance>, StoreError> {
+    let of_council = attendance::table.filter(attendance::council.eq(council.as_str()));
+    let named = of_council.filter(attendance::sitting_id.eq_any(ids));
+    load!(conn, named.select(AttendanceRow::as_select())).map(AttendanceRow::records)
+}

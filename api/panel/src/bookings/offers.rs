@@ -1,7 +1,7 @@
 //! Preconditions of the operations on a booking. Each operation and the booking's list of available operations use the same
 //! checks.
 //!
-//! The error of a check is the reason in `notOffered`. The council's rules are not asked, because there is no request yet.
+//! The error of a check is the reason in `notOffered`. The folder `offers` adds the checks of posts and of the policy.
 
 use chrono::NaiveDate;
 use permanence_core::life_cycle::BookingMove;

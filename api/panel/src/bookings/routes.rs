@@ -21,6 +21,7 @@ use super::record::{BookingFilter, BookingStatus};
 use super::service::NewBooking;
 use super::views::{BookingSummary, BookingView};
 use super::{adjournment, lists, moves, service};
+use crate::offers::bookings::BookingOffers;
 use crate::people::names::Names;
 use crate::sittings::places::Place;
 
@@ -195,9 +196,10 @@ async fn list_bookings(
     named.check()?;
     let (found, next) = lists::list_dated(&context, filter, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.booking.case_id), [], []).await?;
+    let offers = BookingOffers::of_list(&context, &found).await?;
     let view = |listed: &DatedBooking| {
         let case = names.case(listed.booking.case_id);
-        BookingSummary::new(listed, case, context.services.today())
+        BookingSummary::new(listed, case, context.services.today()).checked(&offers)
     };
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
@@ -216,7 +218,7 @@ async fn create_booking(
     let context = who.context()?;
     let (with, new) = (body.0.sent_with()?, new_booking(&context.caller, body.0)?);
     let create = async |once| service::create_with(&context, new, &with, once).await;
-    BookingView::created_by(&context, &key, create).await
+    BookingView::created_by(&context, &key, Vec::new(), create).await
 }
 
 pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {
@@ -273,7 +275,7 @@ async fn withdraw_booking(
     let context = who.context()?;
     let judged =
         moves::withdraw(&context, path.booking_id.into(), admits(version), body.0.reason).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }
 
 /// Defer a booking
@@ -290,7 +292,7 @@ async fn defer_booking(
     let context = who.context()?;
     let (judged, _) =
         moves::defer(&context, path.booking_id.into(), admits(version), body.0.reason).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }
 
 /// Adjourn a booking
@@ -307,7 +309,7 @@ async fn adjourn_booking(
     let BookingAdjournment { reason, heard } = body.0;
     let (context, id) = (who.context()?, path.booking_id.into());
     let judged = adjournment::adjourn(&context, id, admits(version), reason, heard).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }
 
 /// Move a booking
@@ -331,5 +333,5 @@ async fn move_booking(
     };
     let (context, id) = (who.context()?, path.booking_id.into());
     let judged = moves::move_to(&context, id, admits(version), to, body.0.reason).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }

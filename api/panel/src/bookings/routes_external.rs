@@ -41,5 +41,5 @@ async fn put_external_booking(
     let with = body.0.sent_with()?;
     let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
     let judged = external::put_with(&context, &key, version.admits(), new, &with).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }

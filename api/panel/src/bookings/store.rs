@@ -121,3 +121,13 @@ pub async fn booking_list_placed(
     let placed = |(BookingRow(booking), panel, held_on)| Placed { booking, panel, held_on };
     Ok(rows.into_iter().map(placed).collect())
 }
+
+pub(crate) async fn booking_list_of_sittings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[SittingId],
+) -> Result<Vec<Booking>, StoreError> {
+    let of_council = bookings::table.filter(bookings::council.eq(council.as_str()));
+    let named = of_council.filter(bookings::sitting_id.eq_any(ids));
+    load!(conn, named.select(BookingRow::as_select())).map(BookingRow::records)
+}

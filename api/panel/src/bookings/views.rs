@@ -1,5 +1,7 @@
 //! Bookings as the API returns them.
 
+use std::sync::{Arc, OnceLock};
+
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
@@ -31,6 +33,9 @@ use super::service::Judged;
 use crate::decisions::judgement::{lacks_quorum, not_before_sitting};
 use crate::decisions::outcomes::outcomes_of;
 use crate::follow_ups::views::FollowUpView;
+use crate::offers::Checks;
+use crate::offers::bookings::{BookingOffers, checks};
+use crate::offers::tasks::TaskOffers;
 use crate::papers::service::open;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
@@ -134,7 +139,6 @@ pub struct ChecklistEntryView {
     #[value(kept_as(entry, judged))]
     pub kept_as: Option<String>,
     /// JSON Schema (2020-12) of the body of `submitPaperwork`, with the approvals and contents that the policy asks of this paper.
-    /// Only in the response of `getBooking` and `getExternalBooking`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<Object>, example = json!({"type": "object", "required": ["document"]}))]
     #[value(None)]
@@ -248,6 +252,13 @@ pub struct BookingView {
 }
 
 impl BookingSummary {
+    /// Keeps the operations that the caller's posts allow.
+    #[must_use]
+    pub fn checked(mut self, offers: &BookingOffers) -> Self {
+        self.operations.require(offers.checks(self.id.into()));
+        self
+    }
+
     pub fn new(listed: &DatedBooking, case: Option<&Case>, today: NaiveDate) -> Self {
         let DatedBooking { booking, decision_id, held_on } = listed;
         Self {
@@ -304,6 +315,7 @@ pub(crate) fn operations(
         ("recordRecommendation", Right::PanelRecord, takes_recommendation(booking).and(is_heard())),
         ("recordDecision", Right::PanelRecord, decides.and(is_heard())),
     ])
+    .on(case)
 }
 
 /// Where the latest paper for an entry of the checklist is kept.
@@ -335,7 +347,11 @@ impl From<&Judged> for BookingView {
             facts: Value::Object(item.booking.facts.clone()),
             as_of: judgement.as_of,
             edition: judgement.edition.clone(),
-            papers: item.papers.iter().map(|paper| PaperView::new(paper, &item.booking)).collect(),
+            papers: item
+                .papers
+                .iter()
+                .map(|paper| PaperView::new(paper, &item.booking).about(&item.child.case))
+                .collect(),
             adjournments: adjournments(&item.booking).iter().map(AdjournmentView::from).collect(),
             checklist: judgement.checklist.iter().map(entry).collect(),
             papers_complete: judgement.papers_complete,
@@ -358,39 +374,76 @@ impl BookingView {
     pub(crate) async fn created_by(
         context: &CouncilContext,
         key: &Idempotency,
+        checks: Checks,
         create: impl AsyncFnOnce(Idempotent<Judged>) -> Result<Creation<Judged>, ServiceError>,
     ) -> Reply<Created<Self>> {
-        let council = context.caller.council.clone();
+        // With a key the response is written twice.
+        let shared = Arc::new((context.clone(), OnceLock::new()));
         let answer = move |judged: &Judged| {
-            let location = format!("/v1/councils/{council}/bookings/{}", judged.item.booking.id);
-            Ok(Created::new(Self::from(judged), location, judged.item.booking.version))
+            let (context, forms) = &*shared;
+            let location = format!(
+                "/v1/councils/{}/bookings/{}",
+                context.caller.council, judged.item.booking.id
+            );
+            let forms = forms.get_or_init(|| paper_forms(context, judged)).clone()?;
+            Ok(Created::new(
+                Self::from(judged).with(forms, checks.clone()),
+                location,
+                judged.item.booking.version,
+            ))
         };
         created(create(once(key, &context.caller, answer.clone())).await?, answer)
     }
 
     /// The current state of the booking, with its version.
-    pub fn tagged(judged: &Judged) -> Tagged<Self> {
-        Tagged::computed(Self::from(judged), judged.item.booking.version)
+    pub async fn tagged(context: &CouncilContext, judged: &Judged) -> Reply<Tagged<Self>> {
+        Ok(Tagged::computed(Self::checked(context, judged).await?, judged.item.booking.version))
     }
 
-    /// The same with the outcomes and the forms of papers, which are derived only for a request that reads one booking.
+    /// The same with the outcomes, which are derived only for a request that reads one booking.
     pub(super) async fn with_outcomes(
         context: &CouncilContext,
         judged: &Judged,
     ) -> Reply<Tagged<Self>> {
-        let Judged { item, judgement } = judged;
-        let mut view = Self { outcomes: Some(outcomes_of(context, item)?), ..Self::from(judged) };
-        if lacks_quorum(context, item).await? {
-            view.outcomes.iter_mut().for_each(|all| all.retain(|it| it.postpones));
-            view.booking.operations.refuse("recordRecommendation", "The panel is not quorate.");
-            view.not_offered = view.booking.operations.not_offered();
+        let mut outcomes = outcomes_of(context, &judged.item)?;
+        if lacks_quorum(context, &judged.item).await? {
+            outcomes.retain(|it| it.postpones);
         }
-        let (policy, as_of) = (item.edition(context)?, judgement.as_of);
-        let question = context.council.ask(as_of, item.facts(policy, as_of)?.into_facts()).question;
-        for (view, entry) in view.checklist.iter_mut().zip(&judgement.checklist) {
-            view.schema =
-                Some(Papers::schema(policy, &question, &judgement.paperwork, &entry.document));
-        }
-        Ok(Tagged::computed(view, item.booking.version))
+        let view = Self { outcomes: Some(outcomes), ..Self::checked(context, judged).await? };
+        Ok(Tagged::computed(view, judged.item.booking.version))
     }
+
+    async fn checked(context: &CouncilContext, judged: &Judged) -> Result<Self, ServiceError> {
+        let (item, case) = (&judged.item, Some(&judged.item.child.case));
+        let checks = Box::pin(checks(context, item)).await;
+        let mut view = Self::from(judged).with(paper_forms(context, judged)?, checks);
+        let offers = TaskOffers::of_list(context, &item.notices, |_| case).await?;
+        let notices = view.notices.into_iter().zip(&item.notices);
+        view.notices = notices.map(|(view, notice)| view.checked(notice, case, &offers)).collect();
+        Ok(view)
+    }
+
+    fn with(mut self, mut forms: Map<String, Value>, checks: Checks) -> Self {
+        self.booking.operations.require(checks);
+        self.not_offered = self.booking.operations.not_offered();
+        for entry in &mut self.checklist {
+            entry.schema = forms.shift_remove(&entry.document);
+        }
+        self
+    }
+}
+
+/// The form of each entry of the checklist.
+fn paper_forms(
+    context: &CouncilContext,
+    Judged { item, judgement }: &Judged,
+) -> Result<Map<String, Value>, ServiceError> {
+    if judgement.checklist.is_empty() {
+        return Ok(Map::new());
+    }
+    let (policy, as_of) = (item.edition(context)?, judgement.as_of);
+    let question = context.council.ask(as_of, item.facts(policy, as_of)?.into_facts()).question;
+    let entries = judgement.checklist.iter().map(|it| &it.document);
+    let forms = Papers::schemas(policy, &question, &judgement.paperwork, entries.clone());
+    Ok(entries.map(ToString::to_string).zip(forms).collect())
 }

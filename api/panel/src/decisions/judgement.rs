@@ -160,7 +160,7 @@ pub(crate) fn not_ahead(decided_on: NaiveDate, today: NaiveDate) -> Result<(), S
     Err(ServiceError::invalid("/decidedOn", "in_the_future", message))
 }
 
-pub(super) async fn quorum(
+pub(crate) async fn quorum(
     context: &CouncilContext,
     item: &Item,
     as_of: NaiveDate,
@@ -192,7 +192,7 @@ pub(crate) async fn lacks_quorum(
 }
 
 /// Rejects the decision unless the panel is quorate, or the policy has no quorum.
-pub(super) fn refuse_without_quorum(answer: &Answer) -> Result<(), ServiceError> {
+pub(crate) fn refuse_without_quorum(answer: &Answer) -> Result<(), ServiceError> {
     if Quorum::of(answer).allows_decisions() {
         return Ok(());
     }

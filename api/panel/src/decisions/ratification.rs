@@ -23,6 +23,7 @@ use super::service::{Decided, NewDecision, get, list, write_in_txn};
 use super::store::decision_get;
 use super::withdrawal::refuse_for_siblings;
 use crate::bookings::item::Item;
+use crate::bookings::record::Booking;
 use crate::bookings::service::load;
 use crate::follow_ups::service::Draft;
 use crate::follow_ups::store::follow_up_list_of_decision;
@@ -75,14 +76,9 @@ async fn plan(
     new: &NewDecision,
 ) -> Result<Planned, ServiceError> {
     let urgent = get(context, id).await?.decision;
-    if urgent.kind != DecisionKind::Urgent {
-        let reason = "Only decisions made outside panel can be ratified.";
-        return Err(ServiceError::Conflict(reason.into()));
-    }
+    is_urgent(&urgent)?;
     let urgent = current(Some(urgent), admits)?;
-    if !is_awaited(&urgent) {
-        return Err(ServiceError::Conflict("This decision is not awaiting ratification.".into()));
-    }
+    ratifiable(&urgent)?;
     refuse_for_siblings(new).map_err(|error| error.below("/decision"))?;
     let item = load(context, booking_id).await.map_err(|error| match error {
         ServiceError::NotFound => {
@@ -90,9 +86,7 @@ async fn plan(
         }
         other => other,
     })?;
-    let asked = urgent.details().request_type;
-    if item.booking.case_id != urgent.case_id || asked.as_ref() != Some(&item.booking.request_type)
-    {
+    if !is_on_same_request(&urgent, &item.booking) {
         return Err(other_item(
             "The booking must have the same case and type of request as the urgent decision.",
         ));
@@ -111,6 +105,27 @@ async fn plan(
     }
     decision.note(|details| details.ratifies = Some(id));
     Ok((item, decision, drafts, state))
+}
+
+pub(crate) fn ratifiable(urgent: &Decision) -> Result<(), ServiceError> {
+    is_urgent(urgent)?;
+    if !is_awaited(urgent) {
+        return Err(ServiceError::Conflict("This decision is not awaiting ratification.".into()));
+    }
+    Ok(())
+}
+
+fn is_urgent(urgent: &Decision) -> Result<(), ServiceError> {
+    if urgent.kind != DecisionKind::Urgent {
+        let reason = "Only decisions made outside panel can be ratified.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
+}
+
+pub(crate) fn is_on_same_request(urgent: &Decision, booking: &Booking) -> bool {
+    booking.case_id == urgent.case_id
+        && urgent.details().request_type.as_ref() == Some(&booking.request_type)
 }
 
 fn is_awaited(urgent: &Decision) -> bool {

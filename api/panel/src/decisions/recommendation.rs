@@ -107,10 +107,7 @@ fn unknown_outcome(
 /// # Errors
 /// [`ServiceError::Conflict`] if it was already decided on.
 pub(super) fn forget(booking: &mut Booking) -> Result<(), ServiceError> {
-    if booking.status == BookingStatus::Decided {
-        let reason = "A decision followed this recommendation. Withdraw the decision first.";
-        return Err(ServiceError::Conflict(reason.into()));
-    }
+    forgettable(booking)?;
     Ok(refer(booking, None)?)
 }
 
@@ -119,4 +116,12 @@ pub(super) fn refer(
     recommendation: Option<DecisionId>,
 ) -> Result<(), StoreError> {
     Ok(booking.edit_details(|details| details.recommendation_id = Some(recommendation))?)
+}
+
+pub(crate) fn forgettable(booking: &Booking) -> Result<(), ServiceError> {
+    if booking.status == BookingStatus::Decided {
+        let reason = "A decision followed this recommendation. Withdraw the decision first.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
 }

@@ -1,5 +1,7 @@
 //! Decisions. Permissions: `panel.read` and `panel.record`, within the caller's scope.
 
+use std::sync::Arc;
+
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
@@ -20,13 +22,12 @@ use super::record::{
 };
 use super::service;
 use super::service::{Decided, NewDecision};
-use super::views::{
-    ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord, operations,
-};
+use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
 use super::views_note::CaseNoteView;
-use super::withdrawal::is_own_slip;
 use crate::bookings::routes::BookingPath;
 use crate::follow_ups::creation::NewAction;
+use crate::offers::decisions::DecisionOffers;
+use crate::offers::tasks::TaskOffers;
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
@@ -180,9 +181,14 @@ pub(super) async fn record_once(
     record: impl AsyncFnOnce(Idempotent<Decided>) -> Result<Creation<Decided>, ServiceError>,
 ) -> Reply<Created<DecisionView>> {
     let (council, today) = (context.caller.council.clone(), context.services.today());
+    let tasks = Arc::new(TaskOffers::of_new(context).await?);
     let answer = move |decided: &Decided| {
         let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
-        Ok(Created::new(DecisionView::new(decided, today), location, decided.decision.version))
+        Ok(Created::new(
+            DecisionView::new(decided, today, &tasks),
+            location,
+            decided.decision.version,
+        ))
     };
     created(record(once(key, &context.caller, answer.clone())).await?, answer)
 }
@@ -234,7 +240,9 @@ async fn list_decisions(
     let descending = query.sort.as_deref().is_some_and(|sort| sort.starts_with('-'));
     let (found, next) = service::list(&context, filter, descending, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
-    let view = |one: &Decision| DecisionSummary::new(one, names.case(one.case_id));
+    let readable = who.scope_of(Right::CasesRead);
+    let offers = DecisionOffers::of_list(&context, &readable, &found).await?;
+    let view = |one: &Decision| DecisionSummary::new(one, names.case(one.case_id), &offers);
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 
@@ -257,9 +265,6 @@ async fn get_decision(
         .map_or_else(|| context.policy(today), Ok)?;
     let (booking, panel) = service::heard_at(&context, &decided.decision).await?;
     let case_note = Some(CaseNoteView::new(policy, &decided, booking.as_ref(), panel));
-    let mut view = DecisionView { case_note, ..DecisionView::new(&decided, today) };
-    if !context.caller.rights.has(Right::PanelDecide) && is_own_slip(&context, &decided).await? {
-        view.operations = operations(&decided.decision, Right::PanelRecord);
-    }
-    Ok(Tagged::computed(view, decided.decision.version))
+    let view = DecisionView::checked(&context, &who.scope_of(Right::CasesRead), &decided).await?;
+    Ok(Tagged::computed(DecisionView { case_note, ..view }, decided.decision.version))
 }

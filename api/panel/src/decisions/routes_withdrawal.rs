@@ -56,7 +56,7 @@ async fn withdraw_decision(
     let id = path.decision_id.into();
     permitted(&who, id).await?;
     let decided = withdrawal::withdraw(&context, id, admits(version), body.0.reason).await?;
-    let view = DecisionView::new(&decided, context.services.today());
+    let view = DecisionView::checked(&context, &who.scope_of(Right::CasesRead), &decided).await?;
     Ok(Tagged::computed(view, decided.decision.version))
 }
 
@@ -87,11 +87,13 @@ async fn correct_decision(
 
 async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<()> {
     let context = who.context()?;
+    let decided = get(&context, id).await?;
     if !context.caller.rights.has(Right::PanelDecide)
-        && !withdrawal::is_own_slip(&context, &get(&context, id).await?).await?
+        && !withdrawal::is_own_slip(&context, &decided).await?
     {
         let detail = "Without the permission panel.decide you can change only a decision that you recorded, until its minutes are approved or a letter is issued. Ask the chair.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
-    Ok(withdrawal::refuse_stranger(&context, id, &who.scope_of(Right::CasesRead)).await?)
+    Ok(withdrawal::refuse_stranger(&context, &decided.decision, &who.scope_of(Right::CasesRead))
+        .await?)
 }

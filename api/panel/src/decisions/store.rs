@@ -3,12 +3,14 @@
 //! Table `decisions`. Unique indexes prevent a second decision and a second recommendation on the same booking, unless the
 //! first was withdrawn.
 
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
 use permanence_core::panel::DecisionDetails;
 use permanence_core::panel::details::readable;
 use permanence_service::records::RecordIds;
 use permanence_store::ids::DecisionId;
 use permanence_store::schema::decisions;
-use permanence_store::{Document, StoreError, row};
+use permanence_store::{Conn, Document, Row as _, StoreError, load, row};
 
 use super::record::{Decision, DecisionKind};
 
@@ -45,4 +47,14 @@ fn kind_of(stored: &str, recommends: bool) -> Result<DecisionKind, StoreError> {
     let kind =
         recommends.then_some(DecisionKind::Recommendation).or(DecisionKind::from_code(stored));
     kind.ok_or(StoreError::Corrupt("a decision's kind"))
+}
+
+pub(crate) async fn decision_list_by_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[DecisionId],
+) -> Result<Vec<Decision>, StoreError> {
+    let of_council = decisions::table.filter(decisions::council.eq(council.as_str()));
+    let named = of_council.filter(decisions::id.eq_any(ids));
+    load!(conn, named.select(DecisionRow::as_select())).map(DecisionRow::records)
 }

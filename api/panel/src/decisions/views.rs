@@ -6,19 +6,24 @@ use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
 use permanence_core::Finding;
 use permanence_core::contract::Quorum;
-use permanence_core::life_cycle::DecisionMove;
-use permanence_http::Operations;
+use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::history::is_history;
-use super::ratification::RatificationState;
+use super::ratification::ratifiable;
 use super::record::{Decision, DecisionKind, DecisionStatus, MemberView, Ratification};
 use super::service::Decided;
 use super::views_note::CaseNoteView;
 use super::views_status::{RatificationStatus, RatificationView, WithdrawalView};
+use super::withdrawal::{correctable, is_own_slip, withdrawable};
 use crate::follow_ups::views::FollowUpView;
+use crate::offers::Checks;
+use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW, checks};
+use crate::offers::tasks::TaskOffers;
 use crate::posts::views::{OnBehalfView, RecorderView};
 use crate::views::QuorumState;
 
@@ -104,7 +109,7 @@ pub struct JudgedBy {
 }
 
 /// A decision in a list.
-#[dto(from(decision: &Decision, case: Option<&Case>))]
+#[dto(from(decision: &Decision, case: Option<&Case>, offers: &DecisionOffers<'_>))]
 pub struct DecisionSummary {
     /// Unique id.
     pub id: Uuid,
@@ -148,10 +153,15 @@ pub struct DecisionSummary {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["withdrawDecision"]))]
-    #[value(operations(decision, Right::PanelDecide))]
+    #[value(operations(decision, Right::PanelDecide, offers.checks(decision, case)).on(case))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the decision.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(decision.version).into())]
+    pub etag: String,
 }
 
 /// A decision with its follow-ups.
@@ -254,28 +264,58 @@ pub struct DecisionView {
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the decision.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
+    /// Operations that the caller cannot call now, each with the reason. Only when this one record is read or changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    #[schema(value_type = Option<Vec<UnofferedOperation>>)]
+    pub not_offered: Option<NotOffered>,
 }
 
 /// `to_change` is the permission with which the caller can withdraw or correct it.
-pub(super) fn operations(decision: &Decision, to_change: Right) -> Operations {
-    let in_force = decision.allows(DecisionMove::Withdraw);
-    let is_panels = matches!(decision.kind, DecisionKind::Panel | DecisionKind::Chair);
-    let details = decision.details();
-    let state = details.ratification.map(|it| it.state);
-    let is_awaited = state == Some(RatificationState::Awaited);
-    let is_settled = state.is_some() && !is_awaited;
-    Operations::of([
-        ("withdrawDecision", to_change, in_force && !is_settled),
-        ("correctDecision", to_change, in_force && is_panels && details.ratifies.is_none()),
-        ("ratifyUrgentDecision", Right::PanelDecide, in_force && is_awaited),
-    ])
+fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operations {
+    let in_force = withdrawable(decision);
+    let mut all = Operations::checked([
+        (WITHDRAW, to_change, in_force.clone()),
+        (CORRECT, to_change, in_force.and(correctable(decision).map(drop))),
+        (RATIFY, Right::PanelDecide, ratifiable(decision)),
+    ]);
+    all.require(further);
+    all
 }
 
 impl DecisionView {
-    pub(crate) fn new(decided: &Decided, today: NaiveDate) -> Self {
+    /// A stored decision, with the operations whose checks pass. `readable` are the cases that the caller can open.
+    pub(super) async fn checked(
+        context: &CouncilContext,
+        readable: &CaseScope,
+        decided: &Decided,
+    ) -> Result<Self, ServiceError> {
+        let tasks =
+            TaskOffers::of_list(context, &decided.follow_ups, |_| Some(&decided.case)).await?;
+        let mut view = Self::new(decided, context.services.today(), &tasks);
+        if context.caller.rights.has(Right::PanelDecide) || is_own_slip(context, decided).await? {
+            let further = Box::pin(checks(context, readable, decided)).await?;
+            view.operations =
+                operations(&decided.decision, Right::PanelRecord, further).on(Some(&decided.case));
+        }
+        view.not_offered = Some(view.operations.not_offered());
+        Ok(view)
+    }
+
+    pub(crate) fn new(decided: &Decided, today: NaiveDate, tasks: &TaskOffers) -> Self {
         let decision = &decided.decision;
         let details = decision.details();
-        let follow_up = |one| FollowUpView::new(one, today).about(&decided.case);
+        let follow_up = |one| {
+            FollowUpView::new(one, today).about(&decided.case).checked(
+                one,
+                Some(&decided.case),
+                tasks,
+            )
+        };
         Self {
             id: decision.id.into(),
             case_id: decision.case_id.into(),
@@ -316,8 +356,10 @@ impl DecisionView {
             on_behalf_of: details.on_behalf_of.flatten(),
             on_behalf: OnBehalfView::all_in(&decision.details),
             child: ChildName::from(&decided.case),
+            etag: ETag::version(decision.version).into(),
             case_note: None,
-            operations: operations(decision, Right::PanelDecide),
+            operations: operations(decision, Right::PanelDecide, Vec::new()),
+            not_offered: None,
             follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
             created_at: decision.created_at,
         }

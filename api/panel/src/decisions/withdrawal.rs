@@ -12,7 +12,7 @@ use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
 use permanence_store::CaseScope;
-use permanence_store::ids::DecisionId;
+use permanence_store::ids::{BookingId, DecisionId};
 
 use super::decision_maker::decides_later;
 use super::history::{corrected, is_history};
@@ -85,18 +85,12 @@ pub async fn correct(
     // decision is already withdrawn.
     let planned = async {
         let decision = withdrawn(context, id, &admits).await?;
-        if is_history(&decision) {
+        let Some(booking_id) = correctable(&decision)? else {
             let mut past =
                 corrected(context, &decision, new).map_err(|error| error.below("/decision"))?;
             let by = recorder(context).await?;
             past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
             return Ok((decision, Replacement::Past(Box::new(past))));
-        }
-        let booking_id =
-            decision.booking_id.filter(|_| decision.kind != DecisionKind::Recommendation);
-        let Some(booking_id) = booking_id else {
-            let reason = "Withdraw this decision, and record another one as you recorded it.";
-            return Err(ServiceError::Conflict(reason.into()));
         };
         refuse_for_siblings(&new).map_err(|error| error.below("/decision"))?;
         let mut item = load(context, booking_id).await?;
@@ -117,7 +111,7 @@ pub async fn correct(
         planned.1.note(|details| details.corrects = Some(id));
         Ok((decision, Replacement::Judged(Box::new(planned))))
     };
-    let planned = planned.await;
+    let planned: Result<_, ServiceError> = planned.await;
     let work = context.work();
     work.create(once, async move |unit| {
         let (decision, replacement) = planned?;
@@ -192,26 +186,36 @@ pub(super) async fn is_own_slip(
 
 /// Rejects the change of a decision on a case outside `readable`. The person who recorded it can put it right for as long as a seat
 /// would last, because an attendance list need not name its chair. Without strict mode so can any chair, unless the list names another.
-pub(super) async fn refuse_stranger(
+pub(crate) async fn refuse_stranger(
     context: &CouncilContext,
-    id: DecisionId,
+    decision: &Decision,
     readable: &CaseScope,
 ) -> Result<(), ServiceError> {
-    let decision = get(context, id).await?.decision;
-    let is_own = decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id)
-        && local_day(decision.created_at).checked_add_days(SEAT_LASTS)
-            >= Some(context.services.today());
     let case = context
         .read(async |conn, council| case_get(conn, council, readable, decision.case_id).await);
-    if is_own || case.await?.is_some() {
-        return Ok(());
-    }
-    if !context.services.is_strict() {
+    let check = may_change(context, decision, case.await?.is_some());
+    if check.is_err() && !context.services.is_strict() {
         let Some(id) = decision.booking_id else { return Ok(()) };
         let posts = Posts::of(context, decision.decided_on).await?;
         if posts.hearing(&load(context, id).await?).holds(PANEL_CHAIR, None) {
             return Ok(());
         }
+    }
+    check
+}
+
+pub(crate) fn may_change(
+    context: &CouncilContext,
+    decision: &Decision,
+    is_readable: bool,
+) -> Result<(), ServiceError> {
+    let is_own = || {
+        decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id)
+            && local_day(decision.created_at).checked_add_days(SEAT_LASTS)
+                >= Some(context.services.today())
+    };
+    if is_readable || is_own() {
+        return Ok(());
     }
     let message = "You cannot open this child's case, so you cannot change a decision on it. Ask the head of service.";
     Err(ServiceError::invalid("", "post_not_held", message))
@@ -233,15 +237,7 @@ async fn withdrawn(
     admits: &Admits,
 ) -> Result<Decision, ServiceError> {
     let mut decision = current(Some(get(context, id).await?.decision), admits)?;
-    if !decision.allows(DecisionMove::Withdraw) {
-        return Err(ServiceError::Conflict("The decision is already withdrawn.".into()));
-    }
-    let settled = Ratification::of(&decision).is_some_and(|it| it.is_settled());
-    if decision.kind == DecisionKind::Urgent && settled {
-        let reason =
-            "The panel has ratified or refused this decision. Withdraw the panel's decision first.";
-        return Err(ServiceError::Conflict(reason.into()));
-    }
+    withdrawable(&decision)?;
     decision.withdrawn_on = Some(context.services.today());
     Ok(decision)
 }
@@ -280,4 +276,27 @@ async fn withdraw_in_txn(
         await_again_in_txn(unit, urgent, decision.id).await?;
     }
     Ok(())
+}
+
+pub(crate) fn withdrawable(decision: &Decision) -> Result<(), ServiceError> {
+    if !decision.allows(DecisionMove::Withdraw) {
+        return Err(ServiceError::Conflict("The decision is already withdrawn.".into()));
+    }
+    let settled = Ratification::of(decision).is_some_and(|it| it.is_settled());
+    if decision.kind == DecisionKind::Urgent && settled {
+        let reason =
+            "The panel has ratified or refused this decision. Withdraw the panel's decision first.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
+}
+
+/// The booking on which a decision is corrected; `None` for history.
+pub(crate) fn correctable(decision: &Decision) -> Result<Option<BookingId>, ServiceError> {
+    if is_history(decision) {
+        return Ok(None);
+    }
+    let id = decision.booking_id.filter(|_| decision.kind != DecisionKind::Recommendation);
+    let reason = "Withdraw this decision, and record another one as you recorded it.";
+    id.map(Some).ok_or_else(|| ServiceError::Conflict(reason.into()))
 }

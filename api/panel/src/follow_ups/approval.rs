@@ -115,7 +115,7 @@ impl Approval {
     }
 }
 
-pub(super) fn approvable(minutes: &FollowUp) -> Result<(), ServiceError> {
+pub(crate) fn approvable(minutes: &FollowUp) -> Result<(), ServiceError> {
     let reason = if minutes.code != *MINUTES {
         "Only minutes are approved by the chair."
     } else if minutes.status == FollowUpState::Cancelled {

@@ -179,11 +179,7 @@ async fn complete_allowed(
     let today = context.services.today();
     let follow_up = load(context, (kind, id)).await?;
     let on = done.on.unwrap_or(today);
-    if Step::of(&follow_up) == Some(Step::Approve) {
-        return Err(ServiceError::Conflict(
-            "The chair's approval completes this. Use approveSittingMinutes.".into(),
-        ));
-    }
+    refuse_approval(&follow_up)?;
     // Anything else that is wrong with the request is reported first.
     if admits(follow_up.version) && follow_up.status == FollowUpState::Open && on <= today {
         refuse_forbidden(context, &follow_up, on).await?;
@@ -267,15 +263,19 @@ pub(crate) fn apply_move(
         follow_up.forget_completion();
         follow_up.status = FollowUpState::Open;
     }
-    let Some(status) = follow_up.status.after(wanted) else {
-        let reason = match wanted {
-            FollowUpMove::Reopen => "This is not completed.",
-            _ => "This is already completed or cancelled.",
-        };
-        return Err(ServiceError::Conflict(reason.into()));
-    };
-    follow_up.status = status;
+    follow_up.status = status_after(follow_up, wanted)?;
     Ok(())
+}
+
+pub(super) fn status_after(
+    follow_up: &FollowUp,
+    wanted: FollowUpMove,
+) -> Result<FollowUpState, ServiceError> {
+    let reason = match wanted {
+        FollowUpMove::Reopen => "This is not completed.",
+        _ => "This is already completed or cancelled.",
+    };
+    follow_up.status.after(wanted).ok_or_else(|| ServiceError::Conflict(reason.into()))
 }
 
 /// Stores a follow-up after [`apply_move`]. Closing it also ends its notices, and completing it completes those of siblings.
@@ -291,4 +291,13 @@ pub(crate) async fn store_change_in_txn(
         complete_twins_in_txn(unit, &follow_up).await?;
     }
     Ok(follow_up)
+}
+
+pub(super) fn refuse_approval(follow_up: &FollowUp) -> Result<(), ServiceError> {
+    if Step::of(follow_up) == Some(Step::Approve) {
+        return Err(ServiceError::Conflict(
+            "The chair's approval completes this. Use approveSittingMinutes.".into(),
+        ));
+    }
+    Ok(())
 }

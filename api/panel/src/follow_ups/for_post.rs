@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::service::get as case;
+use permanence_core::Code;
 use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_service::access::claims::is_only_named;
 use permanence_service::rights::{Right, Role};
@@ -56,20 +57,7 @@ pub(super) async fn check_change(
     context: &CouncilContext,
     task: &FollowUp,
 ) -> Result<Option<Case>, ServiceError> {
-    let CouncilContext { services, caller, .. } = context;
-    if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
-        return Err(lacks(Right::AccessManage));
-    }
-    let Some(id) = task.case_id else { return Ok(None) };
-    let case = case(services, caller, id).await?;
-    if is_only_named(caller, &case, services.today())
-        && !Owner::is_of(context, task, Some(&case)).await?
-    {
-        let message =
-            "This task belongs to another person, and your post on this case covers only your own.";
-        return Err(ServiceError::invalid("", "post_not_held", message));
-    }
-    Ok(Some(case))
+    check(context, task, may_change).await
 }
 
 /// The same for completing or cancelling it on a day.
@@ -78,20 +66,69 @@ pub(super) async fn check_closing(
     task: &FollowUp,
     on: NaiveDate,
 ) -> Result<Option<Case>, ServiceError> {
-    let (case, rights) = (check_change(context, task).await?, context.caller.rights);
-    // The case system passes on what people did there.
-    if let Some(right) = right_for_work(task)
-        && !rights.has(right)
-        && !rights.has_role(Role::IntegrationClient)
-        && !Owner::is_of(context, task, case.as_ref()).await?
-    {
-        return Err(lacks(right));
-    }
-    if let Some(post) = task.responsible_role.as_ref().filter(|_| is_signature(task)) {
-        let note = Posts::of(context, on).await?.on_behalf(post, case.as_ref());
-        OnBehalf::check(context, note.as_slice(), "")?;
+    let case = check(context, task, may_close).await?;
+    if let Some(post) = signing_post(task) {
+        Posts::of(context, on).await?.require(context, post.as_str(), case.as_ref())?;
     }
     Ok(case)
+}
+
+/// Loads the case for a rule, and the owner of the task only if the rule refuses others.
+async fn check(
+    context: &CouncilContext,
+    task: &FollowUp,
+    rule: impl Fn(&CouncilContext, &FollowUp, Option<&Case>, bool) -> Result<(), ServiceError>,
+) -> Result<Option<Case>, ServiceError> {
+    let case = match task.case_id {
+        Some(id) => Some(case(&context.services, &context.caller, id).await?),
+        None => None,
+    };
+    if rule(context, task, case.as_ref(), false).is_err() {
+        rule(context, task, case.as_ref(), Owner::is_of(context, task, case.as_ref()).await?)?;
+    }
+    Ok(case)
+}
+
+pub(crate) fn may_change(
+    context: &CouncilContext,
+    task: &FollowUp,
+    case: Option<&Case>,
+    is_own: bool,
+) -> Result<(), ServiceError> {
+    let CouncilContext { services, caller, .. } = context;
+    if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
+        return Err(lacks(Right::AccessManage));
+    }
+    if !is_own && case.is_some_and(|it| is_only_named(caller, it, services.today())) {
+        let message =
+            "This task belongs to another person, and your post on this case covers only your own.";
+        return Err(ServiceError::invalid("", "post_not_held", message));
+    }
+    Ok(())
+}
+
+pub(crate) fn may_close(
+    context: &CouncilContext,
+    task: &FollowUp,
+    case: Option<&Case>,
+    is_own: bool,
+) -> Result<(), ServiceError> {
+    may_change(context, task, case, is_own)?;
+    let rights = context.caller.rights;
+    // The case system passes on what people did there.
+    match right_for_work(task) {
+        Some(right)
+            if !is_own && !rights.has(right) && !rights.has_role(Role::IntegrationClient) =>
+        {
+            Err(lacks(right))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// The post whose signature a task stands for.
+pub(crate) fn signing_post(task: &FollowUp) -> Option<&Code> {
+    task.responsible_role.as_ref().filter(|_| is_signature(task))
 }
 
 fn is_signature(task: &FollowUp) -> bool {

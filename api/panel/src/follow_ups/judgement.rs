@@ -9,13 +9,14 @@ use permanence_service::ask::refuse_blocked;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
+use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
 use super::record::{FollowUp, FollowUpKind};
 use super::service::visible;
-use super::store::follow_up_list_of_decision;
+use super::store::{follow_up_list_of_decision, follow_up_list_of_decisions};
 use crate::decisions::record::Decision;
-use crate::decisions::store::decision_get;
+use crate::decisions::store::{decision_get, decision_list_by_ids};
 
 /// The decision that requires a follow-up, with what is known about it.
 pub(crate) struct Known {
@@ -59,13 +60,23 @@ pub(crate) async fn known(
     };
     let (decision, follow_ups) = context.services.store.read(read).await?;
     let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
+    let facts = facts_of(context, &decision, &follow_ups)?;
+    Ok(Some(Known { decision, follow_ups, facts }))
+}
+
+fn facts_of(
+    context: &CouncilContext,
+    decision: &Decision,
+    follow_ups: &[FollowUp],
+) -> Result<Facts, ServiceError> {
     let dictionary = context.policy(decision.decided_on)?.dictionary();
     let members = decision.facts.as_object().cloned().unwrap_or_default();
     // The decision also stores what the server knows and this council's rules do not read.
     let mut facts = FactSheet::default().read(&members, dictionary).clone().into_facts();
-    let approved = follow_ups.iter().find_map(|one| one.details().approved_by_chair_on);
+    let mut own = follow_ups.iter().filter(|one| one.decision_id == Some(decision.id));
+    let approved = own.find_map(|one| one.details().approved_by_chair_on);
     add_decided(&mut facts, decision.decided_on, approved);
-    Ok(Some(Known { decision, follow_ups, facts }))
+    Ok(facts)
 }
 
 /// Adds the facts that follow from any decision: it requires a letter, and its minutes await or have the chair's approval.
@@ -93,15 +104,44 @@ pub(crate) async fn refuse_forbidden(
     follow_up: &FollowUp,
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
-    let Some(Known { mut facts, .. }) = known(context, follow_up).await? else {
-        return Ok(());
-    };
-    if follow_up.kind == FollowUpKind::Distribution {
-        insert(&mut facts, fact::DISTRIBUTED_ON, FactValue::Date(on));
+    forbidden(context, &[follow_up], on).await?.pop().map_or(Ok(()), |(_, error)| Err(error))
+}
+
+/// The same for several, with one question to the policy. Returns those that it does not allow.
+pub(crate) async fn forbidden(
+    context: &CouncilContext,
+    tasks: &[&FollowUp],
+    on: NaiveDate,
+) -> Result<Vec<(FollowUpId, ServiceError)>, ServiceError> {
+    let ids = distinct(tasks.iter().filter_map(|it| it.decision_id));
+    if ids.is_empty() {
+        return Ok(Vec::new());
     }
-    let mut answer = context.ask(Capability::FollowUp, on, facts).await?;
-    only_about(follow_up, &mut answer);
-    refuse_blocked([&answer], "/completedOn")
+    let read = context.read(async |conn, council| {
+        Ok((
+            decision_list_by_ids(conn, council, &ids).await?,
+            follow_up_list_of_decisions(conn, council, &ids).await?,
+        ))
+    });
+    let (decisions, follow_ups) = read.await?;
+    let tasks: Vec<&FollowUp> =
+        tasks.iter().copied().filter(|it| it.decision_id.is_some()).collect();
+    let mut questions = Vec::new();
+    for task in &tasks {
+        let decision = decisions.iter().find(|it| Some(it.id) == task.decision_id);
+        let decision = decision.ok_or(StoreError::Corrupt("a follow-up without its decision"))?;
+        let mut facts = facts_of(context, decision, &follow_ups)?;
+        if task.kind == FollowUpKind::Distribution {
+            insert(&mut facts, fact::DISTRIBUTED_ON, FactValue::Date(on));
+        }
+        questions.push(facts);
+    }
+    let answers = context.ask_each(Capability::FollowUp, on, questions).await?;
+    let refusal = |(task, mut answer): (&FollowUp, Answer)| {
+        only_about(task, &mut answer);
+        Some((task.id, refuse_blocked([&answer], "/completedOn").err()?))
+    };
+    Ok(tasks.into_iter().zip(answers).filter_map(refusal).collect())
 }
 
 /// Whether the chair has approved a record.

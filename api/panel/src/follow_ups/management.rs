@@ -149,10 +149,7 @@ pub async fn cancel(
     let work = context.work();
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        if !is_cancellable(&follow_up) {
-            let reason = "The decision requires this. Withdraw the decision instead.";
-            return Err(ServiceError::Conflict(reason.into()));
-        }
+        cancellable(&follow_up)?;
         let (why, by) = (Some(reason.clone()), unit.caller.actor.id.clone());
         apply_move(&mut follow_up, FollowUpMove::Cancel)?;
         follow_up.set_details(|details| {
@@ -187,9 +184,7 @@ pub async fn escalate(
     let work = context.work();
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        if follow_up.kind == FollowUpKind::Notice {
-            return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
-        }
+        escalatable(&follow_up)?;
         let by = unit.caller.actor.id.clone();
         let entry = Escalation { on: today, to: to.clone(), by, reason: reason.clone() };
         apply_move(&mut follow_up, FollowUpMove::Edit)?;
@@ -210,4 +205,19 @@ fn reported_to(follow_up: &FollowUp) -> Option<Code> {
     let said = follow_up.details().reported_to?;
     let text = said.as_str().or_else(|| said.as_array()?.first()?.as_str())?;
     Code::new(text).ok()
+}
+
+pub(super) fn cancellable(follow_up: &FollowUp) -> Result<(), ServiceError> {
+    if !is_cancellable(follow_up) {
+        let reason = "The decision requires this. Withdraw the decision instead.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
+}
+
+pub(super) fn escalatable(follow_up: &FollowUp) -> Result<(), ServiceError> {
+    if follow_up.kind == FollowUpKind::Notice {
+        return Err(ServiceError::Conflict("A notice cannot be escalated.".into()));
+    }
+    Ok(())
 }

@@ -7,7 +7,7 @@ pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;
 pub mod distribution;
-mod for_post;
+pub(crate) mod for_post;
 pub(crate) mod household;
 pub(crate) mod judgement;
 pub mod management;

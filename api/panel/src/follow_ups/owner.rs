@@ -15,7 +15,7 @@ use permanence_service::case_people::{needs_naming, staff_in_role};
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, PersonId};
-use permanence_store::of_cases::by_case;
+use permanence_store::of_cases::{by_case, distinct};
 use permanence_store::{ALL_ROWS, StoreError};
 
 use super::chairs::Chairs;
@@ -119,15 +119,20 @@ impl<'a> Owner<'a> {
         task: &FollowUp,
         case: Option<&Case>,
     ) -> Result<bool, ServiceError> {
-        let (ids, now) = (Vec::from_iter(task.case_id), context.services.now());
+        Ok(Self::for_tasks(context, &[task]).await?.has(task, case))
+    }
+
+    /// Loads only what decides on these tasks.
+    pub(crate) async fn for_tasks(
+        context: &'a CouncilContext,
+        tasks: &[&FollowUp],
+    ) -> Result<Self, ServiceError> {
+        let (ids, now) =
+            (distinct(tasks.iter().filter_map(|it| it.case_id)), context.services.now());
         let guards =
             context.read(async |conn, council| guards(conn, council, &ids, now).await).await?;
         let staff = Staff::load(context, Some((ids, guards))).await?;
-        Ok(Self::among(context, Arc::new(staff))
-            .await?
-            .with_users(Some(task))
-            .await?
-            .has(task, case))
+        Self::among(context, Arc::new(staff)).await?.with_users(Some(tasks)).await
     }
 
     pub(crate) async fn among(
@@ -144,13 +149,16 @@ impl<'a> Owner<'a> {
         })
     }
 
-    /// Loads who chaired and who can sign in, for one task or for all, if that can change the caller's tasks.
-    async fn with_users(mut self, task: Option<&FollowUp>) -> Result<Self, ServiceError> {
+    /// Loads who chaired and who can sign in, for some tasks or for all, if that can change the caller's tasks.
+    async fn with_users(mut self, tasks: Option<&[&FollowUp]>) -> Result<Self, ServiceError> {
         let (context, is_administrator) = (self.context, self.posts.contains(PANEL_ADMINISTRATOR));
         if !is_administrator && !context.caller.rights.has(Right::PanelDecide) {
             return Ok(self);
         }
-        let sittings = task.map(|it| Vec::from_iter(it.sitting_id));
+        let of_chair = |task: &&FollowUp| {
+            task.sitting_id.filter(|_| posts_of(task).any(|it| THE_CHAIR.contains(&it.as_str())))
+        };
+        let sittings = tasks.map(|all| distinct(all.iter().filter_map(of_chair)));
         let read = context.work().list(async move |conn, caller| {
             let sittings = match sittings {
                 Some(own) => own,

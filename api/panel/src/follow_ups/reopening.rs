@@ -26,18 +26,23 @@ pub async fn reopen(
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         let mut follow_up = load_in_txn(unit, id, &admits).await?;
-        if follow_up.code == *RATIFY {
-            let reason = "The panel's decision completed this. Withdraw that decision instead.";
-            return Err(ServiceError::Conflict(reason.into()));
-        }
-        if matches!(Step::of(&follow_up), Some(Step::Approve | Step::Distribute)) {
-            let reason = "This follows the minutes. Draft a corrected revision instead.";
-            return Err(ServiceError::Conflict(reason.into()));
-        }
+        reopenable(&follow_up)?;
         apply_move(&mut follow_up, FollowUpMove::Reopen)?;
         follow_up.forget_completion();
         follow_up.set_details(|details| details.reopened_on = Some(today));
         store_change_in_txn(unit, follow_up, Some(reason)).await
     })
     .await
+}
+
+pub(super) fn reopenable(follow_up: &FollowUp) -> Result<(), ServiceError> {
+    if follow_up.code == *RATIFY {
+        let reason = "The panel's decision completed this. Withdraw that decision instead.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    if matches!(Step::of(follow_up), Some(Step::Approve | Step::Distribute)) {
+        let reason = "This follows the minutes. Draft a corrected revision instead.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
 }

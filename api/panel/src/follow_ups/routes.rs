@@ -15,6 +15,7 @@ use super::routes_completion::shown;
 use super::routes_notices::FollowUpPath;
 use super::service;
 use super::views::FollowUpView;
+use crate::offers::tasks::TaskOffers;
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
@@ -82,7 +83,8 @@ pub(super) async fn page(
     named.check()?;
     let (found, next) = service::list(&context, kind, filter, after, query.limit).await?;
     let names = names(&context, &found).await?;
-    let view = |one: &FollowUp| FollowUpView::new(one, today).naming(one, &names);
+    let offers = TaskOffers::of_list(&context, &found, |id| names.case(id)).await?;
+    let view = |one: &FollowUp| FollowUpView::listed(one, today, &names, &offers);
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 

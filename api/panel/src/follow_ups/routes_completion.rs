@@ -20,6 +20,7 @@ use super::views::FollowUpView;
 use crate::letters::issuing;
 use crate::letters::issuing::LetterDraft as Draft;
 use crate::minutes::sign_off::take_step;
+use crate::offers::tasks::TaskOffers;
 
 pub fn configure(routes: &mut Routes) {
     routes
@@ -144,8 +145,12 @@ pub(crate) async fn shown(
     done: &FollowUp,
 ) -> Reply<Tagged<FollowUpView>> {
     let names = names(context, std::slice::from_ref(done)).await?;
-    let view = FollowUpView::new(done, context.services.today()).naming(done, &names);
-    Ok(Tagged::computed(view.checked(context, done).await, done.version))
+    let offers =
+        Box::pin(TaskOffers::of_one(context, done, done.case_id.and_then(|id| names.case(id))))
+            .await?;
+    let mut view = FollowUpView::listed(done, context.services.today(), &names, &offers);
+    view.not_offered = Some(view.operations.not_offered());
+    Ok(Tagged::computed(view, done.version))
 }
 
 impl SendingRecord {

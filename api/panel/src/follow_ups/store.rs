@@ -262,3 +262,13 @@ pub(super) async fn sittings_with_tasks_for(
         .filter(dsl::sitting_id.is_not_null());
     load!(conn, open.select(dsl::sitting_id.assume_not_null()).distinct())
 }
+
+pub(crate) async fn follow_up_list_of_decisions(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[DecisionId],
+) -> Result<Vec<FollowUp>, StoreError> {
+    let of_council = follow_ups::table.filter(follow_ups::council.eq(council.as_str()));
+    let named = of_council.filter(follow_ups::decision_id.eq_any(ids));
+    load!(conn, named.select(FollowUpRow::as_select())).map(FollowUpRow::records)
+}

@@ -4,23 +4,23 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
-use permanence_core::contract::code::RATIFY;
 use permanence_core::life_cycle::FollowUpMove;
-use permanence_http::{ETag, Operations};
+use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_service::rights::Right;
-use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::approval::approvable;
+use super::completion::{refuse_approval, status_after};
 use super::for_post::right_to_change;
-use super::judgement::refuse_forbidden;
-use super::management::is_cancellable;
+use super::management::{cancellable, escalatable};
 use super::minutes_steps::{MINUTES_VERSION, Step, UNTIL_APPROVAL};
 use super::own::IMPORTED_ROW;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::reopening::reopenable;
 use super::siblings::{ABOUT_CARERS, JOINT_DIGEST};
 use crate::letters::record::ISSUED_DIGEST;
+use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
 use crate::posts::views::OnBehalfView;
@@ -85,7 +85,7 @@ pub struct FollowUpView {
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
-    #[schema(value_type = Vec<String>, example = json!(["completeAction"]))]
+    #[schema(value_type = Vec<String>, example = json!(["completeTask"]))]
     #[value(operations(follow_up))]
     pub operations: Operations,
     /// Further details from the policy, such as recipients or a form.
@@ -105,6 +105,12 @@ pub struct FollowUpView {
     pub etag: String,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Operations that the caller cannot call now, each with the reason. Only when this one record is read or changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    #[schema(value_type = Option<Vec<UnofferedOperation>>)]
+    #[value(None)]
+    pub not_offered: Option<NotOffered>,
 }
 
 impl FollowUpView {
@@ -112,6 +118,7 @@ impl FollowUpView {
     #[must_use]
     pub(crate) fn about(mut self, case: &Case) -> Self {
         self.child = Some(ChildName::from(case));
+        self.operations = self.operations.on(Some(case));
         self
     }
 
@@ -120,64 +127,68 @@ impl FollowUpView {
     pub fn naming(mut self, follow_up: &FollowUp, names: &Names) -> Self {
         let case = follow_up.case_id.and_then(|id| names.case(id));
         self.child = case.map(ChildName::from);
+        self.operations = self.operations.on(case);
         self.assignee_name =
             follow_up.assignee_id.and_then(|id| names.person(id)).map(str::to_owned);
         self
     }
 
-    /// Takes back the offer to send a document that the policy does not allow to go out yet.
-    pub(crate) async fn checked(mut self, context: &CouncilContext, follow_up: &FollowUp) -> Self {
-        if follow_up.kind != FollowUpKind::Distribution || follow_up.status != FollowUpState::Open {
-            return self;
+    /// Keeps the operations whose checks of the caller and the policy pass.
+    #[must_use]
+    pub fn checked(
+        mut self,
+        follow_up: &FollowUp,
+        case: Option<&Case>,
+        offers: &TaskOffers,
+    ) -> Self {
+        if offers.is_own(follow_up)
+            && follow_up.status == FollowUpState::Open
+            && Step::of(follow_up) != Some(Step::Approve)
+        {
+            self.operations.add(COMPLETE, Right::PanelRead);
         }
-        // A fault in the rules must not keep anyone from reading the task.
-        let check = refuse_forbidden(context, follow_up, context.services.today()).await;
-        if matches!(check, Err(ServiceError::Refused(_))) {
-            for name in [completed_by(follow_up.kind), "completeTask"] {
-                self.operations.refuse(name, "The policy does not allow it to be sent yet.");
-            }
-        }
+        self.operations.require(offers.checks(follow_up, case));
         self
     }
-}
 
-/// The operation that completes a follow-up of this kind.
-pub(crate) const fn completed_by(kind: FollowUpKind) -> &'static str {
-    match kind {
-        FollowUpKind::Action => "completeAction",
-        FollowUpKind::Letter => "issueLetter",
-        FollowUpKind::Record => "completeRecord",
-        FollowUpKind::Distribution => "completeDistribution",
-        FollowUpKind::Notice => "completeNotice",
+    /// A follow-up in a list, with its names and the caller's operations.
+    #[must_use]
+    pub fn listed(
+        follow_up: &FollowUp,
+        today: NaiveDate,
+        names: &Names,
+        offers: &TaskOffers,
+    ) -> Self {
+        let case = follow_up.case_id.and_then(|id| names.case(id));
+        Self::new(follow_up, today).naming(follow_up, names).checked(follow_up, case, offers)
     }
 }
 
 fn operations(one: &FollowUp) -> Operations {
-    let can = |wanted| one.status.after(wanted).is_some();
-    let is_ratification = one.code == *RATIFY;
-    let is_open = can(FollowUpMove::Edit);
-    let (step, is_approval) = (Step::of(one), Step::of(one) == Some(Step::Approve));
-    let write = right_to_change(one);
-    Operations::of([
-        (completed_by(one.kind), write, can(FollowUpMove::Complete) && !is_approval),
+    let can = |wanted| status_after(one, wanted).map(drop);
+    let (write, is_approval) = (right_to_change(one), Step::of(one) == Some(Step::Approve));
+    // For released clients, a task that a record has completed accepts a second completion.
+    let is_done = one.is_completed_by_record();
+    Operations::checked([
+        (completed_by(one.kind), write, can(FollowUpMove::Complete).and(refuse_approval(one))),
         (
-            "completeTask",
+            COMPLETE,
             if is_approval { Right::PanelDecide } else { write },
             can(FollowUpMove::Complete),
         ),
-        ("draftLetter", write, is_open && one.kind == FollowUpKind::Letter),
-        ("approveMinutes", write, one.kind == FollowUpKind::Record && approvable(one).is_ok()),
-        ("updateFollowUp", write, is_open),
-        ("escalateFollowUp", write, is_open && one.kind != FollowUpKind::Notice),
-        ("cancelFollowUp", write, is_open && is_cancellable(one)),
-        (
-            "reopenFollowUp",
-            write,
-            can(FollowUpMove::Reopen)
-                && !is_ratification
-                && step.is_none_or(|it| it == Step::Write),
-        ),
+        ("draftLetter", Right::ActionsWrite, can(FollowUpMove::Edit)),
+        ("approveMinutes", Right::ActionsWrite, approvable(one)),
+        ("updateFollowUp", write, can(FollowUpMove::Edit)),
+        ("escalateFollowUp", Right::ActionsWrite, can(FollowUpMove::Edit).and(escalatable(one))),
+        ("cancelFollowUp", write, can(FollowUpMove::Cancel).and(cancellable(one))),
+        ("reopenFollowUp", write, can(FollowUpMove::Reopen).and(reopenable(one))),
     ])
+    .without_if(one.kind != FollowUpKind::Letter || is_done, "draftLetter")
+    .without_if(one.kind != FollowUpKind::Record, "approveMinutes")
+    .without_if(is_done, completed_by(one.kind))
+    .without_if(is_done, COMPLETE)
+    .without_if(is_done, "updateFollowUp")
+    .without_if(is_done, "escalateFollowUp")
 }
 
 /// The details without the members that only the server reads.

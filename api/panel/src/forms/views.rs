@@ -3,7 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Finding;
-use permanence_http::Operations;
+use permanence_http::{ETag, Operations};
 use permanence_service::rights::Right;
 use serde_json::Value;
 use uuid::Uuid;
@@ -56,6 +56,11 @@ pub struct FormSubmissionView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the form.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(form.version).into())]
+    pub etag: String,
 }
 
 /// A submitted form with the result of its policy check.

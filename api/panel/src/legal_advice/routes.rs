@@ -17,6 +17,7 @@ use super::service;
 use super::service::NewAdvice;
 use crate::bookings::routes::BookingPath;
 use crate::bookings::views::BookingView;
+use crate::offers::bookings::before_addition;
 use crate::posts::views::{OnBehalfView, privilege};
 
 pub fn configure(routes: &mut Routes) {
@@ -187,5 +188,6 @@ async fn record_legal_advice(
         )
         .await
     };
-    BookingView::created_by(&context, &key, record).await
+    let checks = before_addition(&context, path.booking_id.into()).await?;
+    BookingView::created_by(&context, &key, checks, record).await
 }

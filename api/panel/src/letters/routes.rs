@@ -4,7 +4,8 @@ use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::outcome::admits;
 use permanence_http::{
-    About, Json, Listing, MaybeMatch, Operations, Page, Path, Printed, Query, Reply, Routes, Tagged,
+    About, ETag, Json, Listing, MaybeMatch, Operations, Page, Path, Printed, Query, Reply, Routes,
+    Tagged,
 };
 use permanence_service::ServiceError;
 
@@ -66,6 +67,10 @@ pub struct LetterTemplateView {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["putLetterTemplate"]))]
     pub operations: Operations,
+    /// Version, to send as `If-Match` when changing the template.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
 }
 
 impl From<&LetterTemplate> for LetterTemplateView {
@@ -74,6 +79,7 @@ impl From<&LetterTemplate> for LetterTemplateView {
             letter: template.code.to_string(),
             text: template.text.clone(),
             own: template.version > 0,
+            etag: ETag::version(template.version).into(),
             warning: None,
             operations: Operations::of([("putLetterTemplate", Right::PanelManage, true)]),
         }

@@ -9,8 +9,8 @@ use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::values::{code, kept, optional_code};
 use permanence_http::{
-    Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Operations, Page, Patch,
-    Path, Query, Reply, Routes, Tagged,
+    Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
+    Patch, Path, Query, Reply, Routes, Tagged,
 };
 use uuid::Uuid;
 
@@ -179,6 +179,11 @@ pub struct MemberView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the member.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(member.version).into())]
+    pub etag: String,
 }
 
 /// List panel members

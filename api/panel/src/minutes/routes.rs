@@ -9,6 +9,7 @@ use permanence_http::{
     About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path,
     Printed, Query, Reply, Routes, Tagged,
 };
+use permanence_service::CouncilContext;
 use permanence_store::CaseScope;
 use uuid::Uuid;
 
@@ -17,6 +18,7 @@ use super::service::{ItemChanges, MinutesChanges, MinutesForCaller};
 use super::views::{MinutesSummary, MinutesView};
 use super::{page, service};
 use crate::legal_advice::service::add_to_minutes;
+use crate::offers::minutes::{checks, of_draft};
 use crate::posts::views::privilege;
 use crate::sittings::routes::SittingPath;
 use crate::sittings::service::get as sitting;
@@ -129,8 +131,12 @@ pub(super) async fn privileged<S: Scope>(who: &Authz<S>) -> Reply<Option<CaseSco
 }
 
 /// The response for minutes, with their version.
-pub(super) fn tagged(found: &MinutesForCaller) -> Tagged<MinutesView> {
-    Tagged::computed(found.into(), found.shown.minutes.version)
+pub(super) async fn tagged(
+    context: &CouncilContext,
+    found: &MinutesForCaller,
+) -> Tagged<MinutesView> {
+    let checks = Box::pin(checks(context, &found.shown.minutes)).await;
+    Tagged::computed(MinutesView::checked(found, checks), found.shown.minutes.version)
 }
 
 /// List the minutes of a sitting
@@ -144,10 +150,16 @@ async fn list_minutes(
     listing: Listing,
 ) -> Reply<Page<MinutesSummary>> {
     let after: Option<i64> = listing.after(&query.0)?;
-    let found = service::list(&who.context()?, path.sitting_id.into()).await?;
+    let context = who.context()?;
+    let found = service::list(&context, path.sitting_id.into()).await?;
     let has_draft = found.iter().any(|one| one.status == MinutesStatus::Draft);
     let rest = found.iter().filter(|one| after.is_none_or(|after| one.revision > after));
-    let views = rest.map(|one| MinutesSummary::new(one, false, has_draft));
+    let mut views = Vec::new();
+    for one in rest {
+        let mut view = MinutesSummary::new(one, false, has_draft);
+        view.operations.require(checks(&context, one).await);
+        views.push(view);
+    }
     listing.keyed(views, query.limit, |view| view.revision)
 }
 
@@ -164,9 +176,14 @@ async fn draft_minutes(
 ) -> Reply<Created<MinutesView>> {
     let context = who.context()?;
     let council = context.caller.council.clone();
+    let checks = of_draft(&context, path.sitting_id.into()).await;
     let answer = move |found: &MinutesForCaller| {
         let location = format!("/v1/councils/{council}/minutes/{}", found.shown.minutes.id);
-        Ok(Created::new(MinutesView::from(found), location, found.shown.minutes.version))
+        Ok(Created::new(
+            MinutesView::checked(found, checks.clone()),
+            location,
+            found.shown.minutes.version,
+        ))
     };
     let once = once(&key, &context.caller, answer.clone());
     let privileged = privileged(&who).await?;
@@ -188,7 +205,7 @@ async fn get_minutes(
     let id = path.minutes_id.into();
     let mut found = service::get_for_caller(&who.context()?, id, privileged).await?;
     found.shown = found.shown.only(query.case_id.map(Into::into))?;
-    Ok(tagged(&found))
+    Ok(tagged(&who.context()?, &found).await)
 }
 
 /// Update minutes
@@ -225,7 +242,7 @@ async fn update_minutes(
         refresh: body.refresh.unwrap_or_default(),
     };
     let changed = service::update_for_caller(&context, id, admits(version), changes, privileged);
-    Ok(tagged(&changed.await?))
+    Ok(tagged(&context, &changed.await?).await)
 }
 
 /// Get minutes as a page

@@ -61,7 +61,7 @@ async fn approve_sitting_minutes(
     let (context, id) = (who.context()?, path.minutes_id.into());
     let (on, by) = (body.0.approved_on, body.0.on_behalf_of);
     let shown = sign_off::approve_for_caller(&context, id, admits(version), on, by, privileged);
-    Ok(tagged(&shown.await?))
+    Ok(tagged(&context, &shown.await?).await)
 }
 
 /// Distribute the minutes of a sitting
@@ -88,5 +88,5 @@ async fn distribute_minutes(
     };
     let sent = (on, sent_to, disclosure);
     let shown = sign_off::distribute_for_caller(&context, id, admits(version), sent, privileged);
-    Ok(tagged(&shown.await?))
+    Ok(tagged(&context, &shown.await?).await)
 }

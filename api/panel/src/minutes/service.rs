@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::{case_get, case_is_visible};
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::replay::{case_of, require_all};
@@ -121,19 +121,13 @@ async fn plan(
     reason: Option<String>,
     now: DateTime<Utc>,
 ) -> Result<Minutes, ServiceError> {
-    if sitting(context, id).await?.held_on > context.services.today() {
-        return Err(ServiceError::Conflict("The sitting has not taken place yet.".into()));
-    }
+    has_taken_place(&sitting(context, id).await?, context.services.today())?;
     let read = context.read(async |conn, council| minutes_list_of_sitting(conn, council, id).await);
     let last = read.await?.pop();
-    if let Some(last) = &last {
-        if last.status == MinutesStatus::Draft {
-            return Err(already_drafted());
-        }
-        if reason.is_none() {
-            let message = "These minutes are approved, so a correction needs a reason.";
-            return Err(ServiceError::invalid("/reason", "required", message));
-        }
+    refuse_second_draft(last.as_ref().is_some_and(|it| it.status == MinutesStatus::Draft))?;
+    if last.is_some() && reason.is_none() {
+        let message = "These minutes are approved, so a correction needs a reason.";
+        return Err(ServiceError::invalid("/reason", "required", message));
     }
     let content = drafted(context, id, last.as_ref().map(|last| &last.content)).await?;
     Ok(Minutes {
@@ -169,7 +163,18 @@ pub(crate) async fn with_draft(
     context.read(async |conn, council| sittings_with_draft(conn, council, &ids).await).await
 }
 
-pub(crate) fn already_drafted() -> ServiceError {
+pub(crate) fn has_taken_place(sitting: &Sitting, today: NaiveDate) -> Result<(), ServiceError> {
+    if sitting.held_on > today {
+        return Err(ServiceError::Conflict("The sitting has not taken place yet.".into()));
+    }
+    Ok(())
+}
+
+pub(crate) fn refuse_second_draft(has_draft: bool) -> Result<(), ServiceError> {
+    if has_draft { Err(already_drafted()) } else { Ok(()) }
+}
+
+fn already_drafted() -> ServiceError {
     ServiceError::Conflict("The sitting already has a draft of its minutes.".into())
 }
 
@@ -265,10 +270,7 @@ pub(crate) async fn update_for_caller(
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
-    if minutes.status.after(MinutesMove::Edit).is_none() {
-        let reason = "These minutes are approved. Draft a corrected revision instead.";
-        return Err(ServiceError::Conflict(reason.into()));
-    }
+    editable(&minutes)?;
     let stored = minutes.clone();
     if changes.refresh {
         minutes.content = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
@@ -341,6 +343,14 @@ fn link_to_bookings(present: &mut [MinutesPerson], attendance: &[Attendance]) {
         let place = rest.iter().position(|entry| entry.role == person.role);
         person.booking_id = place.and_then(|place| rest.remove(place).booking_id);
     }
+}
+
+pub(super) fn editable(minutes: &Minutes) -> Result<(), ServiceError> {
+    if minutes.status.after(MinutesMove::Edit).is_none() {
+        let reason = "These minutes are approved. Draft a corrected revision instead.";
+        return Err(ServiceError::Conflict(reason.into()));
+    }
+    Ok(())
 }
 
 // The audit event has no privileged text.

@@ -21,7 +21,7 @@ use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::{corrected_in_txn, outdated_in_txn};
 use crate::follow_ups::distribution::Sending;
-use crate::follow_ups::judgement::{is_approved, load_any, refuse_forbidden};
+use crate::follow_ups::judgement::{forbidden, is_approved, load_any};
 use crate::follow_ups::minutes_steps::{MINUTES_VERSION, Progress, Step, revision_of};
 use crate::follow_ups::record::{
     Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -45,9 +45,7 @@ pub(crate) async fn approve_for_caller(
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
-    let already = "These minutes are already approved.";
-    let status = minutes.status.after(MinutesMove::Approve);
-    minutes.status = status.ok_or_else(|| ServiceError::Conflict(already.into()))?;
+    minutes.status = after_approval(&minutes)?;
     let on = dated(context, &minutes, on, "/approvedOn").await?;
     let me = context.caller.actor.id.clone();
     let named = on_behalf_of.filter(|name| !name.trim().is_empty());
@@ -114,11 +112,7 @@ pub(crate) async fn distribute_for_caller(
     }
     let Some(status) = minutes.after_sending(&sent_to).or(is_by_tasks.then_some(minutes.status))
     else {
-        let reason = match minutes.status {
-            MinutesStatus::Draft => "The chair has not approved these minutes yet.",
-            _ => "These minutes were already sent, or a corrected revision replaces them.",
-        };
-        return Err(ServiceError::Conflict(reason.into()));
+        return Err(not_to_send(&minutes));
     };
     minutes.status = status;
     let on = dated(context, &minutes, on, "/distributedOn").await?;
@@ -126,9 +120,9 @@ pub(crate) async fn distribute_for_caller(
     done.sent_to(context, &sent_to)?;
     disclosure.check(context, (on, Some(minutes.sitting_id)), &sent_to).await?;
     open.retain(|one| one.status == FollowUpState::Open);
+    refuse_early_sending(context, &open, on).await?;
     let mut sendings = Vec::new();
     for one in open {
-        refuse_forbidden(context, &one, on).await?;
         sendings.push(Sending::of(context, one, done.clone(), &sent_to).await?);
     }
     let recommended = sent_with(context, &minutes, &sent_to).await?;
@@ -186,6 +180,29 @@ pub(crate) async fn take_step(
     write.await.map(Some)
 }
 
+pub(super) fn after_approval(minutes: &Minutes) -> Result<MinutesStatus, ServiceError> {
+    let already = || ServiceError::Conflict("These minutes are already approved.".into());
+    minutes.status.after(MinutesMove::Approve).ok_or_else(already)
+}
+
+pub(super) fn not_to_send(minutes: &Minutes) -> ServiceError {
+    let reason = match minutes.status {
+        MinutesStatus::Draft => "The chair has not approved these minutes yet.",
+        _ => "These minutes were already sent, or a corrected revision replaces them.",
+    };
+    ServiceError::Conflict(reason.into())
+}
+
+/// Checks that the policy allows each of these distributions on a day.
+pub(crate) async fn refuse_early_sending(
+    context: &CouncilContext,
+    open: &[FollowUp],
+    on: NaiveDate,
+) -> Result<(), ServiceError> {
+    let refused = forbidden(context, &open.iter().collect::<Vec<_>>(), on).await?;
+    refused.into_iter().next().map_or(Ok(()), |(_, error)| Err(error))
+}
+
 fn any_version() -> Admits {
     Arc::new(|_| true)
 }
@@ -218,7 +235,7 @@ async fn dated(
 }
 
 /// The follow-ups on minutes that the decisions of a sitting have.
-async fn of_sitting(
+pub(crate) async fn of_sitting(
     context: &CouncilContext,
     id: SittingId,
     kind: FollowUpKind,

@@ -4,17 +4,18 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::contract::Output;
-use permanence_core::life_cycle::MinutesMove;
-use permanence_http::Operations;
 use permanence_http::values::{texts, time_text};
+use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::record::{Minutes, MinutesItem, MinutesPerson, MinutesStatus};
-use super::service::MinutesForCaller;
+use super::service::{MinutesForCaller, editable, refuse_second_draft};
+use super::sign_off::{after_approval, not_to_send};
 use super::views_decision::MinutesDecisionView;
 use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::minutes_steps::Step;
+use crate::offers::Checks;
 use crate::posts::views::OnBehalfView;
 
 /// A revision of a sitting's minutes in a list.
@@ -71,6 +72,11 @@ pub struct MinutesSummary {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the minutes.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(minutes.version).into())]
+    pub etag: String,
 }
 
 /// The minutes of a sitting, with the cases that the caller may see.
@@ -110,6 +116,11 @@ pub struct MinutesView {
     /// Date on which the chair got them; null for an earlier revision. A draft with this date waits for the chair's approval.
     #[schema(example = "2026-03-27")]
     pub sent_to_chair_on: Option<NaiveDate>,
+    /// Operations that the caller cannot call now, each with the reason.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    #[schema(value_type = Option<Vec<UnofferedOperation>>)]
+    pub not_offered: Option<NotOffered>,
 }
 
 /// A required recipient who has not been sent the minutes.
@@ -194,14 +205,29 @@ pub struct MinutesItemView {
 }
 
 fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Operations {
-    let can = |wanted| minutes.status.after(wanted).is_some();
-    let record = Right::PanelRecord;
-    Operations::of([
-        ("updateMinutes", record, can(MinutesMove::Edit)),
-        ("approveSittingMinutes", record, can(MinutesMove::Approve)),
-        ("distributeMinutes", record, can(MinutesMove::Distribute) || lacks_recipients),
-        ("draftMinutes", record, can(MinutesMove::Supersede) && !has_draft),
+    let is_to_send = minutes.after_sending(&[]).is_some() || lacks_recipients;
+    Operations::checked([
+        ("updateMinutes", Right::PanelRecord, editable(minutes)),
+        ("approveSittingMinutes", Right::PanelRecord, after_approval(minutes).map(drop)),
+        (
+            "distributeMinutes",
+            Right::PanelRecord,
+            if is_to_send { Ok(()) } else { Err(not_to_send(minutes)) },
+        ),
+        ("draftMinutes", Right::PanelRecord, refuse_second_draft(has_draft)),
     ])
+    .without_if(minutes.status == MinutesStatus::Distributed && !is_to_send, "distributeMinutes")
+    .without_if(minutes.status == MinutesStatus::Superseded, "draftMinutes")
+}
+
+impl MinutesView {
+    /// Keeps the operations whose further checks pass.
+    pub(super) fn checked(found: &MinutesForCaller, checks: Checks) -> Self {
+        let mut view = Self::from(found);
+        view.minutes.operations.require(checks);
+        view.not_offered = Some(view.minutes.operations.not_offered());
+        view
+    }
 }
 
 impl From<&MinutesForCaller> for MinutesView {
@@ -238,6 +264,7 @@ impl From<&MinutesForCaller> for MinutesView {
         Self {
             minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft),
             missing_recipients: missing,
+            not_offered: None,
             complete: *is_complete,
             sent_to_chair_on: progress.with_chair_on(),
             chair: content.chair.as_ref().map(Code::to_string),

@@ -14,6 +14,7 @@ use super::service::{DatedPaper, Keeping, NewPaper};
 use super::{service, withdrawal};
 use crate::bookings::routes::BookingPath;
 use crate::bookings::views::BookingView;
+use crate::offers::bookings::before_addition;
 use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
@@ -114,7 +115,8 @@ async fn submit_paperwork(
     let context = who.context()?;
     let new = new_paper(body.0)?;
     let submit = async |once| service::submit(&context, path.booking_id.into(), new, once).await;
-    BookingView::created_by(&context, &key, submit).await
+    let checks = before_addition(&context, path.booking_id.into()).await?;
+    BookingView::created_by(&context, &key, checks, submit).await
 }
 
 fn new_paper(body: PaperSubmission) -> Reply<DatedPaper> {
@@ -147,7 +149,7 @@ async fn withdraw_paper(
     let (context, id, to) =
         (who.context()?, path.paper_id.into(), right_booking_id.map(Into::into));
     let judged = withdrawal::withdraw(&context, id, admits(version), reason, to).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }
 
 /// Keep a booking on the agenda
@@ -171,5 +173,5 @@ async fn override_paperwork_removal(
     };
     let (context, id) = (who.context()?, path.booking_id.into());
     let judged = service::keep_on_list(&context, id, admits(version), keeping).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }

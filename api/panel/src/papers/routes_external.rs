@@ -21,8 +21,9 @@ async fn get_external_paper(
     who: Authz<scope::PanelRead>,
     path: Path<ExternalPath>,
 ) -> Reply<Tagged<BookingView>> {
-    let judged = external::get_by(&who.context()?, &path.key()?).await?;
-    Ok(BookingView::tagged(&judged))
+    let context = who.context()?;
+    let judged = external::get_by(&context, &path.key()?).await?;
+    BookingView::tagged(&context, &judged).await
 }
 
 /// Submit or update a paper by its id in another system
@@ -41,5 +42,5 @@ async fn put_external_paper(
     let (context, key, booking) = (who.context()?, path.key()?, body.booking_id);
     let new = new_paper(body.0)?;
     let judged = external::put(&context, booking.into(), &key, version.admits(), new).await?;
-    Ok(BookingView::tagged(&judged))
+    BookingView::tagged(&context, &judged).await
 }

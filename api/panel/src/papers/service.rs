@@ -267,6 +267,31 @@ pub async fn keep_on_list(
     }
     item.booking.after(BookingMove::Keep)?;
     let today = context.services.today();
+    let edition = judge_keeping(context, &item, &keeping).await?;
+    let Keeping { requested_by, decided_by, reason } = keeping;
+    let posts = keeping_posts(context, &item).await?;
+    let note = posts.on_behalf(&decided_by, Some(&item.child.case));
+    OnBehalf::check(context, note.as_slice(), "/decidedBy")?;
+    let maintained = Maintained { requested_by, decided_by, on: today, edition };
+    change(context, item, admits, reason, move |booking| {
+        booking.status = booking.after(BookingMove::Keep)?;
+        booking.maintained_by_chair = true;
+        OnBehalf::set_in(&mut booking.details, note.as_slice());
+        booking
+            .edit_details(|details| details.maintained = Some(maintained))
+            .map_err(StoreError::from)?;
+        Ok(())
+    })
+    .await
+}
+
+/// Checks a request to keep an item against the policy, and returns the edition that allows it.
+pub(crate) async fn judge_keeping(
+    context: &CouncilContext,
+    item: &Item,
+    keeping: &Keeping,
+) -> Result<String, ServiceError> {
+    let today = context.services.today();
     let policy = item.edition(context)?;
     known_code(policy, "roles", "/requestedBy", &keeping.requested_by)?;
     known_code(policy, "roles", "/decidedBy", &keeping.decided_by)?;
@@ -280,22 +305,17 @@ pub async fn keep_on_list(
     let [answer] =
         context.ask_edition(policy, [Capability::Paperwork], today, facts.into_facts()).await?;
     refuse(policy, &[&answer], &MEMBERS, "/decidedBy")?;
-    let Keeping { requested_by, decided_by, reason } = keeping;
-    let posts =
-        Posts::of(context, today).await?.on_panel(&item.sitting.panel).chaired_by(item.chairing());
-    let note = posts.on_behalf(&decided_by, Some(&item.child.case));
-    OnBehalf::check(context, note.as_slice(), "/decidedBy")?;
-    let maintained = Maintained { requested_by, decided_by, on: today, edition: answer.edition };
-    change(context, item, admits, reason, move |booking| {
-        booking.status = booking.after(BookingMove::Keep)?;
-        booking.maintained_by_chair = true;
-        OnBehalf::set_in(&mut booking.details, note.as_slice());
-        booking
-            .edit_details(|details| details.maintained = Some(maintained))
-            .map_err(StoreError::from)?;
-        Ok(())
-    })
-    .await
+    Ok(answer.edition)
+}
+
+pub(crate) async fn keeping_posts<'a>(
+    context: &'a CouncilContext,
+    item: &Item,
+) -> Result<Posts<'a>, ServiceError> {
+    Ok(Posts::of(context, context.services.today())
+        .await?
+        .on_panel(&item.sitting.panel)
+        .chaired_by(item.chairing()))
 }
 
 audited!(Paper as PAPERWORK, case_id);

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_cases::record::Case;
 use permanence_core::life_cycle::PaperMove;
 use permanence_http::values::texts;
 use permanence_http::{ETag, Operations};
@@ -94,6 +95,11 @@ pub struct PaperFileView {
 }
 
 impl PaperView {
+    pub(crate) fn about(mut self, case: &Case) -> Self {
+        self.operations = self.operations.on(Some(case));
+        self
+    }
+
     pub(crate) fn new(paper: &Paper, booking: &Booking) -> Self {
         let is_current = paper.allows(PaperMove::Withdraw);
         let details = paper.read_details().unwrap_or_default();

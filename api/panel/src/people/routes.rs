@@ -8,8 +8,8 @@ use permanence_http::outcome::{admits, created, once};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::{codes, kept};
 use permanence_http::{
-    Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Operations, Page, Patch,
-    Path, Query, Reply, Routes, Tagged,
+    Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
+    Patch, Path, Query, Reply, Routes, Tagged,
 };
 use permanence_service::CouncilContext;
 use permanence_service::external::record::ExternalRef;
@@ -237,6 +237,11 @@ pub struct PersonView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the person.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(person.version).into())]
+    pub etag: String,
 }
 
 /// List people

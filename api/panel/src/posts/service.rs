@@ -16,7 +16,10 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::record::OnBehalf;
 use crate::attendance::record::{Attendance, Capacity};
 use crate::bookings::item::Item;
+use crate::bookings::record::Booking;
+use crate::members::record::PanelMember;
 use crate::members::store::panel_member_list_of_person;
+use crate::people::record::Person;
 use crate::people::store::person_list_known;
 use crate::sittings::record::{Sitting, chair_role};
 
@@ -56,16 +59,43 @@ pub struct Posts<'a> {
     on: NaiveDate,
 }
 
+/// The caller's own record and their terms on panels, from which their posts on any day follow.
+#[derive(Debug, Clone)]
+pub(crate) struct Appointments {
+    person: Option<Person>,
+    terms: Vec<PanelMember>,
+}
+
+impl Appointments {
+    pub(crate) async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
+        let me = &context.caller.actor.id;
+        let read = context.read(async |conn, council| {
+            let person =
+                person_list_known(conn, council, &[], std::slice::from_ref(me)).await?.pop();
+            Ok(Self { person, terms: panel_member_list_of_person(conn, council, me).await? })
+        });
+        read.await
+    }
+}
+
 impl<'a> Posts<'a> {
     pub async fn of(context: &'a CouncilContext, on: NaiveDate) -> Result<Self, ServiceError> {
+        Self::new(context, &Appointments::load(context).await?, on)
+    }
+
+    /// Whether a request of this caller can be refused for a post that they do not hold.
+    #[must_use]
+    pub fn are_required(context: &CouncilContext) -> bool {
+        context.services.is_strict() && !records_for_others(context)
+    }
+
+    pub(crate) fn new(
+        context: &'a CouncilContext,
+        Appointments { person, terms }: &Appointments,
+        on: NaiveDate,
+    ) -> Result<Self, ServiceError> {
         let caller = &context.caller;
         let me = &caller.actor.id;
-        let read = context.read(async |conn, council| {
-            let known = person_list_known(conn, council, &[], std::slice::from_ref(me)).await?;
-            Ok((known, panel_member_list_of_person(conn, council, me).await?))
-        });
-        let (mut known, terms) = read.await?;
-        let person = known.pop();
         let of_token = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
         let mut roles: BTreeSet<String> = of_token.map(|role| role.as_str().to_owned()).collect();
         let mut teams = caller.scope.teams.clone();
@@ -85,7 +115,10 @@ impl<'a> Posts<'a> {
                 }
             }
         }
-        let name = person.map(|person| person.name).or_else(|| Some(terms.last()?.name.clone()));
+        let name = person
+            .as_ref()
+            .map(|person| person.name.clone())
+            .or_else(|| Some(terms.last()?.name.clone()));
         Ok(Self {
             policy: context.policy(on)?,
             roles,
@@ -98,7 +131,7 @@ impl<'a> Posts<'a> {
             is_strict: context.services.is_strict(),
             on,
             recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
-            records_for_others: RECORD_FOR_OTHERS.iter().any(|role| caller.rights.has_role(*role)),
+            records_for_others: records_for_others(context),
         })
     }
 
@@ -115,11 +148,35 @@ impl<'a> Posts<'a> {
 
     /// The posts for an item, with its chair as the attendance list has it.
     pub(crate) fn hearing(self, item: &Item) -> Self {
-        let there: Vec<&Attendance> = item.attended().collect();
-        let is_chair_taken =
-            self.names_another(&item.sitting, item.booking.session.as_ref(), &there);
-        let panel = Some(item.sitting.panel.clone());
-        Self { panel, chairing: item.chairing(), is_chair_taken, ..self }
+        self.hearing_booking(&item.sitting, &item.booking, &item.attended().collect::<Vec<_>>())
+    }
+
+    /// The same from the parts of an item.
+    pub(crate) fn hearing_booking(
+        self,
+        sitting: &Sitting,
+        booking: &Booking,
+        there: &[&Attendance],
+    ) -> Self {
+        let session = booking.session.as_ref();
+        let is_chair_taken = self.names_another(sitting, session, there);
+        Self {
+            panel: Some(sitting.panel.clone()),
+            chairing: chair_role(sitting, session),
+            is_chair_taken,
+            ..self
+        }
+    }
+
+    /// In strict mode, refuses a caller who may not act for a post.
+    pub(crate) fn require(
+        &self,
+        context: &CouncilContext,
+        post: &str,
+        case: Option<&Case>,
+    ) -> Result<(), ServiceError> {
+        let note = Code::new(post).ok().and_then(|post| self.on_behalf(&post, case));
+        OnBehalf::check(context, note.as_slice(), "")
     }
 
     /// The posts for a sitting as a whole, for which the chair of any session speaks.
@@ -202,7 +259,8 @@ impl<'a> Posts<'a> {
     }
 
     /// Every post that the caller holds for some child.
-    pub(crate) fn all(&self) -> BTreeSet<&str> {
+    #[must_use]
+    pub fn all(&self) -> BTreeSet<&str> {
         let stated = self.policy.rulebook.holders.keys().map(Code::as_str);
         let others = stated.chain(OF_EVERY_COUNCIL.map(|(post, _)| post));
         let held = others.filter(|post| self.holds_itself(post, None));
@@ -258,4 +316,8 @@ pub(crate) fn sent_or_own(
     let own = || Code::new(Role::ALL.iter().filter(decides).exactly_one().ok()?.as_str()).ok();
     let message = "Your token has several roles that can decide, so the role is required.";
     sent.or_else(own).ok_or_else(|| ServiceError::invalid("/decidedBy", "missing_member", message))
+}
+
+fn records_for_others(context: &CouncilContext) -> bool {
+    RECORD_FOR_OTHERS.iter().any(|role| context.caller.rights.has_role(*role))
 }

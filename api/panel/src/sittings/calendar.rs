@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_core::Code;
+use permanence_core::{Code, CouncilCode};
 use permanence_service::{ServiceError, Unit};
 use permanence_store::ids::SittingId;
+use permanence_store::{Conn, StoreError};
 
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::{sitting_get, sitting_list};
@@ -55,6 +56,16 @@ pub(crate) async fn clash_in_txn(
     untimed: WithoutStart,
 ) -> Result<Option<SittingId>, ServiceError> {
     sitting_days_lock_in_txn(unit.tx, unit.council, &sitting.panel).await?;
+    Ok(clash(unit.tx, unit.council, sitting, untimed).await?)
+}
+
+/// The same without the lock.
+pub(super) async fn clash(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    sitting: &Sitting,
+    untimed: WithoutStart,
+) -> Result<Option<SittingId>, StoreError> {
     let filter = SittingFilter {
         from: Some(sitting.held_on),
         to: Some(sitting.held_on),
@@ -62,7 +73,7 @@ pub(crate) async fn clash_in_txn(
         status: vec![SittingStatus::Scheduled, SittingStatus::Held],
     };
     let page = SittingPage { descending: false, after: None, limit: MAX_PER_DAY };
-    let same_day = sitting_list(unit.tx, unit.council, &filter, page).await?;
+    let same_day = sitting_list(conn, council, &filter, page).await?;
     let full = i64::try_from(same_day.len()).is_ok_and(|count| count >= MAX_PER_DAY);
     let mut others = same_day.iter().filter(|other| other.id != sitting.id);
     Ok(others.find(|other| full || overlap(sitting, other, untimed)).map(|other| other.id))

@@ -55,11 +55,7 @@ pub async fn update(
     changes: SittingChanges,
 ) -> Result<Sitting, ServiceError> {
     let before = current(Some(get(context, id).await?), &admits)?;
-    if before.status != SittingStatus::Scheduled {
-        return Err(ServiceError::Conflict(
-            "The sitting is over or cancelled and cannot be changed.".into(),
-        ));
-    }
+    changeable(&before)?;
     let mut after = before.clone();
     changes.clone().apply(&mut after);
     let policy = context.policy(after.held_on)?;
@@ -146,4 +142,13 @@ impl SittingChanges {
             sitting.off_pattern_reason = self.reason;
         }
     }
+}
+
+pub(super) fn changeable(sitting: &Sitting) -> Result<(), ServiceError> {
+    if sitting.status != SittingStatus::Scheduled {
+        return Err(ServiceError::Conflict(
+            "The sitting is over or cancelled and cannot be changed.".into(),
+        ));
+    }
+    Ok(())
 }

@@ -9,7 +9,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
 
-use super::calendar::{WithoutStart, clash_in_txn};
+use super::calendar::{WithoutStart, clash, clash_in_txn};
 use super::ratifications::{Changed, follow_calendar_in_txn};
 use super::record::{Sitting, SittingStatus};
 use super::service::get;
@@ -35,9 +35,7 @@ pub async fn reinstate(
     reason: String,
 ) -> Result<Sitting, ServiceError> {
     let before = current(Some(get(context, id).await?), &admits)?;
-    if before.status != SittingStatus::Cancelled {
-        return Err(ServiceError::Conflict("The sitting is not cancelled.".into()));
-    }
+    reinstatable(&before)?;
     let sits = context.policy(before.held_on)?.panel(Some(before.panel.as_str())).map(|it| it.sits);
     let why = Some(reason);
     let after = Sitting {
@@ -47,11 +45,7 @@ pub async fn reinstate(
     };
     let work = context.work();
     work.write(async move |unit| {
-        if clash_in_txn(unit, &before, WithoutStart::Overlaps).await?.is_some() {
-            return Err(ServiceError::Conflict(
-                "The panel has another sitting at this time. Move or cancel that one first.".into(),
-            ));
-        }
+        refuse_clash(clash_in_txn(unit, &before, WithoutStart::Overlaps).await?)?;
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
         let after = unit.update(after, why.clone()).await?;
         let changed = Changed { sits, before: from_ref(&before), after: from_ref(&after) };
@@ -111,4 +105,33 @@ async fn put_back(
     booking.status = booking.after(BookingMove::Relocate)?;
     booking.status_reason = None;
     Ok(Some(booking))
+}
+
+pub(super) fn reinstatable(sitting: &Sitting) -> Result<(), ServiceError> {
+    if sitting.status != SittingStatus::Cancelled {
+        return Err(ServiceError::Conflict("The sitting is not cancelled.".into()));
+    }
+    Ok(())
+}
+
+fn refuse_clash(other: Option<SittingId>) -> Result<(), ServiceError> {
+    if other.is_some() {
+        return Err(ServiceError::Conflict(
+            "The panel has another sitting at this time. Move or cancel that one first.".into(),
+        ));
+    }
+    Ok(())
+}
+
+/// Checks that a sitting is cancelled, and that its time is still free.
+pub(super) async fn can_return(
+    context: &CouncilContext,
+    sitting: &Sitting,
+) -> Result<(), ServiceError> {
+    reinstatable(sitting)?;
+    refuse_clash(
+        context
+            .read(async |conn, council| clash(conn, council, sitting, WithoutStart::Overlaps).await)
+            .await?,
+    )
 }

@@ -28,6 +28,7 @@ use crate::bookings::record::{BookingFilter, BookingStatus};
 use crate::bookings::views::BookingSummary;
 use crate::bookings::{agenda_page, lists};
 use crate::minutes::service::with_draft;
+use crate::offers::bookings::BookingOffers;
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
@@ -192,7 +193,10 @@ async fn list_sittings(
     found.iter_mut().for_each(|sitting| texts.limit_sitting(sitting));
     add_to_sittings(&context, &mut found).await?;
     let drafts = with_draft(&context, &found).await?;
-    listing.page(found.iter().map(|sitting| SittingView::new(sitting, &drafts)), next)
+    listing.page(
+        found.iter().map(|sitting| SittingView::new(sitting, &drafts, context.services.today())),
+        next,
+    )
 }
 
 /// Create sittings
@@ -213,13 +217,13 @@ async fn create_sitting(
     body: Json<SittingCreate>,
 ) -> Reply<Created<SittingsMadeView>> {
     let context = who.context()?;
-    let council = context.caller.council.clone();
+    let (council, today) = (context.caller.council.clone(), context.services.today());
     let answer = move |made: &SittingsMade| {
         let location = match made.made.as_slice() {
             [one] => format!("/v1/councils/{council}/sittings/{}", one.id),
             _ => format!("/v1/councils/{council}/sittings"),
         };
-        Ok(Created::new(SittingsMadeView::from(made), location, 1))
+        Ok(Created::new(SittingsMadeView::new(made, today), location, 1))
     };
     let new = body.0.read()?;
     let made = creation::create(&context, new, once(&key, &context.caller, answer.clone())).await;
@@ -275,9 +279,14 @@ async fn get_agenda(
         (with_draft(&context, std::slice::from_ref(&sitting)).await?, context.services.today());
     let summary =
         |it: &lists::DatedBooking| BookingSummary::new(it, names.case(it.booking.case_id), today);
-    let entry = |item| AgendaEntry::new(item, sitting.held_on, today);
+    let offers = BookingOffers::of_agenda(
+        &context,
+        entries.iter().map(|it| (&it.listed.booking, sitting.held_on)),
+    )
+    .await?;
+    let entry = |item| AgendaEntry::new(item, sitting.held_on, today, &offers);
     let agenda = Agenda {
-        sitting: SittingView::new(&sitting, &drafts),
+        sitting: SittingView::new(&sitting, &drafts, today),
         entries: entries.iter().map(entry).collect(),
         removed: removed.iter().map(summary).collect(),
         complete: lists::is_complete(&context, sitting.id).await?,

@@ -133,12 +133,14 @@ async fn update_sitting(
     body: Changes<SittingUpdate>,
 ) -> Reply<Tagged<SittingView>> {
     let (context, id) = (who.context()?, path.sitting_id.into());
-    let stored = async |_: &_| Ok(SittingView::new(&service::get(&context, id).await?, &[]));
+    let stored = async |_: &_| {
+        Ok(SittingView::new(&service::get(&context, id).await?, &[], context.services.today()))
+    };
     let body = body.read(stored).await?;
     let changes = body.read()?;
     let mut sitting = changes::update(&context, id, admits(version), changes).await?;
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
-    Ok(Tagged::new(SittingView::new(&sitting, &[]), sitting.version))
+    Ok(Tagged::new(SittingView::checked(&context, &sitting).await?, sitting.version))
 }
 
 /// Reinstate a sitting
@@ -157,5 +159,5 @@ async fn reinstate_sitting(
     let mut sitting =
         reinstatement::reinstate(&context, id, admits(version), body.0.reason).await?;
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
-    Ok(Tagged::new(SittingView::new(&sitting, &[]), sitting.version))
+    Ok(Tagged::new(SittingView::checked(&context, &sitting).await?, sitting.version))
 }

@@ -88,11 +88,11 @@ async fn get_next_free_sitting(
     if wanted.panels(context.policy(from)?).next().is_none() {
         return Err(not_heard(heard_by(context.policy(from)?, &wanted.request_type)));
     }
-    let mut found = next_free(&context, wanted).await?;
-    if let Some(free) = &mut found {
-        SittingTexts::of(&context).await?.limit_sitting(&mut free.sitting);
-    }
-    Ok(Json(found.map(FreeSittingView::from).unwrap_or_default()))
+    let Some(mut free) = next_free(&context, wanted).await? else {
+        return Ok(Json(FreeSittingView::default()));
+    };
+    SittingTexts::of(&context).await?.limit_sitting(&mut free.sitting);
+    Ok(Json(FreeSittingView::new(SittingView::checked(&context, &free.sitting).await?, free)))
 }
 
 fn not_heard(elsewhere: Option<String>) -> Problem {
@@ -101,12 +101,12 @@ fn not_heard(elsewhere: Option<String>) -> Problem {
     Problem::new(ProblemCode::BadQuery, message).with([fault])
 }
 
-impl From<FreeSitting> for FreeSittingView {
-    fn from(free: FreeSitting) -> Self {
+impl FreeSittingView {
+    fn new(sitting: SittingView, free: FreeSitting) -> Self {
         let text = |time: NaiveTime| time.format("%H:%M").to_string();
         let slot = |(start, end)| SlotView { start_time: text(start), end_time: text(end) };
         Self {
-            sitting: Some(SittingView::new(&free.sitting, &[])),
+            sitting: Some(sitting),
             session: free.session.map(|code| code.to_string()),
             free_slots: free.slots.into_iter().map(slot).collect(),
             places_left: free.places_left,

@@ -125,3 +125,13 @@ pub async fn sitting_list(
     })?;
     Ok(SittingRow::records(rows))
 }
+
+pub(crate) async fn sitting_list_by_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[SittingId],
+) -> Result<Vec<Sitting>, StoreError> {
+    let of_council = sittings::table.filter(sittings::council.eq(council.as_str()));
+    let named = of_council.filter(sittings::id.eq_any(ids));
+    load!(conn, named.select(SittingRow::as_select())).map(SittingRow::records)
+}

@@ -5,15 +5,17 @@ use permanence_api_macros::dto;
 use permanence_core::contract::NamedDay;
 use permanence_core::{Code, Finding};
 use permanence_http::values::{texts, time_text};
-use permanence_http::{About, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
+use permanence_http::{About, ETag, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 use uuid::Uuid;
 
+use super::changes::changeable;
 use super::creation::SittingsMade;
 use super::deadlines::stored_list;
 use super::record::{Sitting, SittingStatus};
+use super::reinstatement::{can_return, reinstatable};
 use super::views_sessions::SessionView;
 use crate::attendance::quorum::ItemQuorum;
 use crate::attendance::record::Attendance;
@@ -22,13 +24,14 @@ use crate::attendance::views::{ApologyRecord, AttendanceView};
 use crate::bookings::lists::AgendaItem;
 use crate::bookings::record::BookingStatus;
 use crate::bookings::views::{BookingSummary, operations as booking_operations};
-use crate::minutes::service::{already_drafted, with_draft};
+use crate::minutes::service::{has_taken_place, refuse_second_draft, with_draft};
+use crate::offers::bookings::BookingOffers;
 use crate::papers::views::PaperView;
 use crate::views::{NamedDayView, QuorumView};
 
 // `drafts` are the sittings whose minutes have a draft.
 /// A sitting of a panel.
-#[dto(from(sitting: &Sitting, drafts: &[SittingId]))]
+#[dto(from(sitting: &Sitting, drafts: &[SittingId], today: NaiveDate))]
 pub struct SittingView {
     /// Unique id.
     pub id: Uuid,
@@ -93,12 +96,17 @@ pub struct SittingView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateSitting", "recordAttendance"]))]
-    #[value(operations(sitting.status, drafts.contains(&sitting.id)))]
+    #[value(operations(sitting, drafts.contains(&sitting.id), today))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
+    /// Version, to send as `If-Match` when changing the sitting.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(sitting.version).into())]
+    pub etag: String,
 }
 
 /// A sitting with its attendance.
@@ -139,11 +147,11 @@ pub struct BookingQuorumView {
 }
 
 /// Result of a request to create sittings.
-#[dto(from(result: &SittingsMade))]
+#[dto(from(result: &SittingsMade, today: NaiveDate))]
 pub struct SittingsMadeView {
     /// Created sittings, in date order.
     #[rule(items(0, 120))]
-    #[value(result.made.iter().map(|sitting| SittingView::new(sitting, &[])).collect())]
+    #[value(result.made.iter().map(|sitting| SittingView::new(sitting, &[], today)).collect())]
     pub made: Vec<SittingView>,
     /// Dates that were left out because a sitting was already created for them. `known` says what became of each.
     #[rule(items(0, 120))]
@@ -268,6 +276,10 @@ pub struct AgendaEntry {
     /// The papers that were submitted, with their references, links and files. A form that counts as a paper is only in `papers`.
     #[rule(items(0, 200))]
     pub paper_details: Vec<PaperView>,
+    /// Version, to send as `If-Match` when changing the booking.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
 }
 
 /// A person who presents a case.
@@ -283,20 +295,37 @@ pub struct PresenterView {
     pub name: Option<String>,
 }
 
-fn operations(status: SittingStatus, has_draft: bool) -> Operations {
-    use SittingStatus::{Cancelled, Held, Scheduled};
-    let is = |wanted: &[SittingStatus]| match wanted.contains(&status) {
-        true => Ok(()),
-        false => Err(ServiceError::Conflict(format!("The sitting is {}.", status.as_str()))),
-    };
-    let drafts = if has_draft { Err(already_drafted()) } else { is(&[Held]) };
+fn operations(sitting: &Sitting, has_draft: bool, today: NaiveDate) -> Operations {
+    let (attends, drafts) = (
+        attendance::takes_attendance(sitting),
+        has_taken_place(sitting, today).and(refuse_second_draft(has_draft)),
+    );
+    let has_nothing_to_minute = attends.is_err() && drafts.is_ok();
     Operations::checked([
-        ("updateSitting", Right::PanelManage, is(&[Scheduled])),
-        ("createBooking", Right::PanelBook, is(&[Scheduled])),
-        ("recordAttendance", Right::PanelManage, is(&[Scheduled, Held])),
+        ("updateSitting", Right::PanelManage, changeable(sitting)),
+        (
+            "createBooking",
+            Right::PanelBook,
+            sitting.takes_bookings(today).map_err(ServiceError::from),
+        ),
+        ("recordAttendance", Right::PanelManage, attends),
         ("draftMinutes", Right::PanelRecord, drafts),
-        ("reinstateSitting", Right::PanelManage, is(&[Cancelled])),
+        ("reinstateSitting", Right::PanelManage, reinstatable(sitting)),
     ])
+    .without_if(has_nothing_to_minute, "draftMinutes")
+}
+
+impl SittingView {
+    /// One sitting, with the operations whose checks pass.
+    pub(super) async fn checked(
+        context: &CouncilContext,
+        sitting: &Sitting,
+    ) -> Result<Self, ServiceError> {
+        let drafts = with_draft(context, std::slice::from_ref(sitting)).await?;
+        let mut view = Self::new(sitting, &drafts, context.services.today());
+        view.operations.require([("reinstateSitting", can_return(context, sitting).await)]);
+        Ok(view)
+    }
 }
 
 impl SittingDetail {
@@ -305,14 +334,13 @@ impl SittingDetail {
         context: &CouncilContext,
         attended: &attendance::Attended,
     ) -> Reply<About<Tagged<Self>>> {
-        let drafts = with_draft(context, std::slice::from_ref(&attended.sitting)).await?;
         let visible = &attended.visible;
         let entries =
             attended.attendance.iter().filter_map(|entry| entry.limited_to(|id| visible.has(id)));
         let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
         let named = attended.attendance.iter().flat_map(Attendance::bookings);
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
-        let sitting = SittingView::new(&attended.sitting, &drafts);
+        let sitting = SittingView::checked(context, &attended.sitting).await?;
         let detail = Self {
             not_offered: sitting.operations.not_offered(),
             sitting,
@@ -333,12 +361,19 @@ impl SittingDetail {
 }
 
 impl AgendaEntry {
-    pub(crate) fn new(item: &AgendaItem, held_on: NaiveDate, today: NaiveDate) -> Self {
+    pub(crate) fn new(
+        item: &AgendaItem,
+        held_on: NaiveDate,
+        today: NaiveDate,
+        offers: &BookingOffers,
+    ) -> Self {
         let (listed, case) = (&item.listed, &item.case);
         let booking = &listed.booking;
         let decided = booking.status == BookingStatus::Decided;
         let presenter = |(role, name): (Code, _)| PresenterView { role: role.into(), name };
         let submitted = item.received.iter().filter(|paper| paper.record().is_none());
+        let mut operations = booking_operations(booking, Some(case), (held_on, today), false);
+        operations.require(offers.checks(booking.id));
         Self {
             number: item.number,
             booking_id: booking.id.into(),
@@ -358,8 +393,11 @@ impl AgendaEntry {
             request_type: booking.request_type.to_string(),
             outcome: booking.status_reason.clone().filter(|_| decided),
             decision_id: listed.decision_id.map(Uuid::from),
-            operations: booking_operations(booking, Some(case), (held_on, today), false),
-            paper_details: submitted.map(|paper| PaperView::new(paper, booking)).collect(),
+            operations,
+            etag: ETag::version(booking.version).into(),
+            paper_details: submitted
+                .map(|paper| PaperView::new(paper, booking).about(case))
+                .collect(),
         }
     }
 }

@@ -19,16 +19,15 @@ use crate::follow_ups::record::{
     CHECK_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::follow_ups::routes::names;
-use crate::follow_ups::views::{FollowUpView, completed_by};
+use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
+use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(list_tasks);
     super::routes_completion::configure(routes);
 }
-
-const COMPLETE: &str = "completeTask";
 
 /// Filters of the to-do list.
 #[dto(query, paged)]
@@ -77,7 +76,7 @@ pub struct ListTasks {
 pub struct TaskView {
     /// The follow-up to complete.
     pub follow_up: FollowUpView,
-    /// Operation that completes it, or takes the step that it waits for. `completeTask` can replace any deprecated one.
+    /// Like `nextOperation`, but it can name a deprecated operation.
     #[rule(len(1, 80))]
     #[schema(example = "completeAction")]
     pub operation: String,
@@ -99,6 +98,10 @@ pub struct TaskView {
     /// Number of days since the task was created; null unless it is open. It shows the delay of a task without a due date.
     #[schema(example = 12)]
     pub open_days: Option<u32>,
+    /// Operation that does the task: `completeTask`, or the step that it waits for, such as `moveBooking`.
+    #[rule(len(1, 80))]
+    #[schema(example = "completeTask")]
+    pub next_operation: String,
 }
 
 /// List tasks
@@ -157,18 +160,16 @@ async fn list_tasks(
     let follow_ups: Vec<FollowUp> = found.iter().map(|task| task.follow_up.clone()).collect();
     let names = names(&context, &follow_ups).await?;
     let policy = context.policy(today)?;
+    let offers =
+        TaskOffers::with_owner(&context, &follow_ups, |id| names.case(id), owner.as_ref()).await?;
     let view = |task: &Task| {
-        let mut view = TaskView::new(policy, task, today, &names);
-        if !completes_all
+        let mut view = TaskView::new(policy, task, today, &names, &offers);
+        let only_completes = !completes_all
             && task.follow_up.status == FollowUpState::Open
-            && owner.as_ref().is_some_and(|it| it.has(&task.follow_up, task.case.as_ref()))
-        {
-            view.follow_up.operations.add(COMPLETE, Right::PanelRead);
-            COMPLETE.clone_into(&mut view.operation);
-        }
+            && offers.is_own(&task.follow_up);
         // A person who cannot give access arranges for another one to act.
-        if task.follow_up.code == *CASE_HIDDEN && !grants_access {
-            COMPLETE.clone_into(&mut view.operation);
+        if only_completes || (task.follow_up.code == *CASE_HIDDEN && !grants_access) {
+            (view.operation, view.next_operation) = (COMPLETE.to_owned(), COMPLETE.to_owned());
         }
         // Those who manage access learn only the reference of a hidden child.
         if task.case.as_ref().is_some_and(|it| context.caller.scope.hidden.contains(&it.id)) {
@@ -194,13 +195,15 @@ impl TaskView {
         Task { follow_up, case }: &Task,
         today: NaiveDate,
         names: &Names,
+        offers: &TaskOffers,
     ) -> Self {
         let case = case.as_ref();
-        let usual =
-            if follow_up.code == *RATIFY { "recordDecision" } else { completed_by(follow_up.kind) };
+        let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
+        let step = follow_up.details().operation.or_else(ratifies);
         Self {
-            follow_up: FollowUpView::new(follow_up, today).naming(follow_up, names),
-            operation: follow_up.details().operation.unwrap_or_else(|| usual.to_owned()),
+            follow_up: FollowUpView::listed(follow_up, today, names, offers),
+            operation: step.clone().unwrap_or_else(|| completed_by(follow_up.kind).to_owned()),
+            next_operation: step.unwrap_or_else(|| COMPLETE.to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),
             family_name: case.and_then(|case| case.family_name.clone()),

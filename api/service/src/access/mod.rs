@@ -36,6 +36,8 @@ pub struct Limits {
     pub sealed: Vec<Sealed>,
     /// The hidden cases that the caller's roles would cover.
     pub omitted: Vec<CaseId>,
+    /// The cases that they can read and not change, because their access is for an emergency.
+    pub read_only: Vec<CaseId>,
 }
 
 impl Limits {
@@ -59,7 +61,7 @@ impl Limits {
         let read = async |conn: &mut Conn| {
             let post = principal.reach(Right::ImportsWrite).is_none();
             let ways = Ways { post, emergency: !as_of.is_strict || right.is_for_emergencies() };
-            let Withheld { hidden, sealed, has_left } =
+            let Withheld { hidden, sealed, has_left, in_emergency } =
                 withheld(conn, council, person, now, ways).await?;
             // A system is not a person, even if a person's record has its id.
             let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
@@ -69,6 +71,9 @@ impl Limits {
             }
             let mut limits =
                 Self { omitted: hidden.clone(), hidden, has_left, sealed, ..Self::default() };
+            if as_of.is_strict {
+                limits.read_only = in_emergency;
+            }
             if posts || seats {
                 let sitting_id = match about.filter(|_| seats) {
                     Some(id) => sitting_of_record(conn, council, id).await?,
@@ -163,4 +168,17 @@ pub async fn hidden_cases(
     let now = services.now();
     let read = async |conn: &mut Conn| withheld(conn, council, person, now, ways).await;
     Ok(services.store.read(read).await?.hidden)
+}
+
+/// Whether a scope covers a case with this social worker and team.
+#[must_use]
+pub fn covers(
+    scope: &CaseScope,
+    id: CaseId,
+    worker: Option<&String>,
+    team: Option<&String>,
+) -> bool {
+    let is_own = worker.is_some() && worker == scope.worker.as_ref();
+    let is_of_team = team.is_some_and(|team| scope.teams.contains(team));
+    !scope.hidden.contains(&id) && (scope.all || is_own || is_of_team || scope.cases.contains(&id))
 }

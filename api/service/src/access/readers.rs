@@ -128,6 +128,8 @@ pub struct Withheld {
     /// The sealed records of the other cases.
     pub sealed: Vec<Sealed>,
     pub has_left: bool,
+    /// The cases that are open to them only for an emergency.
+    pub in_emergency: Vec<CaseId>,
 }
 
 pub async fn withheld(
@@ -139,18 +141,23 @@ pub async fn withheld(
 ) -> Result<Withheld, StoreError> {
     let (mut hidden, naming, has_left) =
         guarded_case_ids(conn, council, person, local_day(now)).await?;
-    let mut sealed = Vec::new();
+    let (mut sealed, mut in_emergency) = (Vec::new(), Vec::new());
     for (id, guard) in guards(conn, council, &naming, now).await? {
         match guard.access(person, ways) {
             Access::Hidden => _ = hidden.insert(id),
             Access::Without(records) => sealed.push(records.clone()),
-            Access::Whole => _ = hidden.remove(&id),
+            Access::Whole => {
+                hidden.remove(&id);
+                in_emergency.extend(
+                    (!guard.admits(person, Ways { emergency: false, ..ways })).then_some(id),
+                );
+            }
         }
     }
     // The duplicates of a sealed case stay hidden.
     let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
     hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
-    Ok(Withheld { hidden, sealed, has_left })
+    Ok(Withheld { hidden, sealed, has_left, in_emergency })
 }
 
 /// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.

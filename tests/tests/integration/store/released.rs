@@ -56,6 +56,9 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
             let offered = then.iter().filter(|name| *name != "approveMinutes").cloned().collect();
             lost(&Value::Array(offered), now, at, found);
         }
+        // Form libraries could not read this keyword. A sitting now gives the reason of the operation itself.
+        _ if at.ends_with("/schema/$schema")
+            || (then == "The sitting is held." && now.is_string()) => {}
         // A decided booking now takes papers.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/notOffered") => {
             let others = |all: &[Value]| {
@@ -63,15 +66,15 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
             };
             lost(&others(then), &others(now), &format!("{at}/others"), found);
         }
-        (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
-            for (place, (then, now)) in then.iter().zip(now).enumerate() {
-                lost(then, now, &format!("{at}/{place}"), found);
-            }
-        }
         // A record can offer further operations.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/operations") => {
             let gone = then.iter().filter(|one| !now.contains(one));
             gone.for_each(|one| lost(one, &Value::Null, at, found));
+        }
+        (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
+            for (place, (then, now)) in then.iter().zip(now).enumerate() {
+                lost(then, now, &format!("{at}/{place}"), found);
+            }
         }
         // More facts follow from the records than before; those that were listed must still be there.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/facts/items") => {
@@ -183,7 +186,12 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/operations: "recordRecommendation" is now null"#,
         r#"/operations: "recordDecision" is now null"#,
         r#"/operations: "draftMinutes" is now null"#,
+        // So were these: a decision followed the recommendation, the case is not booked, or the minutes are not approved.
+        r#"/operations: "withdrawDecision" is now null"#,
+        r#"/operations: "ratifyUrgentDecision" is now null"#,
+        r#"/operations: "completeDistribution" is now null"#,
     ];
+    found.retain(|line| line != r#"/decisions?kind=recommendation/items/0/operations: "withdrawDecision" is now null"#);
     if version != FORMAT_19.commit {
         found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
     }

@@ -14,7 +14,7 @@ const DRIFT: &str = "trackers weekly exceptions exception_reports comparisons";
 const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings bookings papers legal_advice \
     decisions letters minutes forms duties due_work calendars mail";
 const PANEL_USE_CASES: &str = "refusal members people posts follow_ups duties sittings bookings due_work \
-    attendance letters decisions minutes legal_advice papers forms calendars mail tasks bulk";
+    attendance letters decisions minutes legal_advice papers offers forms calendars mail tasks bulk";
 const PANEL_VIEWS: &str =
     "views posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";
 const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance letters decisions minutes \

@@ -79,6 +79,10 @@ pub struct CaseRestriction {
     /// Who can open the case today, once for each reason. A person also needs a role whose scope includes that reason.
     #[rule(items(0, 1000))]
     pub open_to: Vec<CaseReader>,
+    /// Version, to send as `If-Match` when changing the restriction.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
 }
 
 /// A person who can open a case, or a role whose holders can.
@@ -113,6 +117,7 @@ pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<Case
         restricted: case.restricted,
         access,
         exclusions,
+        etag: ETag::version(case.version).into(),
         readers: readers.lasting.clone(),
         open_to: readers.all.iter().map(CaseReader::from).collect(),
     };

@@ -71,7 +71,7 @@ impl Panel<'_> {
         let path = format!("/records/{}/approval", text(&minutes, "/id"));
         self.post(&path, json!({ "approvedOn": self.as_of })).await?;
         let is_next = |one: &Value| {
-            one["decisionId"] == *at(&minutes, "/decisionId") && offers(one, "completeDistribution")
+            one["decisionId"] == *at(&minutes, "/decisionId") && one["kind"] == "distribution"
         };
         if let Some(index) = open.0.iter().position(is_next) {
             let distribution = open.0.remove(index);

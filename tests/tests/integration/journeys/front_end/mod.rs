@@ -1,8 +1,11 @@
 //! A front end that knows no council: it learns types of request, posts, outcomes, forms and labels from the API.
 
 mod desk;
+mod etags;
 mod filling;
 mod labels;
+mod offers;
+mod pressing;
 
 use permanence_api::auth::Role;
 use permanence_core::Capability;

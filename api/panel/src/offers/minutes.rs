@@ -1,0 +1,38 @@
+//! Who may approve minutes, and whether the policy lets them go out today.
+
+use permanence_service::CouncilContext;
+use permanence_service::rights::Right;
+use permanence_store::ids::SittingId;
+
+use super::{Check, Checks};
+use crate::follow_ups::record::{FollowUpKind, FollowUpState};
+use crate::minutes::record::{Minutes, MinutesStatus};
+use crate::minutes::sign_off::{of_sitting, refuse_early_sending};
+use crate::posts::chair::for_chair;
+use crate::posts::service::Posts;
+
+/// A sitting has at most one draft and one revision in force, so this also serves the list of its revisions.
+pub(crate) async fn checks(context: &CouncilContext, minutes: &Minutes) -> Checks {
+    match minutes.status {
+        _ if !context.caller.rights.has(Right::PanelRecord) => Vec::new(),
+        MinutesStatus::Draft => of_draft(context, minutes.sitting_id).await,
+        MinutesStatus::Approved | MinutesStatus::Distributed => {
+            vec![("distributeMinutes", may_go_out(context, minutes.sitting_id).await)]
+        }
+        MinutesStatus::Superseded => Vec::new(),
+    }
+}
+
+pub(crate) async fn of_draft(context: &CouncilContext, id: SittingId) -> Checks {
+    if !Posts::are_required(context) {
+        return Vec::new();
+    }
+    let chairs = for_chair(context, Some(id), context.services.today(), false).await;
+    vec![("approveSittingMinutes", chairs.map(drop))]
+}
+
+pub(super) async fn may_go_out(context: &CouncilContext, id: SittingId) -> Check {
+    let mut open = of_sitting(context, id, FollowUpKind::Distribution).await?;
+    open.retain(|it| it.status == FollowUpState::Open);
+    refuse_early_sending(context, &open, context.services.today()).await
+}

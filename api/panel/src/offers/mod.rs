@@ -1,0 +1,25 @@
+//! Runs the checks of operations before there is a request, so that a record offers only those that can work.
+//!
+//! A view checks the state of its record. These modules add the checks that need the caller's posts, other records or the policy.
+//! They have no rules of their own, and read once for a whole list.
+
+pub mod bookings;
+pub mod decisions;
+mod hearings;
+pub(crate) mod minutes;
+pub mod tasks;
+
+use permanence_service::ServiceError;
+
+pub(crate) type Check = Result<(), ServiceError>;
+
+/// Operations, each with the result of a check. The first error of an operation is its reason.
+pub(crate) type Checks = Vec<(&'static str, Check)>;
+
+/// Passes if one of several requests would, or there are none. Otherwise it has the error of the first.
+pub fn any_of(checks: impl IntoIterator<Item = Check>) -> Check {
+    checks
+        .into_iter()
+        .reduce(|first, next| first.or_else(|error| next.or(Err(error))))
+        .unwrap_or(Ok(()))
+}

@@ -1,0 +1,172 @@
+//! Who may close or change a task, and whether the policy allows its completion today.
+
+use std::collections::{HashMap, HashSet};
+use std::slice::from_ref;
+
+use permanence_cases::record::Case;
+use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::{CaseId, FollowUpId};
+use serde_json::Value;
+
+use super::hearings::Hearings;
+use super::{Check, Checks};
+use crate::follow_ups::approval::approvable;
+use crate::follow_ups::for_post::{may_change, may_close, signing_post};
+use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
+use crate::follow_ups::minutes_steps::Step;
+use crate::follow_ups::owner::Owner;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+
+pub(crate) const COMPLETE: &str = "completeTask";
+
+/// What the checks on some tasks need to know.
+pub struct TaskOffers {
+    context: CouncilContext,
+    hearings: Hearings,
+    own: HashSet<FollowUpId>,
+    /// The policy's refusals. `None` for tasks that do not exist yet: their details will have its answer.
+    forbidden: Option<HashMap<FollowUpId, ServiceError>>,
+}
+
+impl TaskOffers {
+    /// The policy is asked once, and only about distributions.
+    pub async fn of_list<'a>(
+        context: &CouncilContext,
+        tasks: &[FollowUp],
+        case: impl Fn(CaseId) -> Option<&'a Case>,
+    ) -> Result<Self, ServiceError> {
+        Box::pin(Self::with_owner(context, tasks, case, None)).await
+    }
+
+    /// The same for a caller whose own tasks may be known already.
+    pub(crate) async fn with_owner<'a>(
+        context: &CouncilContext,
+        tasks: &[FollowUp],
+        case: impl Fn(CaseId) -> Option<&'a Case>,
+        owner: Option<&Owner<'_>>,
+    ) -> Result<Self, ServiceError> {
+        let writes = context.caller.rights.has(Right::ActionsWrite);
+        let case = |task: &FollowUp| task.case_id.and_then(&case);
+        let own_of = |owner: &Owner<'_>, tasks: Vec<&FollowUp>| -> HashSet<FollowUpId> {
+            tasks.into_iter().filter(|it| owner.has(it, case(it))).map(|it| it.id).collect()
+        };
+        let is_for_owner = |task: &&FollowUp| {
+            let may = |is_own| may_close(context, task, case(task), is_own).is_ok();
+            writes && owner.is_none() && !may(false) && may(true)
+        };
+        let for_owner: Vec<&FollowUp> = tasks.iter().filter(is_for_owner).collect();
+        let own = match owner {
+            Some(owner) => own_of(owner, tasks.iter().collect()),
+            None if for_owner.is_empty() => HashSet::new(),
+            None => own_of(&Owner::for_tasks(context, &for_owner).await?, for_owner),
+        };
+        let (mut wanted, mut sendings) = (Vec::new(), Vec::new());
+        for task in tasks.iter().filter(|it| writes || own.contains(&it.id)) {
+            let is_open = task.status == FollowUpState::Open;
+            if takes_approval(task) || (is_open && Step::of(task) == Some(Step::Approve)) {
+                wanted.push(task.sitting_id);
+            } else if is_open && signing_post(task).is_some() {
+                wanted.push(None);
+            } else if is_open && task.kind == FollowUpKind::Distribution {
+                sendings.push(task);
+            }
+        }
+        let refused = forbidden(context, &sendings, context.services.today()).await;
+        let refused = refused
+            .unwrap_or_else(|error| sendings.iter().map(|it| (it.id, error.clone())).collect());
+        let hearings = Hearings::load(context, wanted).await?;
+        Ok(Self {
+            context: context.clone(),
+            hearings,
+            own,
+            forbidden: Some(refused.into_iter().collect()),
+        })
+    }
+
+    /// With all checks of the policy that do not depend on the request.
+    pub(crate) async fn of_one(
+        context: &CouncilContext,
+        task: &FollowUp,
+        case: Option<&Case>,
+    ) -> Result<Self, ServiceError> {
+        let (is_open, mut owner) = (task.status == FollowUpState::Open, None);
+        if is_open && !(context.caller.rights.has(Right::ActionsWrite) && context.caller.scope.all)
+        {
+            owner = Some(Owner::for_tasks(context, &[task]).await?);
+        }
+        let mut offers =
+            Self::with_owner(context, from_ref(task), |_| case, owner.as_ref()).await?;
+        let allowed = match (task.kind, Step::of(task).zip(task.sitting_id)) {
+            _ if !is_open => Ok(()),
+            (_, Some((Step::Distribute, id))) => super::minutes::may_go_out(context, id).await,
+            (FollowUpKind::Action | FollowUpKind::Record, _) => {
+                refuse_forbidden(context, task, context.services.today()).await
+            }
+            _ => Ok(()),
+        };
+        offers.forbidden.get_or_insert_default().extend(allowed.err().map(|it| (task.id, it)));
+        Ok(offers)
+    }
+
+    /// For the tasks of a decision that is about to be recorded. Its response is written in the transaction, which asks no policy.
+    pub(crate) async fn of_new(context: &CouncilContext) -> Result<Self, ServiceError> {
+        let hearings = Hearings::load(context, vec![None]).await?;
+        Ok(Self { context: context.clone(), hearings, own: HashSet::new(), forbidden: None })
+    }
+
+    /// Whether the task is known to be on the caller's own list.
+    pub(crate) fn is_own(&self, task: &FollowUp) -> bool {
+        self.own.contains(&task.id)
+    }
+
+    pub(crate) fn checks(&self, task: &FollowUp, case: Option<&Case>) -> Checks {
+        let (context, is_own) = (&self.context, self.is_own(task));
+        let changes = may_change(context, task, case, is_own);
+        let signs =
+            signing_post(task).map_or(Ok(()), |it| self.hearings.holds(context, it.as_str(), case));
+        let closes = may_close(context, task, case, is_own).and(signs);
+        let chairs = || self.hearings.chairs(context, task.sitting_id);
+        let completes = match (Step::of(task), task.kind) {
+            (Some(Step::Approve), _) => chairs(),
+            (Some(Step::Distribute), _) => self.allowed(task),
+            (_, FollowUpKind::Notice) => changes.clone(),
+            _ => closes.clone().and(self.allowed(task)),
+        };
+        vec![
+            (completed_by(task.kind), completes.clone()),
+            (COMPLETE, completes),
+            ("approveMinutes", if takes_approval(task) { chairs() } else { Ok(()) }),
+            ("updateFollowUp", changes.clone()),
+            ("cancelFollowUp", closes),
+            ("reopenFollowUp", changes),
+        ]
+    }
+
+    fn allowed(&self, task: &FollowUp) -> Check {
+        match &self.forbidden {
+            Some(all) => all.get(&task.id).cloned().map_or(Ok(()), Err),
+            None if task.kind == FollowUpKind::Distribution
+                && task.details.get("accepted") == Some(&Value::Bool(false)) =>
+            {
+                Err(ServiceError::Conflict("The policy does not allow it to be sent yet.".into()))
+            }
+            None => Ok(()),
+        }
+    }
+}
+
+/// The deprecated operation that completes a follow-up of this kind.
+pub(crate) const fn completed_by(kind: FollowUpKind) -> &'static str {
+    match kind {
+        FollowUpKind::Action => "completeAction",
+        FollowUpKind::Letter => "issueLetter",
+        FollowUpKind::Record => "completeRecord",
+        FollowUpKind::Distribution => "completeDistribution",
+        FollowUpKind::Notice => "completeNotice",
+    }
+}
+
+fn takes_approval(task: &FollowUp) -> bool {
+    task.kind == FollowUpKind::Record && approvable(task).is_ok()
+}
