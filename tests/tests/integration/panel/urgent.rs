@@ -63,13 +63,18 @@ pub(super) async fn ratify(
     booking: &str,
     outcome: &str,
 ) -> crate::support::Answered {
-    let (_, etag) = read(day, decision).await;
+    let (urgent, etag) = read(day, decision).await;
     let body = json!({
         "bookingId": booking,
         "decision": { "outcome": outcome, "rationale": "The panel heard it." }
     });
     let path = day.path(&format!("/decisions/{decision}/ratification"));
-    day.post(Role::PanelChair, &path, &body).if_match(&etag).await
+    let answer = day.post(Role::PanelChair, &path, &body).if_match(&etag).await;
+    assert!(
+        answer.status != 201 || urgent["operations"].to_string().contains("ratifyUrgentDecision"),
+        "{urgent}"
+    );
+    answer
 }
 
 /// Records an urgent decision, and books the item that brings it back into the sitting of the same day.

@@ -9,7 +9,6 @@ use super::desk::{TODAY, items};
 use super::filling::filled;
 use super::pressing::{Office, Presser, USERS};
 use crate::databases::TestDatabase;
-use crate::journeys::panel::import_child;
 use crate::support::{Callers as _, Client, Day, id, text};
 
 const BEFORE: &str = "2026-03-02T09:30:00Z";
@@ -35,7 +34,7 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
 
 #[tokio::test]
 async fn offers_are_right_where_another_post_decides() {
-    walk(std::env::var("WALK").unwrap_or("dudley".into()).leak(), &["chair", "head"]).await;
+    walk("dudley", &["chair", "head"]).await;
 }
 
 #[tokio::test]
@@ -82,9 +81,19 @@ async fn a_person_who_has_signed_a_report_is_not_offered_a_second_signature() {
         app: Office::open(TestDatabase::sqlite(), "bradford", BEFORE).await.app,
         council: "bradford",
     };
-    let (case, worker) = (import_child(&day).await, day.by(Role::SocialWorker).any_version());
-    let late = worker.all("/exceptions?clause=BRA-EXCEPTION-01").await;
-    let body = json!({ "code": late[0]["finding"]["code"], "reasons": "A test is awaited.", "plan": "Review it in May." });
+    let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U6" });
+    let child = json!({
+        "id": "1", "reference": "CH-1", "dateOfBirth": "2017-05-04", "socialWorker": "test-social_worker", "team": "north",
+        "careEvents": [{ "id": "e", "kind": "episode", "startedOn": "2025-01-10", "details": details }],
+    });
+    day.post(Role::IntegrationClient, "/external/lcs/cases", json!({ "cases": [child] }))
+        .ok()
+        .await;
+    let worker = day.by(Role::SocialWorker);
+    let mut late = worker.all("/exceptions").await;
+    late.retain(|it| it["operations"] == json!(["createExceptionReport"]));
+    let case = text(&late[0]["caseId"]);
+    let body = json!({ "code": late[0]["finding"]["code"], "clause": late[0]["finding"]["clauses"][0], "reasons": "A test is awaited.", "plan": "Review it in May." });
     let path = format!(
         "/exception-reports/{}",
         id(&worker.post(&format!("/cases/{case}/exception-reports"), body).created().await)

@@ -82,6 +82,8 @@ pub(super) struct Presser {
 impl Presser {
     /// Tries what each record offers and what it does not, and compares its offers with those in lists.
     pub(super) async fn press_all(&mut self, office: &Office, state: &str, sitting: &str) {
+        // The due work creates tasks, which the copy must have too.
+        office.app.run_jobs().await.unwrap();
         let shared = office.copy().await;
         for user in self.users.clone() {
             let client = office.user(user);
