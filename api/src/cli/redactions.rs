@@ -252,7 +252,7 @@ impl Logs<'_> {
         if !overwrite(self.store, council, true, now()).await? {
             writeln!(
                 out,
-                "{council}: the database is in use; the daily work will overwrite the last traces"
+                "{council}: the database is in use; the scheduled jobs will overwrite the last traces"
             )?;
         }
         Ok(())

@@ -80,7 +80,7 @@ pub struct RedactionView {
     #[schema(minimum = 0, example = 2)]
     #[value(redaction.removed.edited_records.try_into().unwrap_or(i64::MAX))]
     pub edited_count: i64,
-    /// When the last traces left the files of an SQLite database; null until the next daily work if that has to do it. On
+    /// When the last traces left the files of an SQLite database; null until the scheduled jobs run, if they have to do it. On
     /// PostgreSQL it is the time of the approval.
     pub overwritten_at: Option<DateTime<Utc>>,
     /// What an approval would do now. Null in lists, after the decision, and if it can no longer be done.

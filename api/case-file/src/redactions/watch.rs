@@ -67,7 +67,7 @@ pub async fn check(services: &Services, council: &CouncilCode) {
     }
 }
 
-/// The same for the daily work, which can be a process of its own.
+/// The same for the scheduled jobs, which can run in another process.
 ///
 /// # Errors
 /// [`ServiceError::Conflict`] if such a process finds that data may be lost.

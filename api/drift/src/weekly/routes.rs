@@ -48,7 +48,7 @@ pub struct ListOverdueChildren {
     #[serde(default)]
     #[schema(example = false)]
     pub fill_in: bool,
-    /// Whether to return page one for the head of service, in place of a page of a list. The response is then always HTML.
+    /// Whether to return the weekly page for the head of service, in place of a page of a list. The response is then always HTML.
     #[serde(default)]
     #[schema(example = false)]
     pub page_one: bool,
@@ -91,11 +91,11 @@ async fn list_overdue_children(
         return Err(Problem::bad_query("/fillIn", "invalid_value", message));
     }
     if query.page_one && (query.fill_in || query.list.is_some() || query.fact.is_some()) {
-        let message = "Page one has all lists: leave out `list`, `fact` and `fillIn`.";
+        let message = "The weekly page has all lists: leave out `list`, `fact` and `fillIn`.";
         return Err(Problem::bad_query("/pageOne", "invalid_value", message));
     }
     if query.names.is_some() && !query.page_one {
-        let message = "Only page one has this choice: add `pageOne=true`.";
+        let message = "Only the weekly page has this choice: add `pageOne=true`.";
         return Err(Problem::bad_query("/names", "invalid_value", message));
     }
     let compares = query.page_one || matches!(list, ListKind::New | ListKind::Resolved);

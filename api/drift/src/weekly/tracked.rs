@@ -1,4 +1,4 @@
-//! What the tracker and page one say about a child: the stage, the warnings of drift, and the questions about the record.
+//! What the list by stage and the weekly page say about a child: the stage, the warnings of drift, and the questions about the record.
 
 use chrono::NaiveDate;
 use permanence_core::Finding;
@@ -37,7 +37,7 @@ pub struct Tracked {
     pub(crate) accepted: Vec<Reason>,
     /// Probable gaps in the record.
     pub(crate) questions: Vec<Reason>,
-    /// Only for a child whom page one names.
+    /// Only for a child whom the weekly page names.
     pub(crate) picture: Option<Box<Timeline>>,
 }
 
@@ -78,7 +78,7 @@ impl Tracked {
         tracked
     }
 
-    /// Whether page one names the child.
+    /// Whether the weekly page names the child.
     pub(crate) fn is_named(&self, now: &Assessment) -> bool {
         !(self.waiting.is_empty() && self.questions.is_empty() && now.overdue.is_empty())
     }

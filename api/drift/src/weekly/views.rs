@@ -65,7 +65,7 @@ pub struct OverdueChild {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["createExceptionReport"]))]
     pub operations: Operations,
-    /// The child's stage on the tracker; null for a child who is not in care.
+    /// The child's stage; null for a child who is not in care.
     pub stage: Option<Stage>,
     /// The first day of that stage on record.
     pub stage_since: Option<NaiveDate>,

@@ -1,4 +1,4 @@
-//! The forms of the weekly list: a page of rows, page one, or the missing facts as a table that people fill in and import.
+//! The forms of the weekly list: a page of rows, the weekly page, or the missing facts as a table that people fill in and import.
 
 use actix_web::body::BoxBody;
 use actix_web::{HttpRequest, HttpResponse, Responder};

@@ -73,7 +73,7 @@ pub struct OverdueSummary {
     pub old_data_ends_on: Option<NaiveDate>,
 }
 
-/// A stage of the tracker.
+/// A stage on the way to a permanent home.
 #[dto]
 pub struct StageCount {
     /// The stage.

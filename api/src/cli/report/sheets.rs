@@ -13,7 +13,7 @@ use permanence_pages::{Cell, Sheet};
 
 use super::{Problem, Report, earlier, news, notes};
 
-/// The sheets with the children of page one.
+/// The sheets with the children of the weekly page.
 pub(super) const NAMED: [&str; 3] = ["Action now", "Waiting longest", "Questions"];
 pub(super) const ABOUT: &str = "About";
 pub(super) const AS_OF: &str = "As of";

@@ -1,4 +1,4 @@
-//! The charts of page one.
+//! The charts of the weekly page.
 
 use std::cmp::Reverse;
 
