@@ -30,4 +30,4 @@ impl CouncilPlugin for Bradford {
     }
 }
 
-export_plugin!(Bradford, rulebook = RULEBOOK);
+export_plugin!(Bradford, rulebook = RULEBOOK, sittings = declared);

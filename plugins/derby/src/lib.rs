@@ -44,4 +44,4 @@ impl CouncilPlugin for Derby {
     }
 }
 
-permanence_plugin::export_plugin!(Derby, rulebook = RULEBOOK);
+permanence_plugin::export_plugin!(Derby, rulebook = RULEBOOK, sittings = declared);

@@ -32,4 +32,4 @@ impl CouncilPlugin for Dudley {
     }
 }
 
-export_plugin!(Dudley, rulebook = RULEBOOK);
+export_plugin!(Dudley, rulebook = RULEBOOK, sittings = declared);

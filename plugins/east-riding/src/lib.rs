@@ -37,4 +37,4 @@ impl CouncilPlugin for EastRiding {
     }
 }
 
-permanence_plugin::export_plugin!(EastRiding, rulebook = RULEBOOK);
+permanence_plugin::export_plugin!(EastRiding, rulebook = RULEBOOK, sittings = declared);

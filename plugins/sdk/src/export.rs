@@ -43,9 +43,18 @@ pub struct Instance<E: Exported> {
 /// ```text
 /// permanence_plugin::export_plugin!(Anytown, rulebook = include_str!(concat!(env!("OUT_DIR"), "/rulebook.json")));
 /// ```
+///
+/// Every coded rule is sent the panel's sittings. With `sittings = declared` at the end, only a rule that lists `panel_dates` under
+/// `reads` is, which makes the others faster.
 #[macro_export]
 macro_rules! export_plugin {
     ($council:ty, rulebook = $rulebook:expr) => {
+        $crate::export_plugin!($council, rulebook = $rulebook, @accepts "");
+    };
+    ($council:ty, rulebook = $rulebook:expr, sittings = declared) => {
+        $crate::export_plugin!($council, rulebook = $rulebook, @accepts ",\"declaredSittings\"");
+    };
+    ($council:ty, rulebook = $rulebook:expr, @accepts $more:literal) => {
         #[cfg(panic = "abort")]
         compile_error!(
             "a plugin must be built with panic = \"unwind\": with \"abort\", a panic in it would end the whole server"
@@ -61,7 +70,9 @@ macro_rules! export_plugin {
                     env!("CARGO_PKG_NAME"),
                     "\",\"version\":\"",
                     env!("CARGO_PKG_VERSION"),
-                    "\",\"wire\":1,\"operations\":{\"rulebook\":1,\"coded\":1},\"requires\":[],\"accepts\":[\"rulebook\"],",
+                    "\",\"wire\":1,\"operations\":{\"rulebook\":1,\"coded\":1},\"requires\":[],\"accepts\":[\"rulebook\"",
+                    $more,
+                    "],",
                     $crate::__versions!(),
                     "}"
                 );

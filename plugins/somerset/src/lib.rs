@@ -15,4 +15,4 @@ impl CouncilPlugin for Somerset {
     }
 }
 
-permanence_plugin::export_plugin!(Somerset, rulebook = RULEBOOK);
+permanence_plugin::export_plugin!(Somerset, rulebook = RULEBOOK, sittings = declared);

@@ -1,17 +1,23 @@
 //! Rules implemented by a council's own code: builds the request to the library and validates the response.
 
 use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply, Refusal};
+use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
 use permanence_core::mechanism::{Coded, Context};
 use permanence_core::rulebook::{Policy, Rule};
-use permanence_core::{Capability, ClauseAnswer, ClauseId, CodedRules, EvaluationError};
+use permanence_core::{
+    Capability, ClauseAnswer, ClauseId, CodedRules, EvaluationError, FactName, FactValue,
+};
 use permanence_plugin_abi::{BODY_LIMIT, operation};
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use super::council::Council;
 use super::failure::{CallFault, EvaluateError};
 
 const LOG_TARGET: &str = "permanence_api::plugins::coded";
+
+/// A plugin rejects a longer list. For a weekly panel, the last of these is 17 years ahead.
+const MAX_SITTINGS: usize = 1_000;
 
 /// Calls the council's code for the evaluator, in batches.
 pub(super) struct Code<'a> {
@@ -109,10 +115,28 @@ impl Code<'_> {
             .enumerate()
             .filter(|(_, question)| applies(question))
             .map(|(index, question)| {
-                let facts = self.policy.facts_for(coded, &question.facts).to_json();
+                let facts = self.facts_for(coded, question);
                 (index, CodedQuestion { as_of: question.as_of, facts })
             })
             .unzip()
+    }
+
+    fn facts_for(&self, coded: &Coded, question: &Question) -> Map<String, Value> {
+        let is_calendar = |name: &FactName| *name == fact::PANEL_DATES;
+        let reads_calendar = |name: &FactName| {
+            let sources = self.policy.dictionary().derived_from(name.as_str());
+            is_calendar(name) || sources.is_some_and(|all| all.iter().any(is_calendar))
+        };
+        let member = |(name, value): (&FactName, &FactValue)| match value {
+            FactValue::List(days) if is_calendar(name) => {
+                let is_needed = self.council.handle().is_some_and(|it| !it.declares_sittings)
+                    || coded.reads.iter().any(reads_calendar);
+                let days = days.iter().take(MAX_SITTINGS).map(FactValue::to_json);
+                is_needed.then(|| (name.camel(), days.collect()))
+            }
+            _ => Some((name.camel(), value.to_json())),
+        };
+        self.policy.facts_for(coded, &question.facts).iter().filter_map(member).collect()
     }
 
     fn request(

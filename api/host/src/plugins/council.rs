@@ -170,6 +170,11 @@ impl Council {
         self.handle().map_or(idle, Handle::health)
     }
 
+    /// The size of all questions to its coded rules so far.
+    pub fn sent_bytes(&self) -> usize {
+        self.handle().map_or(0, Handle::sent_bytes)
+    }
+
     /// Selects the edition for a request and validates its facts; `today` is used if the request has no date.
     pub fn read(&self, request: &Request, today: NaiveDate) -> Result<Asked, QuestionError> {
         let as_of = request.as_of.unwrap_or(today);

@@ -1,11 +1,13 @@
 //! A loaded plugin: its instance, threads and circuit breaker.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
 
 use super::breaker::{Admission, Breaker, BreakerLimits};
 use super::failure::{CallFault, EvaluateError};
 use super::library::{Instance, Library};
+use super::manifest::Manifest;
 use super::pool::{Pool, PoolLimits};
 
 const LOG_TARGET: &str = "permanence_api::plugins::handle";
@@ -19,6 +21,9 @@ pub(super) struct Handle {
     instance: Arc<Mutex<Arc<Instance>>>,
     pool: Pool,
     breaker: Breaker,
+    /// Whether its rules need the sittings only if they declare them. Released plugins may read them in any rule.
+    pub(super) declares_sittings: bool,
+    sent_bytes: AtomicUsize,
 }
 
 /// What the health check and the metrics show of a plugin.
@@ -50,7 +55,14 @@ impl Handle {
             instance: Arc::new(Mutex::new(Arc::new(instance))),
             pool: Pool::new(name, PoolLimits { threads, ..pool }),
             breaker: Breaker::new(breaker),
+            declares_sittings: Manifest::read(library.manifest())
+                .is_ok_and(|manifest| manifest.accepts.iter().any(|it| it == "declaredSittings")),
+            sent_bytes: AtomicUsize::new(0),
         }
+    }
+
+    pub fn sent_bytes(&self) -> usize {
+        self.sent_bytes.load(Ordering::Relaxed)
     }
 
     pub fn library(&self) -> &'static Library {
@@ -80,6 +92,7 @@ impl Handle {
             Admission::Restart => true,
             Admission::Refuse => return Err(EvaluateError::PluginFailed),
         };
+        self.sent_bytes.fetch_add(requests.iter().map(|(it, _)| it.len()).sum(), Ordering::Relaxed);
         let (library, slot) = (self.library, Arc::clone(&self.instance));
         let rulebook = self.rulebook.clone();
         let answer = self.pool.run(requests.len(), move || {

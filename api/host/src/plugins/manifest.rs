@@ -21,7 +21,7 @@ pub struct Manifest {
     /// Features that the server must support to use this plugin.
     #[serde(default)]
     pub requires: Vec<String>,
-    /// Optional settings that it applies when an instance is created.
+    /// Optional features of the server that it supports.
     #[serde(default)]
     pub accepts: Vec<String>,
     /// Version of the SDK that it was built with, if any.

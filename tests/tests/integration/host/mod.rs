@@ -10,5 +10,6 @@ mod in_panic;
 mod logging;
 mod portable;
 mod rulebook_files;
+mod sittings;
 mod trust;
 pub(crate) mod workshop;
