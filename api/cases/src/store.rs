@@ -13,8 +13,8 @@ use permanence_store::keyset::{after, before};
 use permanence_store::schema::{attendance, audit_events, bookings, cases};
 use permanence_store::types::JsonDoc;
 use permanence_store::{
-    CaseScope, Conn, Document, Filters as _, Locked, Moment, Row as _, StoreError, Tx, load, on,
-    row, within_scope,
+    CaseScope, Conn, Document, Filters as _, Limited, Locked, Moment, Row as _, StoreError, Tx,
+    among, load, on, row, within_scope,
 };
 
 use crate::record::{Case, CaseStatus, merged_into};
@@ -209,7 +209,6 @@ pub(crate) async fn case_list_with(
         let mut query = dsl::cases
             .filter(dsl::council.eq(council.as_str()))
             .select(<CaseRow as Selectable<Db>>::construct_selection())
-            .limit(page.limit)
             .into_boxed::<Db>();
         if is_short {
             query = query.select(shown_columns!());
@@ -258,7 +257,7 @@ pub(crate) async fn case_list_with(
             },
             _ => query,
         };
-        match (page.sort, page.descending) {
+        let sorted = match (page.sort, page.descending) {
             (Created, false) => query.order(dsl::id.asc()),
             (Created, true) => query.order(dsl::id.desc()),
             (Reference, false) => query.order(dsl::reference.asc()),
@@ -267,7 +266,8 @@ pub(crate) async fn case_list_with(
             (FamilyName, true) => query.order((dsl::family_name_key.desc(), dsl::id.desc())),
             (Updated, false) => query.order((dsl::updated_at.asc(), dsl::id.asc())),
             (Updated, true) => query.order((dsl::updated_at.desc(), dsl::id.desc())),
-        }
+        };
+        Limited(sorted, page.limit)
     })?;
     Ok(CaseRow::records(rows))
 }
@@ -279,7 +279,7 @@ pub async fn case_list_by_ids(
     ids: &[CaseId],
 ) -> Result<Vec<Case>, StoreError> {
     let of_council = cases::table.filter(cases::council.eq(council.as_str()));
-    let named = of_council.filter(cases::id.eq_any(ids));
+    let named = of_council.filter(among!(cases::id, ids));
     load!(conn, named.select(CaseRow::as_select())).map(CaseRow::records)
 }
 

@@ -3,6 +3,7 @@
 //! The pattern would count a moved sitting on its old day. The price is that a changed sitting re-evaluates the caseload.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
@@ -14,7 +15,8 @@ use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Capability, Code, Facts};
 
 use crate::fact_sheet::FactSheet;
-use crate::store::{PlannedDay, planned_days};
+use crate::kept::Lock;
+use crate::store::{PlannedDay, calendar_version, planned_days};
 use crate::{CouncilContext, ServiceError};
 
 /// How far a rule looks for a sitting, in both directions.
@@ -22,7 +24,15 @@ const REACH: Months = Months::new(24);
 
 /// The sittings of a council's panels, as facts.
 #[derive(Debug, Clone, Default)]
-pub struct Calendar(BTreeMap<Code, Facts>);
+pub struct Calendar(Arc<BTreeMap<Code, Facts>>);
+
+/// Today's calendar, with all that it was made from. Nearly every question needs it, and sittings rarely change.
+struct Built {
+    version: Option<Vec<u8>>,
+    as_of: NaiveDate,
+    panels: Vec<Panel>,
+    calendar: Calendar,
+}
 
 impl Calendar {
     /// Reads it, if a rule of these capabilities looks for sittings.
@@ -39,6 +49,28 @@ impl Calendar {
         {
             return Ok(Self::default());
         }
+        // The version is read first, so a change in between only causes another reading.
+        let version = context.read(calendar_version).await?;
+        let kept = context.services.kept.of::<Lock<Option<Built>>>(&context.caller.council);
+        let panels = &policy.rulebook.panels;
+        if let Some(built) = &*kept.lock().await
+            && (&built.version, built.as_of, &built.panels) == (&version, as_of, panels)
+        {
+            return Ok(built.calendar.clone());
+        }
+        let calendar = Self::read(context, panels, as_of).await?;
+        if as_of == context.services.today() {
+            let (panels, calendar) = (panels.clone(), calendar.clone());
+            *kept.lock().await = Some(Built { version, as_of, panels, calendar });
+        }
+        Ok(calendar)
+    }
+
+    async fn read(
+        context: &CouncilContext,
+        panels: &[Panel],
+        as_of: NaiveDate,
+    ) -> Result<Self, ServiceError> {
         let from = as_of.checked_sub_months(REACH).unwrap_or(as_of);
         let read = context.work();
         let days = read.list(async move |conn, it| planned_days(conn, &it.council, from).await);
@@ -47,7 +79,7 @@ impl Calendar {
             let own: Vec<&PlannedDay> = days.iter().filter(|it| panel.code == *it.panel).collect();
             (panel.code.clone(), facts_of(panel, &own, from, as_of))
         };
-        Ok(Self(policy.rulebook.panels.iter().map(of_panel).collect()))
+        Ok(Self(Arc::new(panels.iter().map(of_panel).collect())))
     }
 
     /// Adds the sittings of the panel that a question is about, unless the question states a calendar of its own.

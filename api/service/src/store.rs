@@ -1,14 +1,17 @@
 //! Queries on a council's records for the shared caches and for policy questions.
 
 use chrono::NaiveDate;
+use diesel::dsl::sql;
 use diesel::prelude::*;
+use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_core::panel::SittingStatus;
-use permanence_store::audit::audit_head;
-use permanence_store::coverage::import_coverage;
+use permanence_store::coverage::{CoverageRow, coverage_in};
 use permanence_store::ids::{CaseId, SittingId};
-use permanence_store::schema::{audit_events, bookings, sitting_days, sittings};
-use permanence_store::{Conn, Moment, StoreError, on};
+use permanence_store::schema::{audit_events, audit_heads, bookings, sitting_days, sittings};
+use permanence_store::{
+    Conn, Limited, Moment, Prepared, StoreError, last_coverage, load_together, on,
+};
 
 use crate::audit::kinds::{self, Cache};
 use crate::board::{Changed, Mark};
@@ -25,8 +28,14 @@ pub async fn changes_since(
     since: Option<i64>,
     cache: Cache,
 ) -> Result<Mark, StoreError> {
-    let coverage = import_coverage(conn, council).await?;
-    let seq = audit_head(conn, council).await?.map_or(0, |head| head.seq);
+    load_together! { conn;
+        imported: CoverageRow = last_coverage!(council.as_str());
+        head: (i64,) = audit_heads::table.find(council.as_str()).select((audit_heads::seq,));
+    }
+    let (coverage, seq) = (coverage_in(imported)?, head.first().map_or(0, |(seq,)| *seq));
+    if since == Some(seq) {
+        return Ok(Mark { seq, coverage, changed: Changed::Cases(Vec::new()) });
+    }
     let Some(since) = since.filter(|since| *since <= seq) else {
         return Ok(Mark { seq, coverage, changed: Changed::All });
     };
@@ -67,6 +76,22 @@ pub async fn changes_since(
     cases.sort_unstable();
     cases.dedup();
     Ok(Mark { seq, coverage, changed: Changed::Cases(cases) })
+}
+
+/// The hash of the last audit event of any sitting. Unlike its position, no other state of the database has it.
+pub(crate) async fn calendar_version(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Option<Vec<u8>>, StoreError> {
+    let latest = || {
+        let events = audit_events::table
+            .filter(audit_events::council.eq(council.as_str()))
+            // Must match the condition of the index.
+            .filter(sql::<Bool>("subject_kind = 'sitting'"))
+            .order(audit_events::seq.desc());
+        Prepared(Limited(events.select(audit_events::hash), 1))
+    };
+    Ok(on!(conn, get_result(latest())).optional()?)
 }
 
 /// A day for which a sitting is or was planned.

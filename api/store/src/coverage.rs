@@ -1,11 +1,12 @@
 //! The days that a council's imports cover. The facts of every child depend on them.
 
-use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
+use diesel::sql_types::{Nullable, Text};
+use diesel::{ExpressionMethods as _, IntoSql as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
-use serde_json::Value;
 
 use crate::schema::{import_undos, imports};
+use crate::types::JsonDoc;
 use crate::{Conn, Document, Moment, StoreError, on};
 
 /// The status of an import that has ended well.
@@ -21,9 +22,19 @@ pub fn is_not_undone() -> _ {
     ))
 }
 
-/// The query for the result of a council's last import, for [`coverage_in`].
+diesel::infix_operator!(Member, " -> ", Nullable<JsonDoc>);
+
+/// The coverage in the result of an import, which is a tenth of its size.
+#[must_use]
+pub fn stored_coverage() -> (Member<imports::result, diesel::dsl::AsExprOf<&'static str, Text>>,) {
+    (Member::new(imports::result, "coverage".into_sql::<Text>()),)
+}
+
+pub type CoverageRow = (Option<Document>,);
+
+/// The query for the coverage of a council's last import, for [`coverage_in`].
 #[macro_export]
-macro_rules! last_import_result {
+macro_rules! last_coverage {
     ($council:expr) => {{
         use $crate::schema::imports;
         imports::table
@@ -33,7 +44,8 @@ macro_rules! last_import_result {
             .filter(imports::status.eq($crate::coverage::SUCCEEDED))
             .filter($crate::coverage::is_not_undone())
             .order(imports::id.desc())
-            .select(imports::result)
+            .select($crate::coverage::stored_coverage())
+            .limit(1)
     }};
 }
 
@@ -41,7 +53,7 @@ pub async fn import_coverage(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Coverage, StoreError> {
-    coverage_in(on!(conn, get_result(last_import_result!(council.as_str()).limit(1))).optional()?)
+    coverage_in(on!(conn, load(last_coverage!(council.as_str())))?)
 }
 
 pub async fn import_coverage_at(
@@ -62,18 +74,11 @@ pub async fn import_coverage_at(
         .filter(imports::id.ne_all(undone))
         .order(imports::id.desc())
         .limit(1)
-        .select(imports::result);
-    let result: Option<Document> = on!(conn, get_result(last)).optional()?;
-    coverage_in(result)
+        .select(stored_coverage());
+    coverage_in(on!(conn, load(last))?)
 }
 
-/// The coverage in the result of an import.
-pub fn coverage_in(result: Option<Document>) -> Result<Coverage, StoreError> {
-    let Some(Document(mut result)) = result else {
-        return Ok(Coverage::default());
-    };
-    match result.get_mut("coverage").map(Value::take) {
-        Some(coverage) => Ok(serde_json::from_value(coverage)?),
-        None => Ok(Coverage::default()),
-    }
+pub fn coverage_in(mut rows: Vec<CoverageRow>) -> Result<Coverage, StoreError> {
+    let stored = rows.pop().and_then(|(coverage,)| coverage);
+    Ok(stored.map(Document::read).transpose()?.unwrap_or_default())
 }

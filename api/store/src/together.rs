@@ -24,7 +24,7 @@ macro_rules! load_together {
         let ($($name,)+): ($(Vec<$row>,)+) = match $conn.either() {
             $crate::Conn::Pg(shared) => {
                 use $crate::together::{AsArray, Element};
-                let all = ::diesel::select(($(AsArray($query),)+));
+                let all = $crate::Prepared(::diesel::select(($(AsArray($query),)+)));
                 let answer = ::diesel_async::RunQueryDsl::get_result(all, &mut shared.diesel()).await;
                 let ($($name,)+): ($(Vec<Element<$row>>,)+) = shared.noted(answer)?;
                 ($(Element::rows($name)?,)+)

@@ -9,14 +9,14 @@ use permanence_core::care::Coverage;
 use permanence_core::contract::record::Record;
 use permanence_core::panel::{DecisionDetails, FollowUpState};
 use permanence_service::records::RecordIds;
-use permanence_store::coverage::coverage_in;
+use permanence_store::coverage::{CoverageRow, coverage_in};
 use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{
     bookings, care_events, case_facts, decisions, exception_reports, external_refs, follow_ups,
-    form_submissions, imports, legal_advice, paperwork, sittings, source_facts, tracker_entries,
+    form_submissions, legal_advice, paperwork, sittings, source_facts, tracker_entries,
 };
-use permanence_store::{Conn, Document, StoreError, among, last_import_result, load_together, on};
+use permanence_store::{Conn, Document, StoreError, among, last_coverage, load_together, on};
 use serde::Deserialize as _;
 
 use super::found::{Found, object, tracker_records};
@@ -80,13 +80,13 @@ pub(crate) async fn child_records(
             entries: TrackerEntry = rows!(TrackerEntry in tracker_entries by id);
             reports: Report = rows!(Report in exception_reports by id);
             syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));
-            imported: (Document,) = last_import_result!(council.as_str()).select((imports::result,)).limit(1);
+            imported: CoverageRow = last_coverage!(council.as_str());
         }
         all.events.extend(events);
         all.said.extend(said);
         all.listed.extend(listed);
         all.syncs.extend(syncs);
-        all.coverage = coverage_in(imported.into_iter().next().map(|(result,)| result))?;
+        all.coverage = coverage_in(imported)?;
         found.forms(forms);
         found.bookings(booked)?;
         found.decisions(with_details(conn, council, decided).await?)?;

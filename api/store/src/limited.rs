@@ -1,0 +1,49 @@
+//! A limit with which PostgreSQL keeps the plan of a statement.
+
+use diesel::QueryResult;
+use diesel::pg::Pg;
+use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
+use diesel::sql_types::BigInt;
+use diesel::sqlite::Sqlite;
+
+/// The first rows of a query that has no limit of its own.
+///
+/// If a limit is a parameter, PostgreSQL expects a tenth of the table, and so plans the statement each time. The text therefore has
+/// a limit too. It is rounded up, so that a connection keeps few texts.
+#[derive(Debug, Clone, Copy)]
+pub struct Limited<Q>(pub Q, pub i64);
+
+impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for Limited<Q> {
+    fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {
+        out.push_sql("SELECT * FROM (");
+        self.0.walk_ast(out.reborrow())?;
+        out.push_sql(match self.1 {
+            ..=1 => " LIMIT 1",
+            2..=64 => " LIMIT 64",
+            65..=256 => " LIMIT 256",
+            _ => "",
+        });
+        out.push_sql(") AS page LIMIT ");
+        out.push_bind_param::<BigInt, _>(&self.1)
+    }
+}
+
+impl<Q: QueryFragment<Sqlite>> QueryFragment<Sqlite> for Limited<Q> {
+    fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, Sqlite>) -> QueryResult<()> {
+        self.0.walk_ast(out.reborrow())?;
+        out.push_sql(" LIMIT ");
+        out.push_bind_param::<BigInt, _>(&self.1)
+    }
+}
+
+/// Cached by its text.
+impl<Q> QueryId for Limited<Q> {
+    type QueryId = ();
+    const HAS_STATIC_QUERY_ID: bool = false;
+}
+
+impl<Q: Query> Query for Limited<Q> {
+    type SqlType = Q::SqlType;
+}
+
+impl<Q, C> diesel::RunQueryDsl<C> for Limited<Q> {}

@@ -1,0 +1,4 @@
+-- Finds the last change of any sitting, which shows whether a server's copy of the calendar is current.
+CREATE INDEX audit_events_sittings ON audit_events (council, seq) WHERE subject_kind = 'sitting';
+
+INSERT INTO sqlite_stat1 (tbl, idx, stat) VALUES ('audit_events', 'audit_events_sittings', '100 100 1');
