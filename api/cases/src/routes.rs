@@ -3,7 +3,7 @@
 use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, scope};
+use permanence_http::auth::{Authz, PendingAuthz, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::problem::Problem;
@@ -19,6 +19,7 @@ use crate::retention::service::{self as retention, RetentionFilter};
 use crate::retention::views::tag;
 use crate::service;
 use crate::service::{CaseChanges, CaseQuestion, NewCase};
+use crate::single::Unchecked;
 use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::CaseView;
@@ -284,10 +285,16 @@ async fn create_case(
 ///
 /// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
 #[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
-async fn get_case(who: Authz<scope::CasesRead>, path: Path<CasePath>) -> Reply<Tagged<CaseView>> {
-    let (caller, id) = (who.caller(), path.case_id.into());
-    let case = service::get(who.services(), &caller, id).await?;
-    CaseView::tagged(who.services(), &caller, &case).await
+async fn get_case(
+    who: PendingAuthz<scope::CasesRead>,
+    path: Path<CasePath>,
+) -> Reply<Tagged<CaseView>> {
+    let (services, council, principal) = who.parts();
+    let (found, list) =
+        Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
+    let who = who.complete(list).await?;
+    let (case, retention) = found.for_caller(who.services(), &who.caller()).await?;
+    Ok(Tagged::with_tag(CaseView::new(&case, &retention), tag(&case, &retention)))
 }
 
 /// Update a case

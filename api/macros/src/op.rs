@@ -162,7 +162,7 @@ fn arguments(function: &ItemFn) -> syn::Result<Vec<Type>> {
 }
 
 fn authorised(attribute: &Attribute, name: &Ident, taken: &[Type]) -> syn::Result<()> {
-    let is_authz = |ty: &Type| ends_with(ty, "Authz");
+    let is_authz = |ty: &Type| ends_with(ty, "Authz") || ends_with(ty, "PendingAuthz");
     let council = taken.first().is_some_and(is_authz);
     let caller = taken.first().is_some_and(|ty| ends_with(ty, "Permitted"));
     let anywhere = taken.iter().any(|ty| is_authz(ty) || ends_with(ty, "Permitted"));

@@ -201,6 +201,6 @@ pub fn search_key(case: &Case) -> Option<String> {
     (!keys.is_empty()).then(|| keys.join(" "))
 }
 
-pub(crate) fn key_of(person: &str) -> String {
+pub fn key_of(person: &str) -> String {
     Sha256::digest(person).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
 }

@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 use permanence_core::retention::{Life, RetentionSettings};
 use permanence_service::pages::page;
 use permanence_service::signs::store::signs_of_cases;
-use permanence_service::signs::{HOLD, Sign};
+use permanence_service::signs::{HOLD, Sign, Signs};
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
@@ -51,14 +51,15 @@ pub(super) async fn of_cases(
     let whole = cases.iter().filter(|it| needs_all_events(it));
     let whole: Vec<CaseId> = whole.flat_map(with_duplicates).collect();
     let signs = signs_of_cases(conn, council, &ids, &whole, today).await?;
+    Ok(cases.iter().map(|case| from_signs(case, &signs, settings)).collect())
+}
+
+fn from_signs(case: &Case, signs: &Signs, settings: RetentionSettings) -> Retention {
     let of = |id: Option<CaseId>| signs.get(&id).map(Vec::as_slice).unwrap_or_default();
-    let retention = |case: &Case| {
-        let own: Vec<&Sign> = with_duplicates(case).into_iter().map(Some).flat_map(of).collect();
-        let life = life(case, &own, settings);
-        let on_hold = own.into_iter().chain(of(None)).any(|sign| sign.kind == HOLD);
-        Retention { life, period: life.period(settings), on_hold }
-    };
-    Ok(cases.iter().map(retention).collect())
+    let own: Vec<&Sign> = with_duplicates(case).into_iter().map(Some).flat_map(of).collect();
+    let life = life(case, &own, settings);
+    let on_hold = own.into_iter().chain(of(None)).any(|sign| sign.kind == HOLD);
+    Retention { life, period: life.period(settings), on_hold }
 }
 
 /// Any care event of such a case can contradict the reason for closure, or a death on another case of the child.
@@ -66,13 +67,17 @@ fn needs_all_events(case: &Case) -> bool {
     is_closed_as_adopted(case) || !duplicates(case).is_empty()
 }
 
-/// A merged duplicate has the retention of the case that remains.
-async fn of_case(
+/// A merged duplicate has the retention of the case that remains. `own` are the signs of the case itself, if they have been read.
+pub(crate) async fn of_case(
     conn: &mut Conn,
     services: &Services,
     council: &CouncilCode,
     case: &Case,
+    own: Option<&Signs>,
 ) -> Result<Retention, ServiceError> {
+    if let Some(signs) = own.filter(|_| merged_into(case).is_none() && !needs_all_events(case)) {
+        return Ok(from_signs(case, signs, services.retention(council)));
+    }
     let remaining = match merged_into(case) {
         Some(_) => case_remaining(conn, council, Some(case.clone())).await?,
         None => None,
@@ -88,7 +93,7 @@ pub async fn get(
     caller: &Caller,
     case: &Case,
 ) -> Result<Retention, ServiceError> {
-    let read = async |conn: &mut Conn| of_case(conn, services, &caller.council, case).await;
+    let read = async |conn: &mut Conn| of_case(conn, services, &caller.council, case, None).await;
     services.store.read(read).await
 }
 
@@ -111,7 +116,7 @@ pub async fn kept_until(
     council: &CouncilCode,
     case: &Case,
 ) -> Result<Option<NaiveDate>, ServiceError> {
-    Ok(of_case(conn, services, council, case).await?.period.until)
+    Ok(of_case(conn, services, council, case, None).await?.period.until)
 }
 
 /// Lists the cases whose retention meets a filter. Also returns the cursor of the next page, if there is one.

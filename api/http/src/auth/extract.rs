@@ -12,13 +12,14 @@ use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
 use permanence_service::access::sealed::withhold;
-use permanence_store::ids::AnyId;
+use permanence_store::ids::{AnyId, CaseId};
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::Schema;
 
 use permanence_host::plugins::Councils;
 use permanence_service::access::Limits;
+use permanence_service::access::readers::AccessList;
 use permanence_service::rights::{Scope, reach, scope};
 use permanence_service::{Caller, CouncilContext, Services};
 use permanence_store::CaseScope;
@@ -53,6 +54,8 @@ struct Address {
     of_sitting: Option<AnyId>,
     /// The ids in the path and the query.
     all: Vec<AnyId>,
+    /// Whether the request only reads, and so cannot change its own access.
+    is_safe: bool,
 }
 
 impl Address {
@@ -65,7 +68,7 @@ impl Address {
                 all.extend(ids_in(&name).chain(ids_in(&value)));
             }
         }
-        Self { of_sitting, all }
+        Self { of_sitting, all, is_safe: request.method().is_safe() }
     }
 
     /// The limits for a permission. A case is hidden from a request that names one of its sealed records.
@@ -75,8 +78,10 @@ impl Address {
         council: &CouncilCode,
         principal: &Principal,
         right: Right,
+        list: Option<AccessList>,
     ) -> Result<Limits, Problem> {
-        let mut limits = Limits::of(services, council, principal, right, self.of_sitting).await?;
+        let mut limits =
+            Limits::of(services, council, principal, right, self.of_sitting, list).await?;
         let is_withheld = withhold(&limits.sealed);
         limits.hide_sealed(|sealed| !is_withheld || self.all.iter().any(|id| sealed.covers(*id)));
         Ok(limits)
@@ -171,10 +176,11 @@ impl<S> Authz<S> {
     ///
     /// 403 if the caller does not have the permission.
     pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
+        let list = self.limits.list.clone().filter(|_| self.address.is_safe);
         Ok(Authz {
             limits: self
                 .address
-                .limits(&state.services, &self.council, &self.principal, T::RIGHT)
+                .limits(&state.services, &self.council, &self.principal, T::RIGHT, list)
                 .await?,
             address: self.address.clone(),
             council: self.council.clone(),
@@ -249,7 +255,48 @@ impl<S> fmt::Debug for Permitted<S> {
     }
 }
 
+/// The first half of [`Authz`]: the caller has the permission, but no scope yet. The handler can read their access list together
+/// with its own records.
+pub struct PendingAuthz<S> {
+    who: Authz<S>,
+    request: HttpRequest,
+    case_id: Option<CaseId>,
+}
+
+impl<S: Scope> PendingAuthz<S> {
+    pub fn parts(&self) -> (&Services, &CouncilCode, &Principal) {
+        (self.who.services(), self.who.council(), self.who.principal())
+    }
+
+    /// Adds the scope. If `list` is only the part about one case, the scope must not be used for other cases.
+    pub async fn complete(self, list: Option<AccessList>) -> Result<Authz<S>, Problem> {
+        let (services, council, principal) = self.parts();
+        let limits = self.who.address.limits(services, council, principal, S::RIGHT, list).await?;
+        // Some operations for the whole council read no scope, such as imports and the change of a person.
+        if limits.has_left && self.who.reach.council {
+            let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
+            return Err(Problem::new(ProblemCode::Forbidden, detail));
+        }
+        let who = Authz { limits, ..self.who };
+        let (caller, mut extensions) = (who.caller(), self.request.extensions_mut());
+        let (held, narrower) = (caller.rights, who.narrower_scopes());
+        extensions.insert(Permissions { held, narrower, case_id: self.case_id });
+        extensions.insert(caller);
+        Ok(who)
+    }
+}
+
 impl<S: Scope> FromRequest for Authz<S> {
+    type Error = Problem;
+    type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
+
+    fn from_request(request: &HttpRequest, payload: &mut Payload) -> Self::Future {
+        let pending = PendingAuthz::<S>::from_request(request, payload);
+        Box::pin(async move { pending.await?.complete(None).await })
+    }
+}
+
+impl<S: Scope> FromRequest for PendingAuthz<S> {
     type Error = Problem;
     type Future = LocalBoxFuture<'static, Result<Self, Problem>>;
 
@@ -279,14 +326,8 @@ impl<S: Scope> FromRequest for Authz<S> {
             let state =
                 state.ok_or_else(|| Problem::internal("the application state is missing"))?;
             is_served(&state.councils, &council)?;
-            let limits = address.limits(&state.services, &council, &principal, S::RIGHT).await?;
-            // Some operations for the whole council read no scope, such as imports and the change of a person.
-            if limits.has_left && reach.council {
-                let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
-                return Err(Problem::new(ProblemCode::Forbidden, detail));
-            }
-            let scope = PhantomData;
-            let who = Self {
+            let (limits, scope) = (Limits::default(), PhantomData);
+            let who = Authz {
                 council,
                 reach,
                 principal,
@@ -297,14 +338,7 @@ impl<S: Scope> FromRequest for Authz<S> {
                 state,
                 scope,
             };
-            let caller = who.caller();
-            request.extensions_mut().insert(Permissions {
-                held: caller.rights,
-                narrower: who.narrower_scopes(),
-                case_id,
-            });
-            request.extensions_mut().insert(caller);
-            Ok(who)
+            Ok(Self { who, request, case_id })
         })
     }
 }
@@ -394,6 +428,12 @@ impl<S: Scope> Takes for Authz<S> {
             .required(Required::True)
             .schema(Some(Schema::Object(schema)));
         sketch.parameters.insert(0, parameter.build());
+    }
+}
+
+impl<S: Scope> Takes for PendingAuthz<S> {
+    fn describe(sketch: &mut Sketch) {
+        Authz::<S>::describe(sketch);
     }
 }
 

@@ -19,7 +19,7 @@ mod token;
 mod token_cache;
 
 pub use development::{DevelopmentKey, Minted};
-pub use extract::{Authz, Permitted};
+pub use extract::{Authz, PendingAuthz, Permitted};
 pub use key_source::unreachable;
 pub use limit::Allowance;
 pub use permanence_service::config::DEVELOPMENT_ISSUER;

@@ -171,7 +171,7 @@ impl Work<'_, '_> {
             roles_claim: String::new(),
             teams: BTreeSet::new(),
         };
-        Ok(Limits::of(services, council, &sender, Right::ImportsWrite, None).await?.hidden)
+        Ok(Limits::of(services, council, &sender, Right::ImportsWrite, None, None).await?.hidden)
     }
 
     /// Compares and writes until there is no conflict with another writer.

@@ -15,10 +15,11 @@ use permanence_store::of_cases::distinct;
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use self::claims::Claim;
-use self::readers::{Ways, Withheld, withheld};
+use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_claims::{AsOf, OfPerson, claims_of_person, sitting_of_record, still_heard};
+use self::store_readers::access_list_of;
 use crate::rights::{Principal, Reach, Right, Role};
 use crate::{ServiceError, Services};
 
@@ -38,16 +39,20 @@ pub struct Limits {
     pub omitted: Vec<CaseId>,
     /// The cases that they can read and not change, because their access is for an emergency.
     pub read_only: Vec<CaseId>,
+    /// The list that they were made from, if the permission needs one.
+    pub list: Option<AccessList>,
 }
 
 impl Limits {
-    /// Reads them for an operation that needs this permission. `about` is the record in its path.
+    /// Reads them for an operation that needs this permission. `about` is the record in its path. `list` is the caller's, if the request
+    /// has read it already.
     pub async fn of(
         services: &Services,
         council: &CouncilCode,
         principal: &Principal,
         right: Right,
         about: Option<AnyId>,
+        list: Option<AccessList>,
     ) -> Result<Self, ServiceError> {
         if !right.is_about_children() && right != Right::AccessManage {
             return Ok(Self::default());
@@ -61,16 +66,26 @@ impl Limits {
         let read = async |conn: &mut Conn| {
             let post = principal.reach(Right::ImportsWrite).is_none();
             let ways = Ways { post, emergency: !as_of.is_strict || right.is_for_emergencies() };
+            let list = match list {
+                Some(list) => list,
+                None => access_list_of(conn, council, person, as_of.today).await?,
+            };
             let Withheld { hidden, sealed, has_left, in_emergency } =
-                withheld(conn, council, person, now, ways).await?;
+                withheld_by(conn, council, (person, &list), now, ways).await?;
             // A system is not a person, even if a person's record has its id.
             let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
             if right == Right::AccessManage {
                 let hidden = excluded_case_ids(conn, council, person, now).await?;
                 return Ok(Self { hidden, has_left, ..Self::default() });
             }
-            let mut limits =
-                Self { omitted: hidden.clone(), hidden, has_left, sealed, ..Self::default() };
+            let mut limits = Self {
+                omitted: hidden.clone(),
+                hidden,
+                has_left,
+                sealed,
+                list: Some(list),
+                ..Self::default()
+            };
             if as_of.is_strict {
                 limits.read_only = in_emergency;
             }

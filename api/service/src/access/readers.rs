@@ -6,12 +6,13 @@ use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::CaseId;
+use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
 use super::record::CaseAccess;
 use super::sealed::Sealed;
 use super::store::with_duplicates;
-use super::store_readers::{all_guarded_case_ids, guarded_case_ids, guards};
+use super::store_readers::{access_list_of, all_guarded_case_ids, guards};
 use crate::audit::kinds::CASE;
 use crate::case_people;
 use crate::fact_sheet::local_day;
@@ -122,7 +123,15 @@ pub async fn all_guards(
     guards(conn, council, &ids, now).await
 }
 
-/// What a person may not see, whatever their roles.
+/// A case that is restricted, or has a grant or an exclusion for a person, and whether its guard may name them. Only those guards
+/// need to be asked. A row without a case says that the person has left.
+pub type AccessRow = (Option<CaseId>, Option<bool>);
+
+/// All such rows for one person.
+#[derive(Debug, Clone, Default)]
+pub struct AccessList(pub Vec<AccessRow>);
+
+/// What a person may not see with any role.
 pub struct Withheld {
     pub hidden: Vec<CaseId>,
     /// The sealed records of the other cases.
@@ -139,8 +148,21 @@ pub async fn withheld(
     now: DateTime<Utc>,
     ways: Ways,
 ) -> Result<Withheld, StoreError> {
-    let (mut hidden, naming, has_left) =
-        guarded_case_ids(conn, council, person, local_day(now)).await?;
+    let list = access_list_of(conn, council, person, local_day(now)).await?;
+    withheld_by(conn, council, (person, &list), now, ways).await
+}
+
+pub(super) async fn withheld_by(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    (person, AccessList(rows)): (&str, &AccessList),
+    now: DateTime<Utc>,
+    ways: Ways,
+) -> Result<Withheld, StoreError> {
+    let mut hidden: BTreeSet<CaseId> = rows.iter().filter_map(|(id, _)| *id).collect();
+    let naming =
+        distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
+    let has_left = rows.iter().any(|(id, _)| id.is_none());
     let (mut sealed, mut in_emergency) = (Vec::new(), Vec::new());
     for (id, guard) in guards(conn, council, &naming, now).await? {
         match guard.access(person, ways) {

@@ -4,19 +4,17 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use diesel::prelude::*;
-use diesel::sql_types::{Bool, Nullable};
 use itertools::{Either, Itertools as _};
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::{AnyId, CaseAccessId, CaseId};
-use permanence_store::of_cases::{CASES, by_case, distinct};
+use permanence_store::of_cases::{CASES, by_case};
 use permanence_store::schema::{case_access, cases, minutes, people};
-use permanence_store::types::Uid;
 use permanence_store::{Conn, Document, StoreError, among, load, of_cases, on, row};
 
 use super::claims::of_named;
-use super::readers::{Access, Guard, Guards, added_while_restricted};
+use super::readers::{Access, AccessList, Guard, Guards, added_while_restricted};
 use super::record::CaseAccess;
 use super::sealed::by_post;
 use super::store::remaining_cases;
@@ -41,37 +39,43 @@ row! {
     update case_access_update_in_txn;
 }
 
-/// The restricted cases; the cases whose guard may name a person, which are the only ones that need to be asked; and whether
-/// the person has left.
-pub(super) async fn guarded_case_ids(
+/// The query for a person's [`AccessList`]: that of the council, or its part about one case.
+#[macro_export]
+macro_rules! access_list {
+    ($council:expr, $person:expr, $today:expr $(, $case:expr)?) => {{
+        use ::diesel::sql_types::{Bool, Nullable};
+        use ::permanence_store::schema::{case_access, cases, people};
+        use ::permanence_store::{ids::CaseId, types::Uid};
+        let key = format!("%{}%", $crate::case_people::key_of($person));
+        let names = cases::social_worker.eq($person).or(cases::people_key.like(key));
+        let yes = || true.into_sql::<Bool>().nullable();
+        let granted = case_access::table
+            .filter(case_access::council.eq($council.as_str()))
+            .filter(case_access::person.eq($person))
+            $(.filter(case_access::case_id.eq($case)))?
+            .select((case_access::case_id.nullable(), yes()));
+        let left = people::table
+            .filter(people::council.eq($council.as_str()))
+            .filter(people::reference.eq($person))
+            .filter(people::left_on.lt($today))
+            .select((None::<CaseId>.into_sql::<Nullable<Uid>>(), yes()));
+        cases::table
+            .filter(cases::council.eq($council.as_str()))
+            .filter(cases::restricted)
+            $(.filter(cases::id.eq($case)))?
+            .select((cases::id.nullable(), names))
+            .union_all(granted)
+            .union_all(left)
+    }};
+}
+
+pub(super) async fn access_list_of(
     conn: &mut Conn,
     council: &CouncilCode,
     person: &str,
     today: NaiveDate,
-) -> Result<(BTreeSet<CaseId>, Vec<CaseId>, bool), StoreError> {
-    let key = format!("%{}%", case_people::key_of(person));
-    let names = cases::social_worker.eq(person).or(cases::people_key.like(&key));
-    let yes = || true.into_sql::<Bool>().nullable();
-    let granted = case_access::table
-        .filter(case_access::council.eq(council.as_str()))
-        .filter(case_access::person.eq(person))
-        .select((case_access::case_id.nullable(), yes()));
-    let left = people::table
-        .filter(people::council.eq(council.as_str()))
-        .filter(people::reference.eq(person))
-        .filter(people::left_on.lt(today))
-        .select((None::<CaseId>.into_sql::<Nullable<Uid>>(), yes()));
-    let guarded = cases::table
-        .filter(cases::council.eq(council.as_str()))
-        .filter(cases::restricted)
-        .select((cases::id.nullable(), names))
-        .union_all(granted)
-        .union_all(left);
-    let rows: Vec<(Option<CaseId>, Option<bool>)> = load!(conn, guarded)?;
-    let naming =
-        distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
-    let has_left = rows.iter().any(|(id, _)| id.is_none());
-    Ok((rows.into_iter().filter_map(|(id, _)| id).collect(), naming, has_left))
+) -> Result<AccessList, StoreError> {
+    load!(conn, access_list!(council, person, today)).map(AccessList)
 }
 
 pub(super) async fn all_guarded_case_ids(

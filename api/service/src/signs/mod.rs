@@ -3,11 +3,14 @@
 pub mod moves;
 pub mod store;
 
+use std::collections::HashMap;
+
 use chrono::NaiveDate;
 use permanence_core::care::EndReason;
 use permanence_core::code::camel;
 use permanence_core::contract::fact::ADOPTION_ORDER_ON;
 use permanence_core::retention::Adopted;
+use permanence_store::ids::CaseId;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -16,9 +19,9 @@ pub const EPISODE: &str = "episode";
 pub const ADOPTION: &str = "adoption";
 
 /// The kinds of [`Sign`] that are not care events.
-const FACT: &str = "fact";
-const LIST: &str = "list";
-const FORM: &str = "form";
+pub const FACT: &str = "fact";
+pub const LIST: &str = "list";
+pub const FORM: &str = "form";
 pub const HOLD: &str = "hold";
 
 /// A record that may show or contradict an adoption or a death, or a hold.
@@ -29,6 +32,9 @@ pub struct Sign {
     pub ended_on: Option<NaiveDate>,
     pub content: Value,
 }
+
+/// Signs by their case; a hold on the council has none.
+pub type Signs = HashMap<Option<CaseId>, Vec<Sign>>;
 
 pub(crate) fn day_in(record: &Value, member: &str) -> Option<NaiveDate> {
     record.get(member)?.as_str()?.parse().ok()

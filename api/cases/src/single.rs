@@ -1,0 +1,53 @@
+//! Reads one case together with the caller's access to it.
+
+use permanence_core::CouncilCode;
+use permanence_service::access::readers::AccessList;
+use permanence_service::signs::Signs;
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::Conn;
+use permanence_store::ids::CaseId;
+
+use crate::record::{Case, merged_into};
+use crate::retention::record::Retention;
+use crate::retention::service::of_case;
+use crate::store::case_is_visible;
+use crate::store_single::case_get_with_access;
+
+/// A case that is given out only to a caller whose scope has it.
+pub(crate) struct Unchecked {
+    case: Option<Case>,
+    signs: Signs,
+}
+
+impl Unchecked {
+    /// Also returns the part of the person's access list that decides. For a merged duplicate, that of another case does.
+    pub(crate) async fn read(
+        services: &Services,
+        council: &CouncilCode,
+        person: &str,
+        id: CaseId,
+    ) -> Result<(Self, Option<AccessList>), ServiceError> {
+        let today = services.today();
+        let read =
+            async |conn: &mut Conn| case_get_with_access(conn, council, id, person, today).await;
+        let (case, list, signs) = services.store.read(read).await?;
+        let list = case.as_ref().and_then(merged_into).is_none().then_some(list);
+        Ok((Self { case, signs }, list))
+    }
+
+    pub(crate) async fn for_caller(
+        self,
+        services: &Services,
+        caller: &Caller,
+    ) -> Result<(Case, Retention), ServiceError> {
+        let (case, council) = (self.case.ok_or(ServiceError::NotFound)?, &caller.council);
+        let read = async |conn: &mut Conn| {
+            if !case_is_visible(conn, council, &caller.scope, &case).await? {
+                return Err(ServiceError::NotFound);
+            }
+            of_case(conn, services, council, &case, Some(&self.signs)).await
+        };
+        let retention = services.store.read(read).await?;
+        Ok((case, retention))
+    }
+}

@@ -1,0 +1,34 @@
+//! Reads a case with what its access and its retention depend on, in one statement.
+
+use chrono::NaiveDate;
+use diesel::pg::Pg;
+use diesel::prelude::*;
+use permanence_core::CouncilCode;
+use permanence_service::access::readers::{AccessList, AccessRow};
+use permanence_service::signs::Signs;
+use permanence_service::signs::store::{SignRow, signs_in};
+use permanence_service::{access_list, sign_rows};
+use permanence_store::ids::CaseId;
+use permanence_store::schema::cases;
+use permanence_store::{Conn, Prepared, Row as _, StoreError, load_together};
+
+use crate::record::Case;
+use crate::store::CaseRow;
+
+/// The access list and the signs are only those of this case.
+pub(crate) async fn case_get_with_access(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    id: CaseId,
+    person: &str,
+    today: NaiveDate,
+) -> Result<(Option<Case>, AccessList, Signs), StoreError> {
+    let (ids, none): ([CaseId; 1], [CaseId; 0]) = ([id], []);
+    load_together! { conn;
+        found: CaseRow = cases::table.find((council.as_str(), id))
+            .select(<CaseRow as Selectable<Pg>>::construct_selection());
+        access: AccessRow = access_list!(council, person, today, id);
+        signs: SignRow = Prepared(sign_rows!(council, &ids, &none, today));
+    }
+    Ok((CaseRow::records(found).pop(), AccessList(access), signs_in(signs)))
+}
