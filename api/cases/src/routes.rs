@@ -293,8 +293,10 @@ async fn get_case(
     let (found, list) =
         Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
     let who = who.complete(list).await?;
-    let (case, retention) = found.for_caller(who.services(), &who.caller()).await?;
-    Ok(Tagged::with_tag(CaseView::new(&case, &retention), tag(&case, &retention)))
+    let (services, caller) = (who.services(), who.caller());
+    let (case, retention) = found.for_caller(services, &caller).await?;
+    let view = CaseView::new(&case, &retention).checked(&case, &caller, services.today());
+    Ok(Tagged::with_tag(view, tag(&case, &retention)))
 }
 
 /// Update a case

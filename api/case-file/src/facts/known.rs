@@ -86,8 +86,12 @@ async fn known(
     let child = child.await?.ok_or(ServiceError::NotFound)?;
     let today = services.today();
     let policy = edition(services.council(caller)?, None, today)?;
-    let Sheet { accounts, settled, said: applying, .. } =
-        child.sheet(policy.dictionary(), today)?;
+    Ok(of_sheet(&child.sheet(policy.dictionary(), today)?))
+}
+
+/// All facts, sorted by name.
+pub(crate) fn of_sheet(sheet: &Sheet<'_>) -> Vec<KnownFact> {
+    let Sheet { child, accounts, settled, said: applying, .. } = sheet;
     let said: BTreeMap<&str, &CaseFact> =
         child.said.iter().map(|fact| (fact.name.as_str(), fact)).collect();
     let names: BTreeSet<&str> =
@@ -95,13 +99,13 @@ async fn known(
     let facts = names.into_iter().filter_map(|name| {
         let said = said.get(name);
         if let Some(fact) = said.filter(|fact| applying.contains(fact)) {
-            return Some(of_person(fact, &accounts));
+            return Some(of_person(fact, accounts));
         }
         // A change must name the version of the stored fact, also if it does not apply.
         let version = said.map_or(0, |fact| fact.version);
-        Some(KnownFact { version, ..of_source(&child, name, settled.get(name)?, &accounts)? })
+        Some(KnownFact { version, ..of_source(child, name, settled.get(name)?, accounts)? })
     });
-    Ok(facts.collect())
+    facts.collect()
 }
 
 pub(super) fn of_person(fact: &CaseFact, accounts: &[Account]) -> KnownFact {

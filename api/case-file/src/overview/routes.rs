@@ -7,6 +7,7 @@ use permanence_cases::assessment::Assessment;
 use permanence_cases::care_events::service::list_events;
 use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::child::child_of;
+use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::record::Case;
 use permanence_cases::retention;
 use permanence_cases::routes::CasePath;
@@ -16,7 +17,7 @@ use permanence_core::Capability;
 use permanence_drift::exception_reports::record::ReportFilter;
 use permanence_drift::exception_reports::service as exception_reports;
 use permanence_drift::exception_reports::views::ExceptionReportView;
-use permanence_drift::exceptions::listing::exception_page;
+use permanence_drift::exceptions::listing::exceptions_of_child;
 use permanence_drift::exceptions::routes::view as exception_view;
 use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use permanence_drift::trackers::lists as trackers;
@@ -30,6 +31,7 @@ use permanence_panel::bookings::views::BookingSummary;
 use permanence_panel::decisions::record::DecisionFilter;
 use permanence_panel::decisions::service as decisions;
 use permanence_panel::decisions::views::DecisionSummary;
+use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::follow_ups::record::{FollowUp, FollowUpFilter};
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::record::FormFilter;
@@ -41,11 +43,11 @@ use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::service as tasks;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::CaseId;
+use tokio::try_join;
 
 use super::views::CaseOverview;
 use super::views_timeline::CareTimeline;
-use crate::facts::known::list_facts;
+use crate::facts::known::of_sheet;
 use crate::facts::routes::CaseFactView;
 
 /// Maximum number of entries in each list.
@@ -75,12 +77,16 @@ async fn get_case_overview(
     let form_reader = also::<scope::FormsRead>(&who).await?;
     let (context, today) = (who.context()?, who.services().today());
     let case = cases::get(&context.services, &context.caller, path.case_id.into()).await?;
-    let mut view = care_records(&context, &case, today).await?;
+    let extent = if panel_reader.is_some() { Extent::All } else { Extent::Status };
+    catch_up(&context, About::Case(case.id), extent).await?;
+    let child = child_of(&context, case.id).await?;
+    let sheet = child.sheet(context.policy(today)?.dictionary(), today)?;
+    let mut view = care_records(&context, &sheet).await?;
     if let Some(reader) = &panel_reader {
         add_panel_records(&mut view, reader, &case, today).await?;
     }
     if let Some(reader) = &drift_reader {
-        add_drift_records(&mut view, reader, case.id, today).await?;
+        add_drift_records(&mut view, reader, &sheet).await?;
     }
     if let Some(reader) = &form_reader {
         let filter = FormFilter::default();
@@ -96,20 +102,16 @@ async fn get_case_overview(
 }
 
 /// The overview with the parts that need no further permission.
-async fn care_records(
-    context: &CouncilContext,
-    case: &Case,
-    today: NaiveDate,
-) -> Reply<CaseOverview> {
+async fn care_records(context: &CouncilContext, sheet: &Sheet<'_>) -> Reply<CaseOverview> {
     let CouncilContext { services, caller, .. } = context;
-    let retention = retention::service::get(services, caller, case).await?;
-    let (facts, _) = list_facts(services, caller, case.id, None, MAX_ENTRIES).await?;
-    let (events, _) = list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES).await?;
-    let child = child_of(context, case.id).await?;
-    let sheet = child.sheet(context.policy(today)?.dictionary(), today)?;
+    let (child, case) = (sheet.child, &sheet.child.case);
+    let (retention, (events, _)) = try_join!(
+        retention::service::get(services, caller, case),
+        list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
+    )?;
     Ok(CaseOverview {
-        case: CaseView::new(case, &retention).checked(case, caller, today),
-        facts: facts.iter().map(CaseFactView::from).collect(),
+        case: CaseView::new(case, &retention).checked(case, caller, sheet.as_of),
+        facts: of_sheet(sheet).iter().take(MAX_ENTRIES.into()).map(CaseFactView::from).collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(&sheet.timeline, sheet.complete),
         bookings: None,
@@ -132,11 +134,12 @@ async fn add_panel_records(
     today: NaiveDate,
 ) -> Result<(), ServiceError> {
     let filter = BookingFilter { case_id: Some(case.id), ..BookingFilter::default() };
-    let (bookings, _) = bookings::list_dated(context, filter, None, MAX_ENTRIES).await?;
+    let bookings = bookings::list_as_stored(context, filter, None, MAX_ENTRIES);
     let filter = DecisionFilter { case_id: Some(case.id), ..DecisionFilter::default() };
-    let (decisions, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
+    let decisions = decisions::list(context, filter, true, None, MAX_ENTRIES);
     let filter = FollowUpFilter { case_id: Some(case.id), today, ..FollowUpFilter::default() };
-    let (tasks, _) = tasks::list(context, filter, None, MAX_ENTRIES).await?;
+    let tasks = tasks::list_as_stored(context, filter, None, MAX_ENTRIES);
+    let ((bookings, _), (decisions, _), (tasks, _)) = try_join!(bookings, decisions, tasks)?;
     let tasks: Vec<FollowUp> = tasks.into_iter().map(|task| task.follow_up).collect();
     let cases = tasks.iter().filter_map(|task| task.case_id);
     let people = tasks.iter().filter_map(|task| task.assignee_id);
@@ -161,21 +164,23 @@ async fn add_panel_records(
 async fn add_drift_records(
     view: &mut CaseOverview,
     context: &CouncilContext,
-    id: CaseId,
-    today: NaiveDate,
+    sheet: &Sheet<'_>,
 ) -> Result<(), ServiceError> {
-    let CouncilContext { services, caller, council } = context;
+    let (id, today) = (sheet.child.case.id, sheet.as_of);
     let filter = ExceptionFilter { case_id: Some(id), ..ExceptionFilter::default() };
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
-    let (exceptions, _) = exception_page(services, council, caller, question).await?;
-    let filter = ReportFilter { case_id: Some(id), ..ReportFilter::default() };
-    let (reports, _) = exception_reports::list(context, filter, None, MAX_ENTRIES).await?;
-    let names = Names::load(context, [id], [], []).await?;
-    let filter = EntryFilter { case_id: Some(id), left: true, ..EntryFilter::default() };
-    let (entries, _) = trackers::list(context, filter, None, MAX_ENTRIES).await?;
-    let facts = child_of(context, id).await?.facts(context.policy(today)?.dictionary(), today)?;
+    let reports = ReportFilter { case_id: Some(id), ..ReportFilter::default() };
+    let entries = EntryFilter { case_id: Some(id), left: true, ..EntryFilter::default() };
     let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
-    let answers = context.ask_several(capabilities, today, facts).await?;
+    let (_, exceptions, (reports, _), (entries, _), names, answers) = try_join!(
+        // This permission may cover fewer cases.
+        cases::get(&context.services, &context.caller, id),
+        Box::pin(exceptions_of_child(context, sheet.child.clone(), &question)),
+        exception_reports::list(context, reports, None, MAX_ENTRIES),
+        trackers::list(context, entries, None, MAX_ENTRIES),
+        Names::load(context, [id], [], []),
+        context.ask_several(capabilities, today, sheet.facts()),
+    )?;
 
     [view.route, view.plan, view.tracking] = answers.map(|answer| Some(Assessment::of(&[&answer])));
     view.exceptions = Some(exceptions.into_iter().map(|one| exception_view(one, today)).collect());

@@ -4,6 +4,7 @@ use std::ops::Bound;
 use std::sync::Arc;
 
 use chrono::{Datelike as _, NaiveDate};
+use permanence_cases::child::Child;
 use permanence_core::Finding;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -35,13 +36,30 @@ pub async fn exception_page(
     let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
     let context = CouncilContext { services, caller, council };
     catch_up(&context, about, Extent::Status).await?;
-    let cases = select(&context, question.as_of, &question.filter).await?;
+    page_of(&context, &select(&context, question.as_of, &question.filter).await?, &question).await
+}
+
+/// The same for a child who was loaded within the caller's scope, after their due work.
+pub async fn exceptions_of_child(
+    context: &CouncilContext,
+    child: Child,
+    question: &ExceptionQuestion,
+) -> Result<Vec<DriftException>, ServiceError> {
+    let cases = Selection::of_children(context, vec![child], question.as_of).await?;
+    Ok(page_of(context, &cases, question).await?.0)
+}
+
+async fn page_of(
+    context: &CouncilContext,
+    cases: &Selection<'_>,
+    question: &ExceptionQuestion,
+) -> Result<FoundPage, ServiceError> {
     let (mut page, next) = match question.sort {
-        ExceptionSort::Created => by_case(&cases, &question).await?,
-        _ => by_time_limit(&cases, &question).await?,
+        ExceptionSort::Created => by_case(cases, question).await?,
+        _ => by_time_limit(cases, question).await?,
     };
     let workers: Vec<String> = page.iter().filter_map(|it| it.case.social_worker.clone()).collect();
-    let names = Names::load(&context, [], [], workers).await?;
+    let names = Names::load(context, [], [], workers).await?;
     let policy = context.policy(question.as_of)?;
     for row in &mut page {
         let worker = row.case.social_worker.as_deref();

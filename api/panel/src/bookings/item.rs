@@ -1,37 +1,26 @@
 //! An agenda item: a booking with all records that policy questions about it need.
 
 use chrono::NaiveDate;
-use permanence_cases::child::{Child, child_load};
+use permanence_cases::child::Child;
+use permanence_core::Code;
 use permanence_core::contract::Papers;
-use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;
-use permanence_core::panel::Target;
-use permanence_core::panel::{BookingDetails, details};
 use permanence_core::rulebook::Policy;
-use permanence_core::{Code, CouncilCode};
 use permanence_service::fact_sheet::{FactSheet, code_list, local, record};
-use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, DecisionId};
-use permanence_store::{CaseScope, Conn, StoreError};
 
-use super::lists::decisions_of;
 use super::record::{Booking, BookingStatus};
 use super::retrospective::URGENT_DECISION_ON;
-use super::siblings::attendance_for;
-use super::store::{booking_get, booking_list_of_sitting};
 use crate::attendance::record::{Attendance, Capacity};
-use crate::attendance::store::attendance_list_of_sitting;
-use crate::follow_ups::record::{FollowUp, FollowUpKind};
-use crate::follow_ups::store::follow_up_list_of_booking;
+use crate::follow_ups::record::FollowUp;
 use crate::legal_advice::record::LegalAdvice;
-use crate::legal_advice::store::legal_advice_list_of_booking;
 use crate::papers::record::Paper;
-use crate::papers::store::paper_list_of_booking;
-use crate::sittings::record::{Sitting, SittingSession, SittingStatus, chair_role};
-use crate::sittings::store::sitting_get;
+use crate::sittings::record::{Sitting, SittingSession, chair_role};
 
+pub use super::loading::item_load;
 pub use crate::released::chaired_by;
 
 #[derive(Debug, Clone)]
@@ -49,69 +38,6 @@ pub struct Item {
     pub notices: Vec<FollowUp>,
     /// The task to obtain another decision, if the policy takes the recorded one as a recommendation.
     pub awaited: Option<FollowUp>,
-}
-
-/// Loads an item if its case is within the scope.
-pub async fn item_load(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    scope: &CaseScope,
-    id: BookingId,
-) -> Result<Option<Item>, StoreError> {
-    let Some(mut booking) = booking_get(conn, council, id).await? else {
-        return Ok(None);
-    };
-    // Checked here and not in the row, so that one damaged booking does not stop the due work of the council.
-    details::read::<BookingDetails<RecordIds>>(&booking.details)
-        .map_err(|fault| StoreError::from(fault).in_row("bookings", id))?;
-    follow_target(conn, council, &mut booking).await?;
-    let Some(mut child) = child_load(conn, council, scope, booking.case_id).await? else {
-        return Ok(None);
-    };
-    child.focus_on(id);
-    let decision_id = decisions_of(conn, council, [&booking]).await?.remove(&id);
-    let sitting = sitting_get(conn, council, booking.sitting_id)
-        .await?
-        .ok_or(StoreError::Corrupt("a booking without its sitting"))?;
-    let papers = paper_list_of_booking(conn, council, id).await?;
-    let advice = legal_advice_list_of_booking(conn, council, id).await?;
-    let attendance = attendance_list_of_sitting(conn, council, sitting.id).await?;
-    let mut others = booking_list_of_sitting(conn, council, sitting.id).await?;
-    others.retain(|other| other.id != id);
-    let attendance =
-        attendance_for(conn, council, (&booking, &child.case), &others, attendance).await?;
-    let mut notices = follow_up_list_of_booking(conn, council, id).await?;
-    let is_awaited = |one: &&FollowUp| {
-        one.code == *OBTAIN_DECISION && decision_id.is_some() && one.decision_id == decision_id
-    };
-    let awaited = notices.iter().find(is_awaited).cloned();
-    notices.retain(|follow_up| follow_up.kind == FollowUpKind::Notice);
-    Ok(Some(Item {
-        booking,
-        decision_id,
-        sitting,
-        child,
-        papers,
-        advice,
-        attendance,
-        others,
-        notices,
-        awaited,
-    }))
-}
-
-/// The sitting to which a deferred booking should move can itself be moved or cancelled.
-async fn follow_target(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    booking: &mut Booking,
-) -> Result<(), StoreError> {
-    let target = booking.read_details()?.target.flatten();
-    let Some(id) = target.and_then(|target| target.sitting_id) else { return Ok(()) };
-    let sitting = sitting_get(conn, council, id).await?;
-    let sitting = sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled);
-    let target = sitting.map(|sitting| Target { on: sitting.held_on, sitting_id: Some(id) });
-    Ok(booking.edit_details(|details| details.target = Some(target))?)
 }
 
 impl Item {

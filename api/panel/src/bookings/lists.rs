@@ -15,11 +15,10 @@ use permanence_store::{Conn, StoreError};
 use serde_json::json;
 
 use super::approvals::unconfirmed;
-use super::item::item_load;
+use super::loading::OfSitting;
 use super::record::{Booking, BookingFilter, BookingStatus};
 use super::store::{booking_list, booking_list_of_sitting};
 use crate::attendance::record::Capacity;
-use crate::attendance::store::attendance_list_of_sitting;
 use crate::decisions::store_list::decision_ids_of_bookings;
 use crate::due_work::store::sitting_days;
 use crate::due_work::{About, Extent, catch_up};
@@ -28,7 +27,6 @@ use crate::people::names::{Names, attendee_names};
 use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
-use crate::sittings::store::sitting_get;
 
 pub use crate::released::list_bookings as list;
 
@@ -54,6 +52,16 @@ pub async fn list_dated(
     limit: u16,
 ) -> Result<(Vec<DatedBooking>, Option<BookingId>), ServiceError> {
     catch_up(context, About::Bookings(&filter), Extent::Status).await?;
+    list_as_stored(context, filter, after, limit).await
+}
+
+/// The same for a request that has done their due work.
+pub async fn list_as_stored(
+    context: &CouncilContext,
+    filter: BookingFilter,
+    after: Option<BookingId>,
+    limit: u16,
+) -> Result<(Vec<DatedBooking>, Option<BookingId>), ServiceError> {
     let work = context.work();
     let read = work.list(async move |conn, caller| {
         let (council, scope) = (&caller.council, &caller.scope);
@@ -100,13 +108,10 @@ pub async fn agenda(
     catch_up(context, About::Sitting(id), Extent::Status).await?;
     let read = context.work().list(async move |conn, caller| {
         let council = &caller.council;
-        let sitting = sitting_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
-        let bookings = booking_list_of_sitting(conn, council, id).await?;
-        let mut items = Vec::new();
-        for booking in bookings.iter().filter(|booking| booking.holds_place()) {
-            items.extend(item_load(conn, council, &caller.scope, booking.id).await?);
-        }
-        let attendance = attendance_list_of_sitting(conn, council, id).await?;
+        let shared = OfSitting::load(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
+        let listed = shared.bookings.iter().filter(|it| it.holds_place()).cloned().collect();
+        let items = shared.items(conn, council, &caller.scope, listed).await?;
+        let OfSitting { sitting, bookings, attendance } = shared;
         Ok::<_, ServiceError>((numbers(&sitting, &bookings), sitting, items, attendance))
     });
     let (numbers, sitting, mut items, attendance) = read.await?;

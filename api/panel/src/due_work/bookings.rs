@@ -10,7 +10,7 @@ use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, StoreError};
 
 use super::memory::{PerCase, is_final, keep_final};
-use super::{Done, Extent, closed};
+use super::{Done, Extent, Only, closed, is_among};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::due::{assess, carry_out_in_txn};
 use crate::bookings::item::Item;
@@ -55,7 +55,7 @@ pub(crate) async fn settled_item(
 /// Does the due work of the bookings of the case and the sitting of a filter.
 pub(super) async fn settle(
     context: &CouncilContext,
-    filter: &BookingFilter,
+    (filter, only): (&BookingFilter, Only<'_>),
     as_of: NaiveDate,
     extent: Extent,
 ) -> Result<Done, ServiceError> {
@@ -74,6 +74,7 @@ pub(super) async fn settle(
         let mut page = read.await?;
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
+        page.retain(|it| is_among(only, Some(it.booking.case_id)));
         page.retain(|it| may_be_due(context, &it.booking, (&it.panel, it.held_on), as_of, extent));
         if page.is_empty() && !full {
             return Ok(done);

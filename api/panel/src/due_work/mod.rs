@@ -17,7 +17,9 @@ pub(crate) mod store;
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_service::{Caller, CouncilContext, ServiceError, Work};
+use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
+use permanence_store::of_cases::distinct;
 
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
@@ -81,10 +83,10 @@ pub async fn catch_up(
     };
     let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
     closed::defer_all(context, &filter).await?;
-    let mut done = bookings::settle(context, &filter, as_of, extent).await?;
+    let mut done = bookings::settle(context, (&filter, None), as_of, extent).await?;
     // A child's completed follow-ups are among their facts.
     if extent != Extent::Status || matches!(about, About::Case(_)) {
-        children::update_tasks(context, case_id).await?;
+        children::update_tasks(context, case_id.map(|id| vec![id])).await?;
     }
     if extent != Extent::Status {
         if case_id.is_none() {
@@ -101,9 +103,42 @@ pub async fn catch_up(
         if of_council && context.caller.scope.all {
             crate::duties::actions::settle(context, as_of).await?;
         }
-        done.overdue = overdue::notify(context, &filter, as_of).await?;
+        done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
     }
     Ok(done)
+}
+
+/// Does the due work that a list of tasks within these scopes can show, so that a social worker does not wait for the whole council.
+pub(crate) async fn catch_up_within(
+    context: &CouncilContext,
+    filter: &FollowUpFilter,
+    scopes: Vec<CaseScope>,
+) -> Result<(), ServiceError> {
+    if filter.case_id.is_some() || scopes.iter().any(|it| it.all) {
+        return catch_up(context, About::FollowUps(filter), Extent::All).await.map(drop);
+    }
+    // The removal of another child can give one of these a place.
+    status::update(context).await?;
+    let read = context.work().list(async move |conn, caller| {
+        let mut ids = Vec::new();
+        for scope in &scopes {
+            ids.extend(store::case_ids_with_siblings(conn, &caller.council, scope).await?);
+        }
+        Ok::<_, ServiceError>(distinct(ids))
+    });
+    let (ids, today) = (read.await?, context.services.today());
+    bookings::settle(context, (&BookingFilter::default(), Some(&ids)), today, Extent::All).await?;
+    children::update_tasks(context, Some(ids.clone())).await?;
+    minutes::update_tasks(context, filter.sitting_id).await?;
+    overdue::notify(context, (filter, Some(&ids)), today).await.map(drop)
+}
+
+/// The cases to which work is limited, in order; `None` for all.
+type Only<'a> = Option<&'a [CaseId]>;
+
+/// A record without a case always is.
+fn is_among(only: Only<'_>, case: Option<CaseId>) -> bool {
+    only.zip(case).is_none_or(|(ids, id)| ids.binary_search(&id).is_ok())
 }
 
 /// Updates the tasks of a case, or of a sitting's minutes, after a stored change. The change stands if this fails, and the next
@@ -126,7 +161,7 @@ pub(crate) async fn settled_item_with_notices(
 ) -> Result<(Item, Option<Judgement>), ServiceError> {
     overdue::notify_of_booking(context, id).await?;
     let (item, judgement) = settled_item(context, id).await?;
-    if !children::update_tasks(context, Some(item.booking.case_id)).await? {
+    if !children::update_tasks(context, Some(vec![item.booking.case_id])).await? {
         return Ok((item, judgement));
     }
     Ok((Item::load(context, &context.caller.scope, id).await?, None))

@@ -11,6 +11,7 @@ use permanence_store::ids::{BookingId, FollowUpId};
 use permanence_store::{CaseScope, Conn};
 use serde_json::json;
 
+use super::{Only, is_among};
 use crate::duties::actions::is_duty;
 use crate::follow_ups::record::{
     ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpState, JobRun, OVERDUE, REMINDER, TASKS,
@@ -19,7 +20,8 @@ use crate::follow_ups::service::{Origin, notice_about};
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
 use crate::follow_ups::store::{
-    follow_up_create_in_txn, follow_up_list, follow_up_list_of_booking, follow_up_list_to_remind,
+    follow_up_create_in_txn, follow_up_list_of_booking, follow_up_list_of_kinds,
+    follow_up_list_to_remind,
 };
 use crate::follow_ups::store_job_runs::{job_run_claim_in_txn, job_runs_claimed};
 
@@ -29,11 +31,11 @@ const PAGE: i64 = 200;
 /// Creates the notices that are due for follow-ups of these cases, bookings, sittings and decisions. Returns their number.
 pub(super) async fn notify(
     context: &CouncilContext,
-    about: &FollowUpFilter,
+    (about, only): (&FollowUpFilter, Only<'_>),
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     let mut made = 0;
-    for kind in TASKS {
+    for kinds in about.read_together(&TASKS) {
         let mut after: Option<(NaiveDate, FollowUpId)> = None;
         loop {
             let filter = FollowUpFilter {
@@ -44,13 +46,14 @@ pub(super) async fn notify(
                 overdue_on: Some(as_of),
                 ..FollowUpFilter::default()
             };
-            let work = context.work();
-            let (page, claimed) = work
+            let (work, kinds) = (context.work(), kinds.to_vec());
+            let (mut page, claimed) = work
                 .list(async move |conn, caller| {
                     let council = &caller.council;
                     let rows = (after.as_ref(), PAGE);
                     let all = CaseScope::all();
-                    let page = follow_up_list(conn, council, &all, kind, &filter, rows).await?;
+                    let page =
+                        follow_up_list_of_kinds(conn, council, &all, &kinds, &filter, rows).await?;
                     let subjects: Vec<String> = page.iter().map(subject).collect();
                     let claimed = job_runs_claimed(conn, council, OVERDUE, &subjects).await?;
                     Ok::<_, ServiceError>((page, claimed))
@@ -58,6 +61,7 @@ pub(super) async fn notify(
                 .await?;
             let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
             after = page.last().map(|last| (last.due_key, last.id));
+            page.retain(|it| is_among(only, it.case_id));
             let claimed: BTreeSet<(String, NaiveDate)> = claimed.into_iter().collect();
             let all = super::own_work(context);
             let mut page = all
@@ -85,13 +89,13 @@ pub(super) async fn notify(
             }
         }
     }
-    Ok(made + remind(context, about, as_of).await?)
+    Ok(made + remind(context, (about, only), as_of).await?)
 }
 
 /// Creates the notices for the reminders that are due.
 async fn remind(
     context: &CouncilContext,
-    about: &FollowUpFilter,
+    (about, only): (&FollowUpFilter, Only<'_>),
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
     let (mut made, mut after) = (0, None);
@@ -109,7 +113,7 @@ async fn remind(
             .await?;
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|last| last.id);
-        for follow_up in page {
+        for follow_up in page.into_iter().filter(|it| is_among(only, it.case_id)) {
             let day = follow_up.remind_on.unwrap_or(as_of);
             if !claimed.contains(&(subject(&follow_up), day)) {
                 made += usize::from(notify_once(context, follow_up, REMINDER, as_of).await?);
@@ -137,7 +141,7 @@ pub(super) async fn notify_of_booking(
         return Ok(());
     }
     let filter = FollowUpFilter { booking_id: Some(id), ..FollowUpFilter::default() };
-    notify(context, &filter, today).await.map(drop)
+    notify(context, (&filter, None), today).await.map(drop)
 }
 
 fn subject(late: &FollowUp) -> String {

@@ -52,7 +52,7 @@ pub(super) async fn update(context: &CouncilContext) -> Result<Done, ServiceErro
     }
     let mut done = Done::default();
     for case_id in filters {
-        let more = bookings::settle(context, &of(case_id), today, Extent::Status).await?;
+        let more = bookings::settle(context, (&of(case_id), None), today, Extent::Status).await?;
         done.notices.extend(more.notices);
         done.removals += more.removals;
         done.left += more.left;

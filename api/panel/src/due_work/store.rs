@@ -12,7 +12,9 @@ use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::of_cases::distinct;
 use permanence_store::schema::{bookings, cases, decisions, follow_ups, sittings};
-use permanence_store::{Conn, Document, Filters as _, Prepared, StoreError, load, of_cases};
+use permanence_store::{
+    CaseScope, Conn, Document, Filters as _, Prepared, StoreError, load, of_cases, within_scope,
+};
 
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
@@ -36,6 +38,33 @@ pub(super) async fn case_ids(
     load!(conn, cases::table.filter(cases::council.eq(council.as_str())).select(cases::id))
 }
 
+/// The cases within a scope, and the siblings who were heard with them: the records of one can complete a task of the other.
+pub(super) async fn case_ids_with_siblings(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+) -> Result<Vec<CaseId>, StoreError> {
+    let mut ids: Vec<CaseId> = load!(conn, {
+        let mut query = cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .select(cases::id)
+            .into_boxed::<Db>();
+        within_scope!(query, council, scope);
+        query
+    })?;
+    let together = bookings::table.filter(bookings::item_id.is_not_null());
+    let held: Vec<SittingId> =
+        of_cases!(conn, council, ids, bookings, together.select(bookings::sitting_id));
+    if !held.is_empty() {
+        let there = together
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(bookings::sitting_id.eq_any(distinct(held)));
+        let siblings: Vec<CaseId> = load!(conn, there.select(bookings::case_id))?;
+        ids.extend(siblings);
+    }
+    Ok(ids)
+}
+
 /// Those of these cases that have an active booking.
 pub(super) async fn booked_cases(
     conn: &mut Conn,
@@ -52,6 +81,9 @@ pub(crate) async fn sitting_days(
     council: &CouncilCode,
     ids: &[SittingId],
 ) -> Result<HashMap<SittingId, SittingDay>, StoreError> {
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
     let days = sittings::table
         .filter(sittings::council.eq(council.as_str()))
         .filter(sittings::id.eq_any(ids))

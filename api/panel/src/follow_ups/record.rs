@@ -95,6 +95,14 @@ impl FollowUpFilter {
     pub(crate) fn is_of_one_child(&self) -> bool {
         self.case_id.is_some() || self.booking_id.is_some() || self.decision_id.is_some()
     }
+
+    /// The kinds for each statement. An index sorts only those of one kind, but a child has few follow-ups.
+    pub(crate) fn read_together<'a>(
+        &self,
+        kinds: &'a [FollowUpKind],
+    ) -> std::slice::Chunks<'a, FollowUpKind> {
+        kinds.chunks(if self.is_of_one_child() { usize::MAX } else { 1 })
+    }
 }
 
 /// A run of a job, which claims each subject once.

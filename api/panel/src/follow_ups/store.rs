@@ -12,7 +12,7 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use permanence_store::keyset::after;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
-    CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, load, on, page_by_id, row,
+    CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, among, load, on, page_by_id, row,
     within_scope,
 };
 
@@ -105,7 +105,19 @@ pub async fn follow_up_list(
     filter: &FollowUpFilter,
     page: (Option<&(NaiveDate, FollowUpId)>, i64),
 ) -> Result<Vec<FollowUp>, StoreError> {
+    follow_up_list_of_kinds(conn, council, scope, &[kind], filter, page).await
+}
+
+pub(crate) async fn follow_up_list_of_kinds(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    kinds: &[FollowUpKind],
+    filter: &FollowUpFilter,
+    page: (Option<&(NaiveDate, FollowUpId)>, i64),
+) -> Result<Vec<FollowUp>, StoreError> {
     use follow_ups::dsl;
+    let kinds: Vec<&str> = kinds.iter().map(|kind| kind.as_str()).collect();
     let wanted = |standing: FollowUpStanding, state: FollowUpState| {
         Vec::from_iter(filter.status.contains(&standing).then(|| state.as_str()))
     };
@@ -124,7 +136,7 @@ pub async fn follow_up_list(
     let rows: Vec<FollowUpRow> = load!(conn, {
         let mut query = dsl::follow_ups
             .filter(dsl::council.eq(council.as_str()))
-            .filter(dsl::kind.eq(kind.as_str()))
+            .filter(among!(dsl::kind, &kinds))
             .order((dsl::due_key.asc(), dsl::id.asc()))
             .select(FollowUpRow::as_select())
             .limit(page.1)

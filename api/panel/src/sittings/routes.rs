@@ -273,7 +273,7 @@ async fn get_agenda(
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     let status = vec![BookingStatus::RemovedFromList];
     let filter = BookingFilter { sitting_id: Some(sitting.id), status, ..BookingFilter::default() };
-    let (removed, _) = lists::list_dated(&context, filter, None, 200).await?;
+    let (removed, _) = lists::list_as_stored(&context, filter, None, 200).await?;
     let names = Names::load(&context, removed.iter().map(|it| it.booking.case_id), [], []).await?;
     let (drafts, today) =
         (with_draft(&context, std::slice::from_ref(&sitting)).await?, context.services.today());

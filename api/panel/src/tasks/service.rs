@@ -17,14 +17,16 @@ use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId};
 use serde_json::Value;
 
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::catch_up_within;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS,
 };
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
-use crate::follow_ups::store::{follow_up_list, follow_up_list_of_decision};
+use crate::follow_ups::store::{
+    follow_up_list, follow_up_list_of_decision, follow_up_list_of_kinds,
+};
 
 /// Number of follow-ups read at a time, at least.
 const MIN_READ: u16 = 200;
@@ -47,32 +49,44 @@ pub async fn list(
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    let filter = FollowUpFilter { status: Vec::new(), ..filter };
-    list_of(context, None, None, &[], filter, after, limit).await
+    catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
+    list_as_stored(context, filter, after, limit).await
 }
 
-/// The same; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
+/// The same for a request that has done their due work.
+pub async fn list_as_stored(
+    context: &CouncilContext,
+    filter: FollowUpFilter,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+    let filter = FollowUpFilter { status: Vec::new(), ..filter };
+    selected(context, None, &Selection::new(None, &[], filter), after, limit).await
+}
+
+/// As [`list`]; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
 /// means all kinds, and no status means open.
 pub(super) async fn list_of(
     context: &CouncilContext,
     owner: Option<&Owner<'_>>,
     managed: Option<CaseScope>,
     kinds: &[FollowUpKind],
-    mut filter: FollowUpFilter,
+    filter: FollowUpFilter,
+    after: Option<TaskCursor>,
+    limit: u16,
+) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
+    let scopes = managed.iter().chain([&context.caller.scope]).cloned().collect();
+    catch_up_within(context, &filter, scopes).await?;
+    selected(context, owner, &Selection::new(managed, kinds, filter), after, limit).await
+}
+
+async fn selected(
+    context: &CouncilContext,
+    owner: Option<&Owner<'_>>,
+    selection: &Selection,
     mut after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    // With one of these filters, the letter that stands for an action may be missing from the list.
-    let merges = kinds.is_empty() && filter.code.is_empty() && filter.status.is_empty();
-    if filter.status.is_empty() {
-        filter.status.push(FollowUpStanding::Open);
-    }
-    let all = TASKS.into_iter().chain([FollowUpKind::Notice]);
-    let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
-    let managed =
-        managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
-    let selection = Selection { kinds, filter, managed, merges };
-    catch_up(context, About::FollowUps(&selection.filter), Extent::All).await?;
     let mut tasks: Vec<Task> = Vec::new();
     loop {
         let (found, next) =
@@ -98,6 +112,21 @@ struct Selection {
     managed: Option<(CaseScope, FollowUpFilter)>,
     /// Whether a task is left out if another stands for it.
     merges: bool,
+}
+
+impl Selection {
+    fn new(managed: Option<CaseScope>, kinds: &[FollowUpKind], mut filter: FollowUpFilter) -> Self {
+        // With one of these filters, the letter that stands for an action may be missing from the list.
+        let merges = kinds.is_empty() && filter.code.is_empty() && filter.status.is_empty();
+        if filter.status.is_empty() {
+            filter.status.push(FollowUpStanding::Open);
+        }
+        let all = TASKS.into_iter().chain([FollowUpKind::Notice]);
+        let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
+        let managed =
+            managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
+        Self { kinds, filter, managed, merges }
+    }
 }
 
 /// The filter, narrowed to the open tasks about access; `None` if it excludes them.
@@ -130,8 +159,8 @@ async fn next_batch(
         let (council, scope) = (&caller.council, &caller.scope);
         let rows = (after.as_ref(), one_more(limit));
         let mut all = Vec::new();
-        for &kind in &kinds {
-            all.extend(follow_up_list(conn, council, scope, kind, &filter, rows).await?);
+        for kinds in filter.read_together(&kinds) {
+            all.extend(follow_up_list_of_kinds(conn, council, scope, kinds, &filter, rows).await?);
         }
         if let Some((managed, filter)) = &managed {
             all.extend(

@@ -2,14 +2,13 @@
 
 use std::sync::Arc;
 
-use permanence_cases::child::children_load;
+use permanence_cases::child::Child;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::Code;
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::weekly::{Assessment, Reason, Situation, Window};
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
@@ -62,17 +61,14 @@ impl Entry {
 
 pub(super) async fn entries(
     context: &CouncilContext,
-    cases: Vec<Case>,
+    children: Vec<Child>,
     window: Window,
     whom: Whom,
     notes: &[Note],
 ) -> Result<Vec<Entry>, ServiceError> {
-    let load = context.work().list(async move |conn, caller| {
-        let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
-        let reports = reports_on(conn, &caller.council, &ids).await?;
-        Ok::<_, StoreError>((children_load(conn, &caller.council, cases).await?, reports))
-    });
-    let (children, mut reports) = load.await?;
+    let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
+    let load = context.work().list(async move |conn, it| reports_on(conn, &it.council, &ids).await);
+    let mut reports = load.await?;
     for case in children.iter().map(|it| &it.case) {
         for note in notes.iter().filter(|it| it.reference == case.reference) {
             reports.entry(case.id).or_default().extend(note.reports());

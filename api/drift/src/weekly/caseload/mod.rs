@@ -14,8 +14,9 @@ use std::sync::{Arc, OnceLock};
 
 use chrono::{Days, NaiveDate};
 use futures_util::{TryStreamExt as _, stream};
+use permanence_cases::child::{Child, child_load, children_load};
 use permanence_cases::merged::merged_into;
-use permanence_cases::store::{case_get, case_list_by_ids};
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::weekly::Window;
 use permanence_service::kept::Lock;
 use permanence_service::{CouncilContext, ServiceError};
@@ -99,20 +100,22 @@ impl<'a> Selection<'a> {
         as_of: NaiveDate,
     ) -> Result<Self, ServiceError> {
         let read = context.work().list(async move |conn, caller| {
-            case_get(conn, &caller.council, &caller.scope, id).await
+            child_load(conn, &caller.council, &caller.scope, id).await
         });
+        Self::of_children(context, Vec::from_iter(read.await?), as_of).await
+    }
+
+    pub(crate) async fn of_children(
+        context: &'a CouncilContext,
+        children: Vec<Child>,
+        as_of: NaiveDate,
+    ) -> Result<Self, ServiceError> {
         let window = Window { as_of, weeks: 0 };
-        let entry = entries(context, read.await?.into_iter().collect(), window, Whom::All, &[])
-            .await?
-            .pop();
-        let place = Place { entry: Arc::new(entry.map(Arc::new).into()), ..Place::default() };
-        Ok(Self {
-            context,
-            window,
-            since: None,
-            groups: vec![Group::of([(id, place)])],
-            notes: &[],
-        })
+        let entries = entries(context, children, window, Whom::All, &[]).await?;
+        let places = entries.into_iter().map(|it| {
+            (it.case.id, Place { entry: Arc::new(Some(Arc::new(it)).into()), ..Place::default() })
+        });
+        Ok(Self { context, window, since: None, groups: vec![Group::of(places)], notes: &[] })
     }
 
     /// Adds cases regardless of the scope, such as those of adults who have left care.
@@ -143,11 +146,11 @@ impl<'a> Selection<'a> {
         let assess = async |some: Vec<(CaseId, Place)>| {
             let ids: Vec<CaseId> = some.iter().map(|(id, _)| *id).collect();
             let read = context.work().list(async move |conn, caller| {
-                case_list_by_ids(conn, &caller.council, &ids).await
+                let mut cases = case_list_by_ids(conn, &caller.council, &ids).await?;
+                cases.retain(|case| merged_into(case).is_none());
+                children_load(conn, &caller.council, cases).await
             });
-            let mut cases = read.await?;
-            cases.retain(|case| merged_into(case).is_none());
-            let entries = entries(context, cases, window, Whom::Listed, self.notes).await?;
+            let entries = entries(context, read.await?, window, Whom::Listed, self.notes).await?;
             Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
         };
         self.fill(places, |place| &place.entry, assess).await?;

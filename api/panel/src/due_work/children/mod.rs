@@ -41,15 +41,15 @@ const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 /// Number of cases read at a time.
 const PAGE: usize = 200;
 
-/// Does the work for one case, or for all that changed since it was last done today. Returns whether it changed anything.
+/// Does the work for these cases or for all, if they changed since it was last done today. Returns whether it changed anything.
 pub(super) async fn update_tasks(
     context: &CouncilContext,
-    only: Option<CaseId>,
+    only: Option<Vec<CaseId>>,
 ) -> Result<bool, ServiceError> {
     let (board, today) = (&context.services.followed_up, context.services.today());
     let memory = PerCase::load(context, board, Cache::Tasks, today).await?;
     let mut unknown = match only {
-        Some(id) => vec![id],
+        Some(ids) => ids,
         None => {
             context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?
         }

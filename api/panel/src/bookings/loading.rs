@@ -1,0 +1,135 @@
+//! Loads the items of a sitting. One item and a whole agenda need the same number of statements.
+
+use permanence_cases::child::children_load;
+use permanence_cases::store::{case_is_visible, case_list_by_ids};
+use permanence_core::CouncilCode;
+use permanence_core::contract::code::task::OBTAIN_DECISION;
+use permanence_core::panel::{BookingDetails, Target, details};
+use permanence_service::records::RecordIds;
+use permanence_store::ids::{BookingId, SittingId};
+use permanence_store::of_cases::distinct;
+use permanence_store::{CaseScope, Conn, StoreError};
+
+use super::item::Item;
+use super::lists::decisions_of;
+use super::record::Booking;
+use super::siblings::attendance_for;
+use super::store::{booking_get, booking_list_of_sitting};
+use super::store_items::records_of_bookings;
+use crate::attendance::record::Attendance;
+use crate::attendance::store::attendance_list_of_sitting;
+use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::sittings::record::{Sitting, SittingStatus};
+use crate::sittings::store::sitting_get;
+
+/// What the items of a sitting share.
+pub(super) struct OfSitting {
+    pub(super) sitting: Sitting,
+    pub(super) bookings: Vec<Booking>,
+    pub(super) attendance: Vec<Attendance>,
+}
+
+/// Loads an item if its case is within the scope.
+pub async fn item_load(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+    id: BookingId,
+) -> Result<Option<Item>, StoreError> {
+    let Some(booking) = booking_get(conn, council, id).await? else { return Ok(None) };
+    let shared = OfSitting::load(conn, council, booking.sitting_id).await?;
+    let shared = shared.ok_or(StoreError::Corrupt("a booking without its sitting"))?;
+    Ok(shared.items(conn, council, scope, vec![booking]).await?.pop())
+}
+
+impl OfSitting {
+    pub(super) async fn load(
+        conn: &mut Conn,
+        council: &CouncilCode,
+        id: SittingId,
+    ) -> Result<Option<Self>, StoreError> {
+        let sitting = async |conn: &mut Conn| sitting_get(conn, council, id).await;
+        let bookings = async |conn: &mut Conn| booking_list_of_sitting(conn, council, id).await;
+        let attendance =
+            async |conn: &mut Conn| attendance_list_of_sitting(conn, council, id).await;
+        let lists = async |conn: &mut Conn| conn.both(bookings, attendance).await;
+        let (sitting, (bookings, attendance)) = conn.both(sitting, lists).await?;
+        Ok(sitting.map(|sitting| Self { sitting, bookings, attendance }))
+    }
+
+    /// The items of those of these bookings whose cases are within the scope.
+    pub(super) async fn items(
+        &self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        scope: &CaseScope,
+        mut bookings: Vec<Booking>,
+    ) -> Result<Vec<Item>, StoreError> {
+        let mut cases = Vec::new();
+        for case in
+            case_list_by_ids(conn, council, &distinct(bookings.iter().map(|it| it.case_id))).await?
+        {
+            if case_is_visible(conn, council, scope, &case).await? {
+                cases.push(case);
+            }
+        }
+        bookings.retain(|it| cases.iter().any(|case| case.id == it.case_id));
+        let ids: Vec<BookingId> = bookings.iter().map(|it| it.id).collect();
+        let children = async |conn: &mut Conn| children_load(conn, council, cases).await;
+        let records = async |conn: &mut Conn| records_of_bookings(conn, council, &ids).await;
+        let (children, (mut papers, mut advice, mut follow_ups)) =
+            conn.both(children, records).await?;
+        let mut decisions = decisions_of(conn, council, &bookings).await?;
+        let mut items = Vec::new();
+        for mut booking in bookings {
+            let (id, decision_id) = (booking.id, decisions.remove(&booking.id));
+            // Checked here and not in the row, so that one damaged booking does not stop the due work of the council.
+            details::read::<BookingDetails<RecordIds>>(&booking.details)
+                .map_err(|fault| StoreError::from(fault).in_row("bookings", id))?;
+            follow_target(conn, council, &mut booking).await?;
+            let child = children.iter().find(|it| it.case.id == booking.case_id).cloned();
+            let mut child = child.ok_or(StoreError::Corrupt("a booking without its case"))?;
+            child.focus_on(id);
+            let others: Vec<Booking> =
+                self.bookings.iter().filter(|it| it.id != id).cloned().collect();
+            let (own, all) = ((&booking, &child.case), self.attendance.clone());
+            let attendance = attendance_for(conn, council, own, &others, all).await?;
+            let mut notices: Vec<FollowUp> =
+                follow_ups.extract_if(.., |it| it.booking_id == Some(id)).collect();
+            let is_awaited = |one: &&FollowUp| {
+                one.code == *OBTAIN_DECISION
+                    && decision_id.is_some()
+                    && one.decision_id == decision_id
+            };
+            let awaited = notices.iter().find(is_awaited).cloned();
+            notices.retain(|follow_up| follow_up.kind == FollowUpKind::Notice);
+            items.push(Item {
+                booking,
+                decision_id,
+                sitting: self.sitting.clone(),
+                child,
+                papers: papers.extract_if(.., |it| it.booking_id == id).collect(),
+                advice: advice.extract_if(.., |it| it.booking_id == Some(id)).collect(),
+                attendance,
+                others,
+                notices,
+                awaited,
+            });
+        }
+        Ok(items)
+    }
+}
+
+/// The sitting to which a deferred booking should move can itself be moved or cancelled.
+async fn follow_target(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    booking: &mut Booking,
+) -> Result<(), StoreError> {
+    let target = booking.read_details()?.target.flatten();
+    let Some(id) = target.and_then(|target| target.sitting_id) else { return Ok(()) };
+    let sitting = sitting_get(conn, council, id).await?;
+    let sitting = sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled);
+    let target = sitting.map(|sitting| Target { on: sitting.held_on, sitting_id: Some(id) });
+    Ok(booking.edit_details(|details| details.target = Some(target))?)
+}
