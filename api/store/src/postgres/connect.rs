@@ -193,6 +193,11 @@ where
     Session { client, closed, driver: driver.abort_handle() }
 }
 
+/// Every query has an index. A connection keeps its plans, so one that was made for a small table would go on reading all of it as it
+/// grows. A scan that cannot be avoided then looks so costly that PostgreSQL would compile it, which takes longer than running it.
+const PLANNER: [(&str, &str); 3] =
+    [("enable_seqscan", "off"), ("jit", "off"), ("random_page_cost", "1.1")];
+
 /// Settings of the session. Those of the server and of the role must not change how the program works.
 fn settings(purpose: Purpose) -> String {
     let limit = |timeout: Duration| match purpose {
@@ -209,5 +214,7 @@ fn settings(purpose: Purpose) -> String {
         ("lock_timeout", limit(LOCK_TIMEOUT)),
         ("idle_in_transaction_session_timeout", limit(IDLE_IN_TRANSACTION_TIMEOUT)),
     ];
-    settings.iter().map(|(name, value)| format!("SET {name} = '{value}';")).join(" ")
+    let planner = PLANNER.into_iter().filter(|_| matches!(purpose, Purpose::Work));
+    let all = settings.iter().map(|(name, value)| (*name, value.as_str())).chain(planner);
+    all.map(|(name, value)| format!("SET {name} = '{value}';")).join(" ")
 }
