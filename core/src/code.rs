@@ -173,21 +173,26 @@ impl FactName {
 
     /// Whether a text is the name as written in JSON.
     pub fn is_camel(&self, text: &str) -> bool {
-        let mut letters = text.bytes();
-        let mut upper = false;
-        for byte in self.0.bytes() {
-            if byte == b'_' {
-                upper = true;
-                continue;
-            }
-            let wanted = if upper { byte.to_ascii_uppercase() } else { byte };
-            if letters.next() != Some(wanted) {
-                return false;
-            }
-            upper = false;
-        }
-        letters.next().is_none()
+        is_camel(&self.0, text)
     }
+}
+
+/// Whether a text is what [`camel`] makes of a name.
+pub(crate) fn is_camel(snake: &str, text: &str) -> bool {
+    let mut letters = text.bytes();
+    let mut upper = false;
+    for byte in snake.bytes() {
+        if byte == b'_' {
+            upper = true;
+            continue;
+        }
+        let wanted = if upper { byte.to_ascii_uppercase() } else { byte };
+        if letters.next() != Some(wanted) {
+            return false;
+        }
+        upper = false;
+    }
+    letters.next().is_none()
 }
 
 /// Turns `panel_date` into `panelDate`.

@@ -15,7 +15,7 @@ mod last_days;
 mod outdated;
 mod reviews;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Serialize};
@@ -183,19 +183,26 @@ impl Account {
 /// The value to use for each fact that any source gives.
 #[must_use]
 pub fn settle(accounts: &[Account]) -> BTreeMap<String, Settled> {
-    let mut settled = BTreeMap::new();
-    for group in GROUPS {
-        add(&mut settled, accounts, group);
+    let mut all: Vec<(&str, Teller, &Told)> = Vec::new();
+    for account in accounts {
+        all.extend(account.facts.iter().map(|(name, told)| (name.as_str(), account.by, told)));
     }
-    reviews::add(&mut settled, accounts);
-    let names: BTreeSet<&str> =
-        accounts.iter().flat_map(|account| account.facts.keys().map(String::as_str)).collect();
-    for name in names {
-        let is_grouped = GROUPS.iter().any(|group| group.contains(&name));
-        if !is_grouped && !reviews::NAMES.contains(&name) {
-            add(&mut settled, accounts, &[name]);
+    all.retain(|(name, ..)| {
+        !GROUPS.iter().any(|it| it.contains(name)) && !reviews::NAMES.contains(name)
+    });
+    all.sort_by_key(|(name, ..)| *name);
+    let mut chosen = Vec::with_capacity(all.len());
+    for same in all.chunk_by(|one, other| one.0 == other.0) {
+        match *same {
+            [(name, by, told)] => chosen.push((name, Settled { by, told: told.clone() })),
+            [(name, ..), ..] => chosen.extend(choose(accounts, &[name])),
+            [] => {}
         }
     }
+    chosen.extend(GROUPS.iter().flat_map(|group| choose(accounts, group)));
+    let mut settled: BTreeMap<String, Settled> =
+        chosen.into_iter().map(|(name, it)| (name.to_owned(), it)).collect();
+    reviews::add(&mut settled, accounts);
     outdated::correct(&mut settled);
     last_days::add(&mut settled, accounts);
     settled
@@ -232,7 +239,8 @@ fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
     telling.into_iter().map(|(_, account)| account).collect()
 }
 
-fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account], names: &[&str]) {
+/// The values to use for facts that belong together.
+fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Settled> {
     let mut group: BTreeMap<&str, Settled> = BTreeMap::new();
     for account in ranked(accounts, names) {
         let told = || names.iter().filter_map(|name| Some((*name, account.facts.get(*name)?)));
@@ -255,7 +263,7 @@ fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account], names: &[&
             }
         }
     }
-    settled.extend(group.into_iter().map(|(name, fact)| (name.to_owned(), fact)));
+    group
 }
 
 /// Whether two sources can both be right.

@@ -1,12 +1,14 @@
 //! A generic view of a child's records, by which a rulebook selects them: a kind, a date and fields.
 
+use std::borrow::Cow;
+
 use chrono::NaiveDate;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::code::{is_favourable, postpones};
-use crate::code::{Code, camel};
+use crate::code::{Code, camel, is_camel};
 use crate::facts::Dictionary;
 
 /// The member with the date of a record.
@@ -184,13 +186,27 @@ impl Record {
 
     /// The member with this name in snake case as of a day; `None` if it is absent or null.
     pub fn get(&self, name: &str, dictionary: &Dictionary, as_of: NaiveDate) -> Option<Value> {
+        self.find(name, dictionary, as_of).map(Cow::into_owned)
+    }
+
+    /// The same without a copy.
+    pub(crate) fn find(
+        &self,
+        name: &str,
+        dictionary: &Dictionary,
+        as_of: NaiveDate,
+    ) -> Option<Cow<'_, Value>> {
         let outcome = || Code::new(self.members.get("outcome")?.as_str()?).ok();
         let decides = matches!(self.kind, RecordKind::Decision | RecordKind::Recommendation);
         let value = match name {
-            DATE => json!(self.date),
-            "postponed" if decides => json!(postpones(dictionary, &outcome()?)),
-            "favourable" if decides => json!(is_favourable(dictionary, &outcome()?)),
-            _ => self.members.get(&camel(name)).or_else(|| self.older(name, dictionary))?.clone(),
+            DATE => Cow::Owned(json!(self.date)),
+            "postponed" if decides => Cow::Owned(json!(postpones(dictionary, &outcome()?))),
+            "favourable" if decides => Cow::Owned(json!(is_favourable(dictionary, &outcome()?))),
+            _ => {
+                // A record has few members, so comparing each is faster than a look-up by the converted name.
+                let own = self.members.iter().find(|(wire, _)| is_camel(name, wire));
+                Cow::Borrowed(own.map(|(_, value)| value).or_else(|| self.older(name, dictionary))?)
+            }
         };
         let is_ahead = LATER.contains(&name) && day(&value).is_some_and(|day| day > as_of);
         (!value.is_null() && !is_ahead).then_some(value)

@@ -131,6 +131,8 @@ pub struct Dictionary {
     by_wire_name: HashMap<String, FactName>,
     vocabulary: Vocabulary,
     recorded: Vec<Recorded>,
+    /// For each of these, the places of all entries that give its fact.
+    same_fact: Vec<Vec<usize>>,
     derived: HashMap<FactName, Vec<FactName>>,
     /// Further types for the stored facts that a rulebook declares again.
     fallbacks: BTreeMap<FactName, Vec<FactType>>,
@@ -173,8 +175,28 @@ impl Dictionary {
     /// Also says which records give facts.
     #[must_use]
     pub fn with_recorded(mut self, recorded: &[Recorded]) -> Self {
-        self.recorded = recorded.to_vec();
+        let places = |own: &Recorded| {
+            recorded
+                .iter()
+                .zip(0..)
+                .filter(|(it, _)| it.fact == own.fact)
+                .map(|(_, place)| place)
+                .collect()
+        };
+        (self.recorded, self.same_fact) =
+            (recorded.to_vec(), recorded.iter().map(places).collect());
         self
+    }
+
+    /// Each entry of [`Self::recorded`], with all entries that give the same fact.
+    pub(crate) fn recorded_by_fact(
+        &self,
+    ) -> impl Iterator<Item = (&Recorded, impl Iterator<Item = &Recorded>)> {
+        let same = self
+            .same_fact
+            .iter()
+            .map(|places| places.iter().filter_map(|it| self.recorded.get(*it)));
+        self.recorded.iter().zip(same)
     }
 
     /// Which record gives which fact, and completes which follow-up.
@@ -301,6 +323,11 @@ impl Dictionary {
     /// Whether a rule that begins with the end of care reads a fact, which then counts until the child comes back.
     pub fn is_read_after_care(&self, name: &str) -> bool {
         self.after_care.contains(name)
+    }
+
+    /// Whether any fact [is read after care](Self::is_read_after_care).
+    pub fn reads_after_care(&self) -> bool {
+        !self.after_care.is_empty()
     }
 
     /// Leaves out a shared fact.

@@ -89,7 +89,7 @@ impl Recorded {
     /// Whether a record is one of those that it names, as of a day. `since` is not applied.
     pub fn selects(&self, record: &Record, dictionary: &Dictionary, as_of: NaiveDate) -> bool {
         let has = |(name, wanted): (&FactName, &Value)| {
-            let found = record.get(name.as_str(), dictionary, as_of).unwrap_or(Value::Null);
+            let found = record.find(name.as_str(), dictionary, as_of).unwrap_or_default();
             let wanted = each(wanted);
             // A member that is not set answers no.
             let is_no = found.is_null() && wanted.contains(&Value::Bool(false));
@@ -199,19 +199,19 @@ pub fn current_facts<'a>(
     known: impl Fn(&FactName) -> Option<Value>,
 ) -> BTreeMap<String, Told> {
     let mut facts: BTreeMap<String, Told> = BTreeMap::new();
-    let entries = dictionary.recorded();
-    for first in entries {
+    let records: Vec<&Record> = records.collect();
+    for (first, entries) in dictionary.recorded_by_fact() {
         let Some(name) = first.fact.as_ref().filter(|name| !facts.contains_key(name.as_str()))
         else {
             continue;
         };
         let mut all: Vec<(NaiveDate, Value, (Scope, NaiveDate))> = Vec::new();
-        for entry in entries.iter().filter(|entry| entry.fact == first.fact) {
+        for entry in entries.filter(|entry| records.iter().any(|it| it.kind == entry.from)) {
             let since = entry.since.as_ref().and_then(|start| {
                 let derived = facts.get(start.as_str()).map(|told| told.value.clone());
                 day(&derived.or_else(|| known(start))?)
             });
-            all.extend(records.clone().filter_map(|record| {
+            all.extend(records.iter().filter_map(|record| {
                 let (date, value) = entry.read(record, dictionary, as_of)?;
                 let (scope, own) = record.place_of((name.as_str(), &value), dictionary, as_of);
                 let is_stated = dictionary.scope(Scoped::Facts, name.as_str()).is_some();

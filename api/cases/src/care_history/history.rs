@@ -11,6 +11,7 @@ use permanence_core::care::{
 use permanence_service::signs;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::de::value::MapDeserializer;
 use serde_json::{Map, Value};
 
 use super::record::CareEvent;
@@ -182,16 +183,15 @@ fn push<T: DeserializeOwned>(
     start: &str,
     end: &str,
 ) -> bool {
-    let mut members = match &event.details {
-        Value::Object(members) => members.clone(),
-        _ => Map::new(),
-    };
-    for (name, day) in [(start, event.started_on), (end, event.ended_on)] {
-        if let (false, Some(day)) = (name.is_empty(), day) {
-            members.insert(name.to_owned(), Value::String(day.to_string()));
-        }
-    }
-    let record = serde_json::from_value(Value::Object(members));
+    let days = [(start, event.started_on), (end, event.ended_on)].map(|(name, day)| {
+        Some((name, Value::String(day.filter(|_| !name.is_empty())?.to_string())))
+    });
+    let days = days.iter().flatten().map(|(name, day)| (*name, day));
+    let details = event.details.as_object().into_iter().flatten();
+    let details = details.map(|(name, value)| (name.as_str(), value));
+    let others = details.filter(|(name, _)| days.clone().all(|(own, _)| own != *name));
+    let record: serde_json::Result<T> =
+        T::deserialize(MapDeserializer::new(others.chain(days.clone())));
     let is_read = record.is_ok();
     records.extend(record);
     is_read

@@ -74,8 +74,10 @@ impl Child {
         if sheet.timeline.times_in_care().last().is_none_or(|time| time.ended_on.is_none()) {
             return sheet.with_records();
         }
-        let mut last = sheet.clone().with_records()?;
+        let last =
+            dictionary.reads_after_care().then(|| sheet.clone().with_records()).transpose()?;
         let mut open = Sheet { timeline: sheet.timeline.closed(), ..sheet }.with_records()?;
+        let Some(mut last) = last else { return Ok(open) };
         last.settled.retain(|name, _| dictionary.is_read_after_care(name));
         last.said.retain(|it| dictionary.is_read_after_care(it.name.as_str()));
         open.settled.extend(last.settled);

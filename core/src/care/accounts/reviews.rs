@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use serde_json::{Value, json};
 
-use super::{Account, Settled, Teller, Told, day, ranked};
+use super::{Account, Settled, Teller, Told, choose, day, ranked};
 
 pub(super) const LIST: &str = "reviews";
 pub(super) const FROM: &str = "reviews_known_from";
@@ -43,7 +43,7 @@ pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account])
     // In the order of their last day.
     known.sort_by_key(|known| known.to);
     let Some(all) = known.into_iter().reduce(join) else {
-        return super::add(settled, accounts, &[TO]);
+        return settled.extend(choose(accounts, &[TO]).into_values().map(|it| (TO.to_owned(), it)));
     };
     let mut set = |name: &str, value: Value| {
         let told = Told { value, known_on: all.known_on, may_be_earlier: false };
