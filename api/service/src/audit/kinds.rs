@@ -94,9 +94,9 @@ kinds! {
     IMPORT = named("import").ignored_by(&[Findings, Bookings, Tasks])
         .in_feed("/imports/{id}", "An import, or the request to undo it.");
     SYNC_DAY = named("sync_day");
-    CALENDAR_FEED = named("calendar_feed").ignored_by(&[Findings, Bookings])
+    CALENDAR_FEED = named("calendar_feed").ignored_by(&[Findings, Bookings, Tasks])
         .in_feed("/calendar-feeds", "A calendar feed. The list has those of others only for callers who manage panels.");
-    WEBHOOK = named("webhook").ignored_by(&[Findings, Bookings])
+    WEBHOOK = named("webhook").ignored_by(&[Findings, Bookings, Tasks])
         .in_feed("/webhooks", "A webhook. One that was removed is no longer in the list.");
     REDACTION = named("redaction").ignored_by(&[Findings, Bookings])
         .in_feed("", "Data was removed from the case in `caseId` or from its history; without `caseId`, a person was erased. Remove it from your copies too.");

@@ -13,8 +13,8 @@ use super::panel::{at, text};
 use crate::cli::Failure;
 use crate::cli::remote::{Content, FileToSend, Remote};
 
-/// Number of concurrent requests.
-const MAX_CONCURRENT_REQUESTS: usize = 8;
+/// Number of concurrent requests. With SQLite they share a commit.
+const MAX_CONCURRENT_REQUESTS: usize = 32;
 /// Number of rows printed for each council.
 const MAX_SHOWN: usize = 3;
 

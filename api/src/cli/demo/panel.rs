@@ -130,8 +130,8 @@ impl<'a> Panel<'a> {
 
     /// Creates everything.
     pub(super) async fn fill(&self) -> Result<(), Failure> {
-        self.person().await?;
         let webhook = self.webhooks().await?;
+        self.person().await?;
         let overdue = self.overdue().await?;
         self.access().await?;
         if let [(first, finding), (second, _), others @ ..] = overdue.as_slice() {

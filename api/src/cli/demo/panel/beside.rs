@@ -38,8 +38,7 @@ impl Panel<'_> {
         }
         self.body("createWebhook", body);
         self.body("updateWebhook", json!({ "description": "Updates the case system." }));
-        let own =
-            json!({ "url": "https://localhost/permanence", "recordKinds": ["person"], "since": 0 });
+        let own = json!({ "url": "https://localhost/permanence", "recordKinds": ["person"] });
         let made = self.post("/webhooks", own).await?;
         Ok(made.map(|made| text(&made, "/webhook/id")))
     }
