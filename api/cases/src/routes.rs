@@ -213,7 +213,7 @@ impl Clearable for CaseUpdate {
 
 /// List cases
 ///
-/// Returns the cases within the caller's scope: a social worker's own cases and those of their teams, the cases on a
+/// Returns the cases within the caller's scope: a social worker's own cases, those of a manager's teams, the cases on a
 /// panel member's sittings, or all cases of the council. To find a child by name or date of birth use `searchCases`,
 /// which keeps personal data out of URLs.
 #[op(get "/v1/councils/{council}/cases", tag = "Cases")]

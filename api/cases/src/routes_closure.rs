@@ -41,7 +41,8 @@ pub struct CaseReopen {
 /// child returns 409 with the code `case_closed`: bookings, tracker entries, exception reports, urgent decisions, and care
 /// events after the closure. Its bookings on sittings that have not taken place are deferred. If current records have the
 /// child in care, the response has `warnings`, and the child stays on the weekly list, also under `questions`. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
-/// episode, new or changed, that puts a child who had left back in care.
+/// episode up to the day of the closure, new or changed, that puts a child who had left back in care. Reopen the case before
+/// you record a later one.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
     who: Authz<scope::CasesWrite>,

@@ -70,7 +70,7 @@ pub struct SlotView {
 /// Get the next free sitting
 ///
 /// Returns the next scheduled sitting on which a type of request can still be booked, with the free slots of its session.
-/// Send `sittingId`, and a slot if you want a certain one, to `createBooking`.
+/// Send `sitting.id` as `sittingId`, and a slot if you want a certain one, to `createBooking`.
 #[op(get "/v1/councils/{council}/next-free-sitting", tag = "Panel")]
 async fn get_next_free_sitting(
     who: Authz<scope::PanelRead>,
