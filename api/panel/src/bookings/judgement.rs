@@ -6,8 +6,9 @@ use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::{NamedDay, Output, Papers, Reading, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, Code, Finding};
+use permanence_core::{Answer, Capability, Code, Facts, Finding};
 use permanence_service::codes::label;
+use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::approvals::unconfirmed;
@@ -41,6 +42,8 @@ pub struct Judgement {
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
     papers: Vec<Paper>,
+    /// The facts that the policy was asked about.
+    pub(super) facts: Facts,
 }
 
 impl Judgement {
@@ -65,7 +68,7 @@ impl Judgement {
             self.findings.iter().any(|real| real.code == one.code)
                 || of_day.iter().all(|findings| !findings.contains(one))
         });
-        Self { booking: self.booking, routing: self.routing, ..given }
+        Self { booking: self.booking, routing: self.routing, facts: self.facts, ..given }
     }
 }
 
@@ -99,11 +102,11 @@ impl Item {
         &self,
         context: &CouncilContext,
         as_of: NaiveDate,
+        mut facts: FactSheet,
     ) -> Result<[Answer; 4], ServiceError> {
         let capabilities =
             [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
         let policy = self.edition(context)?;
-        let mut facts = self.facts(policy, as_of)?;
         let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
             return context.ask_edition(policy, capabilities, as_of, facts.into_facts()).await;
         };
@@ -122,8 +125,9 @@ impl Item {
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Judgement, ServiceError> {
-        let [paperwork, booking, after, routing] = self.ask(context, as_of).await?;
         let policy = self.edition(context)?;
+        let facts = self.facts(policy, as_of)?;
+        let [paperwork, booking, after, routing] = self.ask(context, as_of, facts.clone()).await?;
         let panel = policy.panel(Some(self.sitting.panel.as_str()));
         let own = panel.and_then(|panel| panel.papers_due(self.sitting.held_on));
         let papers_due_on = own.as_ref().map(|day| day.on);
@@ -160,6 +164,7 @@ impl Item {
             booking,
             routing,
             papers: self.papers.clone(),
+            facts: facts.into_facts(),
         })
     }
 

@@ -442,7 +442,7 @@ fn paper_forms(
         return Ok(Map::new());
     }
     let (policy, as_of) = (item.edition(context)?, judgement.as_of);
-    let question = context.council.ask(as_of, item.facts(policy, as_of)?.into_facts()).question;
+    let question = context.council.ask(as_of, judgement.facts.clone()).question;
     let entries = judgement.checklist.iter().map(|it| &it.document);
     let forms = Papers::schemas(policy, &question, &judgement.paperwork, entries.clone());
     Ok(entries.map(ToString::to_string).zip(forms).collect())

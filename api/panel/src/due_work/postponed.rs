@@ -88,10 +88,11 @@ async fn findings(
         .list(async move |conn, it| booking_list_of_cases(conn, &it.council, &ids).await);
     let mut bookings = by_case(read.await?.into_iter().map(|it| (it.case_id, it)));
     bookings.retain(|_, all| all.iter().any(|it| is_undecided(policy, it)));
-    let diary = Diary::load(context, bookings.values().flatten()).await?;
+    let diary = Diary::without_days(context, bookings.values().flatten()).await?;
     if diary.sittings.values().all(|(_, held_on)| *held_on >= as_of) {
         return Ok(found);
     }
+    let diary = diary.with_days(context).await?;
     let ids: Vec<CaseId> = bookings.keys().copied().collect();
     let read = context
         .work()
@@ -144,6 +145,13 @@ impl Diary {
         context: &CouncilContext,
         bookings: impl Iterator<Item = &Booking>,
     ) -> Result<Self, ServiceError> {
+        Self::without_days(context, bookings).await?.with_days(context).await
+    }
+
+    async fn without_days(
+        context: &CouncilContext,
+        bookings: impl Iterator<Item = &Booking>,
+    ) -> Result<Self, ServiceError> {
         let ids = distinct(bookings.map(|it| it.sitting_id));
         if ids.is_empty() {
             return Ok(Self::default());
@@ -152,11 +160,14 @@ impl Diary {
             .work()
             .list(async move |conn, it| sitting_panels(conn, &it.council, &ids).await)
             .await?;
-        let days = match sittings.values().map(|(_, held_on)| *held_on).min() {
-            Some(first) => SittingDays::since(context, first).await?,
-            None => SittingDays::default(),
-        };
-        Ok(Self { sittings, days })
+        Ok(Self { sittings, ..Self::default() })
+    }
+
+    async fn with_days(mut self, context: &CouncilContext) -> Result<Self, ServiceError> {
+        if let Some(first) = self.sittings.values().map(|(_, held_on)| *held_on).min() {
+            self.days = SittingDays::since(context, first).await?;
+        }
+        Ok(self)
     }
 
     fn held_on(&self, booking: &Booking) -> Option<NaiveDate> {

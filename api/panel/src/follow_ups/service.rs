@@ -18,7 +18,7 @@ use super::store::{
     NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_get_within, follow_up_list,
 };
 use crate::bookings::record::Booking;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{About, Extent, catch_up, catch_up_within};
 
 pub use crate::released::standing;
 
@@ -138,7 +138,7 @@ pub async fn list(
     after: Option<(NaiveDate, FollowUpId)>,
     limit: u16,
 ) -> Result<(Vec<FollowUp>, Option<(NaiveDate, FollowUpId)>), ServiceError> {
-    catch_up(context, About::FollowUps(&filter), Extent::All).await?;
+    catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
     let work = context.work();
     work.list(async move |conn, caller| {
         let rows = (after.as_ref(), one_more(limit));

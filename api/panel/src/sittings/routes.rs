@@ -2,6 +2,7 @@
 
 use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::NaiveDate;
+use futures_util::future::try_join;
 use permanence_api_macros::{dto, op};
 use permanence_core::calendar::Period;
 use permanence_http::auth::{Authz, scope};
@@ -273,10 +274,11 @@ async fn get_agenda(
     add_to_sittings(&context, std::slice::from_mut(&mut sitting)).await?;
     let status = vec![BookingStatus::RemovedFromList];
     let filter = BookingFilter { sitting_id: Some(sitting.id), status, ..BookingFilter::default() };
-    let (removed, _) = lists::list_as_stored(&context, filter, None, 200).await?;
+    let removed = lists::list_as_stored(&context, filter, None, 200);
+    let ((removed, _), drafts) =
+        try_join(removed, with_draft(&context, std::slice::from_ref(&sitting))).await?;
     let names = Names::load(&context, removed.iter().map(|it| it.booking.case_id), [], []).await?;
-    let (drafts, today) =
-        (with_draft(&context, std::slice::from_ref(&sitting)).await?, context.services.today());
+    let today = context.services.today();
     let summary =
         |it: &lists::DatedBooking| BookingSummary::new(it, names.case(it.booking.case_id), today);
     let offers = BookingOffers::of_agenda(
