@@ -50,16 +50,21 @@ pub async fn database(url: &str) -> String {
     format!("{server}/{name}")
 }
 
+/// The program in development mode, with its key in this folder.
+pub fn program(folder: &Path) -> Command {
+    let file = std::env::current_exe().unwrap().ancestors().nth(2).unwrap().join("permanence");
+    let mut command = Command::new(file);
+    command.current_dir(folder).env("PERMANENCE__MODE", "development");
+    command
+}
+
 /// Migrates the database and starts the server.
 pub async fn start(database: &str, folder: &Path) -> Service {
     let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let program = std::env::current_exe().unwrap().ancestors().nth(2).unwrap().join("permanence");
     let command = |arguments: &[&str]| {
-        let mut command = Command::new(&program);
+        let mut command = program(folder);
         command
             .args(arguments)
-            .current_dir(folder)
-            .env("PERMANENCE__MODE", "development")
             .env("PERMANENCE__DATABASE__URL", database)
             .env("PERMANENCE__SERVER__PORT", port.to_string())
             .env("PERMANENCE__LOG__FILTER", "warn");

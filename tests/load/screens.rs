@@ -22,7 +22,7 @@ mod filled;
 
 use std::time::{Duration, Instant};
 
-use filled::{Service, database, invented, number, option, start};
+use filled::{Service, database, invented, number, option, program, start};
 use permanence_api::returns::invented::Wanted;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -42,10 +42,10 @@ impl Service {
     }
 
     /// The response time of a call.
-    async fn time(&self, path: &str) -> Duration {
+    async fn time(&self, path: &str, token: &str) -> Duration {
         let address = format!("{}/v1/councils/derby/{path}", self.address);
         let begun = Instant::now();
-        let answer = self.client.get(address).bearer_auth(&self.token).send().await.unwrap();
+        let answer = self.client.get(address).bearer_auth(token).send().await.unwrap();
         let status = answer.status();
         answer.bytes().await.unwrap();
         assert!(status.is_success(), "{path}: {status}");
@@ -86,6 +86,18 @@ async fn main() {
     println!("{} cases", import["result"]["casesCreated"]);
     let (sitting, booking, cases) = book(&service).await;
     let case = &cases[0];
+    let worker = service.get(&format!("cases/{case}")).await["socialWorker"].clone();
+    let arguments = [
+        "token",
+        "--council",
+        "derby",
+        "--role",
+        "social_worker",
+        "--subject",
+        worker.as_str().unwrap(),
+    ];
+    let of_worker =
+        String::from_utf8(program(folder.path()).args(arguments).output().unwrap().stdout).unwrap();
     let screens = [
         ("my cases", "cases?status=open&limit=50".to_owned()),
         ("today's sitting", format!("sittings/{sitting}/agenda")),
@@ -94,16 +106,18 @@ async fn main() {
         ("the weekly list", "overdue-children?limit=50".to_owned()),
         ("the drift board", "exceptions?limit=50&sort=ranOutOn".to_owned()),
         ("its summary", "exceptions/summary".to_owned()),
-        ("my to-do list", "tasks?limit=50".to_owned()),
+        ("my tasks", "tasks?mine=true&limit=50".to_owned()),
+        ("the council's tasks", "tasks?limit=50".to_owned()),
         ("the chair's decision", format!("bookings/{booking}")),
     ];
     println!("\n| screen | first ms | median ms | after a change ms |");
     println!("| --- | ---: | ---: | ---: |");
     for (name, path) in &screens {
-        let first = service.time(path).await.as_secs_f64() * 1_000.0;
+        let token = if *name == "my tasks" { of_worker.trim() } else { &service.token };
+        let first = service.time(path, token).await.as_secs_f64() * 1_000.0;
         let (mut same, mut changed) = (Vec::new(), Vec::new());
         for number in 0..CALLS {
-            same.push(service.time(path).await);
+            same.push(service.time(path, token).await);
             let fact = json!({ "kind": "review", "startedOn": "2026-01-05",
                 "details": { "note": format!("{name} {number}") } });
             service
@@ -113,7 +127,7 @@ async fn main() {
                     &fact,
                 )
                 .await;
-            changed.push(service.time(path).await);
+            changed.push(service.time(path, token).await);
         }
         println!("| {name} | {first:.1} | {:.1} | {:.1} |", median(same), median(changed));
     }

@@ -6,12 +6,12 @@ use super::{Source, assert_finds, assert_none, sources};
 
 // Each order names the lowest module first.
 const CASES: &str = "record routes_path assessment views_people views_warnings store_synced store merged last_sent imported \
-    care_history disposed facts protections owners service closure warnings external retention care_events views routes \
-    routes_closure routes_external routes_search";
+    care_history disposed facts protections owners service closure warnings external retention store_single single care_events \
+    views routes routes_closure routes_external routes_search";
 const DRIFT: &str = "trackers weekly exceptions exception_reports comparisons";
 
 // `panel` has four layers, and each has its own order.
-const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings bookings papers legal_advice \
+const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings papers legal_advice bookings \
     decisions letters minutes forms duties due_work calendars mail";
 const PANEL_USE_CASES: &str = "refusal members people posts follow_ups duties sittings bookings due_work \
     attendance letters decisions minutes legal_advice papers offers forms calendars mail tasks bulk";

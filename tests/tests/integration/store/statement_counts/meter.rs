@@ -82,7 +82,7 @@ impl Meter {
 
 /// Whether a statement belongs to the work beside requests, or renews a key.
 fn is_background(text: &str) -> bool {
-    let is_coverage = text.contains(r#"SELECT "imports"."result" FROM"#);
+    let is_coverage = text.contains(r#"SELECT "imports"."result" ->"#);
     let tables = ["\"read_journals\"", "\"webhook", "\"import", "\"cursor_keys\""];
     !is_coverage && tables.iter().any(|table| text.contains(table))
 }

@@ -81,10 +81,11 @@ fn assert_work(work: &Work, statements: usize, rows: usize) {
 async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
     let council = Council::new(BRADFORD).await;
     let sitting = council.sitting(None).await;
-    for _ in 0..10 {
+    for before in 0..10 {
         let (status, work) = council.book(&sitting).await;
         assert_eq!(status, "listed");
-        assert_work(&work, 13, 9);
+        let calendar = usize::from(before == 0);
+        assert_work(&work, 13 + calendar, 9 + calendar);
         council.grow(200).await;
     }
 }
@@ -110,7 +111,8 @@ async fn a_child_with_a_history_needs_no_further_statement_and_is_listed_in_full
     for day in ["2026-06-02", "2026-06-09"] {
         council.day = day;
         let (_, work) = council.book_case(&id(&listed), &council.sitting(None).await).await;
-        assert_eq!((work.statements.len(), work.prepared), (13, 0), "{:#?}", work.statements);
+        // After a new sitting, the calendar is read again.
+        assert_eq!((work.statements.len(), work.prepared), (14, 0), "{:#?}", work.statements);
     }
 }
 
@@ -124,7 +126,8 @@ async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list()
         for before in 0..10 {
             let (status, work) = council.book(&sitting).await;
             assert_eq!(status, if before < 2 { "listed" } else { "deferred" });
-            assert_work(&work, statements, 9 + times * before.min(2));
+            let calendar = usize::from(before == 0);
+            assert_work(&work, statements + calendar, 9 + calendar + times * before.min(2));
         }
     }
 }
@@ -136,7 +139,7 @@ async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
     let case = format!("/cases/{}", council.case().await);
     for more in [60, 5_000] {
         council.grow(more).await;
-        assert_work(&council.read(&case).await, 3, 1);
+        assert_work(&council.read(&case).await, 1, 1);
         // One more row tells whether there is a next page.
         assert_work(&council.read("/cases?limit=50").await, 2, 51);
     }
