@@ -3,11 +3,14 @@
 
 /** @typedef {{ id: string, schema: any, required?: boolean }} Field */
 
-const { createElement } = require("react");
-const { flushSync } = require("react-dom");
-const { createRoot } = require("react-dom/client");
-const { default: Form, getDefaultRegistry } = require("@rjsf/core");
-const validator = require("@rjsf/validator-ajv8").default;
+/** forms.mjs bundles them, because the packages of the checks are not beside this file. */
+const { createElement, flushSync, createRoot, Form, getDefaultRegistry, validator } = Reflect.get(window, "libraries");
+
+/** The settings that docs/front-ends.md recommends. */
+const SETTINGS = {
+  noHtml5Validate: true,
+  experimental_defaultFormStateBehavior: { constAsDefaults: "never", arrayMinItems: { populate: "requiredOnly" } },
+};
 
 /** One of them fits each pattern of the councils' forms. */
 const TEXTS = ["Rowan Invented", "social_worker", "10:00", "2026-04", "1", "A"];
@@ -32,22 +35,22 @@ const settled = () =>
 
 /**
  * @param {Field} field
+ * @param {boolean} all
  * @param {string} today
  */
-async function fill({ id, schema, required }, today) {
+async function fill({ id, schema }, all, today) {
   const control = document.getElementById(id);
   if (control instanceof HTMLSelectElement) {
     if (control.value !== "") return;
-    const options = [...control.options].filter((it) => it.value !== "");
+    const options = Array.from(control.options).filter((it) => it.value !== "");
     for (const option of control.multiple ? options.slice(0, schema.maxItems) : options.slice(0, 1)) option.selected = true;
     control.dispatchEvent(new Event("change", { bubbles: true }));
   } else if (control instanceof HTMLInputElement && control.type === "checkbox") {
     if (/(Names?|Signature|Reasons?)$/.test(id)) throw new Error(`${id} asks for a text with a tick box`);
-    if (schema.default !== undefined) return;
-    control.click();
+    if (!control.checked) control.click();
     await settled();
     // A required question must accept a no.
-    if (required && schema.const !== true) control.click();
+    if (!all && schema.const !== true) control.click();
   } else if (control instanceof HTMLInputElement) {
     if (id.includes(".sentTo.")) throw new Error(`${id} has no choices`);
     if (control.value !== "") return;
@@ -64,7 +67,7 @@ async function fill({ id, schema, required }, today) {
 }
 
 /**
- * Returns what the form submits with all its fields filled in, or only the required ones.
+ * Returns what the form submits with all its fields and the library's defaults, or with only the required ones and our settings.
  * @param {{ schema: object, all: boolean, today: string }} request
  * @returns {Promise<object>}
  */
@@ -76,10 +79,10 @@ async function submitted({ schema, all, today }) {
   const onError = (/** @type {{ stack: string }[]} */ errors) => (result.errors = errors);
   fields.clear();
   try {
-    flushSync(() => root.render(createElement(Form, { schema, validator, templates, idSeparator: ".", noHtml5Validate: true, onSubmit, onError })));
+    flushSync(() => root.render(createElement(Form, { schema, validator, templates, idSeparator: ".", onSubmit, onError, ...(!all && SETTINGS) })));
     // The loop also reaches the fields that a button adds.
     for (const field of fields.values()) {
-      if (all || field.required || "minProperties" in schema) await fill(field, today);
+      if (all || field.required || "minProperties" in schema) await fill(field, all, today);
       await settled();
     }
     const unsupported = document.querySelector(".unsupported-field, input:invalid:not([type=checkbox]), select:invalid");

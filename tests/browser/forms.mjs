@@ -16,6 +16,12 @@ const require = createRequire(`${process.cwd()}/`);
 const program = process.argv[2];
 const COUNCILS = ["bradford", "derby", "dudley", "east-riding", "somerset"];
 const [BOOKED_ON, TODAY] = ["2026-03-02", "2026-04-30"];
+const LIBRARIES = `
+  export { createElement } from "react";
+  export { flushSync } from "react-dom";
+  export { createRoot } from "react-dom/client";
+  export { default as Form, getDefaultRegistry } from "@rjsf/core";
+  export { default as validator } from "@rjsf/validator-ajv8";`;
 const folder = mkdtempSync(join(tmpdir(), "forms-"));
 const env = {
   PERMANENCE__MODE: "development",
@@ -206,14 +212,15 @@ const browser = await require("playwright-core").chromium.launch({
 const page = await browser.newPage({ timezoneId: "Europe/London" });
 try {
   const { outputFiles } = require("esbuild").buildSync({
-    entryPoints: [fileURLToPath(new URL("form-page.mjs", import.meta.url))],
-    nodePaths: [join(process.cwd(), "node_modules")],
+    stdin: { contents: LIBRARIES, resolveDir: process.cwd() },
+    globalName: "libraries",
     bundle: true,
     minify: true,
     write: false,
   });
   page.on("pageerror", (/** @type {Error} */ error) => faults.add(`in the page: ${error.message}`));
   await page.addScriptTag({ content: outputFiles[0].text });
+  await page.addScriptTag({ path: fileURLToPath(new URL("form-page.mjs", import.meta.url)) });
   run("migrate");
   const desks = COUNCILS.map((it) => new Desk(it));
   await on(BOOKED_ON, async () => {
