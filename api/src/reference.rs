@@ -45,6 +45,7 @@ pub const REFERENCE: Reference = Reference {
         "front-ends",
         "life-cycles",
         "special-cases",
+        "front-ends",
         "clients",
         "deployment",
         "glossary"
