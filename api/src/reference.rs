@@ -45,7 +45,6 @@ pub const REFERENCE: Reference = Reference {
         "front-ends",
         "life-cycles",
         "special-cases",
-        "front-ends",
         "clients",
         "deployment",
         "glossary"
