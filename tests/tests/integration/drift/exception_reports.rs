@@ -70,7 +70,9 @@ on_both_databases!(
         assert_eq!(caller.get(&place).ok().await, second.json());
 
         let list = |status: &str| format!("/exception-reports?caseId={case}&status={status}");
-        assert_eq!(caller.get(&list("signed_off")).ok().await["items"], json!([second.json()]));
+        let mut listed = second.json();
+        listed.as_object_mut().unwrap().shift_remove("notOffered").expect("one report has it");
+        assert_eq!(caller.get(&list("signed_off")).ok().await["items"], json!([listed]));
         assert_eq!(caller.get(&list("awaiting_signatures")).ok().await["items"], json!([]));
         let done = history(&app, &case).await;
         assert_eq!(
