@@ -227,3 +227,19 @@ on_both_databases!(
         assert!(own(&day, ADMINISTRATOR, "minutes").await.is_empty());
     }
 );
+
+#[tokio::test]
+async fn the_first_list_of_a_day_has_the_same_tasks_as_the_second() {
+    let database = TestDatabase::sqlite();
+    listed(&database, "dudley").await;
+    let day = Day::at(&database, "dudley", "2026-03-02T10:00:00Z").await;
+    let leaver = json!({ "reference": "test-social_worker", "name": "Sam Invented", "kind": "staff", "leftOn": "2026-03-10" });
+    day.post(ADMINISTRATOR, "/people", leaver).created().await;
+    day.get(ADMINISTRATOR, "/tasks").ok().await;
+    drop(day);
+    let day = Day::at(&database, "dudley", "2026-03-26T09:30:00Z").await;
+    let first = day.get(Role::TeamManager, "/tasks").ok().await;
+    assert_ne!(first["items"], json!([]));
+    day.get(ADMINISTRATOR, "/tasks").ok().await;
+    assert_eq!(first["items"], day.get(Role::TeamManager, "/tasks").ok().await["items"]);
+}

@@ -21,6 +21,7 @@ use file::{File, Shared};
 use permanence_cases::retention::sealing::seal;
 use permanence_cases::store::case_lock_in_txn;
 use permanence_core::care::Timeline;
+use permanence_core::contract::code::task::ALLOCATE_WORKER;
 use permanence_core::contract::record::RecordKind;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
@@ -175,11 +176,16 @@ async fn planned(
     caused::create(&mut tasks, &waiting, now);
     records.follow(&mut tasks, &wanted);
     wanted.extend(waiting);
-    caused::cancel_others(
-        tasks.iter_mut().filter(|it| !ABOUT_ACCESS.contains(&it.code.as_str())),
-        &wanted,
-        file,
-    );
+    let is_allocation = |it: &&mut FollowUp| it.code == *ALLOCATE_WORKER;
+    let others = tasks
+        .iter_mut()
+        .filter(|it| !ABOUT_ACCESS.contains(&it.code.as_str()) && !is_allocation(it));
+    caused::cancel_others(others, &wanted, file);
+    // This one depends on which of the others stay open.
+    let allocation =
+        Vec::from_iter(waiting::allocation(&tasks, file, shared).filter(|it| records.lasts(it)));
+    caused::create(&mut tasks, &allocation, now);
+    caused::cancel_others(tasks.iter_mut().filter(is_allocation), &allocation, file);
     waiting::cancel_outdated_notices(&mut tasks, file, shared);
     Ok(tasks)
 }

@@ -31,7 +31,6 @@ pub(super) fn wanted(
     if file.is_open() {
         let of_booking = |booking: &Booking| next_step(booking, tasks, file, shared, policy);
         wanted.extend(file.bookings.iter().filter_map(of_booking));
-        wanted.extend(allocation(tasks, file, shared));
     } else {
         wanted.extend(file.bookings.iter().filter_map(|booking| left_behind(booking, shared)));
     }
@@ -165,7 +164,7 @@ fn awaits_decision(booking: &Booking, tasks: &[FollowUp], shared: &Shared) -> bo
 }
 
 /// A child without a social worker needs one for their tasks. Until then the administrator has these.
-fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted> {
+pub(super) fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted> {
     let case = &file.case;
     let has_left = shared.worker(case).is_some_and(|person| person.has_left(shared.today));
     let waits = |one: &FollowUp| {
@@ -175,7 +174,7 @@ fn allocation(tasks: &[FollowUp], file: &File, shared: &Shared) -> Option<Wanted
             && is_for_worker(one)
             && one.code != *task::SUBMIT_PAPERS
     };
-    if (case.social_worker.is_some() && !has_left) || !tasks.iter().any(waits) {
+    if !file.is_open() || (case.social_worker.is_some() && !has_left) || !tasks.iter().any(waits) {
         return None;
     }
     // A team manager sees only the cases of their teams.
