@@ -35,7 +35,7 @@ forms:
             properties:
               name: {type: string, minLength: 1, maxLength: 200}
               relation: {type: string, maxLength: 200, description: Their relationship to the child or role in the case}
-              role: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: 'The same as a code of the list roles, for the check on who must attend'}
+              role: {type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [social_worker, team_manager, independent_reviewing_officer, supervising_social_worker, child, parent, foster_carer, professional], description: 'The same as a code of the list roles, for the check on who must attend'}
               attended: {type: string, enum: [attended, apologies]}
         # Background.
         background: {type: string, maxLength: 20000, description: Why the child came into care and the earlier concerns}

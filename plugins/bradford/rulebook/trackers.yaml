@@ -161,7 +161,7 @@ trackers:
         gatewayDecisionOn: {type: string, format: date, description: Day on which the Legal Gateway Panel decided that the child will become looked after}
         addedOn: {type: string, format: date, description: Day on which the child joined the section}
         addedBy: {type: string, enum: [social_work_service_manager, through_care_service_manager, resources_service_manager, care_proceedings_case_manager], description: The lead who added the child}
-        informedBy: {type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that informed the section's lead}
+        informedBy: {type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [social_worker, team_manager, service_manager], description: The role that informed the section's lead}
         permanencePanelOn: {type: string, format: date, description: Day on which the panel considered the child}
         familyFindingReferralOn: {type: string, format: date, description: Day of the referral for family finding}
         matchedOn: {type: string, format: date, description: Day on which a match was made}

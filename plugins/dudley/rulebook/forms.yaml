@@ -8,13 +8,13 @@ forms:
       type: object
       additionalProperties: false
       properties:
-        chair: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The role that chaired.}
+        chair: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [head_of_service, service_manager], maxLength: 80, description: The role that chaired.}
         optionsDiscussed:
           type: array
           maxItems: 20
-          items: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80}
+          items: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential], maxLength: 80}
           description: The options that were discussed.
-        planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The plan that the panel chose.}
+        planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential], maxLength: 80, description: The plan that the panel chose.}
         nextSteps: {type: string, minLength: 1, maxLength: 4000, description: The next steps.}
         firstPlanningMeetingOn: {type: string, format: date, description: Day of the first permanence planning meeting.}
         initialSgoAssessmentRecommendation: {type: string, maxLength: 4000, description: What is recommended on the first special guardianship assessments.}
@@ -62,7 +62,7 @@ forms:
       required: [metOn, chair]
       properties:
         metOn: {type: string, format: date, description: Day of the meeting.}
-        chair: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The role that chaired.}
+        chair: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [fostering_team_manager, team_manager, service_manager], maxLength: 80, description: The role that chaired.}
         markedComplex: {type: boolean, description: Whether the case is complex.}
         summary: {type: string, maxLength: 4000, description: What the meeting found.}
 
@@ -83,7 +83,7 @@ forms:
         ownCarersReached: {type: integer, minimum: 0, maximum: 10000, description: How many of them were sent it.}
         ownCarersResult: {type: string, enum: [internal_carer_found, no_internal_resource], description: The result of the search among them.}
         allowedOn: {type: string, format: date, description: When an external search was permitted.}
-        allowedBy: {type: string, pattern: '^[a-z][a-z0-9_]*$', maxLength: 80, description: The role that permitted it.}
+        allowedBy: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [service_manager, head_of_service], maxLength: 80, description: The role that permitted it.}
         allowedInWriting: {type: boolean, description: Whether the permission was in writing.}
         copyToPlacementsOn: {type: string, format: date, description: When the placements team was e-mailed the permission.}
         outsideSearchFrom: {type: string, format: date, description: The first day of the external search.}

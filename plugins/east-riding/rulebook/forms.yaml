@@ -15,7 +15,7 @@ forms:
         type: array
         maxItems: 20
         description: Orders that the plan needs, or no_order
-        items: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
+        items: { type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [no_order, care_order, placement_order, adoption_order, special_guardianship_order, child_arrangements_order] }
       timescale: { type: string, maxLength: 4000, description: When permanence is to be achieved }
       responsiblePeopleAndRoles:
         type: array
@@ -26,7 +26,7 @@ forms:
           additionalProperties: false
           properties:
             name: { type: string, maxLength: 200 }
-            role: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
+            role: { type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [social_worker, team_manager, independent_reviewing_officer, supervising_social_worker, child, parent, foster_carer, professional] }
             responsibility: { type: string, maxLength: 4000 }
       contingencyPlan: { type: string, maxLength: 4000, description: What happens if the plan fails }
       parallelOptions: { type: string, maxLength: 4000, description: Options that are pursued in parallel }
@@ -60,7 +60,7 @@ forms:
           additionalProperties: false
           required: [role]
           properties:
-            role: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
+            role: { type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [social_worker, team_manager, independent_reviewing_officer, supervising_social_worker, child, parent, foster_carer, professional] }
             name: { type: string, maxLength: 200 }
             summary: { type: string, maxLength: 4000 }
             views: { type: string, maxLength: 4000 }
@@ -74,7 +74,7 @@ forms:
           additionalProperties: false
           required: [option]
           properties:
-            option: { type: string, pattern: '^[a-z0-9_]{1,80}$' }
+            option: { type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential] }
             reason: { type: string, maxLength: 4000 }
             outcome: { type: string, maxLength: 4000 }
       reasonsForOption: { type: string, maxLength: 4000, description: The reasons for the chosen option }

@@ -65,7 +65,7 @@ trackers:
       gatewayDecisionOn: { type: string, format: date, description: Day of the decision }
       agreedTimescaleOn: { type: string, format: date, description: Day by which it is to be carried out }
       updateTimetabledOn: { type: string, format: date, description: Sitting for which an update is scheduled }
-      updateFrom: { type: string, pattern: '^[a-z0-9_]{1,80}$', description: The role that gives the update }
+      updateFrom: { type: string, pattern: '^[a-z0-9_]{1,80}$', examples: [social_worker, team_manager], description: The role that gives the update }
       progressedOn: { type: string, format: date, description: Day on which the decision was carried out }
       comment: { type: string, maxLength: 4000, description: Progress so far }
 
