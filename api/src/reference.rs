@@ -16,8 +16,8 @@ pub const REFERENCE: Reference = Reference {
         createSitting listSittings getSitting getAgenda getNextFreeSitting
         createBooking listBookings getBooking moveBooking withdrawBooking
         submitPaperwork uploadPaperFile downloadPaperFile
-        recordAttendance recordRecommendation recordDecision listDecisions getDecision
-        draftMinutes listMinutes getMinutes getMinutesPage approveSittingMinutes distributeMinutes
+        recordLegalAdvice recordAttendance recordRecommendation recordDecision listDecisions getDecision
+        draftMinutes listMinutes getMinutes getMinutesPage updateMinutes approveSittingMinutes distributeMinutes
         listTasks getFollowUp completeTask draftLetter getLetterPage",
     samples: include_str!("first_calls.sh"),
     first: Group {

@@ -34,7 +34,7 @@ use crate::decisions::judgement::{lacks_quorum, not_before_sitting};
 use crate::decisions::outcomes::outcomes_of;
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
-use crate::offers::bookings::{BookingOffers, checks};
+use crate::offers::bookings::{BookingOffers, checks, fit_to_caller};
 use crate::offers::tasks::TaskOffers;
 use crate::papers::service::open;
 use crate::papers::views::PaperView;
@@ -409,6 +409,7 @@ impl BookingView {
         if lacks_quorum(context, &judged.item).await? {
             outcomes.retain(|it| it.postpones);
         }
+        Box::pin(fit_to_caller(context, &judged.item, &mut outcomes)).await?;
         let view = Self { outcomes: Some(outcomes), ..Self::checked(context, judged).await? };
         Ok(Tagged::computed(view, judged.item.booking.version))
     }

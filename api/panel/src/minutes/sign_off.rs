@@ -188,7 +188,8 @@ pub(super) fn after_approval(minutes: &Minutes) -> Result<MinutesStatus, Service
 pub(super) fn not_to_send(minutes: &Minutes) -> ServiceError {
     let reason = match minutes.status {
         MinutesStatus::Draft => "The chair has not approved these minutes yet.",
-        _ => "These minutes were already sent, or a corrected revision replaces them.",
+        MinutesStatus::Distributed => "These minutes were already sent to every role in `sentTo`.",
+        _ => "A corrected revision replaces these minutes.",
     };
     ServiceError::Conflict(reason.into())
 }

@@ -14,6 +14,7 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, SittingId};
+use serde_json::Value;
 
 use super::hearings::{Hearings, day_of_decision};
 use super::{Check, Checks, any_of};
@@ -157,6 +158,39 @@ pub(super) async fn hearing(
         quorate.and(posts.require(context, PANEL, case)),
         decides.and(gives_one_of(context, &posts, outcomes.iter(), case)),
     ))
+}
+
+/// Makes the form of an outcome read-only if the caller cannot record it, and asks for their post if they do not speak for the panel.
+pub(crate) async fn fit_to_caller(
+    context: &CouncilContext,
+    item: &Item,
+    outcomes: &mut [AllowedOutcome],
+) -> Result<(), ServiceError> {
+    if outcomes.is_empty()
+        || !context.caller.rights.has(Right::PanelRecord)
+        || !Posts::are_required(context)
+    {
+        return Ok(());
+    }
+    let (on, case) =
+        (day_of_decision(context, &item.sitting, &item.booking), Some(&item.child.case));
+    let posts = Posts::of(context, on).await?.hearing(item);
+    let is_for_panel = posts.require(context, PANEL, case).is_ok();
+    for outcome in outcomes.iter_mut().filter(|it| !it.recommendation_first) {
+        let may_record = gives_one_of(context, &posts, std::iter::once(&*outcome), case).is_ok();
+        let names_post = outcome.schema.pointer("/properties/decidedBy").is_some();
+        let Value::Object(form) = &mut outcome.schema else { continue };
+        if !may_record {
+            form.insert("readOnly".to_owned(), Value::Bool(true));
+        } else if let Some(Value::Array(required)) = form.get_mut("required")
+            && names_post
+            && !is_for_panel
+            && required.iter().all(|it| it != "decidedBy")
+        {
+            required.push("decidedBy".into());
+        }
+    }
+    Ok(())
 }
 
 fn gives_one_of<'a>(

@@ -102,6 +102,7 @@ pub(crate) async fn checks(
 async fn decides(context: &CouncilContext, id: BookingId) -> Check {
     let mut item = load_as_stored(context, id).await?;
     item.booking.status = item.booking.after(BookingMove::Reopen).unwrap_or(item.booking.status);
+    item.awaited = None;
     hearing(context, &item).await?.1
 }
 

@@ -109,6 +109,45 @@ async fn a_person_who_has_signed_a_report_is_not_offered_a_second_signature() {
     }
 }
 
+#[tokio::test]
+async fn a_chair_who_only_recommends_can_correct_that_and_cannot_fill_in_the_decision() {
+    let database = TestDatabase::sqlite();
+    let office = Office::open(database.clone(), "east-riding", BEFORE).await;
+    let clerk = office.user("clerk");
+    clerk
+        .person("head", "Hollis Invented")
+        .set("roles", ["head_of_childrens_social_care"])
+        .create()
+        .await;
+    let sitting = clerk.sitting(TODAY).set("panel", "permanence_panel").id().await;
+    let booking =
+        clerk.booking(&child(&clerk, "CH-1").await, &sitting, "child_arrangements_application");
+    let path = format!("/bookings/{}", id(&booking.request().created().await["booking"]));
+    drop(office);
+    let office = Office::open(database, "east-riding", &format!("{TODAY}T15:00:00Z")).await;
+    let present = json!({ "present": [{ "role": "panel_chair", "personRef": "chair", "capacity": "member" }] });
+    office.user("clerk").put(&format!("/sittings/{sitting}/attendance"), present).ok().await;
+    let form = async |user: &str, code: &str| {
+        let booking = office.user(user).get(&path).ok().await;
+        items(&booking["outcomes"]).find(|it| it["code"] == code).unwrap()["schema"].clone()
+    };
+    assert_eq!(form("chair", "supported").await["readOnly"], true);
+    assert_eq!(form("head", "supported").await["readOnly"], Value::Null);
+    assert!(
+        items(&form("head", "recommend_support").await["required"]).any(|it| it == "decidedBy")
+    );
+
+    let chair = office.user("chair");
+    let decision =
+        |outcome: &str| json!({ "outcome": outcome, "rationale": "The child wants to stay." });
+    let made =
+        chair.post(&format!("{path}/decision"), decision("recommend_not_support")).created().await;
+    let made = format!("/decisions/{}", id(&made));
+    assert!(items(&chair.get(&made).ok().await["operations"]).any(|it| it == "correctDecision"));
+    let correction = json!({ "reason": "A slip.", "decision": decision("recommend_support") });
+    chair.post(&format!("{made}/correction"), correction).created().await;
+}
+
 async fn walk(council: &'static str, users: &[&'static str]) -> Presser {
     let database = TestDatabase::sqlite();
     let office = Office::open(database.clone(), council, BEFORE).await;
