@@ -81,7 +81,10 @@ async fn costs(code: &str, day: &str, size: u64) -> Vec<Cost> {
         work.statements.retain(|it| {
             !it.starts_with(r#"SELECT "audit_events"."case_id", "audit_events"."subject_kind""#)
         });
-        costs.push((name, work.statements.len(), work.rows, sent() - before));
+        // So does a second attempt to append to the log, after the other server has moved its reads there.
+        let again =
+            work.statements.iter().filter(|it| it.starts_with(r#"UPDATE "audit_heads""#)).count();
+        costs.push((name, work.statements.len() - 2 * again, work.rows - again, sent() - before));
     }
     costs.retain(|(name, ..)| !name.is_empty());
     costs
