@@ -22,7 +22,7 @@ steps:
 - panel_administrator listDistribution: { status: open }
   name: to_send
 - panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
-  omits: [completeDistribution, completeTask]
+  has: { notOffered: [{ operation: completeDistribution }, { operation: completeTask }] }
 - panel_administrator draftMinutes: {}
 - panel_chair getMinutesPage:
   says: [Write a My Life My Journey note for the child]
@@ -30,7 +30,7 @@ steps:
 - panel_administrator listCheckpoints:
   clears: [DER-MINUTES-02]
 - panel_administrator getFollowUp: { followUpId: $to_send.items.0.id }
-  says: [completeDistribution, completeTask]
+  has: { operations: [completeDistribution, completeTask] }
 - panel_administrator completeDistribution: { sentTo: [panel_chair, social_worker, team_manager, panel_attendees] }
   clears: [DER-DISTRIBUTION-01]
   has: { details: { accepted: true, error: null } }

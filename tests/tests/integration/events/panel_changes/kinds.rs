@@ -158,7 +158,9 @@ on_both_databases!(
             .await["items"][0]
             .clone();
         let path = format!("/follow-ups/{}", id(&listed));
-        assert_eq!(council.get(Role::SocialWorker, &path).ok().await, listed);
+        let mut alone = council.get(Role::SocialWorker, &path).ok().await;
+        assert!(alone.as_object_mut().unwrap().remove("notOffered").is_some());
+        assert_eq!(alone, listed);
         for stranger in [Role::TeamManager, Role::PanelMember] {
             council.get(stranger, &path).await.problem(404, "not_found");
         }
