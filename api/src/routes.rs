@@ -10,8 +10,14 @@ use permanence_panel as panel;
 use permanence_policy as policy;
 use permanence_reports as reports;
 
-/// Registers every route, in the order of the API description.
+/// Registers every route.
 pub fn configure(routes: &mut Routes) {
+    routes.configure(with_templates).describe(crate::examples::add_requests);
+}
+
+/// Registers every route, in the order of the API description. The examples of requests are those written in the code, which
+/// the demo fills with its records.
+pub fn with_templates(routes: &mut Routes) {
     routes
         .reference(crate::reference::REFERENCE)
         .configure(health::configure)
@@ -84,5 +90,5 @@ pub fn configure(routes: &mut Routes) {
         .configure(policy::guidance::routes::configure)
         .configure(reports::council::routes::configure)
         .configure(reports::council::routes_figures::configure)
-        .describe(crate::examples::add);
+        .describe(crate::examples::add_responses);
 }

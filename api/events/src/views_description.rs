@@ -29,14 +29,11 @@ pub(crate) fn add(document: &mut Value) {
             set(items, "x-extensible-enum", json!(names));
         }
     }
-    let page =
-        "/paths/~1v1~1councils~1{council}~1events/get/responses/200/content/application~1json";
-    let example = document.pointer(&format!("{page}/example/items/0")).cloned();
-    set(document, "webhooks", json!({ "change": { "post": delivery(&catalogue, example) } }));
+    set(document, "webhooks", json!({ "change": { "post": delivery(&catalogue) } }));
 }
 
 /// With `x-internal` OpenAPI Generator leaves it out. Its code for a webhook is not valid Python, and no client sends this request.
-fn delivery(catalogue: &str, example: Option<Value>) -> Value {
+fn delivery(catalogue: &str) -> Value {
     let header = |name: &str, description: &str, example: &str| {
         json!({
             "name": name, "in": "header", "required": true, "description": description,
@@ -56,7 +53,7 @@ fn delivery(catalogue: &str, example: Option<Value>) -> Value {
         ],
         "requestBody": {
             "required": true,
-            "content": { EVENT: { "schema": { "$ref": "#/components/schemas/EventView" }, "example": example } },
+            "content": { EVENT: { "schema": { "$ref": "#/components/schemas/EventView" } } },
         },
         "responses": {
             "200": { "description": "Received; so is any other 2xx. After another status the delivery is repeated." },

@@ -8,14 +8,13 @@ use actix_web::{HttpRequest, HttpResponse, Responder, web};
 use permanence_api_macros::{dto, op};
 use permanence_host::plugins::name_of;
 use permanence_store::StoreError;
-use serde_json::Value;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, SchemaType, Type};
-use utoipa::openapi::{Ref, RefOr};
+use utoipa::openapi::{Content, Ref, RefOr};
 
 use crate::app::State;
 use crate::body::JSON;
 use crate::description::Description;
-use crate::openapi::{Answers, Sketch, content};
+use crate::openapi::{Answers, Sketch};
 use crate::problem::{Problem, ProblemCode};
 use crate::{Json, PublicAddress, Reply, Routes};
 
@@ -182,8 +181,7 @@ impl Answers for OpenApiJson {
             .description(Some("An OpenAPI document."))
             .build();
         sketch.schemas.push(("OpenApiDocument".to_owned(), RefOr::T(Schema::Object(schema))));
-        let example: Value = serde_json::json!({"openapi": "3.1.0", "info": {"title": "Permanence", "version": "1.0.0"}});
         let reference = RefOr::Ref(Ref::from_schema_name("OpenApiDocument"));
-        sketch.answer_with(200, "The API description.", &[], JSON, content(reference, example));
+        sketch.answer_with(200, "The API description.", &[], JSON, Content::new(Some(reference)));
     }
 }

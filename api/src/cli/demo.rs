@@ -23,7 +23,8 @@ use self::panel::Panel;
 use super::remote::Remote;
 use super::rulebooks::{Rulebooks, compile};
 use super::{Failure, hints};
-use crate::server::build_server;
+use crate::routes::with_templates;
+use crate::server::build_with_routes;
 
 /// Number of children for a council whose policy does not state its usual number.
 const CHILDREN: u32 = 150;
@@ -95,7 +96,7 @@ pub fn run(options: &Options, file: Option<&Path>, out: &mut impl Write) -> Resu
         let token = token(&state.config.auth, &councils)?;
         let as_of = state.clock.today();
         let examples = state.examples.clone();
-        let server = build_server(state, listener).map_err(StartError::Io)?;
+        let server = build_with_routes(state, listener, with_templates).map_err(StartError::Io)?;
         let handle = server.handle();
         let serving = actix_web::rt::spawn(server);
         let remote = Remote::new(&address, token.clone()).map_err(|cause| {

@@ -136,9 +136,13 @@ impl Operation {
         path
     }
 
-    /// The example of its body.
+    /// The example of its body as it is written in the code. The published one needs the records of the demo.
     pub fn body_example(&self) -> Option<Value> {
-        let contents = self.said["requestBody"]["content"].as_object()?;
+        static TEMPLATES: LazyLock<Value> = LazyLock::new(|| {
+            permanence_api::openapi::document(permanence_api::routes::with_templates)
+        });
+        let operation = &TEMPLATES["paths"][&self.path][self.method.to_lowercase()];
+        let contents = operation["requestBody"]["content"].as_object()?;
         contents.values().next().map(|content| content["example"].clone())
     }
 }

@@ -7,12 +7,12 @@ use utoipa::openapi::info::{ContactBuilder, InfoBuilder, LicenseBuilder};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{
-    Components, OpenApi, OpenApiBuilder, Paths, Ref, RefOr, ResponseBuilder, ServerBuilder,
+    Components, Content, OpenApi, OpenApiBuilder, Paths, Ref, RefOr, ResponseBuilder, ServerBuilder,
 };
 use utoipa::{PartialSchema, ToSchema};
 
-use super::sketch::{BEARER, content, header};
-use crate::problem::{FieldError, PROBLEM_JSON, Place, Problem, ProblemBody, ProblemCode};
+use super::sketch::{BEARER, header};
+use crate::problem::{PROBLEM_JSON, ProblemBody, ProblemCode};
 use crate::{Configure, Routes, filters};
 
 const ABOUT: &str = "Permanence panels of English councils: cases, sittings, bookings, decisions and drift, under each council's own policy.\n\n\
@@ -154,15 +154,14 @@ fn operations(document: &OpenApi) -> impl Iterator<Item = &utoipa::openapi::path
 }
 
 fn problem_response(status: u16) -> utoipa::openapi::Response {
-    let codes: Vec<ProblemCode> =
-        ProblemCode::ALL.iter().copied().filter(|code| code.status() == status).collect();
+    let codes = ProblemCode::ALL.iter().filter(|code| code.status() == status);
     let meanings: Vec<String> =
-        codes.iter().map(|code| format!("`{}`: {}.", code.as_str(), code.title())).collect();
+        codes.map(|code| format!("`{}`: {}.", code.as_str(), code.title())).collect();
     let schema = RefOr::Ref(Ref::from_schema_name(ProblemBody::name()));
     let response = ResponseBuilder::new()
         .description(meanings.join(" "))
         .header("X-Request-ID", header("X-Request-ID"))
-        .content(PROBLEM_JSON, content(schema, example(codes.first().copied())));
+        .content(PROBLEM_JSON, Content::new(Some(schema)));
     let name = match status {
         401 => "WWW-Authenticate",
         // If a resource with the same reference already exists, this is its location.
@@ -171,19 +170,4 @@ fn problem_response(status: u16) -> utoipa::openapi::Response {
         _ => return response.build(),
     };
     response.header(name, header(name)).build()
-}
-
-fn example(code: Option<ProblemCode>) -> Value {
-    let code = code.unwrap_or(ProblemCode::Internal);
-    let problem = Problem::new(code, format!("{}.", code.title()));
-    let errors = match code {
-        ProblemCode::Invalid => {
-            vec![FieldError::body("/facts/panelDate", "invalid_value", "The format is wrong.")]
-        }
-        ProblemCode::BadRequest => {
-            vec![FieldError::at(Place::Query, "/limit", "wrong_type", "Expected a number.")]
-        }
-        _ => Vec::new(),
-    };
-    json!(problem.with(errors).body("01980f0e-8a70-7c55-9d36-1b1f5a8f0c11"))
 }

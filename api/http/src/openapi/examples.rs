@@ -1,13 +1,13 @@
-//! Builds the examples of bodies from the examples of their members.
+//! Builds the templates of requests from the examples of their fields.
 //!
-//! An example is written once, at the member, so the example of a body is always up to date.
+//! The demo fills them with its records. The program adds the recorded requests and responses.
 
 use serde_json::{Map, Value, json};
 
 use super::{list, list_mut, members, members_mut, operations_mut, set};
 use crate::merge_patch::MERGE_PATCH_JSON;
 
-/// Adds an example to every JSON request and response.
+/// Adds an example to every parameter and JSON request.
 pub(crate) fn complete(mut document: Value) -> Value {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
     for operation in operations_mut(&mut document) {
@@ -16,9 +16,6 @@ pub(crate) fn complete(mut document: Value) -> Value {
         }
         if let Some(body) = operation.get_mut("requestBody") {
             contents(body, &schemas);
-        }
-        for response in members_mut(operation.get_mut("responses")) {
-            contents(response, &schemas);
         }
     }
     for schema in members_mut(document.pointer_mut("/components/schemas")) {

@@ -171,8 +171,8 @@ impl Panel<'_> {
             }
         }
         self.paper_to_read(&path).await?;
-        let advice = roles
-            .iter()
+        let advice = std::iter::once(json!("local_authority_lawyer"))
+            .chain(roles.iter().map(|role| json!(role)))
             .map(|role| json!({ "givenBy": role, "advice": "The plan can go to panel." }));
         let path = format!("{path}/legal-advice");
         self.first("recordLegalAdvice", Method::POST, &path, advice).await?;

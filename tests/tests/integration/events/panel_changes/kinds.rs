@@ -48,7 +48,7 @@ on_both_databases!(
         let read = async |path: &str| app.get(path).ok().await;
         let request = &read("/openapi.json").await["webhooks"]["change"]["post"];
         let body = &request["requestBody"]["content"]["application/cloudevents+json"];
-        assert_eq!(body["example"]["type"], "permanence.booking.created", "{request}");
+        assert_eq!(body["example"]["specversion"], "1.0", "{request}");
         assert_eq!(Spec::of_this_build().violations(&body["schema"], &body["example"]), [""; 0]);
         for (path, schemas) in
             [("/openapi-3.0.json", "/components/schemas"), ("/openapi-2.0.json", "/definitions")]

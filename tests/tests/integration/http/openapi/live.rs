@@ -3,7 +3,7 @@
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 
 use reqwest::{Client, Method, Url};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::support::Demo;
 
@@ -18,17 +18,22 @@ fn plain(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
+/// Returns the status, and the exchange in the form of `openapi/responses.json`.
 async fn call(
     client: &Client,
     demo: &Demo,
     path: &str,
     method: &str,
     operation: &Value,
-) -> (u16, String) {
+) -> (u16, Value) {
+    let mut exchange = json!({});
     let mut path = path.to_owned();
     let (mut query, mut headers) = (Vec::new(), Vec::new());
     for parameter in operation["parameters"].as_array().into_iter().flatten() {
         let (name, value) = (plain(&parameter["name"]), example(parameter));
+        if parameter["in"] != "header" && !value.is_null() {
+            exchange["parameters"][&name] = value.clone();
+        }
         match parameter["in"].as_str().expect("a place") {
             "path" => path = path.replace(&format!("{{{name}}}"), &plain(value)),
             "query" if !value.is_null() => query.push((name, plain(value))),
@@ -46,20 +51,32 @@ async fn call(
     let content = operation["requestBody"]["content"].as_object();
     if let Some((kind, body)) = content.and_then(|content| content.iter().next()) {
         request = request.header("Content-Type", kind).body(body["example"].to_string());
+        exchange["request"] = body["example"].clone();
     }
     let response = request.send().await.expect("an answer");
-    (response.status().as_u16(), response.text().await.expect("a body"))
+    let status = response.status().as_u16();
+    let header = |name: &str| Some(response.headers().get(name)?.to_str().ok()?.to_owned());
+    if let Some(location) = header("location") {
+        exchange["location"] = json!(location);
+    }
+    let kind = header("content-type").unwrap_or_default();
+    let text = response.text().await.expect("a body");
+    if kind.contains("json") {
+        exchange["response"] = serde_json::from_str(&text).expect("JSON");
+    } else if kind.starts_with("text/") {
+        exchange["response"] = json!(text);
+    }
+    (status, exchange)
 }
 
 /// What is wrong with the answer to an example; an answer about several records can refuse one of them.
-fn fault(status: u16, text: &str) -> Option<String> {
-    let answer: Value = serde_json::from_str(text).unwrap_or_default();
+fn fault(status: u16, answer: &Value) -> Option<String> {
     let is_refused = answer["refused"].as_u64().is_some_and(|count| count > 0);
-    (status >= 300 || is_refused).then(|| format!("{status} {text}"))
+    (status >= 300 || is_refused).then(|| format!("{status} {answer}"))
 }
 
-/// Sends every example to a new demo, in this order. Returns each response under the id of its operation.
-async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) -> Vec<(String, String)> {
+/// Sends every example to a new demo, in this order. Returns each exchange under the id of its operation.
+async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) -> Vec<(String, Value)> {
     let folder = tempfile::tempdir().expect("a folder");
     let place = folder.path().to_owned();
     let start = tokio::task::spawn_blocking(move || Demo::start(&place, now));
@@ -76,21 +93,23 @@ async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) -> Vec<(String
         })
         .collect();
     operations.sort_by_key(|(_, _, said)| order(&plain(&said["operationId"])));
-    let (mut failed, mut responses) = (Vec::new(), Vec::new());
+    let (mut failed, mut exchanges) = (Vec::new(), Vec::new());
     for (path, method, operation) in operations {
-        let (status, text) = call(&client, &demo, path, method, operation).await;
-        if let Some(fault) = fault(status, &text) {
+        let (status, exchange) = call(&client, &demo, path, method, operation).await;
+        if let Some(fault) = fault(status, &exchange["response"]) {
             failed.push(format!("{}: {fault}", operation["operationId"]));
         }
-        responses.push((plain(&operation["operationId"]), text));
+        exchanges.push((plain(&operation["operationId"]), exchange));
     }
     assert!(failed.is_empty(), "{}", failed.join("\n"));
-    responses
+    exchanges
 }
 
 #[tokio::test]
 async fn the_examples_work_in_the_order_of_the_page_and_get_the_recorded_responses() {
-    super::recorded::check(&all_work("2026-03-02T09:00:00Z", |_| 0).await);
+    let mut exchanges = all_work("2026-03-02T09:00:00Z", |_| 0).await;
+    exchanges.extend(super::errors::exchanges().await);
+    super::recorded::check(exchanges);
 }
 
 #[tokio::test]

@@ -1,6 +1,7 @@
 //! The API specification is up to date, complete and consistent.
 
 mod compatibility;
+mod errors;
 mod live;
 mod recorded;
 mod released;
