@@ -27,7 +27,7 @@ use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Path, Reply, Routes};
 use permanence_panel::bookings::lists as bookings;
 use permanence_panel::bookings::record::BookingFilter;
-use permanence_panel::bookings::views::BookingSummary;
+use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::record::DecisionFilter;
 use permanence_panel::decisions::service as decisions;
 use permanence_panel::decisions::views::DecisionSummary;

@@ -7,7 +7,7 @@ use permanence_cases::views::CaseView;
 use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::routes::ExceptionView;
 use permanence_drift::trackers::views::TrackerEntryView;
-use permanence_panel::bookings::views::BookingSummary;
+use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;

@@ -3,6 +3,9 @@
 //! The token identifies the caller, roles grant permissions, and the signature of a handler names the permission that it requires.
 //! A permission also determines the caller's scope: every query is limited to the cases that it covers.
 
+mod address;
+mod authz;
+mod bearer;
 mod claims;
 mod development;
 pub mod extract;

@@ -26,3 +26,5 @@ mod tasks;
 pub(crate) mod terms;
 mod unknown_papers;
 pub mod views;
+pub mod views_checklist;
+pub mod views_summary;

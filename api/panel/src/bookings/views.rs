@@ -1,158 +1,33 @@
-//! Bookings as the API returns them.
+//! One booking as the API returns it.
 
 use std::sync::{Arc, OnceLock};
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
-use permanence_cases::closure::refuse_closed;
-use permanence_cases::record::Case;
-use permanence_cases::views::ChildName;
 use permanence_core::Finding;
-use permanence_core::contract::Papers;
-use permanence_core::life_cycle::BookingMove;
 use permanence_core::outcomes::AllowedOutcome;
 use permanence_http::outcome::{created, once};
-use permanence_http::values::time_text;
-use permanence_http::{
-    Created, ETag, Idempotency, NotOffered, Operations, Reply, Tagged, UnofferedOperation,
-};
-use permanence_service::external::record::{ExternalRef, refs_in};
-use permanence_service::rights::Right;
+use permanence_http::{Created, Idempotency, NotOffered, Reply, Tagged, UnofferedOperation};
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::adjournment::{Adjournment, adjournments};
-use super::judgement::ChecklistEntry;
 use super::lists::DatedBooking;
 use super::moves::Target;
-use super::offers::{Check, has_begun, takes_advice, takes_recommendation, withdrawn};
-use super::record::{Booking, BookingStatus};
 use super::service::Judged;
-use crate::decisions::judgement::{lacks_quorum, not_before_sitting};
+use super::views_checklist::{ChecklistEntryView, paper_forms};
+use super::views_summary::{BookingSummary, operations};
+use crate::decisions::judgement::lacks_quorum;
 use crate::decisions::outcomes::outcomes_of;
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
-use crate::offers::bookings::{BookingOffers, checks, fit_to_caller};
+use crate::offers::bookings::{checks, fit_to_caller};
 use crate::offers::tasks::TaskOffers;
-use crate::papers::service::open;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
 use crate::views::NamedDayView;
-
-/// A booking in a list.
-#[dto]
-pub struct BookingSummary {
-    /// Unique id.
-    pub id: Uuid,
-    /// Id of the case.
-    pub case_id: Uuid,
-    /// Id of the sitting.
-    pub sitting_id: Uuid,
-    /// Session of the sitting.
-    #[rule(len(1, 80))]
-    #[schema(example = "permanent_fostering")]
-    pub session: Option<String>,
-    /// Start of the slot, in local time.
-    #[rule(len(5, 5))]
-    #[schema(example = "10:00")]
-    pub slot_start_time: Option<String>,
-    /// End of the slot, in local time.
-    #[rule(len(5, 5))]
-    #[schema(example = "10:30")]
-    pub slot_end_time: Option<String>,
-    /// Type of request to the panel.
-    #[rule(len(1, 80))]
-    #[schema(example = "permanent_fostering_match")]
-    pub request_type: String,
-    /// Status of the booking.
-    pub status: BookingStatus,
-    /// Id of the decision, for `getDecision`; null until the booking is decided.
-    #[schema(example = json!(null))]
-    pub decision_id: Option<Uuid>,
-    /// Reason for the status.
-    #[rule(len(1, 2000))]
-    #[schema(example = "The carers asked for more time.")]
-    pub status_reason: Option<String>,
-    /// Whether the chair kept the booking on the agenda although papers were missing.
-    pub maintained_by_chair: bool,
-    /// Role that requested the booking.
-    #[rule(len(1, 80))]
-    #[schema(example = "social_worker")]
-    pub requested_by: String,
-    /// Date of the booking.
-    #[schema(example = "2026-03-02")]
-    pub booked_on: NaiveDate,
-    /// Id of the previous sitting, if the booking was moved.
-    pub moved_from_id: Option<Uuid>,
-    /// The child.
-    pub child: Option<ChildName>,
-    /// Id of the item, if the case is heard together with those of siblings: their bookings have the same one.
-    pub item_id: Option<Uuid>,
-    /// Id of the earlier booking that this one continues.
-    pub continues_id: Option<Uuid>,
-    /// Ids of the booking in other systems.
-    #[rule(items(0, 1000))]
-    pub external_refs: Vec<ExternalRef>,
-    /// Operations that the caller can call now. The council's rules can still refuse what a request says.
-    #[rule(items(0, 50))]
-    #[schema(value_type = Vec<String>, example = json!(["withdrawBooking"]))]
-    pub operations: Operations,
-    /// Time of creation.
-    pub created_at: DateTime<Utc>,
-    /// Time of the last change.
-    pub updated_at: DateTime<Utc>,
-    /// Date of the sitting.
-    #[schema(example = "2026-03-25")]
-    pub held_on: NaiveDate,
-    /// Version, to send as `If-Match` when changing the booking.
-    #[rule(len(1, 100))]
-    #[schema(example = "\"v1\"")]
-    pub etag: String,
-}
-
-/// A paper on the checklist.
-#[dto(from(entry: &ChecklistEntry, judged: &Judged))]
-pub struct ChecklistEntryView {
-    /// Code of the paper; alternatives are joined by `|`.
-    #[rule(len(1, 200))]
-    #[schema(example = "child_chronology")]
-    pub document: String,
-    /// Status of the paper.
-    #[value(if entry.received_at.is_some() { PaperStatus::Received } else { PaperStatus::Missing })]
-    pub status: PaperStatus,
-    /// Whether the paper is required.
-    pub required: bool,
-    /// Time of receipt.
-    pub received_at: Option<DateTime<Utc>>,
-    /// Whether the paper was received after the deadline.
-    pub late: bool,
-    /// Roles that approved the paper.
-    #[rule(items(0, 50))]
-    #[schema(example = json!(["team_manager"]))]
-    pub approvals: Vec<String>,
-    /// Where a paper that was received is kept: `paper`, `paper_of_sibling`, or the kind of record that counts as it, such as
-    /// `form` or `exception_report`. The pack prints all of them.
-    #[rule(len(1, 80))]
-    #[schema(example = "paper")]
-    #[value(kept_as(entry, judged))]
-    pub kept_as: Option<String>,
-    /// JSON Schema (2020-12) of the body of `submitPaperwork`, with the approvals and contents that the policy asks of this paper.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<Object>, example = json!({"type": "object", "required": ["document"]}))]
-    #[value(None)]
-    pub schema: Option<Value>,
-}
-
-/// Status of a paper.
-#[dto(code)]
-pub enum PaperStatus {
-    /// The paper was received.
-    Received,
-    /// The paper was not received.
-    Missing,
-}
 
 /// The sitting to which a deferred booking should move.
 #[dto(from(target: Target))]
@@ -249,84 +124,6 @@ pub struct BookingView {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<UnofferedOperation>)]
     pub not_offered: NotOffered,
-}
-
-impl BookingSummary {
-    /// Keeps the operations that the caller's posts allow.
-    #[must_use]
-    pub fn checked(mut self, offers: &BookingOffers) -> Self {
-        self.operations.require(offers.checks(self.id.into()));
-        self
-    }
-
-    pub fn new(listed: &DatedBooking, case: Option<&Case>, today: NaiveDate) -> Self {
-        let DatedBooking { booking, decision_id, held_on } = listed;
-        Self {
-            id: booking.id.into(),
-            case_id: booking.case_id.into(),
-            sitting_id: booking.sitting_id.into(),
-            session: booking.session.as_ref().map(ToString::to_string),
-            slot_start_time: time_text(booking.slot_starts_at),
-            slot_end_time: time_text(booking.slot_ends_at),
-            request_type: booking.request_type.to_string(),
-            status: booking.status,
-            decision_id: decision_id.map(Uuid::from),
-            status_reason: booking.status_reason.clone(),
-            maintained_by_chair: booking.maintained_by_chair,
-            requested_by: booking.booked_by.clone(),
-            booked_on: booking.booked_on,
-            moved_from_id: booking.moved_from.map(Uuid::from),
-            child: case.map(ChildName::from),
-            item_id: booking.item_id.map(Uuid::from),
-            continues_id: booking.continues_id.map(Uuid::from),
-            external_refs: refs_in(&booking.details),
-            operations: operations(booking, case, (*held_on, today), false),
-            held_on: *held_on,
-            etag: ETag::version(booking.version).as_str().to_owned(),
-            created_at: booking.created_at,
-            updated_at: booking.updated_at,
-        }
-    }
-}
-
-/// The operations whose own checks pass. With `is_awaited`, its decision was only a recommendation.
-pub(crate) fn operations(
-    booking: &Booking,
-    case: Option<&Case>,
-    (held_on, today): (NaiveDate, NaiveDate),
-    is_awaited: bool,
-) -> Operations {
-    let can = |wanted: BookingMove| -> Check { Ok(booking.after(wanted).map(drop)?) };
-    let is_heard = || not_before_sitting(held_on, held_on, today);
-    let moves = can(BookingMove::Relocate).and(case.map_or(Ok(()), refuse_closed));
-    let decides = if is_awaited { Ok(()) } else { can(BookingMove::Decide) };
-    Operations::checked([
-        ("submitPaperwork", Right::PanelBook, open(booking)),
-        ("recordLegalAdvice", Right::LegalAdvice, takes_advice(booking)),
-        ("moveBooking", Right::PanelManage, moves),
-        ("withdrawBooking", Right::PanelBook, withdrawn(booking).map(drop)),
-        ("deferBooking", Right::PanelDecide, can(BookingMove::Defer)),
-        (
-            "adjournBooking",
-            Right::PanelRecord,
-            can(BookingMove::Adjourn).and(has_begun(held_on, today)),
-        ),
-        ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),
-        ("recordRecommendation", Right::PanelRecord, takes_recommendation(booking).and(is_heard())),
-        ("recordDecision", Right::PanelRecord, decides.and(is_heard())),
-    ])
-    .on(case)
-}
-
-/// Where the latest paper for an entry of the checklist is kept.
-fn kept_as(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
-    let mut papers = judged.judgement.papers().iter();
-    let paper = papers.rfind(|paper| Papers::serves(&paper.document, &entry.document))?;
-    Some(match paper.record() {
-        Some(kind) => serde_json::json!(kind).as_str().unwrap_or_default().to_owned(),
-        None if paper.booking_id == judged.item.booking.id => "paper".to_owned(),
-        None => "paper_of_sibling".to_owned(),
-    })
 }
 
 impl From<&Judged> for BookingView {
@@ -432,19 +229,4 @@ impl BookingView {
         }
         self
     }
-}
-
-/// The form of each entry of the checklist.
-fn paper_forms(
-    context: &CouncilContext,
-    Judged { item, judgement }: &Judged,
-) -> Result<Map<String, Value>, ServiceError> {
-    if judgement.checklist.is_empty() {
-        return Ok(Map::new());
-    }
-    let (policy, as_of) = (item.edition(context)?, judgement.as_of);
-    let question = context.council.ask(as_of, judgement.facts.clone()).question;
-    let entries = judgement.checklist.iter().map(|it| &it.document);
-    let forms = Papers::schemas(policy, &question, &judgement.paperwork, entries.clone());
-    Ok(entries.map(ToString::to_string).zip(forms).collect())
 }

@@ -22,5 +22,7 @@ pub mod store;
 pub mod store_days;
 pub mod texts;
 pub(crate) mod views;
+pub(crate) mod views_agenda;
+pub(crate) mod views_creation;
 pub(crate) mod views_sessions;
 pub mod waiting;

@@ -1,0 +1,56 @@
+//! The records that a request names, on which the limits of its caller depend.
+
+use actix_web::HttpRequest;
+use permanence_core::CouncilCode;
+use permanence_service::access::sealed::withhold;
+use permanence_store::ids::AnyId;
+
+use permanence_service::Services;
+use permanence_service::access::Limits;
+use permanence_service::access::readers::AccessList;
+
+use super::{Principal, Right};
+use crate::Matched;
+use crate::audited::ids_in;
+use crate::problem::Problem;
+
+/// The records that the address of a request names.
+#[derive(Clone)]
+pub(super) struct Address {
+    /// The sitting in the path, or a record of one.
+    of_sitting: Option<AnyId>,
+    /// The ids in the path and the query.
+    all: Vec<AnyId>,
+    /// Whether the request only reads, and so cannot change its own access.
+    pub(super) is_safe: bool,
+}
+
+impl Address {
+    pub(super) fn of(request: &HttpRequest, route: Option<&Matched>) -> Self {
+        let mut names = ["sittingId", "minutesId", "bookingId", "paperId"].into_iter();
+        let of_sitting = names.find_map(|name| route?.variable(name)?.parse().ok());
+        let mut all = Vec::new();
+        for part in [request.uri().path(), request.query_string()] {
+            for (name, value) in form_urlencoded::parse(part.as_bytes()) {
+                all.extend(ids_in(&name).chain(ids_in(&value)));
+            }
+        }
+        Self { of_sitting, all, is_safe: request.method().is_safe() }
+    }
+
+    /// The limits for a permission. A case is hidden from a request that names one of its sealed records.
+    pub(super) async fn limits(
+        &self,
+        services: &Services,
+        council: &CouncilCode,
+        principal: &Principal,
+        right: Right,
+        list: Option<AccessList>,
+    ) -> Result<Limits, Problem> {
+        let mut limits =
+            Limits::of(services, council, principal, right, self.of_sitting, list).await?;
+        let is_withheld = withhold(&limits.sealed);
+        limits.hide_sealed(|sealed| !is_withheld || self.all.iter().any(|id| sealed.covers(*id)));
+        Ok(limits)
+    }
+}

@@ -1,0 +1,193 @@
+//! A caller with a permission, and the cases that it covers.
+
+use std::fmt;
+use std::marker::PhantomData;
+use std::sync::Arc;
+
+use permanence_core::CouncilCode;
+
+use permanence_service::access::Limits;
+use permanence_service::rights::{Scope, reach, scope};
+use permanence_service::{Caller, CouncilContext, Services};
+use permanence_store::CaseScope;
+use permanence_store::audit::record::Actor;
+
+use super::address::Address;
+use super::{Principal, Reach, Right, Rights, Role};
+use crate::app::State;
+use crate::problem::{Problem, ProblemCode};
+
+const LOG_TARGET: &str = "permanence_api::auth::extract";
+
+/// A caller with this permission for the council in the path.
+pub struct Authz<S> {
+    pub(super) council: CouncilCode,
+    pub(super) reach: Reach,
+    pub(super) principal: Arc<Principal>,
+    pub(super) request_id: Option<String>,
+    pub(super) operation: &'static str,
+    pub(super) limits: Limits,
+    pub(super) address: Address,
+    pub(super) state: State,
+    pub(super) scope: PhantomData<S>,
+}
+
+impl<S: Scope> Authz<S> {
+    /// The caller for the services, with their scope and the data for the audit trail.
+    pub fn caller(&self) -> Caller {
+        let principal = &self.principal;
+        let by_this_right =
+            |role: &&Role| !reach(**role, S::RIGHT).is_none() || Some(**role) == S::OR_ROLE;
+        Caller {
+            council: self.council.clone(),
+            actor: Actor {
+                id: principal.subject.clone(),
+                role: principal
+                    .roles
+                    .iter()
+                    .find(by_this_right)
+                    .map(|role| role.as_str().to_owned()),
+            },
+            scope: self.scope_of(S::RIGHT),
+            rights: Rights::of(principal),
+            request_id: self.request_id.clone(),
+            operation: self.operation,
+        }
+    }
+
+    /// The services, the caller and their council.
+    pub fn context(&self) -> Result<CouncilContext, Problem> {
+        Ok(self.services().context(self.caller())?)
+    }
+
+    /// The cases that a permission of the caller covers, without those that are hidden from this operation.
+    pub fn scope_of(&self, right: Right) -> CaseScope {
+        let principal = &self.principal;
+        let reach = if right == S::RIGHT { self.reach } else { principal.reach(right) };
+        self.limits.scope(principal, reach, right)
+    }
+
+    /// The permissions to change records that may not cover all cases of this operation.
+    pub(super) fn narrower_scopes(&self) -> Vec<(Right, CaseScope)> {
+        let read_only = &self.limits.read_only;
+        let is_narrower = |right: &Right| {
+            let reach = self.principal.reach(*right);
+            !reach.is_none() && (!read_only.is_empty() || (!reach.council && reach != self.reach))
+        };
+        let scope = |right: Right| {
+            let mut scope = self.scope_of(right);
+            scope.hidden.extend(read_only);
+            (right, scope)
+        };
+        let changing = Right::ALL
+            .iter()
+            .copied()
+            .filter(|it| it.is_about_children() && !it.is_for_emergencies());
+        changing.filter(is_narrower).map(scope).collect()
+    }
+}
+
+impl<S> Authz<S> {
+    pub fn services(&self) -> &Services {
+        &self.state.services
+    }
+
+    /// For a response from which sealed records cannot be removed: hides the cases that have any.
+    #[must_use]
+    pub fn without_sealed_cases(mut self) -> Self {
+        self.limits.hide_sealed(|_| true);
+        self
+    }
+
+    /// For records that were written after a sitting: leaves out the cases of a seat that has ended.
+    #[must_use]
+    pub fn without_past_seats(self) -> Self {
+        Self { limits: self.limits.without_past_seats(), ..self }
+    }
+
+    pub fn limits(&self) -> &Limits {
+        &self.limits
+    }
+
+    /// Whether a list of children has all whom the caller's roles cover. Filters do not count, or they would find a hidden child.
+    pub fn sees_all(&self) -> bool {
+        self.limits.omitted.is_empty()
+    }
+
+    /// The same caller with another permission, for operations that require it in part.
+    ///
+    /// # Errors
+    ///
+    /// 403 if the caller does not have the permission.
+    pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
+        let list = self.limits.list.clone().filter(|_| self.address.is_safe);
+        Ok(Authz {
+            limits: self
+                .address
+                .limits(&state.services, &self.council, &self.principal, T::RIGHT, list)
+                .await?,
+            address: self.address.clone(),
+            council: self.council.clone(),
+            reach: held(&self.principal, T::RIGHT)?,
+            principal: Arc::clone(&self.principal),
+            request_id: self.request_id.clone(),
+            operation: self.operation,
+            state: self.state.clone(),
+            scope: PhantomData,
+        })
+    }
+
+    /// Like [`also`](Self::also), but `None` if the caller does not have the permission.
+    pub async fn if_permitted<T: Scope>(&self) -> Result<Option<Authz<T>>, Problem> {
+        if self.principal.reach(T::RIGHT).is_none() {
+            return Ok(None);
+        }
+        self.also::<T>(&self.state).await.map(Some)
+    }
+
+    /// Whether strict access keeps exact figures on the whole council from the caller, who reads only some cases or none.
+    pub async fn needs_rounding(&self) -> Result<bool, Problem> {
+        if !self.services().access.strict {
+            return Ok(false);
+        }
+        let reading = self.if_permitted::<scope::CasesRead>().await?;
+        Ok(!reading.is_some_and(|reading| reading.scope_of(Right::CasesRead).all))
+    }
+
+    /// The council in the path, to which the caller has access.
+    pub fn council(&self) -> &CouncilCode {
+        &self.council
+    }
+
+    /// The cases covered by the permission. Every query is limited to them.
+    pub fn reach(&self) -> Reach {
+        self.reach
+    }
+
+    pub fn principal(&self) -> &Principal {
+        &self.principal
+    }
+}
+
+impl<S> fmt::Debug for Authz<S> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Authz").field("council", &self.council).finish_non_exhaustive()
+    }
+}
+
+pub(super) fn held(principal: &Principal, right: Right) -> Result<Reach, Problem> {
+    let reach = principal.reach(right);
+    if principal.roles.is_empty() {
+        let (issuer, claim) = (&principal.issuer, &principal.roles_claim);
+        tracing::info!(target: LOG_TARGET, issuer, claim, "no role of the caller is mapped");
+        return Err(Problem::new(
+            ProblemCode::Forbidden,
+            "Your token is valid, but it gives you no role in this service. Ask your administrator to assign one.",
+        ));
+    }
+    if reach.is_none() {
+        let detail = format!("None of your roles has the permission {}.", right.as_str());
+        return Err(Problem::new(ProblemCode::Forbidden, detail));
+    }
+    Ok(reach)
+}

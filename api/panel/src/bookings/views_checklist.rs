@@ -1,0 +1,78 @@
+//! A booking's checklist of papers, with the form of each.
+
+use chrono::{DateTime, Utc};
+use permanence_api_macros::dto;
+use permanence_core::contract::Papers;
+use permanence_service::{CouncilContext, ServiceError};
+use serde_json::{Map, Value};
+
+use super::judgement::ChecklistEntry;
+use super::service::Judged;
+
+/// A paper on the checklist.
+#[dto(from(entry: &ChecklistEntry, judged: &Judged))]
+pub struct ChecklistEntryView {
+    /// Code of the paper; alternatives are joined by `|`.
+    #[rule(len(1, 200))]
+    #[schema(example = "child_chronology")]
+    pub document: String,
+    /// Status of the paper.
+    #[value(if entry.received_at.is_some() { PaperStatus::Received } else { PaperStatus::Missing })]
+    pub status: PaperStatus,
+    /// Whether the paper is required.
+    pub required: bool,
+    /// Time of receipt.
+    pub received_at: Option<DateTime<Utc>>,
+    /// Whether the paper was received after the deadline.
+    pub late: bool,
+    /// Roles that approved the paper.
+    #[rule(items(0, 50))]
+    #[schema(example = json!(["team_manager"]))]
+    pub approvals: Vec<String>,
+    /// Where a paper that was received is kept: `paper`, `paper_of_sibling`, or the kind of record that counts as it, such as
+    /// `form` or `exception_report`. The pack prints all of them.
+    #[rule(len(1, 80))]
+    #[schema(example = "paper")]
+    #[value(kept_as(entry, judged))]
+    pub kept_as: Option<String>,
+    /// JSON Schema (2020-12) of the body of `submitPaperwork`, with the approvals and contents that the policy asks of this paper.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Object>, example = json!({"type": "object", "required": ["document"]}))]
+    #[value(None)]
+    pub schema: Option<Value>,
+}
+
+/// Status of a paper.
+#[dto(code)]
+pub enum PaperStatus {
+    /// The paper was received.
+    Received,
+    /// The paper was not received.
+    Missing,
+}
+
+/// Where the latest paper for an entry of the checklist is kept.
+fn kept_as(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
+    let mut papers = judged.judgement.papers().iter();
+    let paper = papers.rfind(|paper| Papers::serves(&paper.document, &entry.document))?;
+    Some(match paper.record() {
+        Some(kind) => serde_json::json!(kind).as_str().unwrap_or_default().to_owned(),
+        None if paper.booking_id == judged.item.booking.id => "paper".to_owned(),
+        None => "paper_of_sibling".to_owned(),
+    })
+}
+
+/// The form of each entry of the checklist.
+pub(super) fn paper_forms(
+    context: &CouncilContext,
+    Judged { item, judgement }: &Judged,
+) -> Result<Map<String, Value>, ServiceError> {
+    if judgement.checklist.is_empty() {
+        return Ok(Map::new());
+    }
+    let (policy, as_of) = (item.edition(context)?, judgement.as_of);
+    let question = context.council.ask(as_of, judgement.facts.clone()).question;
+    let entries = judgement.checklist.iter().map(|it| &it.document);
+    let forms = Papers::schemas(policy, &question, &judgement.paperwork, entries.clone());
+    Ok(entries.map(ToString::to_string).zip(forms).collect())
+}

@@ -1,0 +1,163 @@
+//! The agenda of a sitting as the API returns it.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_core::Code;
+use permanence_http::values::{texts, time_text};
+use permanence_http::{ETag, Operations};
+use uuid::Uuid;
+
+use super::views::SittingView;
+use crate::bookings::lists::AgendaItem;
+use crate::bookings::record::BookingStatus;
+use crate::bookings::views_summary::{BookingSummary, operations as booking_operations};
+use crate::offers::bookings::BookingOffers;
+use crate::papers::views::PaperView;
+
+/// The agenda of a sitting.
+#[dto]
+pub struct Agenda {
+    /// The sitting.
+    pub sitting: SittingView,
+    /// Bookings in the order of sessions and slots.
+    #[rule(items(0, 500))]
+    pub entries: Vec<AgendaEntry>,
+    /// Bookings that were removed from the list because papers were missing.
+    #[rule(items(0, 200))]
+    pub removed: Vec<BookingSummary>,
+    /// False if it leaves out a case that is hidden from the caller.
+    pub complete: bool,
+}
+
+/// A booking on the agenda.
+#[dto]
+pub struct AgendaEntry {
+    /// Number of the item, as in the minutes. Siblings who are heard together share it.
+    #[schema(minimum = 1, example = 1)]
+    pub number: u32,
+    /// Id of the booking.
+    pub booking_id: Uuid,
+    /// Id of the case.
+    pub case_id: Uuid,
+    /// The council's reference for the case.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: String,
+    /// Given names of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// Social worker of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-104")]
+    pub social_worker: Option<String>,
+    /// Name of the social worker, if the council has a record of them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub social_worker_name: Option<String>,
+    /// People who present the case.
+    #[rule(items(0, 50))]
+    pub presenters: Vec<PresenterView>,
+    /// Id of the item, if the case is heard together with those of siblings: their bookings have the same one.
+    pub item_id: Option<Uuid>,
+    /// Role that requested the booking.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub requested_by: String,
+    /// Papers that were received, as codes.
+    #[rule(items(0, 200))]
+    #[schema(example = json!(["care_plan"]))]
+    pub papers: Vec<String>,
+    /// Session of the sitting.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering")]
+    pub session: Option<String>,
+    /// Start of the slot, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "13:30")]
+    pub slot_start_time: Option<String>,
+    /// End of the slot, in local time.
+    #[rule(len(5, 5))]
+    #[schema(example = "14:00")]
+    pub slot_end_time: Option<String>,
+    /// Type of request to the panel.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering_match")]
+    pub request_type: String,
+    /// Outcome; null until the booking is decided.
+    #[rule(len(1, 80))]
+    #[schema(example = "approved")]
+    pub outcome: Option<String>,
+    /// Id of the decision, for `getDecision`; null until the booking is decided.
+    pub decision_id: Option<Uuid>,
+    /// Operations that the caller may call next.
+    #[rule(items(0, 50))]
+    #[schema(value_type = Vec<String>, example = json!(["recordDecision"]))]
+    pub operations: Operations,
+    /// The papers that were submitted, with their references, links and files. A form that counts as a paper is only in `papers`.
+    #[rule(items(0, 200))]
+    pub paper_details: Vec<PaperView>,
+    /// Version, to send as `If-Match` when changing the booking.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
+}
+
+/// A person who presents a case.
+#[dto]
+pub struct PresenterView {
+    /// Role of the person.
+    #[rule(len(1, 80))]
+    #[schema(example = "social_worker")]
+    pub role: String,
+    /// Name, if the council has a record of the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Option<String>,
+}
+
+impl AgendaEntry {
+    pub(crate) fn new(
+        item: &AgendaItem,
+        held_on: NaiveDate,
+        today: NaiveDate,
+        offers: &BookingOffers,
+    ) -> Self {
+        let (listed, case) = (&item.listed, &item.case);
+        let booking = &listed.booking;
+        let decided = booking.status == BookingStatus::Decided;
+        let presenter = |(role, name): (Code, _)| PresenterView { role: role.into(), name };
+        let submitted = item.received.iter().filter(|paper| paper.record().is_none());
+        let mut operations = booking_operations(booking, Some(case), (held_on, today), false);
+        operations.require(offers.checks(booking.id));
+        Self {
+            number: item.number,
+            booking_id: booking.id.into(),
+            case_id: booking.case_id.into(),
+            reference: case.reference.clone(),
+            given_name: case.given_name.clone(),
+            family_name: case.family_name.clone(),
+            social_worker: case.social_worker.clone(),
+            social_worker_name: item.social_worker_name.clone(),
+            presenters: item.presenters.iter().cloned().map(presenter).collect(),
+            item_id: booking.item_id.map(Uuid::from),
+            requested_by: booking.booked_by.clone(),
+            papers: texts(&item.papers),
+            session: booking.session.as_ref().map(ToString::to_string),
+            slot_start_time: time_text(booking.slot_starts_at),
+            slot_end_time: time_text(booking.slot_ends_at),
+            request_type: booking.request_type.to_string(),
+            outcome: booking.status_reason.clone().filter(|_| decided),
+            decision_id: listed.decision_id.map(Uuid::from),
+            operations,
+            etag: ETag::version(booking.version).into(),
+            paper_details: submitted
+                .map(|paper| PaperView::new(paper, booking).about(case))
+                .collect(),
+        }
+    }
+}
