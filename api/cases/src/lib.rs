@@ -13,6 +13,7 @@ pub mod facts;
 pub mod imported;
 pub mod last_sent;
 pub mod merged;
+pub mod offers;
 pub mod owners;
 pub mod protections;
 pub mod record;

@@ -22,7 +22,7 @@ use crate::service::{CaseChanges, CaseQuestion, NewCase};
 use crate::single::Unchecked;
 use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
-use crate::views::CaseView;
+use crate::views::{CaseOffers, CaseView};
 use crate::views_people::{self, CasePersonEntry};
 
 pub use crate::routes_path::CasePath;
@@ -238,12 +238,13 @@ async fn list_cases(
         descending,
         limit: query.limit,
     };
-    let (caller, today) = (who.caller(), who.services().today());
+    let caller = who.caller();
+    let offers = CaseOffers::of_list(who.services(), &caller);
     let wanted = RetentionFilter { due_on: query.disposal_due_on, adopted: query.adopted };
     if wanted != RetentionFilter::default() {
         let (cases, next) = retention::list(who.services(), &caller, question, wanted).await?;
         return listing.complete(who.sees_all()).page(
-            cases.iter().map(|(case, it)| CaseView::new(case, it).checked(case, &caller, today)),
+            cases.iter().map(|(case, it)| CaseView::new(case, it).checked(case, &offers)),
             next,
         );
     }
@@ -251,7 +252,7 @@ async fn list_cases(
         service::list_with(who.services(), &caller, question, Details::Shown).await?;
     listing
         .complete(who.sees_all())
-        .page(cases.iter().map(|it| CaseView::from(it).checked(it, &caller, today)), next)
+        .page(cases.iter().map(|it| CaseView::from(it).checked(it, &offers)), next)
 }
 
 /// Create a case
@@ -268,9 +269,14 @@ async fn create_case(
     let caller = who.caller();
     let council = caller.council.clone();
     let kept = retention::of_new_case(who.services(), &caller, body.date_of_birth).await?;
+    let offers = CaseOffers::of_one(who.services(), &caller, None, None).await;
     let answer = move |case: &Case| {
         let location = format!("/v1/councils/{council}/cases/{}", case.id);
-        Ok(Created::with_tag(CaseView::new(case, &kept), location, &tag(case, &kept)))
+        Ok(Created::with_tag(
+            CaseView::new(case, &kept).checked(case, &offers),
+            location,
+            &tag(case, &kept),
+        ))
     };
     body.cleared()?;
     let people =
@@ -290,12 +296,14 @@ async fn get_case(
     path: Path<CasePath>,
 ) -> Reply<Tagged<CaseView>> {
     let (services, council, principal) = who.parts();
-    let (found, list) =
-        Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
+    let (mut found, list) =
+        Unchecked::read(services, council, principal, path.case_id.into()).await?;
     let who = who.complete(list).await?;
     let (services, caller) = (who.services(), who.caller());
+    let posts = found.posts.take();
     let (case, retention) = found.for_caller(services, &caller).await?;
-    let view = CaseView::new(&case, &retention).checked(&case, &caller, services.today());
+    let offers = CaseOffers::of_one(services, &caller, Some(&case), posts).await;
+    let view = CaseView::new(&case, &retention).checked(&case, &offers);
     Ok(Tagged::with_tag(view, tag(&case, &retention)))
 }
 

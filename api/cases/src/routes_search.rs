@@ -12,7 +12,7 @@ use crate::service;
 use crate::service::CaseQuestion;
 use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
-use crate::views::CaseView;
+use crate::views::{CaseOffers, CaseView};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(search_cases);
@@ -83,8 +83,9 @@ async fn search_cases(
     let caller = who.caller();
     let (cases, next) =
         service::list_with(who.services(), &caller, question, Details::Shown).await?;
+    let offers = CaseOffers::of_list(who.services(), &caller);
     listing.complete(who.sees_all()).page(
-        cases.iter().map(|it| CaseView::from(it).checked(it, &caller, who.services().today())),
+        cases.iter().map(|it| CaseView::from(it).checked(it, &offers)),
         next.map(|next| (search, next)),
     )
 }

@@ -2,15 +2,16 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_http::{ETag, Operations, Reply, Tagged};
+use permanence_http::{ETag, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::access::sealed::sealed_up_to;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
-use permanence_service::{Caller, CouncilContext, Services, case_people};
+use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
 use uuid::Uuid;
 
 use crate::merged::{duplicates, merged_into};
+use crate::offers::{acting_with, decides_urgently};
 use crate::record::{Case, CaseStatus};
 use crate::retention::views::{CaseRetention, tag};
 use crate::retention::{self, Retention};
@@ -124,6 +125,12 @@ pub struct CaseView {
     #[schema(example = json!(null))]
     #[value(None)]
     pub warnings: Option<Vec<RecordWarning>>,
+    /// Operations that the caller cannot call now, each with the reason. Only when this one record is read or changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    #[schema(value_type = Option<Vec<UnofferedOperation>>)]
+    #[value(None)]
+    pub not_offered: Option<NotOffered>,
 }
 
 fn unsealed_people(case: &Case) -> Vec<CasePersonEntry> {
@@ -140,31 +147,72 @@ impl CaseView {
         Self { retention: Some(retention.into()), ..Self::from(case) }
     }
 
-    /// Takes back the offers that the caller's post on the case does not allow.
+    /// Takes back the offers that the caller's posts or the policy do not allow.
     #[must_use]
-    pub fn checked(mut self, case: &Case, caller: &Caller, today: NaiveDate) -> Self {
-        let post = refuse_only_named(caller, case, today);
-        self.operations.require(["closeCase", "reopenCase"].map(|name| (name, post.clone())));
+    pub fn checked(mut self, case: &Case, offers: &CaseOffers) -> Self {
+        if let Err(error) = refuse_only_named(&offers.writer, case, offers.today) {
+            let names = ["closeCase", "reopenCase", "undoCaseMerge"];
+            self.operations.require(names.map(|name| (name, Err(error.clone()))));
+        }
+        if !offers.has_tracker {
+            self.operations.refuse("recordTrackerEntry", "The council's policy has no tracker.");
+        }
+        if let Some(urgent) = &offers.urgent {
+            self.operations.require([("recordUrgentDecision", urgent.clone())]);
+            self.not_offered = Some(self.operations.not_offered());
+        }
         self
     }
 
     /// The current state of the case, with its retention and its version.
     pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
         let retention = retention::service::get(services, caller, case).await?;
+        let offers = CaseOffers::of_one(services, caller, Some(case), None).await;
         Ok(Tagged::with_tag(
-            Self::new(case, &retention).checked(case, caller, services.today()),
+            Self::new(case, &retention).checked(case, &offers),
             tag(case, &retention),
         ))
     }
 
     /// The same with the warnings about the child's records.
     pub(crate) async fn warned(context: &CouncilContext, case: &Case) -> Reply<Tagged<Self>> {
-        let retention = retention::service::get(&context.services, &context.caller, case).await?;
-        let warnings = RecordWarning::list(warnings::of_case(context, case.id).await);
-        Ok(Tagged::with_tag(
-            Self { warnings, ..Self::new(case, &retention) },
-            tag(case, &retention),
-        ))
+        let mut view = Self::tagged(&context.services, &context.caller, case).await?;
+        view.body.warnings = RecordWarning::list(warnings::of_case(context, case.id).await);
+        Ok(view)
+    }
+}
+
+/// What the checks on the cases of one response need to know.
+#[derive(Debug, Clone)]
+pub struct CaseOffers {
+    writer: Caller,
+    today: NaiveDate,
+    has_tracker: bool,
+    /// Whether the caller can decide outside panel; `None` in a list.
+    urgent: Option<Result<(), ServiceError>>,
+}
+
+impl CaseOffers {
+    pub(crate) fn of_list(services: &Services, caller: &Caller) -> Self {
+        let today = services.today();
+        let policy = services.council(caller).ok().and_then(|it| it.policy().on(today));
+        Self {
+            writer: acting_with(caller.clone(), Right::CasesWrite),
+            today,
+            has_tracker: policy.is_some_and(|it| !it.rulebook.trackers.is_empty()),
+            urgent: None,
+        }
+    }
+
+    /// `case` is `None` before its creation. `posts` are the caller's recorded posts, if the request has read them.
+    pub async fn of_one(
+        services: &Services,
+        caller: &Caller,
+        case: Option<&Case>,
+        posts: Option<Vec<String>>,
+    ) -> Self {
+        let urgent = Some(decides_urgently(services, caller, case, posts).await);
+        Self { urgent, ..Self::of_list(services, caller) }
     }
 }
 

@@ -9,6 +9,7 @@ use permanence_core::CouncilCode;
 use permanence_service::rights::Principal;
 use permanence_store::idempotency::Claim;
 
+use crate::Permissions;
 use crate::audited::SentBody;
 use crate::faults::invalid_header;
 use crate::openapi::{Sketch, Takes};
@@ -34,6 +35,11 @@ impl Idempotency {
     pub fn entry(&self, index: usize) -> Self {
         let key = self.key.as_ref().map(|key| format!("{key} {index}"));
         Self { key, request: self.request.clone() }
+    }
+
+    /// The caller's permissions, so that a stored response offers what the first one did.
+    pub(crate) fn permissions(&self) -> Permissions {
+        self.request.extensions().get::<Permissions>().cloned().unwrap_or_default()
     }
 
     /// Identifies this request for the transaction that has its effect; `None` without a key.

@@ -5,12 +5,14 @@
 
 use std::borrow::Cow;
 
-use permanence_service::ServiceError;
+use permanence_core::CouncilCode;
 use permanence_service::access::covers;
+use permanence_service::access::store::case_ids_within;
 use permanence_service::records::Case;
 use permanence_service::rights::{Right, Rights};
-use permanence_store::CaseScope;
+use permanence_service::{ServiceError, Services};
 use permanence_store::ids::CaseId;
+use permanence_store::{CaseScope, Conn};
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
 
@@ -51,7 +53,14 @@ impl Operations {
         }
     }
 
-    /// Names the case of the record, which a permission must cover.
+    /// Names the case of the record, which a permission must cover. Until [`on`](Self::on) adds its worker and team, a
+    /// permission that depends on them does not.
+    #[must_use]
+    pub fn of_case(self, id: impl Into<Option<CaseId>>) -> Self {
+        Self { case: id.into().map(|id| Allocation { id, worker: None, team: None }), ..self }
+    }
+
+    /// Names the case with its worker and team, if it is loaded.
     #[must_use]
     pub fn on(self, case: Option<&Case>) -> Self {
         let of = |it: &Case| Allocation {
@@ -59,7 +68,7 @@ impl Operations {
             worker: it.social_worker.clone(),
             team: it.team.clone(),
         };
-        Self { case: case.map(of), ..self }
+        Self { case: case.map(of).or(self.case), ..self }
     }
 
     /// Leaves an operation out of both lists, if it has no use for this record.
@@ -77,9 +86,11 @@ impl Operations {
         }
     }
 
-    /// Takes back the offer of an operation.
+    /// Takes back the offer of an operation. An earlier reason stays.
     pub fn refuse(&mut self, name: &str, why: &'static str) {
-        self.require([(name, Err(ServiceError::Conflict(why.into())))]);
+        if let Some(offer) = self.all.iter_mut().find(|it| it.0 == name) {
+            offer.2.get_or_insert(Cow::Borrowed(why));
+        }
     }
 
     /// Takes back each offer whose further check has failed. An earlier reason stays.
@@ -137,18 +148,17 @@ pub struct NotOffered(Operations);
 #[derive(Debug, Serialize, ToSchema)]
 pub struct UnofferedOperation {
     /// Name of the operation.
-    #[schema(max_length = 80, example = "recordDecision")]
-    pub operation: String,
+    #[schema(value_type = String, max_length = 80, example = "recordDecision")]
+    pub operation: &'static str,
     /// Why not, in words for the user.
-    #[schema(max_length = 500, example = "The booking is already decided.")]
-    pub reason: String,
+    #[schema(value_type = String, max_length = 500, example = "The booking is already decided.")]
+    pub reason: Cow<'static, str>,
 }
 
 impl Serialize for NotOffered {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq(self.0.all.iter().filter_map(|(name, _, reason)| {
-            let reason = reason.as_ref()?.to_string();
-            Some(UnofferedOperation { operation: (*name).to_owned(), reason })
+        serializer.collect_seq(self.0.all.iter().filter_map(|(operation, _, reason)| {
+            Some(UnofferedOperation { operation, reason: reason.clone()? })
         }))
     }
 }
@@ -170,17 +180,33 @@ pub struct Permissions {
 }
 
 impl Permissions {
+    /// Finds out which permissions cover the case in the path. It reads only for a caller whose roles differ in scope.
+    pub(crate) async fn look_up_case(
+        &mut self,
+        services: &Services,
+        council: &CouncilCode,
+    ) -> Result<(), ServiceError> {
+        let Some(id) = self.case_id else { return Ok(()) };
+        let mut known: Vec<(CaseScope, Vec<CaseId>)> = Vec::new();
+        for (_, scope) in self.narrower.iter_mut().filter(|it| !it.1.all) {
+            if known.iter().all(|it| it.0 != *scope) {
+                let read =
+                    async |conn: &mut Conn| case_ids_within(conn, council, scope, &[id]).await;
+                let covered = services.store.read(read).await?;
+                known.push((scope.clone(), covered));
+            }
+            if let Some((_, covered)) = known.iter().find(|it| it.0 == *scope) {
+                scope.cases.extend(covered);
+            }
+        }
+        Ok(())
+    }
+
     fn covers(&self, right: Right, case: Option<&Allocation>) -> bool {
         self.narrower.iter().filter(|it| it.0 == right).all(|(_, scope)| match case {
             Some(it) => covers(scope, it.id, it.worker.as_ref(), it.team.as_ref()),
-            None => self.case_id.is_none_or(|id| !scope.hidden.contains(&id)),
+            None => self.case_id.is_none_or(|id| covers(scope, id, None, None)),
         })
-    }
-}
-
-impl From<Rights> for Permissions {
-    fn from(held: Rights) -> Self {
-        Self { held, ..Self::default() }
     }
 }
 

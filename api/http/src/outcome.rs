@@ -82,10 +82,10 @@ pub fn once<T: 'static, V: Serialize + Restrict + 'static>(
     let Some(claim) = key.claim(&caller.council) else {
         return Idempotent::unkeyed();
     };
-    let rights = caller.rights;
+    let permissions = key.permissions();
     Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
         let stored = answer(made).ok().and_then(|mut created| {
-            created.restrict(&rights.into());
+            created.restrict(&permissions);
             created.into_first_answer().ok()
         });
         stored

@@ -12,7 +12,7 @@ use permanence_cases::record::Case;
 use permanence_cases::retention;
 use permanence_cases::routes::CasePath;
 use permanence_cases::service as cases;
-use permanence_cases::views::CaseView;
+use permanence_cases::views::{CaseOffers, CaseView};
 use permanence_core::Capability;
 use permanence_drift::exception_reports::record::ReportFilter;
 use permanence_drift::exception_reports::service as exception_reports;
@@ -109,8 +109,9 @@ async fn care_records(context: &CouncilContext, sheet: &Sheet<'_>) -> Reply<Case
         retention::service::get(services, caller, case),
         list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
     )?;
+    let offers = CaseOffers::of_one(services, caller, Some(case), None).await;
     Ok(CaseOverview {
-        case: CaseView::new(case, &retention).checked(case, caller, sheet.as_of),
+        case: CaseView::new(case, &retention).checked(case, &offers),
         facts: of_sheet(sheet).iter().take(MAX_ENTRIES.into()).map(CaseFactView::from).collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(&sheet.timeline, sheet.complete),

@@ -16,6 +16,7 @@ use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
 use permanence_panel::people::names::Names;
+use permanence_panel::posts::service::{Appointments, Posts};
 use permanence_service::CouncilContext;
 use uuid::Uuid;
 
@@ -129,9 +130,16 @@ async fn create_exception_report(
     };
     let council = context.caller.council.clone();
     let names = Arc::new(Names::load(&context, [path.case_id.into()], [], []).await?);
+    let mut signer = None;
+    if Posts::are_required(&context) {
+        signer = Some(Appointments::load(&context).await?);
+    }
+    let (shared, today) = (context.clone(), context.services.today());
     let answer = move |report: &ExceptionReport| {
         let location = format!("/v1/councils/{council}/exception-reports/{}", report.id);
-        let view = ExceptionReportView::new(report, &names);
+        let posts = signer.as_ref().map(|it| Posts::new(&shared, it, today)).transpose()?;
+        let mut view = ExceptionReportView::checked(&shared, report, &names, posts.as_ref());
+        view.not_offered = Some(view.operations.not_offered());
         Ok(Created::new(view, location, report.version))
     };
     let new = NewReport {

@@ -129,7 +129,7 @@ pub(super) fn may_sign(
     names: &Names,
     posts: &Posts<'_>,
 ) -> Result<(), ServiceError> {
-    let Some(case) = names.case(report.case_id) else { return Ok(()) };
+    let case = names.case(report.case_id).ok_or(ServiceError::NotFound)?;
     let own = posts.all().into_iter().filter_map(|it| Code::new(it).ok());
     any_of(report.sign_off.missing.iter().cloned().chain(own).map(|role| {
         let new = NewSignature { role, name: None, signed_at: None };

@@ -6,6 +6,7 @@ use permanence_cases::views::ChildName;
 use permanence_core::{Code, Effect, Finding};
 use permanence_http::{ETag, NotOffered, Operations, UnofferedOperation};
 use permanence_panel::people::names::Names;
+use permanence_panel::posts::service::Posts;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
@@ -77,7 +78,7 @@ pub struct ExceptionReportView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["signOffExceptionReport"]))]
-    #[value(operations(report).on(names.case(report.case_id)))]
+    #[value(operations(report).of_case(report.case_id).on(names.case(report.case_id)))]
     pub operations: Operations,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
@@ -169,15 +170,20 @@ impl ExceptionReportView {
         names: &Names,
     ) -> Result<Vec<Self>, ServiceError> {
         let posts = signing_posts(context, reports).await?;
-        let view = |report| {
-            let mut view = Self::new(report, names);
-            view.operations.require(
-                posts
-                    .iter()
-                    .map(|it| ("signOffExceptionReport", may_sign(context, report, names, it))),
-            );
-            view
-        };
-        Ok(reports.iter().map(view).collect())
+        Ok(reports.iter().map(|it| Self::checked(context, it, names, posts.as_ref())).collect())
+    }
+
+    /// `posts` are the caller's, if a signature can be refused for a post.
+    pub(super) fn checked(
+        context: &CouncilContext,
+        report: &ExceptionReport,
+        names: &Names,
+        posts: Option<&Posts<'_>>,
+    ) -> Self {
+        let mut view = Self::new(report, names);
+        view.operations.require(
+            posts.map(|it| ("signOffExceptionReport", may_sign(context, report, names, it))),
+        );
+        view
     }
 }

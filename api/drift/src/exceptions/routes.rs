@@ -286,6 +286,12 @@ fn filter(query: &ListExceptions, mut named: Filters<'_>) -> Reply<ExceptionFilt
 
 pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
     let case = exception.case;
+    let operations = Operations::of([(
+        "createExceptionReport",
+        Right::ExceptionsWrite,
+        exception.finding.certainty != Certainty::CannotBeKnown,
+    )])
+    .on(Some(&case));
     ExceptionView {
         case_id: case.id.into(),
         reference: case.reference,
@@ -297,11 +303,7 @@ pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
         exception_report_id: exception.report_id.map(Uuid::from),
         edition: exception.edition.to_string(),
         as_of,
-        operations: Operations::of([(
-            "createExceptionReport",
-            Right::ExceptionsWrite,
-            exception.finding.certainty != Certainty::CannotBeKnown,
-        )]),
+        operations,
         finding: exception.finding,
         request_types: texts(&exception.request_types),
     }

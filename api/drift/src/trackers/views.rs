@@ -75,7 +75,7 @@ pub struct TrackerEntryView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateTrackerEntry", "transferTrackerEntry"]))]
-    #[value(operations(entry).on(names.case(entry.case_id)))]
+    #[value(operations(entry).of_case(entry.case_id).on(names.case(entry.case_id)))]
     pub operations: Operations,
     /// Time of recording.
     pub created_at: DateTime<Utc>,

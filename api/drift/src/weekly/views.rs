@@ -164,7 +164,7 @@ impl OverdueChild {
             reason: view(row.main),
             further_reasons: row.further.iter().copied().map(view).collect(),
             is_new: lists.since.map(|_| row.is_new),
-            operations: Operations::of([report]),
+            operations: Operations::of([report]).on(Some(case)),
             stage: progress.map(|it| it.stage),
             stage_since: progress.and_then(|it| it.since),
             in_care_since: progress.and_then(|it| it.in_care_since),

@@ -76,6 +76,8 @@ impl<S: Scope> Authz<S> {
         };
         let scope = |right: Right| {
             let mut scope = self.scope_of(right);
+            // With the same reach, it covers every case that the response can have.
+            scope.all |= self.principal.reach(right) == self.reach;
             scope.hidden.extend(read_only);
             (right, scope)
         };

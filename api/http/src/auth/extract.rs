@@ -1,7 +1,6 @@
 //! Permission as an extractor: a handler that takes `Authz<S>` runs only for callers with permission `S`.
 
 use std::fmt;
-use std::future::Future;
 use std::marker::PhantomData;
 use std::ops::Deref;
 use std::sync::Arc;
@@ -72,6 +71,8 @@ impl<S: Scope> PendingAuthz<S> {
     /// Adds the scope. If `list` is only the part about one case, the scope must not be used for other cases.
     pub async fn complete(self, list: Option<AccessList>) -> Result<Authz<S>, Problem> {
         let (services, council, principal) = self.parts();
+        // A handler that brings the list has read the case with it.
+        let has_case = list.is_some();
         let limits = self.who.address.limits(services, council, principal, S::RIGHT, list).await?;
         // Some operations for the whole council read no scope, such as imports and the change of a person.
         if limits.has_left && self.who.reach.council {
@@ -79,9 +80,17 @@ impl<S: Scope> PendingAuthz<S> {
             return Err(Problem::new(ProblemCode::Forbidden, detail));
         }
         let who = Authz { limits, ..self.who };
-        let (caller, mut extensions) = (who.caller(), self.request.extensions_mut());
-        let (held, narrower) = (caller.rights, who.narrower_scopes());
-        extensions.insert(Permissions { held, narrower, case_id: self.case_id });
+        let caller = who.caller();
+        let mut permissions = Permissions {
+            held: caller.rights,
+            narrower: who.narrower_scopes(),
+            case_id: self.case_id,
+        };
+        if !has_case {
+            permissions.look_up_case(who.services(), who.council()).await?;
+        }
+        let mut extensions = self.request.extensions_mut();
+        extensions.insert(permissions);
         extensions.insert(caller);
         Ok(who)
     }

@@ -22,7 +22,7 @@ use super::service::NewBooking;
 use super::views::BookingView;
 use super::views_summary::BookingSummary;
 use super::{adjournment, lists, moves, service};
-use crate::offers::bookings::BookingOffers;
+use crate::offers::bookings::{BookingOffers, before_creation};
 use crate::people::names::Names;
 use crate::sittings::places::Place;
 
@@ -219,7 +219,7 @@ async fn create_booking(
     let context = who.context()?;
     let (with, new) = (body.0.sent_with()?, new_booking(&context.caller, body.0)?);
     let create = async |once| service::create_with(&context, new, &with, once).await;
-    BookingView::created_by(&context, &key, Vec::new(), create).await
+    BookingView::created_by(&context, &key, before_creation(&context), create).await
 }
 
 pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {

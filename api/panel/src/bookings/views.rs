@@ -14,6 +14,7 @@ use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::adjournment::{Adjournment, adjournments};
+use super::item::Item;
 use super::lists::DatedBooking;
 use super::moves::Target;
 use super::service::Judged;
@@ -124,6 +125,11 @@ pub struct BookingView {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<UnofferedOperation>)]
     pub not_offered: NotOffered,
+    /// The codes of those `outcomes` that the caller can record now with `recordDecision`. Only in a response that has `outcomes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 200))]
+    #[schema(example = json!(["approved", "deferred"]))]
+    pub offered_outcomes: Option<Vec<String>>,
 }
 
 impl From<&Judged> for BookingView {
@@ -160,6 +166,7 @@ impl From<&Judged> for BookingView {
             silent: judgement.silent.clone(),
             on_behalf: OnBehalfView::all(&item.on_behalf()),
             outcomes: None,
+            offered_outcomes: None,
             target: target.map(TargetSitting::from),
             notices: item.notices.iter().map(notice).collect(),
         }
@@ -183,11 +190,11 @@ impl BookingView {
                 context.caller.council, judged.item.booking.id
             );
             let forms = forms.get_or_init(|| paper_forms(context, judged)).clone()?;
-            Ok(Created::new(
-                Self::from(judged).with(forms, checks.clone()),
-                location,
-                judged.item.booking.version,
-            ))
+            let mut view = Self::from(judged).with(forms, checks.clone());
+            if !view.notices.is_empty() {
+                view = view.with_notices(&judged.item, &TaskOffers::unread(context));
+            }
+            Ok(Created::new(view, location, judged.item.booking.version))
         };
         created(create(once(key, &context.caller, answer.clone())).await?, answer)
     }
@@ -206,19 +213,28 @@ impl BookingView {
         if lacks_quorum(context, &judged.item).await? {
             outcomes.retain(|it| it.postpones);
         }
-        Box::pin(fit_to_caller(context, &judged.item, &mut outcomes)).await?;
-        let view = Self { outcomes: Some(outcomes), ..Self::checked(context, judged).await? };
+        let offered_outcomes =
+            Some(Box::pin(fit_to_caller(context, &judged.item, &mut outcomes)).await?);
+        let view = Self {
+            outcomes: Some(outcomes),
+            offered_outcomes,
+            ..Self::checked(context, judged).await?
+        };
         Ok(Tagged::computed(view, judged.item.booking.version))
     }
 
     async fn checked(context: &CouncilContext, judged: &Judged) -> Result<Self, ServiceError> {
         let (item, case) = (&judged.item, Some(&judged.item.child.case));
         let checks = Box::pin(checks(context, item)).await;
-        let mut view = Self::from(judged).with(paper_forms(context, judged)?, checks);
+        let view = Self::from(judged).with(paper_forms(context, judged)?, checks);
         let offers = TaskOffers::of_list(context, &item.notices, |_| case).await?;
-        let notices = view.notices.into_iter().zip(&item.notices);
-        view.notices = notices.map(|(view, notice)| view.checked(notice, case, &offers)).collect();
-        Ok(view)
+        Ok(view.with_notices(item, &offers))
+    }
+
+    fn with_notices(mut self, item: &Item, offers: &TaskOffers) -> Self {
+        let (notices, case) = (self.notices.into_iter().zip(&item.notices), Some(&item.child.case));
+        self.notices = notices.map(|(view, notice)| view.checked(notice, case, offers)).collect();
+        self
     }
 
     fn with(mut self, mut forms: Map<String, Value>, checks: Checks) -> Self {

@@ -154,5 +154,6 @@ pub(crate) fn operations(
         ("recordRecommendation", Right::PanelRecord, takes_recommendation(booking).and(is_heard())),
         ("recordDecision", Right::PanelRecord, decides.and(is_heard())),
     ])
+    .of_case(booking.case_id)
     .on(case)
 }

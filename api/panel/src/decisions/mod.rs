@@ -1,5 +1,6 @@
 //! Decisions of panels, and urgent decisions outside panel.
 
+pub(crate) mod authority;
 mod awaited;
 pub(crate) mod decision_maker;
 pub mod history;

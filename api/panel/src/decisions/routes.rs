@@ -26,8 +26,7 @@ use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberVi
 use super::views_note::CaseNoteView;
 use crate::bookings::routes::BookingPath;
 use crate::follow_ups::creation::NewAction;
-use crate::offers::decisions::DecisionOffers;
-use crate::offers::tasks::TaskOffers;
+use crate::offers::decisions::{DecisionOffers, Origin, before_recording};
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
@@ -178,17 +177,17 @@ pub(super) fn member_views(views: Vec<MemberViewRecord>) -> Reply<Vec<MemberView
 pub(super) async fn record_once(
     context: &CouncilContext,
     key: &Idempotency,
+    origin: Origin,
     record: impl AsyncFnOnce(Idempotent<Decided>) -> Result<Creation<Decided>, ServiceError>,
 ) -> Reply<Created<DecisionView>> {
     let (council, today) = (context.caller.council.clone(), context.services.today());
-    let tasks = Arc::new(TaskOffers::of_new(context).await?);
+    let offers = Arc::new(Box::pin(before_recording(context, origin)).await?);
     let answer = move |decided: &Decided| {
         let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
-        Ok(Created::new(
-            DecisionView::new(decided, today, &tasks),
-            location,
-            decided.decision.version,
-        ))
+        let (checks, tasks) = &*offers;
+        let mut view = DecisionView::new(decided, today, tasks);
+        view.operations.require(checks.clone());
+        Ok(Created::new(view, location, decided.decision.version))
     };
     created(record(once(key, &context.caller, answer.clone())).await?, answer)
 }
@@ -211,7 +210,7 @@ async fn record_decision(
     let context = who.context()?;
     let (id, new) = (path.booking_id.into(), body.0.read()?);
     let record = |once| service::record_decision(&context, id, admits(version), new, once);
-    record_once(&context, &key, record).await
+    record_once(&context, &key, Origin::Booking(id), record).await
 }
 
 /// List decisions

@@ -13,6 +13,7 @@ use super::routes::{member_views, record_once};
 use super::service::NewDecision;
 use super::views::{DecisionView, MemberViewRecord};
 use crate::bookings::routes::BookingPath;
+use crate::offers::decisions::Origin;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_recommendation);
@@ -85,5 +86,5 @@ async fn record_recommendation(
     let context = who.context()?;
     let (id, new) = (path.booking_id.into(), body.0.read()?);
     let record = |once| recommendation::recommend(&context, id, admits(version), new, once);
-    record_once(&context, &key, record).await
+    record_once(&context, &key, Origin::Sitting(None), record).await
 }

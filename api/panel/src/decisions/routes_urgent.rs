@@ -15,6 +15,7 @@ use super::service::NewDecision;
 use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
+use crate::offers::decisions::Origin;
 use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
@@ -123,8 +124,9 @@ async fn record_urgent_decision(
     let names_role = body.0.decided_by.is_some();
     let new = body.0.read(&context)?;
     let new = if names_role { new } else { urgent::in_own_post(&context, new).await? };
+    let origin = Origin::Urgent(new.case_id, new.request_type.clone());
     let record = |once| urgent::record(&context, new, once);
-    record_once(&context, &key, record).await
+    record_once(&context, &key, origin, record).await
 }
 
 /// Ratify a decision outside panel
@@ -145,5 +147,5 @@ async fn ratify_urgent_decision(
     let (id, booking_id) = (path.decision_id.into(), body.0.booking_id.into());
     let new = body.0.decision.read()?;
     let record = |once| ratification::ratify(&context, id, admits(version), booking_id, new, once);
-    record_once(&context, &key, record).await
+    record_once(&context, &key, Origin::Booking(booking_id), record).await
 }

@@ -9,10 +9,12 @@ use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 use permanence_store::ids::DecisionId;
 
+use super::record::Decision;
 use super::routes::{DecisionPath, DecisionRecord, record_once};
 use super::service::get;
 use super::views::DecisionView;
 use super::withdrawal;
+use crate::offers::decisions::Origin;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(withdraw_decision).add(correct_decision);
@@ -44,6 +46,7 @@ pub struct DecisionCorrection {
 /// open follow-ups are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Follow-ups
 /// that are already completed stay completed.
 ///
+/// In strict mode, you must have recorded it or hold the post that decided; otherwise the response is 422 with `post_not_held`.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
 async fn withdraw_decision(
@@ -68,6 +71,7 @@ async fn withdraw_decision(
 /// The correction of a decision that is `history` is history too, and is not checked. It keeps the date, the panel and the type
 /// of request, unless it has `decidedOn`, `facts.panel` or `facts.requestType`.
 ///
+/// In strict mode, you must have recorded it or hold the post that decided; otherwise the response is 422 with `post_not_held`.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/correction", tag = "Panel", also(409, 503))]
 async fn correct_decision(
@@ -80,12 +84,12 @@ async fn correct_decision(
     let context = who.context()?;
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
     let new = decision.read()?;
-    permitted(&who, id).await?;
+    let origin = Origin::Sitting(permitted(&who, id).await?.sitting_id);
     let record = |once| withdrawal::correct(&context, id, admits(version), reason, new, once);
-    record_once(&context, &key, record).await
+    record_once(&context, &key, origin, record).await
 }
 
-async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<()> {
+async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<Decision> {
     let context = who.context()?;
     let decided = get(&context, id).await?;
     if !context.caller.rights.has(Right::PanelDecide)
@@ -94,6 +98,7 @@ async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<()> 
         let detail = "Without the permission panel.decide you can change only a decision that you recorded, until its minutes are approved or a letter is issued. Ask the chair.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
-    Ok(withdrawal::refuse_stranger(&context, &decided.decision, &who.scope_of(Right::CasesRead))
-        .await?)
+    withdrawal::refuse_stranger(&context, &decided.decision, &who.scope_of(Right::CasesRead))
+        .await?;
+    Ok(decided.decision)
 }

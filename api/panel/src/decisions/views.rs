@@ -282,7 +282,8 @@ fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operati
         (WITHDRAW, to_change, in_force.clone()),
         (CORRECT, to_change, in_force.and(correctable(decision).map(drop))),
         (RATIFY, Right::PanelDecide, ratifiable(decision)),
-    ]);
+    ])
+    .of_case(decision.case_id);
     all.require(further);
     all
 }
@@ -358,7 +359,8 @@ impl DecisionView {
             child: ChildName::from(&decided.case),
             etag: ETag::version(decision.version).into(),
             case_note: None,
-            operations: operations(decision, Right::PanelDecide, Vec::new()),
+            operations: operations(decision, Right::PanelDecide, Vec::new())
+                .on(Some(&decided.case)),
             not_offered: None,
             follow_ups: decided.follow_ups.iter().map(follow_up).collect(),
             created_at: decision.created_at,

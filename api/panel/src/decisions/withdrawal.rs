@@ -1,6 +1,7 @@
 //! Withdrawing a decision that was recorded by mistake, and correcting it. What followed from it is undone in the same
 //! transaction; the earlier state stays in the history, with the reason.
 
+use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
 use permanence_core::life_cycle::{BookingMove, DecisionMove};
@@ -14,6 +15,7 @@ use permanence_service::{
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, DecisionId};
 
+use super::authority::note_change;
 use super::decision_maker::decides_later;
 use super::history::{corrected, is_history};
 use super::judgement::{Planned, judge_item};
@@ -53,7 +55,7 @@ pub async fn withdraw(
     admits: Admits,
     reason: String,
 ) -> Result<Decided, ServiceError> {
-    let decision = withdrawn(context, id, &admits).await?;
+    let (decision, _) = withdrawn(context, id, &admits).await?;
     let withdrawal = Withdrawal { reason, corrected_by: None };
     context
         .work()
@@ -84,10 +86,11 @@ pub async fn correct(
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although the
     // decision is already withdrawn.
     let planned = async {
-        let decision = withdrawn(context, id, &admits).await?;
+        let (decision, case) = withdrawn(context, id, &admits).await?;
         let Some(booking_id) = correctable(&decision)? else {
             let mut past =
                 corrected(context, &decision, new).map_err(|error| error.below("/decision"))?;
+            note_change(context, &mut past, &case).await?;
             let by = recorder(context).await?;
             past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
             return Ok((decision, Replacement::Past(Box::new(past))));
@@ -230,16 +233,18 @@ pub(super) fn refuse_for_siblings(new: &NewDecision) -> Result<(), ServiceError>
     Err(ServiceError::invalid("/forSiblings", "not_allowed", message))
 }
 
-/// Loads a decision within the caller's scope that can be withdrawn, and sets today as the date of its withdrawal.
+/// Loads a decision within the caller's scope that they can withdraw, and sets today as the date of its withdrawal.
 async fn withdrawn(
     context: &CouncilContext,
     id: DecisionId,
     admits: &Admits,
-) -> Result<Decision, ServiceError> {
-    let mut decision = current(Some(get(context, id).await?.decision), admits)?;
+) -> Result<(Decision, Case), ServiceError> {
+    let Decided { decision, case, .. } = get(context, id).await?;
+    let mut decision = current(Some(decision), admits)?;
     withdrawable(&decision)?;
+    note_change(context, &mut decision, &case).await?;
     decision.withdrawn_on = Some(context.services.today());
-    Ok(decision)
+    Ok((decision, case))
 }
 
 /// Stores the withdrawn decision, and undoes what followed from it, apart from the `kept` actions.

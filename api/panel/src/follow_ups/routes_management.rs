@@ -1,8 +1,9 @@
 //! Actions on their own; who does a follow-up, reminders, escalation and cancellation. Permission: `actions.write`, within the caller's scope.
 
+use std::sync::Arc;
+
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
-use permanence_cases::views::ChildName;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, created, once};
@@ -21,6 +22,7 @@ use super::own::{self, CreatedAction, OwnAction};
 use super::routes_completion::shown;
 use super::routes_notices::FollowUpPath;
 use super::views::FollowUpView;
+use crate::offers::tasks::TaskOffers;
 use crate::people::service::Named;
 
 pub fn configure(routes: &mut Routes) {
@@ -143,12 +145,13 @@ async fn create_action(
     };
     let name = assignee.as_ref().map(|person| person.name.clone());
     let (council, today) = (context.caller.council.clone(), context.services.today());
+    let offers = Arc::new(TaskOffers::unread(&context));
     let answer = move |CreatedAction { action, case }: &CreatedAction| {
-        let view = FollowUpView {
-            assignee_name: name.clone(),
-            child: case.as_ref().map(ChildName::from),
-            ..FollowUpView::new(action, today)
-        };
+        let mut view = FollowUpView::new(action, today).checked(action, case.as_ref(), &offers);
+        view.assignee_name.clone_from(&name);
+        if let Some(case) = case {
+            view = view.about(case);
+        }
         let location = format!("/v1/councils/{council}/follow-ups/{}", action.id);
         Ok(Created::new(view, location, action.version))
     };

@@ -183,6 +183,7 @@ fn operations(one: &FollowUp) -> Operations {
         ("cancelFollowUp", write, can(FollowUpMove::Cancel).and(cancellable(one))),
         ("reopenFollowUp", write, can(FollowUpMove::Reopen).and(reopenable(one))),
     ])
+    .of_case(one.case_id)
     .without_if(one.kind != FollowUpKind::Letter || is_done, "draftLetter")
     .without_if(one.kind != FollowUpKind::Record, "approveMinutes")
     .without_if(is_done, completed_by(one.kind))

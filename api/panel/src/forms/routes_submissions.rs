@@ -2,6 +2,7 @@
 
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
+use permanence_cases::service::get as get_case;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
@@ -204,8 +205,17 @@ async fn get_form_submission(
     who: Authz<scope::FormsRead>,
     path: Path<FormSubmissionPath>,
 ) -> Reply<Tagged<FormSubmissionDetail>> {
-    let checked = service::get(&who.context()?, path.submission_id.into()).await?;
-    Ok(tagged(&checked))
+    let context = who.context()?;
+    let checked = service::get(&context, path.submission_id.into()).await?;
+    let mut view = tagged(&checked);
+    // Another role than the one that reads it may have to cover the child.
+    if let Some(id) = checked.submission.case_id
+        && who.principal().roles.len() > 1
+    {
+        let case = get_case(&context.services, &context.caller, id).await?;
+        view.body.submission.operations = view.body.submission.operations.on(Some(&case));
+    }
+    Ok(view)
 }
 
 /// Update a submitted form

@@ -50,7 +50,7 @@ pub struct FormSubmissionView {
     /// Operations that the caller may call next.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateFormSubmission"]))]
-    #[value(Operations::of([("updateFormSubmission", Right::FormsWrite, true)]))]
+    #[value(Operations::of([("updateFormSubmission", Right::FormsWrite, true)]).of_case(form.case_id))]
     pub operations: Operations,
     /// Time of submission.
     pub created_at: DateTime<Utc>,

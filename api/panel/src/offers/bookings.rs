@@ -14,7 +14,7 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, SittingId};
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::hearings::{Hearings, day_of_decision};
 use super::{Check, Checks, any_of};
@@ -128,6 +128,19 @@ pub(crate) async fn before_addition(
     }
 }
 
+/// Holds back the offers of a new booking that depend on attendance or posts, which its creation does not read. This matters only
+/// for a late booking: the state of any other does not allow them yet.
+pub(crate) fn before_creation(context: &CouncilContext) -> Checks {
+    let names: &[&'static str] = match Posts::are_required(context) {
+        _ if !context.caller.rights.has(Right::PanelRecord) => &[],
+        true => &["recordRecommendation", "recordDecision", "overridePaperworkRemoval"],
+        false => &["recordRecommendation"],
+    };
+    let reason =
+        "It is not checked for a new booking. Open the booking to see whether you can do this.";
+    names.iter().map(|name| (*name, Err(ServiceError::Conflict(reason.into())))).collect()
+}
+
 /// Whether the caller can record a recommendation, and a decision with any outcome.
 pub(super) async fn hearing(
     context: &CouncilContext,
@@ -141,7 +154,7 @@ pub(super) async fn hearing(
         });
     let mut outcomes = outcomes_of(context, item)?;
     let had_any = !outcomes.is_empty();
-    outcomes.retain(|it| !it.recommendation_first && (it.postpones || quorate.is_ok()));
+    outcomes.retain(|it| is_ready(it, quorate.is_ok()));
     let mut decides = Ok(());
     if had_any && outcomes.is_empty() {
         decides = quorate
@@ -160,17 +173,40 @@ pub(super) async fn hearing(
     ))
 }
 
-/// Makes the form of an outcome read-only if the caller cannot record it, and asks for their post if they do not speak for the panel.
+/// Fits the forms to the caller's posts, and returns the codes of the outcomes that they can record now.
 pub(crate) async fn fit_to_caller(
     context: &CouncilContext,
     item: &Item,
     outcomes: &mut [AllowedOutcome],
-) -> Result<(), ServiceError> {
-    if outcomes.is_empty()
-        || !context.caller.rights.has(Right::PanelRecord)
-        || !Posts::are_required(context)
-    {
-        return Ok(());
+) -> Result<Vec<String>, ServiceError> {
+    if outcomes.is_empty() || !context.caller.rights.has(Right::PanelRecord) {
+        return Ok(Vec::new());
+    }
+    let (closed, held_on) = (fit_forms(context, item, outcomes).await?, item.sitting.held_on);
+    if not_before_sitting(held_on, held_on, context.services.today()).is_err() {
+        return Ok(Vec::new());
+    }
+    // With an attendance list, the outcomes are already those that its quorum allows.
+    let is_quorate = !item.attendance.is_empty()
+        || refuse_without_quorum(&quorum(context, item, held_on).await?.answer).is_ok();
+    let open = outcomes.iter().filter(|it| is_ready(it, is_quorate) && !closed.contains(&it.code));
+    Ok(open.map(|it| it.code.to_string()).collect())
+}
+
+fn is_ready(outcome: &AllowedOutcome, is_quorate: bool) -> bool {
+    !outcome.recommendation_first && (outcome.postpones || is_quorate)
+}
+
+/// Closes the form of each outcome that only another post can record, and returns their codes. The other forms ask for the
+/// caller's post if they do not speak for the panel.
+async fn fit_forms(
+    context: &CouncilContext,
+    item: &Item,
+    outcomes: &mut [AllowedOutcome],
+) -> Result<Vec<Code>, ServiceError> {
+    let mut closed = Vec::new();
+    if !Posts::are_required(context) {
+        return Ok(closed);
     }
     let (on, case) =
         (day_of_decision(context, &item.sitting, &item.booking), Some(&item.child.case));
@@ -182,6 +218,13 @@ pub(crate) async fn fit_to_caller(
         let Value::Object(form) = &mut outcome.schema else { continue };
         if !may_record {
             form.insert("readOnly".to_owned(), Value::Bool(true));
+            form.insert(
+                "description".to_owned(),
+                json!("Only the holder of another post can record this outcome."),
+            );
+            // No value is valid, so a form library does not submit it.
+            form.insert("not".to_owned(), json!({}));
+            closed.push(outcome.code.clone());
         } else if let Some(Value::Array(required)) = form.get_mut("required")
             && names_post
             && !is_for_panel
@@ -190,7 +233,7 @@ pub(crate) async fn fit_to_caller(
             required.push("decidedBy".into());
         }
     }
-    Ok(())
+    Ok(closed)
 }
 
 fn gives_one_of<'a>(

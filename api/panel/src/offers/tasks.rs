@@ -3,10 +3,11 @@
 use std::collections::{HashMap, HashSet};
 use std::slice::from_ref;
 
+use permanence_cases::offers::acting_with;
 use permanence_cases::record::Case;
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{CaseId, FollowUpId};
+use permanence_store::ids::{CaseId, FollowUpId, SittingId};
 use serde_json::Value;
 
 use super::hearings::Hearings;
@@ -22,6 +23,7 @@ pub(crate) const COMPLETE: &str = "completeTask";
 
 /// What the checks on some tasks need to know.
 pub struct TaskOffers {
+    /// With the caller as a change of a task would see them.
     context: CouncilContext,
     hearings: Hearings,
     own: HashSet<FollowUpId>,
@@ -46,13 +48,14 @@ impl TaskOffers {
         case: impl Fn(CaseId) -> Option<&'a Case>,
         owner: Option<&Owner<'_>>,
     ) -> Result<Self, ServiceError> {
+        let unread = Self::unread(context);
         let writes = context.caller.rights.has(Right::ActionsWrite);
         let case = |task: &FollowUp| task.case_id.and_then(&case);
         let own_of = |owner: &Owner<'_>, tasks: Vec<&FollowUp>| -> HashSet<FollowUpId> {
             tasks.into_iter().filter(|it| owner.has(it, case(it))).map(|it| it.id).collect()
         };
         let is_for_owner = |task: &&FollowUp| {
-            let may = |is_own| may_close(context, task, case(task), is_own).is_ok();
+            let may = |is_own| may_close(&unread.context, task, case(task), is_own).is_ok();
             writes && owner.is_none() && !may(false) && may(true)
         };
         let for_owner: Vec<&FollowUp> = tasks.iter().filter(is_for_owner).collect();
@@ -76,12 +79,7 @@ impl TaskOffers {
         let refused = refused
             .unwrap_or_else(|error| sendings.iter().map(|it| (it.id, error.clone())).collect());
         let hearings = Hearings::load(context, wanted).await?;
-        Ok(Self {
-            context: context.clone(),
-            hearings,
-            own,
-            forbidden: Some(refused.into_iter().collect()),
-        })
+        Ok(Self { hearings, own, forbidden: Some(refused.into_iter().collect()), ..unread })
     }
 
     /// With all checks of the policy that do not depend on the request.
@@ -91,8 +89,8 @@ impl TaskOffers {
         case: Option<&Case>,
     ) -> Result<Self, ServiceError> {
         let (is_open, mut owner) = (task.status == FollowUpState::Open, None);
-        if is_open && !(context.caller.rights.has(Right::ActionsWrite) && context.caller.scope.all)
-        {
+        let writer = acting_with(context.caller.clone(), Right::ActionsWrite);
+        if is_open && !(writer.rights.has(Right::ActionsWrite) && writer.scope.all) {
             owner = Some(Owner::for_tasks(context, &[task]).await?);
         }
         let mut offers =
@@ -110,9 +108,19 @@ impl TaskOffers {
     }
 
     /// For the tasks of a decision that is about to be recorded. Its response is written in the transaction, which asks no policy.
-    pub(crate) async fn of_new(context: &CouncilContext) -> Result<Self, ServiceError> {
-        let hearings = Hearings::load(context, vec![None]).await?;
-        Ok(Self { context: context.clone(), hearings, own: HashSet::new(), forbidden: None })
+    pub(crate) async fn of_new(
+        context: &CouncilContext,
+        sitting_id: Option<SittingId>,
+    ) -> Result<Self, ServiceError> {
+        let hearings = Hearings::load(context, vec![sitting_id]).await?;
+        Ok(Self { hearings, ..Self::unread(context) })
+    }
+
+    /// With the checks that read nothing. They are enough for a new notice or action, which needs no post.
+    pub(crate) fn unread(context: &CouncilContext) -> Self {
+        let mut context = context.clone();
+        context.caller = acting_with(context.caller, Right::ActionsWrite);
+        Self { context, hearings: Hearings::default(), own: HashSet::new(), forbidden: None }
     }
 
     /// Whether the task is known to be on the caller's own list.
@@ -133,14 +141,23 @@ impl TaskOffers {
             (_, FollowUpKind::Notice) => changes.clone(),
             _ => closes.clone().and(self.allowed(task)),
         };
-        vec![
+        let mut checks = vec![
             (completed_by(task.kind), completes.clone()),
             (COMPLETE, completes),
             ("approveMinutes", if takes_approval(task) { chairs() } else { Ok(()) }),
             ("updateFollowUp", changes.clone()),
             ("cancelFollowUp", closes),
             ("reopenFollowUp", changes),
-        ]
+            ("escalateFollowUp", Ok(())),
+        ];
+        if task.case_id.is_none() && !context.caller.scope.all {
+            let reason =
+                "This task is about no child, and your permission covers only some children.";
+            for (_, check) in checks.iter_mut().filter(|it| !is_own || it.0 != COMPLETE) {
+                *check = Err(ServiceError::Conflict(reason.into()));
+            }
+        }
+        checks
     }
 
     fn allowed(&self, task: &FollowUp) -> Check {

@@ -124,7 +124,8 @@ impl PaperView {
                     is_current && changeable(paper, booking).is_ok(),
                 ),
                 ("downloadPaperFile", to_read, is_current && !details.files.is_empty()),
-            ]),
+            ])
+            .of_case(paper.case_id),
             link: details.link,
             after_decision: paper.is_after_decision(),
             files: details.files.into_iter().map(PaperFileView::from).collect(),

@@ -13,7 +13,7 @@ use serde_json::{Map, Value, json};
 const MEMBER: &str = "onBehalf";
 
 /// Code of the finding on a caller who acts for a post without holding it, and whose role does not record for others.
-const NOT_HELD: &str = "post_not_held";
+pub(crate) const NOT_HELD: &str = "post_not_held";
 
 const NAMES_WORKER: &str =
     "The person named for this post is the child's social worker, who does not hold it.";

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
+use permanence_cases::offers::records_for_others;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -22,10 +23,6 @@ use crate::members::store::panel_member_list_of_person;
 use crate::people::record::Person;
 use crate::people::store::person_list_known;
 use crate::sittings::record::{Sitting, chair_role};
-
-/// The roles whose job is to record what others did: the administrator keeps the panel's records, and the case system passes
-/// on what people did there.
-const RECORD_FOR_OTHERS: [Role; 2] = [Role::PanelAdministrator, Role::IntegrationClient];
 
 /// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
 pub(crate) const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
@@ -61,13 +58,13 @@ pub struct Posts<'a> {
 
 /// The caller's own record and their terms on panels, from which their posts on any day follow.
 #[derive(Debug, Clone)]
-pub(crate) struct Appointments {
+pub struct Appointments {
     person: Option<Person>,
     terms: Vec<PanelMember>,
 }
 
 impl Appointments {
-    pub(crate) async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
+    pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
         let me = &context.caller.actor.id;
         let read = context.read(async |conn, council| {
             let person =
@@ -86,10 +83,10 @@ impl<'a> Posts<'a> {
     /// Whether a request of this caller can be refused for a post that they do not hold.
     #[must_use]
     pub fn are_required(context: &CouncilContext) -> bool {
-        context.services.is_strict() && !records_for_others(context)
+        context.services.is_strict() && !records_for_others(context.caller.rights)
     }
 
-    pub(crate) fn new(
+    pub fn new(
         context: &'a CouncilContext,
         Appointments { person, terms }: &Appointments,
         on: NaiveDate,
@@ -131,7 +128,7 @@ impl<'a> Posts<'a> {
             is_strict: context.services.is_strict(),
             on,
             recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
-            records_for_others: records_for_others(context),
+            records_for_others: records_for_others(context.caller.rights),
         })
     }
 
@@ -316,8 +313,4 @@ pub(crate) fn sent_or_own(
     let own = || Code::new(Role::ALL.iter().filter(decides).exactly_one().ok()?.as_str()).ok();
     let message = "Your token has several roles that can decide, so the role is required.";
     sent.or_else(own).ok_or_else(|| ServiceError::invalid("/decidedBy", "missing_member", message))
-}
-
-fn records_for_others(context: &CouncilContext) -> bool {
-    RECORD_FOR_OTHERS.iter().any(|role| context.caller.rights.has_role(*role))
 }

@@ -7,7 +7,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::codes;
-use permanence_http::{IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_http::{IfMatch, Json, Operations, Path, Reply, Routes, Tagged};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
@@ -124,7 +124,10 @@ async fn complete_task(
     // Those who manage access learn only the reference of a hidden child.
     if task.case_id.is_some_and(|id| who.limits().hidden.contains(&id)) {
         return Ok(Tagged::computed(
-            FollowUpView::new(&task, context.services.today()),
+            FollowUpView {
+                operations: Operations::default(),
+                ..FollowUpView::new(&task, context.services.today())
+            },
             task.version,
         ));
     }

@@ -7,8 +7,9 @@ use serde_json::{Value, json};
 
 use super::desk::{TODAY, items};
 use super::filling::filled;
-use super::pressing::{Office, Presser, USERS};
+use super::pressing::{Office, Presser, REVIEWERS, USERS};
 use crate::databases::TestDatabase;
+use crate::on_both_databases;
 use crate::support::{Callers as _, Client, Day, id, text};
 
 const BEFORE: &str = "2026-03-02T09:30:00Z";
@@ -16,7 +17,8 @@ const MATCH: &str = "permanent_fostering_match";
 
 #[tokio::test]
 async fn offers_are_right_with_a_quorum_letters_and_minutes() {
-    let seen = walk("derby", &USERS.map(|it| it.0)).await.seen;
+    let users: Vec<&str> = USERS.iter().chain(&REVIEWERS).map(|it| it.0).collect();
+    let seen = walk("derby", &users).await.seen;
     for name in [
         "recordDecision",
         "recordRecommendation",
@@ -27,6 +29,8 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
         "completeDistribution",
         "issueLetter",
         "reinstateSitting",
+        "recordUrgentDecision",
+        "closeCase",
     ] {
         assert!([true, false].iter().all(|it| seen.contains(&(name.to_owned(), *it))), "{name}");
     }
@@ -42,6 +46,9 @@ async fn a_permission_that_does_not_cover_the_child_offers_nothing() {
     let office = Office::open(TestDatabase::sqlite(), "derby", BEFORE).await;
     let (clerk, head) = (office.user("clerk"), office.user("head"));
     let path = format!("/cases/{}", child(&clerk, "CH-1").await);
+    let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U6" });
+    let episode = json!({ "kind": "episode", "startedOn": "2025-01-10", "details": details });
+    clerk.post(&format!("{path}/care-events"), episode).created().await;
     let roles = [Role::IndependentReviewingOfficer, Role::TeamManager];
     for (team, status) in [("north", 200), ("south", 404)] {
         let user = office
@@ -49,6 +56,8 @@ async fn a_permission_that_does_not_cover_the_child_offers_nothing() {
             .client_with("derby", &office.app.mint("both", &["derby"], &roles, &[team], 3600));
         let offers = items(&user.get(&path).ok().await["operations"]).any(|it| it == "updateCase");
         assert_eq!(offers, status == 200);
+        let events = user.all(&format!("{path}/care-events")).await;
+        assert_eq!(events[0]["operations"] == json!(["updateCareEvent"]), offers);
         user.edit(&path, json!({ "givenName": "Kit" })).await.expect(status);
     }
 
@@ -132,6 +141,12 @@ async fn a_chair_who_only_recommends_can_correct_that_and_cannot_fill_in_the_dec
         items(&booking["outcomes"]).find(|it| it["code"] == code).unwrap()["schema"].clone()
     };
     assert_eq!(form("chair", "supported").await["readOnly"], true);
+    for (user, may_record) in [("chair", false), ("head", true)] {
+        let booking = office.user(user).get(&path).ok().await;
+        assert_eq!(items(&booking["offeredOutcomes"]).any(|it| it == "supported"), may_record);
+        let input = filled(&form("head", "supported").await, false);
+        assert_eq!(jsonschema::is_valid(&form(user, "supported").await, &input), may_record);
+    }
     assert_eq!(form("head", "supported").await["readOnly"], Value::Null);
     assert!(
         items(&form("head", "recommend_support").await["required"]).any(|it| it == "decidedBy")
@@ -146,6 +161,79 @@ async fn a_chair_who_only_recommends_can_correct_that_and_cannot_fill_in_the_dec
     assert!(items(&chair.get(&made).ok().await["operations"]).any(|it| it == "correctDecision"));
     let correction = json!({ "reason": "A slip.", "decision": decision("recommend_support") });
     chair.post(&format!("{made}/correction"), correction).created().await;
+
+    let mut body = filled(&form("head", "supported").await, false);
+    body["onBehalfOf"] = json!("Hollis Invented");
+    let made = office.user("clerk").post(&format!("{path}/decision"), &body).created().await;
+    let mut made = format!("/decisions/{}", id(&made));
+    let correction = |decision: &Value| json!({ "reason": "A slip.", "decision": decision });
+    assert_eq!(chair.get(&made).ok().await["operations"], json!([]));
+    for (step, body) in [
+        ("correction", correction(&decision("deferred"))),
+        ("withdrawal", json!({ "reason": "A slip." })),
+    ] {
+        let refused = chair.post(&format!("{made}/{step}"), body).await.expect(422);
+        assert_eq!(refused.faults(), [(String::new(), "post_not_held".to_owned())]);
+    }
+    for user in ["clerk", "head"] {
+        let next = office
+            .user(user)
+            .post(&format!("{made}/correction"), correction(&body))
+            .created()
+            .await;
+        made = format!("/decisions/{}", id(&next));
+    }
+}
+
+on_both_databases!(
+    async fn an_urgent_decision_belongs_to_the_holders_of_its_post(database: &TestDatabase) {
+        const POST: &str = "deputy_director_children_and_families";
+        let office = Office::open(database.clone(), "somerset", BEFORE).await;
+        let (clerk, head) = (office.user("clerk"), office.user("head"));
+        let successor =
+            office.app.user("somerset", "successor", Role::HeadOfService, &[]).any_version();
+        let case = child(&clerk, "CH-1").await;
+        let is_offered = async |user: &Client, case: &str| {
+            let read = user.get(&format!("/cases/{case}")).ok().await;
+            let overview = user.get(&format!("/cases/{case}/overview")).ok().await;
+            assert_eq!(read["notOffered"], overview["case"]["notOffered"]);
+            items(&read["operations"]).any(|it| it == "recordUrgentDecision")
+        };
+        let mut body = urgent("placement_move", "ratified");
+        body["caseId"] = json!(case);
+        assert!(!is_offered(&head, &case).await);
+        head.post("/urgent-decisions", &body).await.expect(422);
+        clerk.person("head", "Hollis Invented").set("roles", [POST]).create().await;
+        assert!(is_offered(&head, &case).await);
+        let made = head.post("/urgent-decisions", &body).created().await;
+        assert_eq!(made["operations"], json!(["withdrawDecision"]));
+
+        let (path, reason) =
+            (format!("/decisions/{}/withdrawal", id(&made)), json!({ "reason": "A slip." }));
+        successor.post(&path, &reason).await.expect(422);
+        clerk.person("successor", "Sam Invented").set("roles", [POST]).create().await;
+        successor.post(&path, &reason).ok().await;
+
+        // An appointment to a panel gives a post too.
+        let [clerk, chair] =
+            [USERS[0], USERS[1]].map(|(name, role)| office.app.user("derby", name, role, &[]));
+        let reader = [Role::PanelChair, Role::IndependentReviewingOfficer];
+        let reader = office
+            .app
+            .client_with("derby", &office.app.mint("chair", &["derby"], &reader, &[], 3600));
+        let case = child(&clerk, "CH-1").await;
+        assert!(!is_offered(&reader, &case).await);
+        let term = json!({ "role": "head_of_service_specialist_services", "name": "Sam Invented", "personRef": "chair" });
+        clerk.post("/members", term).created().await;
+        assert!(is_offered(&reader, &case).await);
+        let mut body = urgent("special_guardianship_support", "approved");
+        body["caseId"] = json!(case);
+        chair.post("/urgent-decisions", body).created().await;
+    }
+);
+
+fn urgent(request_type: &str, outcome: &str) -> Value {
+    json!({ "requestType": request_type, "outcome": outcome, "rationale": "It suits the child.", "reason": "The court sits on Friday.", "timescale": "This week." })
 }
 
 async fn walk(council: &'static str, users: &[&'static str]) -> Presser {
@@ -234,7 +322,7 @@ async fn walk(council: &'static str, users: &[&'static str]) -> Presser {
 async fn child(clerk: &Client, reference: &str) -> String {
     let case = json!({
         "givenName": "Wren", "familyName": "Invented", "dateOfBirth": "2017-05-04", "socialWorker": "worker", "team": "north",
-        "people": [{ "role": "foster_carer", "name": "Kit Invented" }],
+        "people": [{ "role": "foster_carer", "name": "Kit Invented" }, { "role": "supervising_social_worker", "person": "supervisor" }],
     });
     clerk.case(reference).with(case).id().await
 }
@@ -313,11 +401,18 @@ fn bodies(
         ),
         (
             "createBooking",
-            json!({ "caseId": new_case, "requestType": MATCH, "requestedBy": "social_worker" }),
+            json!({ "caseId": new_case, "sittingId": later, "requestType": MATCH, "requestedBy": "social_worker" }),
         ),
         ("moveBooking", json!({ "sittingId": later, "reason": "The carers are away." })),
         ("submitPaperwork", json!({ "document": "care_plan" })),
         ("recordLegalAdvice", json!({ "kind": "advice_at_meeting" })),
+        ("updateCase", json!({ "givenName": "Kit" })),
+        (
+            "createAction",
+            json!({ "description": "Ring the school.", "responsibleRole": "social_worker", "dueOn": "2026-06-01" }),
+        ),
+        ("setCaseRestriction", json!({ "restricted": true, "reason": "A relative works here." })),
+        ("recordUrgentDecision", urgent("special_guardianship_support", "approved")),
         ("updateSitting", json!({ "location": "Room 3" })),
         ("recordAttendance", attendance(panel, 50)),
         ("updateMinutes", json!({ "opening": "The chair welcomed everyone." })),

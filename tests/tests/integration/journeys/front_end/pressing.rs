@@ -23,6 +23,14 @@ pub(super) const USERS: [(&str, Role); 8] = [
     ("lawyer", Role::LegalAdviser),
 ];
 
+/// Reviewing officers, who read every case, with a second role: for another team, and for cases that only name them.
+pub(super) const REVIEWERS: [(&str, Role); 2] =
+    [("other-manager", Role::TeamManager), ("supervisor", Role::SocialWorker)];
+
+/// The operations of a case that are not tried, because their requests need a form, a finding or a fact of the council.
+const UNTRIED: [&str; 5] =
+    ["createCareEvent", "putCaseFact", "submitForm", "recordTrackerEntry", "createExceptionReport"];
+
 /// The operations that depend on more than their record, and so are tried again in each state of the panel.
 const DEPENDENT: [&str; 4] =
     ["recordDecision", "recordRecommendation", "correctDecision", "completeDistribution"];
@@ -30,7 +38,9 @@ const DEPENDENT: [&str; 4] =
 static OPERATIONS: LazyLock<Vec<Operation>> = LazyLock::new(|| Spec::of_this_build().operations());
 
 /// These change no offer, so they can share one copy of the database.
-const HARMLESS: [&str; 6] = [
+const HARMLESS: [&str; 8] = [
+    "updateCase",
+    "createAction",
     "updateFollowUp",
     "escalateFollowUp",
     "draftLetter",
@@ -57,6 +67,11 @@ impl Office {
     }
 
     pub(super) fn user(&self, name: &str) -> Client {
+        if let Some((_, role)) = REVIEWERS.iter().find(|it| it.0 == name) {
+            let roles = [Role::IndependentReviewingOfficer, *role];
+            let token = self.app.mint(name, &[self.council], &roles, &["south"], 3600);
+            return self.app.client_with(self.council, &token).any_version();
+        }
         let (_, role) = USERS.iter().find(|it| it.0 == name).unwrap();
         self.app.user(self.council, name, *role, &["north"]).any_version()
     }
@@ -115,11 +130,22 @@ impl Presser {
                     .unwrap()
                     .iter()
                     .map(|it| (text(&it["operation"]), it["reason"].as_str()));
-                for (name, reason) in offered.chain(others) {
+                for (name, reason) in
+                    offered.chain(others).filter(|it| !UNTRIED.contains(&it.0.as_str()))
+                {
+                    // A sitting offers a booking for any child in the caller's scope.
+                    if user == "other-manager"
+                        && name == "createBooking"
+                        && reason.is_none()
+                        && path.starts_with("/sittings")
+                    {
+                        continue;
+                    }
                     let at = format!("{user}, {name} on {what:?}, {reason:?}");
                     // A list does not ask the policy about each child.
                     let is_by_policy = reason.is_some_and(|it| it.contains("quorate"))
-                        || name == "overridePaperworkRemoval";
+                        || name == "overridePaperworkRemoval"
+                        || name == "recordUrgentDecision";
                     if reason.is_some()
                         && !is_by_policy
                         && items(&listed["operations"]).any(|it| *it == name)
@@ -195,6 +221,10 @@ impl Presser {
                 {
                     body["onBehalfOf"] = json!("Rowan Invented")
                 }
+                "createAction" | "recordUrgentDecision" => body["caseId"] = record["id"].clone(),
+                "createBooking" if record["reference"].is_string() => {
+                    body["caseId"] = record["id"].clone()
+                }
                 "createBooking" => body["sittingId"] = record["id"].clone(),
                 _ => {}
             }
@@ -207,9 +237,10 @@ impl Presser {
 async fn records(client: &Client, sitting: &str) -> Vec<(String, Value, Value)> {
     let mut all: Vec<(String, Value, Value)> = Vec::new();
     for (list, folder) in [
+        ("/cases?reference=CH-NEW", "cases"),
         ("/sittings", "sittings"),
         ("/bookings", "bookings"),
-        ("/decisions?kind=panel&kind=chair&kind=recommendation", "decisions"),
+        ("/decisions?kind=panel&kind=chair&kind=recommendation&kind=urgent", "decisions"),
         (&format!("/sittings/{sitting}/minutes"), "minutes"),
         ("/tasks", "follow-ups"),
         ("/tasks?status=open&status=completed", "follow-ups"),
@@ -259,10 +290,33 @@ async fn press(
             client.request(operation.method.to_uppercase().parse().unwrap(), &parts.join("/"));
         let answer = request.if_match(&text(&record["etag"])).json(&body).await;
         if answer.status < 300 {
-            return Ok(());
+            return offers_no_more_than_a_read(client, &answer.text).await;
         }
         assert!([403, 404, 409, 422].contains(&answer.status), "{}: {}", operation.id, answer.text);
         refusals += &answer.text;
     }
     Err(refusals)
+}
+
+/// Compares the offers in the response to a write with those of its record when that is read.
+async fn offers_no_more_than_a_read(client: &Client, response: &str) -> Result<(), String> {
+    let written: Value = serde_json::from_str(response).unwrap_or_default();
+    let kinds = [
+        ("booking", "bookings", "/booking"),
+        ("judgedBy", "decisions", ""),
+        ("duplicateIds", "cases", ""),
+        ("assigneeName", "follow-ups", ""),
+    ];
+    let Some((_, folder, at)) = kinds.into_iter().find(|it| written.get(it.0).is_some()) else {
+        return Ok(());
+    };
+    let written = written.pointer(at).unwrap();
+    let read = client.get(&format!("/{folder}/{}", id(written))).ok().await;
+    let read = read.pointer(at).unwrap();
+    let extra =
+        items(&written["operations"]).find(|it| items(&read["operations"]).all(|own| own != *it));
+    match extra.filter(|_| read["etag"] == written["etag"]) {
+        Some(name) => Err(format!("only its response offers {name}")),
+        None => Ok(()),
+    }
 }

@@ -106,6 +106,7 @@ async fn a_child_with_a_history_needs_no_further_statement_and_is_listed_in_full
     let listed = council.client.get("/cases").ok().await["items"][0].clone();
     let mut alone = council.client.get(&format!("/cases/{}", id(&listed))).ok().await;
     alone["retention"] = Value::Null;
+    alone.as_object_mut().unwrap().shift_remove("notOffered");
     assert_eq!(listed, alone);
 
     for day in ["2026-06-02", "2026-06-09"] {

@@ -1,0 +1,154 @@
+//! The checks of a case's offers that depend on the caller's roles and posts, or on the policy.
+
+use std::collections::{BTreeSet, HashMap};
+use std::sync::{Mutex, PoisonError};
+
+use chrono::NaiveDate;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::fact;
+use permanence_core::mechanism::Mechanism;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Capability, Code, CouncilCode, Effect, Finding};
+use permanence_service::fact_sheet::FactSheet;
+use permanence_service::rights::{Right, Rights, Role, reach};
+use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
+use permanence_store::Conn;
+
+use crate::record::Case;
+use crate::store_single::posts_of_person;
+
+/// The roles whose job is to record what others did: the administrator keeps the panel's records, and the case system passes
+/// on what people did there.
+const RECORD_FOR_OTHERS: [Role; 2] = [Role::PanelAdministrator, Role::IntegrationClient];
+
+#[must_use]
+pub fn records_for_others(rights: Rights) -> bool {
+    RECORD_FOR_OTHERS.iter().any(|role| rights.has_role(*role))
+}
+
+/// The caller as the checks of an operation with another permission would see them: one role can read the whole council,
+/// while another changes only some cases. It is not for queries.
+#[must_use]
+pub fn acting_with(mut caller: Caller, right: Right) -> Caller {
+    if caller.rights.has(right) {
+        caller.scope.all = roles(caller.rights).any(|role| reach(role, right).council);
+    }
+    caller
+}
+
+fn roles(rights: Rights) -> impl Iterator<Item = Role> {
+    Role::ALL.iter().copied().filter(move |role| rights.has_role(*role))
+}
+
+/// Whether each post may decide outside panel, with the day on which the policy said so.
+#[derive(Default)]
+struct UrgentDeciders(Mutex<HashMap<String, (NaiveDate, bool)>>);
+
+impl UrgentDeciders {
+    fn get(&self, post: &str, today: NaiveDate) -> Option<bool> {
+        let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known.get(post).filter(|it| it.0 == today).map(|it| it.1)
+    }
+
+    fn set(&self, post: &str, today: NaiveDate, decides: bool) {
+        let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        known.insert(post.to_owned(), (today, decides));
+    }
+}
+
+/// Whether the offer of an urgent decision can depend on the posts that the council has recorded for the caller.
+pub(crate) fn needs_posts(services: &Services, council: &CouncilCode, rights: Rights) -> bool {
+    if !rights.has(Right::PanelDecide) || !services.is_strict() || records_for_others(rights) {
+        return false;
+    }
+    let (known, today) = (services.kept.of::<UrgentDeciders>(council), services.today());
+    roles(rights).all(|role| known.get(role.as_str(), today) != Some(true))
+}
+
+/// Checks that the policy lets a post of the caller decide some request outside panel. `recorded` are their posts in the
+/// council's records, if the request has read them.
+pub(crate) async fn decides_urgently(
+    services: &Services,
+    caller: &Caller,
+    case: Option<&Case>,
+    recorded: Option<Vec<String>>,
+) -> Result<(), ServiceError> {
+    let (council, me) = (&caller.council, &caller.actor.id);
+    if !needs_posts(services, council, caller.rights) {
+        return Ok(());
+    }
+    let (context, today) = (services.context(caller.clone())?, services.today());
+    let read = async |conn: &mut Conn| posts_of_person(conn, council, me, today).await;
+    let recorded = match recorded {
+        Some(posts) => posts,
+        None => services.store.read(read).await?,
+    };
+    let named = case.map(case_people::of).unwrap_or_default();
+    let named = named.iter().filter(|it| it.staff() == Some(me)).map(|it| it.role.as_str());
+    let mut own: BTreeSet<&str> = recorded.iter().map(String::as_str).chain(named).collect();
+    for role in roles(caller.rights) {
+        own.insert(role.as_str());
+    }
+    let (known, mut decides) = (services.kept.of::<UrgentDeciders>(council), false);
+    for post in with_implied(context.policy(today)?, own) {
+        if known.get(post, today).is_none() {
+            known.set(post, today, Box::pin(accepts(&context, post, today)).await?);
+        }
+        decides |= known.get(post, today) == Some(true);
+    }
+    let reason = "The policy lets none of your posts decide outside panel.";
+    decides.then_some(()).ok_or_else(|| ServiceError::Conflict(reason.into()))
+}
+
+/// Adds the posts that the rulebook gives to the holders of these.
+fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<&'a str> {
+    let stated = policy.rulebook.holders.iter();
+    let held = stated.filter(|(_, roles)| roles.iter().any(|it| own.contains(it.as_str())));
+    let held: Vec<&str> = held.map(|(post, _)| post.as_str()).collect();
+    own.extend(held);
+    if policy.rulebook.panels.iter().flat_map(|it| &it.chair).any(|it| own.contains(it.as_str())) {
+        own.insert(PANEL_CHAIR);
+    }
+    own
+}
+
+/// Whether the rules on urgent decisions accept a post for some type of request. The caller can supply what else they ask for.
+async fn accepts(
+    context: &CouncilContext,
+    post: &str,
+    today: NaiveDate,
+) -> Result<bool, ServiceError> {
+    let (policy, post) = (context.policy(today)?, Code::new(post).ok());
+    let is_of_list = |code: &Code| {
+        policy.rules(Capability::UrgentDecision).any(|rule| match &rule.rule {
+            Mechanism::ClosedList(list) => {
+                list.error == *code
+                    && (list.fact == fact::DECIDED_BY || list.fact == fact::REQUEST_TYPE)
+            }
+            _ => false,
+        })
+    };
+    let refuses = |it: &Finding| {
+        it.effect == Effect::Block
+            && (it.code.as_str() == "decision_maker_not_authorised" || is_of_list(&it.code))
+    };
+    let list =
+        Code::new("request_types").ok().and_then(|it| policy.dictionary().vocabulary().list(&it));
+    let heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
+    let types: BTreeSet<&Code> =
+        heard.chain(list.into_iter().flat_map(|it| it.codes.keys())).collect();
+    for request_type in types {
+        let mut sheet = FactSheet::default();
+        sheet
+            .answer(fact::DECIDED_OUTSIDE_PANEL, Some(true))
+            .code(fact::REQUEST_TYPE, Some(request_type))
+            .code(fact::PANEL, policy.panel_for(request_type).map(|it| &it.code))
+            .code(fact::DECIDED_BY, post.as_ref())
+            .day(fact::DECIDED_ON, Some(today));
+        let answer = context.ask(Capability::UrgentDecision, today, sheet.into_facts()).await?;
+        if !answer.findings.iter().any(refuses) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
