@@ -228,6 +228,7 @@ on_both_databases!(
         assert!(is_offered(&reader, &case).await);
         let mut body = urgent("special_guardianship_support", "approved");
         body["caseId"] = json!(case);
+        body["decidedBy"] = json!("head_of_service_specialist_services");
         chair.post("/urgent-decisions", body).created().await;
     }
 );

@@ -101,6 +101,12 @@ impl Presser {
         office.app.run_jobs().await.unwrap();
         let shared = office.copy().await;
         for user in self.users.clone() {
+            // These two states have every kind of record.
+            if REVIEWERS.iter().any(|it| it.0 == user)
+                && !["booked", "with the chair"].contains(&state)
+            {
+                continue;
+            }
             let client = office.user(user);
             for (path, listed, form) in records(&client, sitting).await {
                 let what = ["kind", "code", "status", "responsibleRole", "heldOn"]

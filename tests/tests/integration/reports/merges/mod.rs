@@ -100,6 +100,7 @@ fn content(mut case: Value) -> Value {
 /// Lists do not work out the retention.
 fn as_listed(mut case: Value) -> Value {
     case["retention"].take();
+    case.as_object_mut().unwrap().shift_remove("notOffered");
     case
 }
 
