@@ -130,6 +130,8 @@ impl<'a> Panel<'a> {
 
     /// Creates everything.
     pub(super) async fn fill(&self) -> Result<(), Failure> {
+        // After an import the server evaluates every child again, so this comes before the first list.
+        self.import().await?;
         let webhook = self.webhooks().await?;
         self.person().await?;
         let overdue = self.overdue().await?;

@@ -23,8 +23,7 @@ impl Panel<'_> {
             posts.map(|role| json!({ "role": role, "name": "Rowan Ashdown", "personRef": USER }));
         self.first("appointMember", Method::POST, "/members", posts).await?;
         self.calendar_feeds().await?;
-        self.external(case).await?;
-        self.import().await
+        self.external(case).await
     }
 
     /// Registers addresses to which nothing is sent. The last one belongs to this machine, so each delivery to it fails without a
@@ -86,7 +85,7 @@ impl Panel<'_> {
     }
 
     /// An import of one child, which can be undone because it is the last one. The example for a new import is only a test run.
-    async fn import(&self) -> Result<(), Failure> {
+    pub(super) async fn import(&self) -> Result<(), Failure> {
         let reviewed = self.day(-60);
         let text = format!(
             "CHILD,DOB,REVIEW,REVIEW_CODE\r\n9900001,04/05/2017,{},PN1\r\n",
