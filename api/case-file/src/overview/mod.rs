@@ -2,4 +2,5 @@
 
 pub mod routes;
 pub(crate) mod views;
+mod views_parts;
 pub(crate) mod views_timeline;

@@ -59,6 +59,13 @@ impl Names {
         })
     }
 
+    /// Adds a case that is already loaded.
+    #[must_use]
+    pub fn with_case(mut self, case: &Case) -> Self {
+        self.cases.insert(case.id, case.clone());
+        self
+    }
+
     #[must_use]
     pub fn case(&self, id: CaseId) -> Option<&Case> {
         self.cases.get(&id)

@@ -46,6 +46,12 @@ on_both_databases!(
             (&Value::Null, &Value::Null)
         );
         assert!(adviser["bookings"].is_array());
+        // A second role that does not cover the child adds nothing, and takes nothing away.
+        let roles = [Role::LegalAdviser, Role::SocialWorker];
+        let both = day.app.mint("test-legal_adviser", &["derby"], &roles, &[], 3600);
+        let seen = day.app.client_with("derby", &both).get(&path).ok().await;
+        assert_eq!((&seen["facts"], &seen["exceptions"]), (&adviser["facts"], &Value::Null));
+        assert_eq!(seen["bookings"][0]["id"], item["id"]);
         day.get(Role::PerformanceAnalyst, &path).await.problem(403, "forbidden");
     }
 

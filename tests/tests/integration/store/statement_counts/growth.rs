@@ -93,7 +93,8 @@ async fn costs(code: &str, day: &str, size: u64) -> Vec<Cost> {
 async fn assert_costs(code: &str, day: &str, expected: &[Cost]) {
     let (small, large) = tokio::join!(costs(code, day, 1), costs(code, day, 10));
     assert_eq!(small, large, "a request costs more in the large council");
-    assert_eq!(small, expected);
+    let without_rules = [("case", 1, 1, 0), ("own case", 3, 2, 0), ("list", 2, 51, 0)];
+    assert_eq!(small, [&without_rules, expected].concat());
 }
 
 #[tokio::test]
@@ -103,12 +104,9 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         "bradford",
         "2026-06-02",
         &[
-            ("case", 1, 1, 0),
-            ("own case", 3, 2, 0),
-            ("list", 2, 51, 0),
             ("my tasks", 61, 58, 2133),
             ("agenda", 12, 11, 0),
-            ("overview", 32, 18, 114),
+            ("overview", 29, 15, 114),
             ("booking", 13, 9, 711),
         ],
     )
@@ -122,12 +120,9 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         "derby",
         "2026-06-24",
         &[
-            ("case", 1, 1, 0),
-            ("own case", 3, 2, 0),
-            ("list", 2, 51, 0),
             ("my tasks", 88, 97, 3996),
             ("agenda", 13, 15, 0),
-            ("overview", 33, 19, 0),
+            ("overview", 30, 16, 0),
             ("booking", 13, 9, 666),
         ],
     )

@@ -1,0 +1,183 @@
+//! Reads the parts of a child's overview. None depends on another, so the database gets their statements together.
+
+use chrono::NaiveDate;
+use permanence_cases::assessment::Assessment;
+use permanence_cases::care_events::service::list_events;
+use permanence_cases::care_events::views::CareEventView;
+use permanence_cases::facts::sheet::Sheet;
+use permanence_cases::record::Case;
+use permanence_cases::retention;
+use permanence_cases::views::{CaseOffers, CaseView};
+use permanence_core::Capability;
+use permanence_drift::exception_reports::record::ReportFilter;
+use permanence_drift::exception_reports::service as exception_reports;
+use permanence_drift::exception_reports::views::ExceptionReportView;
+use permanence_drift::exceptions::listing::exceptions_of_child;
+use permanence_drift::exceptions::routes::{ExceptionView, view as exception_view};
+use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use permanence_drift::trackers::lists as trackers;
+use permanence_drift::trackers::record::EntryFilter;
+use permanence_drift::trackers::views::TrackerEntryView;
+use permanence_http::Reply;
+use permanence_panel::bookings::lists as bookings;
+use permanence_panel::bookings::record::BookingFilter;
+use permanence_panel::bookings::views_summary::BookingSummary;
+use permanence_panel::decisions::record::DecisionFilter;
+use permanence_panel::decisions::service as decisions;
+use permanence_panel::decisions::views::DecisionSummary;
+use permanence_panel::follow_ups::record::{FollowUp, FollowUpFilter};
+use permanence_panel::follow_ups::views::FollowUpView;
+use permanence_panel::forms::record::FormFilter;
+use permanence_panel::forms::service as forms;
+use permanence_panel::forms::views::FormSubmissionView;
+use permanence_panel::offers::bookings::BookingOffers;
+use permanence_panel::offers::decisions::DecisionOffers;
+use permanence_panel::offers::tasks::TaskOffers;
+use permanence_panel::people::names::Names;
+use permanence_panel::tasks::service as tasks;
+use permanence_service::{CouncilContext, ServiceError};
+use tokio::try_join;
+
+use super::views::CaseOverview;
+use super::views_timeline::CareTimeline;
+use crate::facts::known::of_sheet;
+use crate::facts::routes::CaseFactView;
+
+/// Maximum number of entries in each list.
+const MAX_ENTRIES: u16 = 200;
+
+/// The caller with each further permission; `None` unless it covers the case.
+pub(super) struct Readers {
+    pub(super) panel: Option<CouncilContext>,
+    pub(super) drift: Option<CouncilContext>,
+    pub(super) forms: Option<CouncilContext>,
+}
+
+#[derive(Default)]
+struct PanelPart {
+    bookings: Option<Vec<BookingSummary>>,
+    decisions: Option<Vec<DecisionSummary>>,
+    tasks: Option<Vec<FollowUpView>>,
+}
+
+#[derive(Default)]
+struct DriftPart {
+    exceptions: Option<Vec<ExceptionView>>,
+    assessments: [Option<Assessment>; 3],
+    reports: Option<Vec<ExceptionReportView>>,
+    entries: Option<Vec<TrackerEntryView>>,
+}
+
+pub(super) async fn overview(
+    context: &CouncilContext,
+    readers: &Readers,
+    sheet: &Sheet<'_>,
+) -> Reply<CaseOverview> {
+    let CouncilContext { services, caller, .. } = context;
+    let (child, case, today) = (sheet.child, &sheet.child.case, sheet.as_of);
+    let (case, (events, _), panel, drift, form_submissions) = try_join!(
+        Box::pin(case_part(context, case)),
+        list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
+        Box::pin(panel_part(readers.panel.as_ref(), case, today)),
+        Box::pin(drift_part(readers.drift.as_ref(), sheet)),
+        form_part(readers.forms.as_ref(), case),
+    )?;
+    let [route, plan, tracking] = drift.assessments;
+    Ok(CaseOverview {
+        case,
+        facts: of_sheet(sheet).iter().take(MAX_ENTRIES.into()).map(CaseFactView::from).collect(),
+        care_events: CareEventView::list(&events, &child.counting_events())?,
+        timeline: CareTimeline::of(&sheet.timeline, sheet.complete),
+        bookings: panel.bookings,
+        decisions: panel.decisions,
+        tasks: panel.tasks,
+        exceptions: drift.exceptions,
+        route,
+        plan,
+        tracking,
+        exception_reports: drift.reports,
+        tracker_entries: drift.entries,
+        form_submissions,
+    })
+}
+
+async fn case_part(context: &CouncilContext, case: &Case) -> Result<CaseView, ServiceError> {
+    let CouncilContext { services, caller, .. } = context;
+    let retention = retention::service::get(services, caller, case).await?;
+    let offers = CaseOffers::of_one(services, caller, Some(case), None).await;
+    let mut view = CaseView::new(case, &retention).checked(case, &offers);
+    let references = view.people.iter().filter_map(|one| one.person.clone());
+    let names = Names::load(context, [], [], references).await?;
+    for one in view.people.iter_mut().filter(|one| one.name.is_none()) {
+        one.name = one.person.as_ref().and_then(|it| names.by_reference(it)).map(str::to_owned);
+    }
+    Ok(view)
+}
+
+async fn panel_part(
+    reader: Option<&CouncilContext>,
+    case: &Case,
+    today: NaiveDate,
+) -> Result<PanelPart, ServiceError> {
+    let Some(context) = reader else { return Ok(PanelPart::default()) };
+    let bookings = async {
+        let filter = BookingFilter { case_id: Some(case.id), ..BookingFilter::default() };
+        let (all, _) = bookings::list_as_stored(context, filter, None, MAX_ENTRIES).await?;
+        let offers = BookingOffers::of_list(context, &all).await?;
+        let view = |one| BookingSummary::new(one, Some(case), today).checked(&offers);
+        Ok::<_, ServiceError>(Some(all.iter().map(view).collect()))
+    };
+    let decisions = async {
+        let filter = DecisionFilter { case_id: Some(case.id), ..DecisionFilter::default() };
+        let (all, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
+        let offers = DecisionOffers::of_list(context, &context.caller.scope, &all).await?;
+        Ok(Some(all.iter().map(|one| DecisionSummary::new(one, Some(case), &offers)).collect()))
+    };
+    let tasks = async {
+        let filter = FollowUpFilter { case_id: Some(case.id), today, ..FollowUpFilter::default() };
+        let (all, _) = tasks::list_as_stored(context, filter, None, MAX_ENTRIES).await?;
+        let all: Vec<FollowUp> = all.into_iter().map(|task| task.follow_up).collect();
+        let people = all.iter().filter_map(|task| task.assignee_id);
+        let names = Names::load(context, [], people, []).await?.with_case(case);
+        let offers = TaskOffers::of_list(context, &all, |_| Some(case)).await?;
+        Ok(Some(all.iter().map(|one| FollowUpView::listed(one, today, &names, &offers)).collect()))
+    };
+    let (bookings, decisions, tasks) = try_join!(bookings, decisions, tasks)?;
+    Ok(PanelPart { bookings, decisions, tasks })
+}
+
+async fn drift_part(
+    reader: Option<&CouncilContext>,
+    sheet: &Sheet<'_>,
+) -> Result<DriftPart, ServiceError> {
+    let Some(context) = reader else { return Ok(DriftPart::default()) };
+    let (case, today) = (&sheet.child.case, sheet.as_of);
+    let filter = ExceptionFilter { case_id: Some(case.id), ..ExceptionFilter::default() };
+    let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
+    let reports = ReportFilter { case_id: Some(case.id), ..ReportFilter::default() };
+    let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
+    let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
+    let (exceptions, (reports, _), (entries, _), answers) = try_join!(
+        Box::pin(exceptions_of_child(context, sheet.child.clone(), &question)),
+        exception_reports::list(context, reports, None, MAX_ENTRIES),
+        trackers::list(context, entries, None, MAX_ENTRIES),
+        context.ask_several(capabilities, today, sheet.facts()),
+    )?;
+    let names = Names::default().with_case(case);
+    Ok(DriftPart {
+        assessments: answers.map(|answer| Some(Assessment::of(&[&answer]))),
+        exceptions: Some(exceptions.into_iter().map(|one| exception_view(one, today)).collect()),
+        reports: Some(ExceptionReportView::list(context, &reports, &names).await?),
+        entries: Some(entries.iter().map(|one| TrackerEntryView::new(one, &names)).collect()),
+    })
+}
+
+async fn form_part(
+    reader: Option<&CouncilContext>,
+    case: &Case,
+) -> Result<Option<Vec<FormSubmissionView>>, ServiceError> {
+    let Some(context) = reader else { return Ok(None) };
+    let (all, _) =
+        forms::list(context, Some(case.id), FormFilter::default(), None, MAX_ENTRIES).await?;
+    Ok(Some(all.iter().map(FormSubmissionView::from).collect()))
+}
