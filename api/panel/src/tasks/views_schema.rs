@@ -3,6 +3,7 @@
 use itertools::Itertools as _;
 use permanence_core::code::{camel, snake};
 use permanence_core::contract::Output;
+use permanence_core::facts::FactType;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, FactName};
 use permanence_service::codes::{known_code, label};
@@ -82,7 +83,13 @@ fn missing_facts(policy: &Policy, letter: &FollowUp) -> Map<String, Value> {
     let field = |entry: &str| {
         // Of several alternatives the first is asked for.
         let name = entry.split('|').next()?;
-        let field = policy.dictionary().field(&FactName::new(name).ok()?, &[])?;
+        let mut field = policy.dictionary().field(&FactName::new(name).ok()?, &[])?;
+        // The general help for an entry of a checklist allows "yes", which a letter cannot print.
+        if policy.dictionary().get(name)?.kind == FactType::Answer
+            && !policy.rulebook.facts.contains_key(name)
+        {
+            field = with(field, "description", "As it is to appear in the letter.");
+        }
         Some((camel(name), with(field, "title", label(policy, name))))
     };
     missing.iter().filter_map(Value::as_str).filter_map(field).collect()
