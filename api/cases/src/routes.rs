@@ -5,7 +5,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, PendingAuthz, scope};
 use permanence_http::clearing::{Members, cleared};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, created, naming_duplicate, once};
 use permanence_http::problem::Problem;
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
@@ -338,7 +338,7 @@ pub(super) fn with_the_first(error: ServiceError, caller: &Caller) -> Problem {
         }
         _ => None,
     };
-    let problem = Problem::from(error);
+    let problem = naming_duplicate(error, "/reference", "Another case has this reference.");
     match place {
         Some(place) => problem.header(LOCATION, place),
         None => problem,

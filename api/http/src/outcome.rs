@@ -68,6 +68,16 @@ impl From<ServiceError> for Problem {
     }
 }
 
+/// Converts an error. That for a duplicate names the field that must be unique.
+#[must_use]
+pub fn naming_duplicate(error: ServiceError, pointer: &str, message: &str) -> Problem {
+    match error {
+        ServiceError::AlreadyExists(_) => Problem::new(ProblemCode::AlreadyExists, message)
+            .with([FieldError::body(pointer, "already_used", message)]),
+        other => other.into(),
+    }
+}
+
 fn field(fault: Fault) -> FieldError {
     FieldError::body(fault.pointer, fault.code, fault.message)
         .citing(fault.clauses.into_iter().map(String::from))

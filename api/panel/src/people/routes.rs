@@ -4,15 +4,15 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::{Members, cleared};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, created, naming_duplicate, once};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::{codes, kept};
 use permanence_http::{
     Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
     Patch, Path, Query, Reply, Routes, Tagged,
 };
-use permanence_service::CouncilContext;
 use permanence_service::external::record::ExternalRef;
+use permanence_service::{CouncilContext, ServiceError};
 use uuid::Uuid;
 
 use super::record::{Person, PersonFilter, PersonKind};
@@ -285,7 +285,7 @@ async fn create_person(
     body.cleared()?;
     let new = new_person(body.0)?;
     let once = once(&key, &context.caller, answer.clone());
-    created(service::create(&context, new, once).await?, answer)
+    created(service::create(&context, new, once).await.map_err(naming_reference)?, answer)
 }
 
 /// Converts a request.
@@ -366,5 +366,12 @@ async fn update_person(
         let own = changes.only_own(&person).filter(|_| is_own(&context, &person));
         changes = own.ok_or_else(|| Problem::new(ProblemCode::Forbidden, detail))?;
     }
-    Ok(shown(&context, &service::update(&context, id, admits(version), changes).await?))
+    Ok(shown(
+        &context,
+        &service::update(&context, id, admits(version), changes).await.map_err(naming_reference)?,
+    ))
+}
+
+pub(super) fn naming_reference(error: ServiceError) -> Problem {
+    naming_duplicate(error, "/reference", "Another person has this reference.")
 }

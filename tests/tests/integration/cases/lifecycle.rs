@@ -29,7 +29,7 @@ on_both_servers!(
         let caller = app.client("derby", Role::IntegrationClient);
         let first = open(&caller, "CH-1", "Finch").await;
         let again = caller.post(CASES, json!({ "reference": "CH-1" })).await;
-        again.problem(409, "already_exists");
+        assert_eq!(again.problem(409, "already_exists")["errors"][0]["pointer"], "/reference");
         assert_eq!(again.header("location"), first.header("location"));
         let stranger = app.user("derby", "sw-9", Role::SocialWorker, &[]);
         let blind = stranger.post(CASES, json!({ "reference": "CH-1" })).await;

@@ -23,7 +23,8 @@ on_both_databases!(
             (&json!("plan_agreed"), &json!("team_manager"))
         );
         assert_eq!(entry["content"], body["content"]);
-        caller.post(&place, &body).await.problem(409, "already_exists");
+        let twice = caller.post(&place, &body).await.problem(409, "already_exists");
+        assert_eq!(twice["errors"][0]["pointer"], "/tracker");
 
         let entry_place = made.header("location").to_owned();
         let change = |rest: &str, tag: &str, body: serde_json::Value| {

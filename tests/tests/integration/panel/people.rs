@@ -18,7 +18,8 @@ on_both_databases!(
         let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let person = json!({ "reference": "test-social_worker", "name": "Rowan Ashdown", "kind": "staff", "roles": ["social_worker"], "team": "north" });
         let made = day.post(Role::PanelAdministrator, "/people", &person).created().await;
-        day.post(Role::PanelAdministrator, "/people", &person).await.problem(409, "already_exists");
+        let twice = day.post(Role::PanelAdministrator, "/people", &person).await;
+        assert_eq!(twice.problem(409, "already_exists")["errors"][0]["pointer"], "/reference");
         let wrong = json!({ "name": "Nobody", "kind": "staff", "roles": ["caretaker"] });
         let wrong = day.post(Role::PanelAdministrator, "/people", &wrong).await;
         assert_eq!(
