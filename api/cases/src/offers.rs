@@ -14,17 +14,9 @@ use permanence_service::rights::{Right, Rights, Role, reach};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
 use permanence_store::Conn;
 
+use crate::posts::{THE_CHAIR, chairs_of, held_by_others, holders, records_for_others};
 use crate::record::Case;
-use crate::store_single::posts_of_person;
-
-/// The roles whose job is to record what others did: the administrator keeps the panel's records, and the case system passes
-/// on what people did there.
-const RECORD_FOR_OTHERS: [Role; 2] = [Role::PanelAdministrator, Role::IntegrationClient];
-
-#[must_use]
-pub fn records_for_others(rights: Rights) -> bool {
-    RECORD_FOR_OTHERS.iter().any(|role| rights.has_role(*role))
-}
+use crate::store_posts::posts_of_person;
 
 /// The caller as the checks of an operation with another permission would see them: one role can read the whole council,
 /// while another changes only some cases. It is not for queries.
@@ -57,7 +49,7 @@ impl UrgentDeciders {
 }
 
 /// Whether the offer of an urgent decision can depend on the posts that the council has recorded for the caller.
-pub(crate) fn needs_posts(services: &Services, council: &CouncilCode, rights: Rights) -> bool {
+fn needs_posts(services: &Services, council: &CouncilCode, rights: Rights) -> bool {
     if !rights.has(Right::PanelDecide) || !services.is_strict() || records_for_others(rights) {
         return false;
     }
@@ -65,13 +57,11 @@ pub(crate) fn needs_posts(services: &Services, council: &CouncilCode, rights: Ri
     roles(rights).all(|role| known.get(role.as_str(), today) != Some(true))
 }
 
-/// Checks that the policy lets a post of the caller decide some request outside panel. `recorded` are their posts in the
-/// council's records, if the request has read them.
+/// Checks that the policy lets a post of the caller decide some request outside panel.
 pub(crate) async fn decides_urgently(
     services: &Services,
     caller: &Caller,
     case: Option<&Case>,
-    recorded: Option<Vec<String>>,
 ) -> Result<(), ServiceError> {
     let (council, me) = (&caller.council, &caller.actor.id);
     if !needs_posts(services, council, caller.rights) {
@@ -79,10 +69,7 @@ pub(crate) async fn decides_urgently(
     }
     let (context, today) = (services.context(caller.clone())?, services.today());
     let read = async |conn: &mut Conn| posts_of_person(conn, council, me, today).await;
-    let recorded = match recorded {
-        Some(posts) => posts,
-        None => services.store.read(read).await?,
-    };
+    let recorded = services.store.read(read).await?;
     let named = case.map(case_people::of).unwrap_or_default();
     let named = named.iter().filter(|it| it.staff() == Some(me)).map(|it| it.role.as_str());
     let mut own: BTreeSet<&str> = recorded.iter().map(String::as_str).chain(named).collect();
@@ -102,11 +89,10 @@ pub(crate) async fn decides_urgently(
 
 /// Adds the posts that the rulebook gives to the holders of these.
 fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<&'a str> {
-    let stated = policy.rulebook.holders.iter();
-    let held = stated.filter(|(_, roles)| roles.iter().any(|it| own.contains(it.as_str())));
-    let held: Vec<&str> = held.map(|(post, _)| post.as_str()).collect();
+    let holds = |post: &&str| holders(policy, post).any(|role| own.contains(role));
+    let held: Vec<&str> = held_by_others(policy).filter(holds).collect();
     own.extend(held);
-    if policy.rulebook.panels.iter().flat_map(|it| &it.chair).any(|it| own.contains(it.as_str())) {
+    if chairs_of(policy, None).map(Code::as_str).chain(THE_CHAIR).any(|it| own.contains(it)) {
         own.insert(PANEL_CHAIR);
     }
     own

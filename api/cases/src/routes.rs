@@ -269,7 +269,7 @@ async fn create_case(
     let caller = who.caller();
     let council = caller.council.clone();
     let kept = retention::of_new_case(who.services(), &caller, body.date_of_birth).await?;
-    let offers = CaseOffers::of_one(who.services(), &caller, None, None).await;
+    let offers = CaseOffers::of_one(who.services(), &caller, None).await;
     let answer = move |case: &Case| {
         let location = format!("/v1/councils/{council}/cases/{}", case.id);
         Ok(Created::with_tag(
@@ -296,13 +296,12 @@ async fn get_case(
     path: Path<CasePath>,
 ) -> Reply<Tagged<CaseView>> {
     let (services, council, principal) = who.parts();
-    let (mut found, list) =
-        Unchecked::read(services, council, principal, path.case_id.into()).await?;
+    let (found, list) =
+        Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
     let who = who.complete(list).await?;
     let (services, caller) = (who.services(), who.caller());
-    let posts = found.posts.take();
     let (case, retention) = found.for_caller(services, &caller).await?;
-    let offers = CaseOffers::of_one(services, &caller, Some(&case), posts).await;
+    let offers = CaseOffers::of_one(services, &caller, Some(&case)).await;
     let view = CaseView::new(&case, &retention).checked(&case, &offers);
     Ok(Tagged::with_tag(view, tag(&case, &retention)))
 }

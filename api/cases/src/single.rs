@@ -2,13 +2,11 @@
 
 use permanence_core::CouncilCode;
 use permanence_service::access::readers::AccessList;
-use permanence_service::rights::{Principal, Rights};
 use permanence_service::signs::Signs;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Conn;
 use permanence_store::ids::CaseId;
 
-use crate::offers::needs_posts;
 use crate::record::{Case, merged_into};
 use crate::retention::record::Retention;
 use crate::retention::service::of_case;
@@ -19,8 +17,6 @@ use crate::store_single::case_get_with_access;
 pub(crate) struct Unchecked {
     case: Option<Case>,
     signs: Signs,
-    /// The caller's recorded posts, if an offer depends on them.
-    pub(crate) posts: Option<Vec<String>>,
 }
 
 impl Unchecked {
@@ -28,17 +24,15 @@ impl Unchecked {
     pub(crate) async fn read(
         services: &Services,
         council: &CouncilCode,
-        principal: &Principal,
+        person: &str,
         id: CaseId,
     ) -> Result<(Self, Option<AccessList>), ServiceError> {
         let today = services.today();
-        let person =
-            (principal.subject.as_str(), needs_posts(services, council, Rights::of(principal)));
         let read =
             async |conn: &mut Conn| case_get_with_access(conn, council, id, person, today).await;
-        let (case, list, signs, posts) = services.store.read(read).await?;
+        let (case, list, signs) = services.store.read(read).await?;
         let list = case.as_ref().and_then(merged_into).is_none().then_some(list);
-        Ok((Self { case, signs, posts }, list))
+        Ok((Self { case, signs }, list))
     }
 
     pub(crate) async fn for_caller(

@@ -167,7 +167,7 @@ impl CaseView {
     /// The current state of the case, with its retention and its version.
     pub async fn tagged(services: &Services, caller: &Caller, case: &Case) -> Reply<Tagged<Self>> {
         let retention = retention::service::get(services, caller, case).await?;
-        let offers = CaseOffers::of_one(services, caller, Some(case), None).await;
+        let offers = CaseOffers::of_one(services, caller, Some(case)).await;
         Ok(Tagged::with_tag(
             Self::new(case, &retention).checked(case, &offers),
             tag(case, &retention),
@@ -204,14 +204,9 @@ impl CaseOffers {
         }
     }
 
-    /// `case` is `None` before its creation. `posts` are the caller's recorded posts, if the request has read them.
-    pub async fn of_one(
-        services: &Services,
-        caller: &Caller,
-        case: Option<&Case>,
-        posts: Option<Vec<String>>,
-    ) -> Self {
-        let urgent = Some(decides_urgently(services, caller, case, posts).await);
+    /// `case` is `None` before its creation.
+    pub async fn of_one(services: &Services, caller: &Caller, case: Option<&Case>) -> Self {
+        let urgent = Some(decides_urgently(services, caller, case).await);
         Self { urgent, ..Self::of_list(services, caller) }
     }
 }

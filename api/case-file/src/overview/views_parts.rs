@@ -104,7 +104,7 @@ pub(super) async fn overview(
 async fn case_part(context: &CouncilContext, case: &Case) -> Result<CaseView, ServiceError> {
     let CouncilContext { services, caller, .. } = context;
     let retention = retention::service::get(services, caller, case).await?;
-    let offers = CaseOffers::of_one(services, caller, Some(case), None).await;
+    let offers = CaseOffers::of_one(services, caller, Some(case)).await;
     let mut view = CaseView::new(case, &retention).checked(case, &offers);
     let references = view.people.iter().filter_map(|one| one.person.clone());
     let names = Names::load(context, [], [], references).await?;

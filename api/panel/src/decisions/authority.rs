@@ -1,6 +1,6 @@
 //! Whose decision a caller may withdraw or replace: one that they recorded, or one of a post that they hold.
 
-use permanence_cases::offers::records_for_others;
+use permanence_cases::posts::records_for_others;
 use permanence_cases::record::Case;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;

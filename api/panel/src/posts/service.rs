@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_cases::offers::records_for_others;
+use permanence_cases::posts::{chairs_of, held_by_others, holders, records_for_others};
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -24,15 +24,7 @@ use crate::people::record::Person;
 use crate::people::store::person_list_known;
 use crate::sittings::record::{Sitting, chair_role};
 
-/// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
-pub(crate) const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
-
-/// Posts of the shared vocabulary that are a role of the API under another name.
-pub(crate) const OF_EVERY_COUNCIL: [(&str, Role); 3] = [
-    ("local_authority_lawyer", Role::LegalAdviser),
-    ("legal_services_representative", Role::LegalAdviser),
-    ("minute_taker", Role::PanelAdministrator),
-];
+pub(crate) use permanence_cases::posts::{OF_EVERY_COUNCIL, THE_CHAIR};
 
 /// The posts of a caller on one day.
 #[derive(Debug, Clone)]
@@ -231,11 +223,7 @@ impl<'a> Posts<'a> {
         is_a_chair()
             || match &self.chairing {
                 Some(chair) => chairs(chair),
-                None => self.policy.rulebook.panels.iter().any(|panel| {
-                    let of_sessions = panel.sessions.iter().flat_map(|session| &session.chair);
-                    self.panel.as_ref().is_none_or(|own| panel.code == *own)
-                        && panel.chair.iter().chain(of_sessions).any(chairs)
-                }),
+                None => chairs_of(self.policy, self.panel.as_ref()).any(chairs),
             }
     }
 
@@ -258,9 +246,7 @@ impl<'a> Posts<'a> {
     /// Every post that the caller holds for some child.
     #[must_use]
     pub fn all(&self) -> BTreeSet<&str> {
-        let stated = self.policy.rulebook.holders.keys().map(Code::as_str);
-        let others = stated.chain(OF_EVERY_COUNCIL.map(|(post, _)| post));
-        let held = others.filter(|post| self.holds_itself(post, None));
+        let held = held_by_others(self.policy).filter(|post| self.holds_itself(post, None));
         self.roles.iter().map(String::as_str).chain(self.chairs_here()).chain(held).collect()
     }
 
@@ -280,11 +266,7 @@ impl<'a> Posts<'a> {
     }
 
     fn holds_itself(&self, post: &str, case: Option<&Case>) -> bool {
-        let mut stated = self.policy.rulebook.holders.get(post).into_iter().flatten();
-        let mut usual = OF_EVERY_COUNCIL.iter().filter(|(own, _)| *own == post);
-        self.has(post, case)
-            || stated.any(|role| self.has(role.as_str(), case))
-            || usual.any(|(_, role)| self.has(role.as_str(), case))
+        holders(self.policy, post).any(|role| self.has(role, case))
     }
 
     fn has(&self, role: &str, case: Option<&Case>) -> bool {
