@@ -1,11 +1,11 @@
 //! Whose decision a caller may withdraw or replace: one that they recorded, or one of a post that they hold.
 
-use permanence_cases::posts::records_for_others;
+use permanence_cases::posts::chairs_of;
 use permanence_cases::record::Case;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::{Code, Effect, Finding};
-use permanence_service::rights::Right;
+use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
@@ -45,7 +45,7 @@ impl Authority {
             return Ok(());
         }
         let message = match post_of(decision).as_str() {
-            post if THE_CHAIR.contains(&post) => "Only a chair of this panel can change what it decided or recommended. Ask the chair.".to_owned(),
+            post if THE_CHAIR.contains(&post) => "Only a chair of this panel or the head of service can change what it decided or recommended.".to_owned(),
             post => format!("This is a decision of the post `{post}`, which you do not hold. Ask its holder to change it."),
         };
         Err(ServiceError::invalid("", NOT_HELD, message))
@@ -60,6 +60,14 @@ impl Authority {
         let (post, details) = (post_of(decision), decision.details());
         let asked = decision.facts.get(fact::PANEL).and_then(Value::as_str);
         let panel = details.panel.or_else(|| Code::new(asked?).ok());
+        // A chair's access to the case ends, and someone must still be able to put the panel's record right.
+        let chairs = |policy| chairs_of(policy, panel.as_ref()).any(|it| it.as_str() == post);
+        if context.caller.rights.has_role(Role::HeadOfService)
+            && (THE_CHAIR.contains(&post.as_str())
+                || context.policy(decision.decided_on).is_ok_and(chairs))
+        {
+            return true;
+        }
         // The post that chaired speaks for the panel, but a chair does not gain that post.
         let chairing = details.chair.flatten().filter(|_| THE_CHAIR.contains(&post.as_str()));
         [decision.decided_on, context.services.today()].into_iter().any(|on| {
@@ -90,10 +98,11 @@ pub(super) async fn note_change(
     Ok(())
 }
 
-/// Those who oversee imports correct history, whose posts may no longer exist.
+/// Those who oversee imports correct history, whose posts may no longer exist. An administrator without the permission to decide
+/// is limited to their own slips elsewhere.
 fn needs_no_post(context: &CouncilContext, decision: &Decision) -> bool {
     let caller = &context.caller;
-    records_for_others(caller.rights)
+    !caller.rights.has(Right::PanelDecide)
         || (is_history(decision) && caller.rights.has(Right::ImportsRead))
         || decision.details().recorded_by.is_some_and(|it| it.id == caller.actor.id)
 }

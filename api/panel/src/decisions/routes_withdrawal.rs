@@ -47,6 +47,7 @@ pub struct DecisionCorrection {
 /// that are already completed stay completed.
 ///
 /// In strict mode, you must have recorded it or hold the post that decided; otherwise the response is 422 with `post_not_held`.
+/// A head of service can also withdraw that of a panel or its chair.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
 async fn withdraw_decision(

@@ -220,7 +220,7 @@ pub(crate) fn may_change(
     if is_readable || is_own() {
         return Ok(());
     }
-    let message = "You cannot open this child's case, so you cannot change a decision on it. Ask the head of service.";
+    let message = "You cannot open this child's case, so you cannot change a decision on it. Ask the head of service to withdraw it, and then record the right one.";
     Err(ServiceError::invalid("", "post_not_held", message))
 }
 
