@@ -62,6 +62,7 @@ struct PanelPart {
 
 #[derive(Default)]
 struct DriftPart {
+    has_nothing_to_report: bool,
     exceptions: Option<Vec<ExceptionView>>,
     assessments: [Option<Assessment>; 3],
     reports: Option<Vec<ExceptionReportView>>,
@@ -75,13 +76,17 @@ pub(super) async fn overview(
 ) -> Reply<CaseOverview> {
     let CouncilContext { services, caller, .. } = context;
     let (child, case, today) = (sheet.child, &sheet.child.case, sheet.as_of);
-    let (case, (events, _), panel, drift, form_submissions) = try_join!(
+    let (mut case, (events, _), panel, drift, form_submissions) = try_join!(
         Box::pin(case_part(context, case)),
         list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
         Box::pin(panel_part(readers.panel.as_ref(), case, today)),
         Box::pin(drift_part(readers.drift.as_ref(), sheet)),
         form_part(readers.forms.as_ref(), case),
     )?;
+    if drift.has_nothing_to_report {
+        case.operations.refuse("createExceptionReport", "The child has no finding to report.");
+        case.not_offered = Some(case.operations.not_offered());
+    }
     let [route, plan, tracking] = drift.assessments;
     Ok(CaseOverview {
         case,
@@ -157,7 +162,7 @@ async fn drift_part(
     let reports = ReportFilter { case_id: Some(case.id), ..ReportFilter::default() };
     let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
     let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
-    let (exceptions, (reports, _), (entries, _), answers) = try_join!(
+    let ((exceptions, is_reportable), (reports, _), (entries, _), answers) = try_join!(
         Box::pin(exceptions_of_child(context, sheet.child.clone(), &question)),
         exception_reports::list(context, reports, None, MAX_ENTRIES),
         trackers::list(context, entries, None, MAX_ENTRIES),
@@ -165,6 +170,7 @@ async fn drift_part(
     )?;
     let names = Names::default().with_case(case);
     Ok(DriftPart {
+        has_nothing_to_report: !is_reportable,
         assessments: answers.map(|answer| Some(Assessment::of(&[&answer]))),
         exceptions: Some(exceptions.into_iter().map(|one| exception_view(one, today)).collect()),
         reports: Some(ExceptionReportView::list(context, &reports, &names).await?),

@@ -4,7 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::weekly::Window;
-use permanence_core::{Certainty, ClauseId, Code, CouncilCode};
+use permanence_core::{ClauseId, Code, CouncilCode};
 use permanence_service::access::sealed::unsealed;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
 use permanence_store::Conn;
@@ -15,6 +15,7 @@ use super::sign_off::judge;
 use super::store::{exception_report_get, exception_report_list};
 use crate::exceptions::listing::exception_page;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
 use crate::weekly::outlook::{OfPanels, Whom, evaluate};
 
@@ -88,7 +89,7 @@ async fn plan(
         }
     };
     let finding = found
-        .find(|finding| finding.certainty != Certainty::CannotBeKnown)
+        .find(can_be_reported)
         .ok_or_else(|| ServiceError::invalid("/code", "no_such_finding", message))?;
     let policy = context.policy(today)?;
     let mut report = ExceptionReport {

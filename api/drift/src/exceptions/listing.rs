@@ -40,13 +40,15 @@ pub async fn exception_page(
 }
 
 /// The same for a child who was loaded within the caller's scope, after their due work.
+/// Also returns whether an exception report can be made on the child.
 pub async fn exceptions_of_child(
     context: &CouncilContext,
     child: Child,
     question: &ExceptionQuestion,
-) -> Result<Vec<DriftException>, ServiceError> {
+) -> Result<(Vec<DriftException>, bool), ServiceError> {
     let cases = Selection::of_children(context, vec![child], question.as_of).await?;
-    Ok(page_of(context, &cases, question).await?.0)
+    let is_reportable = cases.groups.iter().flat_map(|it| it.entries()).any(|it| it.is_reportable);
+    Ok((page_of(context, &cases, question).await?.0, is_reportable))
 }
 
 async fn page_of(

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use permanence_cases::child::Child;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_core::Code;
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::weekly::{Assessment, Reason, Situation, Window};
+use permanence_core::{Certainty, Code, Finding};
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -31,6 +31,8 @@ pub struct Entry {
     pub(crate) is_in_caseload: bool,
     /// Whether a matter can count as resolved. It cannot if the child has only gone out of sight.
     pub(crate) is_accounted_for: bool,
+    /// Whether an exception report can be made on one of its findings or warnings.
+    pub(crate) is_reportable: bool,
     pub(crate) care: CareState,
     /// Why the latest time in care ended.
     pub(crate) end: Option<EndReason>,
@@ -57,6 +59,10 @@ impl Entry {
     pub fn may_have(&self, matter: &Code) -> bool {
         !self.is_accounted_for || self.now.unknown.iter().any(|it| it.matter == *matter)
     }
+}
+
+pub(crate) fn can_be_reported(finding: &Finding) -> bool {
+    finding.certainty != Certainty::CannotBeKnown
 }
 
 pub(super) async fn entries(
@@ -94,6 +100,8 @@ pub(super) async fn entries(
                 now.unknown.extend(sources::not_used(&child, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }
+            let is_reportable =
+                seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
             let (mut outlook, unchecked) = (seen.outlook, seen.unchecked);
             let is_accounted_for = has_left || (is_listed && absent.is_none());
             let not_in_files = absent.into_iter().filter(|_| is_listed).collect();
@@ -106,6 +114,7 @@ pub(super) async fn entries(
                 is_listed,
                 is_in_caseload,
                 is_accounted_for,
+                is_reportable,
                 care: seen.care,
                 end: seen.timeline.times_in_care().last().and_then(|it| it.end),
                 kin: seen.kin,

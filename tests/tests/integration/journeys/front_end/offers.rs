@@ -160,7 +160,11 @@ async fn a_chair_who_only_recommends_can_correct_that_and_cannot_fill_in_the_dec
     let made = format!("/decisions/{}", id(&made));
     assert!(items(&chair.get(&made).ok().await["operations"]).any(|it| it == "correctDecision"));
     let correction = json!({ "reason": "A slip.", "decision": decision("recommend_support") });
-    chair.post(&format!("{made}/correction"), correction).created().await;
+    let made = chair.post(&format!("{made}/correction"), correction).created().await;
+    // The head of service does not chair this panel.
+    let withdrawal = format!("/decisions/{}/withdrawal", id(&made));
+    office.user("head").post(&withdrawal, json!({ "reason": "The wrong child." })).ok().await;
+    chair.post(&format!("{path}/decision"), decision("recommend_support")).created().await;
 
     let mut body = filled(&form("head", "supported").await, false);
     body["onBehalfOf"] = json!("Hollis Invented");
@@ -168,12 +172,17 @@ async fn a_chair_who_only_recommends_can_correct_that_and_cannot_fill_in_the_dec
     let mut made = format!("/decisions/{}", id(&made));
     let correction = |decision: &Value| json!({ "reason": "A slip.", "decision": decision });
     assert_eq!(chair.get(&made).ok().await["operations"], json!([]));
+    let roles = [Role::PanelChair, Role::PanelAdministrator];
+    let token = office.app.mint("chair", &["east-riding"], &roles, &[], 3600);
+    let also_clerk = office.app.client_with("east-riding", &token).any_version();
     for (step, body) in [
         ("correction", correction(&decision("deferred"))),
         ("withdrawal", json!({ "reason": "A slip." })),
     ] {
-        let refused = chair.post(&format!("{made}/{step}"), body).await.expect(422);
-        assert_eq!(refused.faults(), [(String::new(), "post_not_held".to_owned())]);
+        for user in [&chair, &also_clerk] {
+            let refused = user.post(&format!("{made}/{step}"), &body).await.expect(422);
+            assert_eq!(refused.faults(), [(String::new(), "post_not_held".to_owned())]);
+        }
     }
     for user in ["clerk", "head"] {
         let next = office
@@ -196,8 +205,10 @@ on_both_databases!(
         let is_offered = async |user: &Client, case: &str| {
             let read = user.get(&format!("/cases/{case}")).ok().await;
             let overview = user.get(&format!("/cases/{case}/overview")).ok().await;
-            assert_eq!(read["notOffered"], overview["case"]["notOffered"]);
-            items(&read["operations"]).any(|it| it == "recordUrgentDecision")
+            let offers =
+                |case: &Value| items(&case["operations"]).any(|it| it == "recordUrgentDecision");
+            assert_eq!(offers(&read), offers(&overview["case"]));
+            offers(&read)
         };
         let mut body = urgent("placement_move", "ratified");
         body["caseId"] = json!(case);
@@ -232,6 +243,23 @@ on_both_databases!(
         chair.post("/urgent-decisions", body).created().await;
     }
 );
+
+#[tokio::test]
+async fn an_overview_offers_an_exception_report_only_for_a_child_with_a_finding() {
+    let office = Office::open(TestDatabase::sqlite(), "derby", BEFORE).await;
+    let path = format!("/cases/{}", child(&office.user("clerk"), "CH-1").await);
+    let worker = office.user("worker");
+    let before = worker.get(&format!("{path}/overview")).ok().await;
+    assert!(
+        items(&before["case"]["notOffered"]).any(|it| it["operation"] == "createExceptionReport")
+    );
+
+    let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U6" });
+    let episode = json!({ "kind": "episode", "startedOn": "2025-01-10", "details": details });
+    worker.post(&format!("{path}/care-events"), episode).created().await;
+    let after = worker.get(&format!("{path}/overview")).ok().await;
+    assert!(items(&after["case"]["operations"]).any(|it| it == "createExceptionReport"));
+}
 
 fn urgent(request_type: &str, outcome: &str) -> Value {
     json!({ "requestType": request_type, "outcome": outcome, "rationale": "It suits the child.", "reason": "The court sits on Friday.", "timescale": "This week." })
