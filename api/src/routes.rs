@@ -23,6 +23,7 @@ pub fn with_templates(routes: &mut Routes) {
         .configure(health::configure)
         .configure(cases::routes_search::configure)
         .configure(cases::routes::configure)
+        .configure(case_file::overview::routes_case::configure)
         .configure(cases::routes_closure::configure)
         .configure(case_file::merge::routes::configure)
         .configure(case_file::redactions::routes::configure)

@@ -26,7 +26,7 @@ pub mod routes_external;
 mod routes_path;
 pub mod routes_search;
 pub mod service;
-mod single;
+pub mod single;
 pub mod store;
 mod store_posts;
 mod store_single;

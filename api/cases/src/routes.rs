@@ -3,7 +3,7 @@
 use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_http::auth::{Authz, PendingAuthz, scope};
+use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, naming_duplicate, once};
 use permanence_http::problem::Problem;
@@ -19,7 +19,6 @@ use crate::retention::service::{self as retention, RetentionFilter};
 use crate::retention::views::tag;
 use crate::service;
 use crate::service::{CaseChanges, CaseQuestion, NewCase};
-use crate::single::Unchecked;
 use crate::store::Details;
 use crate::store::{CaseCursor, CaseFilter, CaseSort};
 use crate::views::{CaseOffers, CaseView};
@@ -28,7 +27,7 @@ use crate::views_people::{self, CasePersonEntry};
 pub use crate::routes_path::CasePath;
 
 pub fn configure(routes: &mut Routes) {
-    routes.add(list_cases).add(create_case).add(get_case).add(update_case);
+    routes.add(list_cases).add(create_case).add(update_case);
 }
 
 /// Filters and sort order of a list of cases.
@@ -285,25 +284,6 @@ async fn create_case(
     let once = once(&key, &caller, answer.clone());
     let made = service::create_with(who.services(), &caller, (new, people), once).await;
     created(made.map_err(|error| with_the_first(error, &caller))?, answer)
-}
-
-/// Get a case
-///
-/// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
-#[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
-async fn get_case(
-    who: PendingAuthz<scope::CasesRead>,
-    path: Path<CasePath>,
-) -> Reply<Tagged<CaseView>> {
-    let (services, council, principal) = who.parts();
-    let (found, list) =
-        Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
-    let who = who.complete(list).await?;
-    let (services, caller) = (who.services(), who.caller());
-    let (case, retention) = found.for_caller(services, &caller).await?;
-    let offers = CaseOffers::of_one(services, &caller, Some(&case)).await;
-    let view = CaseView::new(&case, &retention).checked(&case, &offers);
-    Ok(Tagged::with_tag(view, tag(&case, &retention)))
 }
 
 /// Update a case

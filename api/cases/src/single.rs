@@ -14,14 +14,14 @@ use crate::store::case_is_visible;
 use crate::store_single::case_get_with_access;
 
 /// A case that is given out only to a caller whose scope has it.
-pub(crate) struct Unchecked {
+pub struct Unchecked {
     case: Option<Case>,
     signs: Signs,
 }
 
 impl Unchecked {
     /// Also returns the part of the person's access list that decides. For a merged duplicate, that of another case does.
-    pub(crate) async fn read(
+    pub async fn read(
         services: &Services,
         council: &CouncilCode,
         person: &str,
@@ -35,7 +35,7 @@ impl Unchecked {
         Ok((Self { case, signs }, list))
     }
 
-    pub(crate) async fn for_caller(
+    pub async fn for_caller(
         self,
         services: &Services,
         caller: &Caller,

@@ -18,3 +18,4 @@ pub mod record;
 pub mod routes;
 pub mod service;
 mod store;
+pub(crate) mod undo;

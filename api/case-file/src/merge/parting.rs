@@ -8,11 +8,12 @@ use permanence_cases::imported::details_of;
 use permanence_cases::merged::{MERGE, with_duplicates};
 use permanence_cases::owners::{Owners, Version};
 use permanence_cases::record::{Case, CaseStatus};
+use permanence_core::CouncilCode;
 use permanence_service::{Audited, ServiceError, Unit};
-use permanence_store::StoreError;
 use permanence_store::audit::imports::IMPORTED;
 use permanence_store::coverage::{import_coverage, import_coverage_at};
 use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::{Conn, StoreError};
 use serde::Deserialize as _;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
@@ -31,12 +32,13 @@ pub(super) struct Parting {
 
 impl Parting {
     pub(super) async fn of(
-        unit: &mut Unit<'_>,
+        conn: &mut Conn,
+        council: &CouncilCode,
         into: CaseId,
         duplicate: &Case,
         today: NaiveDate,
     ) -> Result<Self, StoreError> {
-        let log = Owners::load(unit.tx, unit.council, &[into, duplicate.id]).await?;
+        let log = Owners::load(conn, council, &[into, duplicate.id]).await?;
         let merge = log.of_record(duplicate.id.untyped()).rfind(|it| it.event.operation == MERGE);
         let since = merge.map_or(i64::MAX, |it| it.event.seq);
         Ok(Self { log, leaving: with_duplicates(duplicate), since, today })

@@ -14,6 +14,7 @@ use uuid::Uuid;
 use super::details::MARK;
 use super::record::{Item, Outcome};
 use super::service::{self, Name, NewMerge};
+use super::undo::undo;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(merge_cases).add(undo_case_merge);
@@ -179,5 +180,5 @@ async fn undo_case_merge(
 ) -> Reply<Json<CaseMergeView>> {
     let who = who.without_sealed_cases();
     let (id, reason) = (path.case_id.into(), body.0.reason);
-    Ok(Json(service::undo(who.services(), &who.caller(), id, reason).await?.into()))
+    Ok(Json(undo(who.services(), &who.caller(), id, reason).await?.into()))
 }

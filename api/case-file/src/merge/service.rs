@@ -1,7 +1,7 @@
-//! Merging two cases and undoing it, each in one transaction.
+//! Merging two cases, in one transaction.
 
 use chrono::NaiveDate;
-use permanence_cases::merged::{Duplicate, duplicates, merged_into};
+use permanence_cases::merged::{Duplicate, duplicates};
 use permanence_cases::protections::service::logged;
 use permanence_cases::record::Case;
 use permanence_cases::service::case_of;
@@ -17,8 +17,7 @@ use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 
-use super::details::{join, merge_of, note_merged_id, part};
-use super::parting::Parting;
+use super::details::{join, merge_of, note_merged_id};
 use super::record::{Before, Merge, Outcome};
 use super::store::duplicate_link_in_txn;
 use super::{choice, moves, protection};
@@ -143,74 +142,6 @@ async fn merge_in_txn(
     Ok(outcome)
 }
 
-/// Gives a duplicate its records, ids and references back.
-///
-/// # Errors
-/// [`ServiceError::NotFound`] if either case is outside the caller's scope; [`ServiceError::ConflictAt`] with the code
-/// `not_merged`, `later_merge`, `decided_since`, `changed_since` or `already_used`.
-pub async fn undo(
-    services: &Services,
-    caller: &Caller,
-    id: CaseId,
-    reason: String,
-) -> Result<Outcome, ServiceError> {
-    let today = services.today();
-    let undone = services.work(caller).write(async move |unit| {
-        let conflict = |code: &str, message: &str| ServiceError::conflict_at("", code, message);
-        let not_merged = || conflict("not_merged", "The case is not merged into another one.");
-        let into = merged_into(&case_of(unit.tx, unit.caller, id).await?).ok_or_else(not_merged)?;
-        lock(unit, [into, id]).await?;
-        let case = case_of(unit.tx, unit.caller, into).await?;
-refuse_only_named(unit.caller, &case, local_day(unit.now))?;
-        let duplicate = case_of(unit.tx, unit.caller, id).await?;
-        if merged_into(&duplicate) != Some(into) {
-            return Err(not_merged());
-        }
-        let last = duplicates(&case).pop().filter(|it| it.id == id && merged_into(&case).is_none());
-        let message = "The remaining case was merged again since. Undo the later merge first.";
-        let last = last.ok_or_else(|| conflict("later_merge", message))?;
-        let merge = merge_of(&duplicate)?;
-        let mut own = CaseFile::load(unit.tx, unit.council, into).await?;
-        let other = CaseFile::load(unit.tx, unit.council, id).await?;
-        let parting = Parting::of(unit, into, &duplicate, today).await?;
-        let back = choice::for_undo(&own, &(&merge.moved | &parting.created(&own)))?;
-        let restored = parting.events(&mut own, &other, &back)?;
-        let (merged_name, mut case) = (case.full_name(), parting.case(&case)?);
-        let mut duplicate = protection::restrict(unit, duplicate, &case).await?;
-        let moved = async {
-            moves::records(unit, &own, &duplicate, &back).await?;
-            for event in restored {
-                unit.update(event, None).await?;
-            }
-            moves::end_entries(unit, &other, &merge.left, None).await
-        };
-        moved.await.map_err(|error| match error {
-            ServiceError::AlreadyExists(_) => conflict(
-                "changed_since",
-                "A moved record was changed since, and is now the same as one that the duplicate kept.",
-            ),
-            other => other,
-        })?;
-        parting.facts(unit, &own, &other, &back).await?;
-        let own = CaseFile::load(unit.tx, unit.council, into).await?;
-        let other = CaseFile::load(unit.tx, unit.council, id).await?;
-        for hold in own.holds.iter().filter(|it| it.is_in_force(today) && parting.is_new(it.id.untyped())) {
-            protection::hold(unit, id, hold).await?;
-        }
-        protection::share(unit, (&case, &merge.case), &own, &other).await?;
-        protection::share(unit, (&duplicate, &merge.duplicate), &other, &own).await?;
-        part(&mut case, &mut duplicate, &merge, last)?;
-        moves::rename(unit, &merged_name, &case).await?;
-        parting.keep_open(&mut case, &own);
-        parting.keep_open(&mut duplicate, &other);
-        parting.note_missed_imports(unit, [&mut case, &mut duplicate], merge.at).await?;
-        duplicate_link_in_txn(unit.tx, unit.council, id, None).await?;
-        store(unit, [case, duplicate], reason).await?;
-        Ok(Outcome { case_id: into, duplicate_id: id, merge: Merge { moved: back, ..merge } })
-    });
-    logged(services, &caller.council, undone).await
-}
-
 impl Name {
     fn is(&self, duplicate: &Duplicate) -> bool {
         match self {
@@ -245,7 +176,7 @@ async fn find(unit: &mut Unit<'_>, name: &Name, stem: &str) -> Result<CaseId, Se
     Err(ServiceError::invalid(name.pointer(stem), "not_found", message))
 }
 
-async fn lock(unit: &mut Unit<'_>, mut ids: [CaseId; 2]) -> Result<(), ServiceError> {
+pub(super) async fn lock(unit: &mut Unit<'_>, mut ids: [CaseId; 2]) -> Result<(), ServiceError> {
     ids.sort_unstable();
     for id in ids {
         case_lock_in_txn(unit.tx, unit.council, id).await?;
@@ -267,7 +198,11 @@ async fn locked(unit: &mut Unit<'_>, ids: [CaseId; 2]) -> Result<[Case; 2], Serv
 }
 
 /// Stores two cases. The first gives up ids in other systems, and the second gets them.
-async fn store(unit: &mut Unit<'_>, cases: [Case; 2], why: String) -> Result<(), ServiceError> {
+pub(super) async fn store(
+    unit: &mut Unit<'_>,
+    cases: [Case; 2],
+    why: String,
+) -> Result<(), ServiceError> {
     let ids = cases.each_ref().map(|case| (case.id.untyped(), case.external_refs()));
     for case in cases {
         unit.update(case, Some(why.clone())).await?;

@@ -1,6 +1,8 @@
 //! Everything about one child in one response.
 
 pub mod routes;
+pub mod routes_case;
 pub(crate) mod views;
+mod views_case;
 mod views_parts;
 pub(crate) mod views_timeline;

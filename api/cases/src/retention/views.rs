@@ -70,7 +70,8 @@ impl From<&Retention> for CaseRetention {
 }
 
 /// The tag of a case with its retention. It is the plain version while the date of birth and the law alone decide.
-pub(crate) fn tag(case: &Case, retention: &Retention) -> ETag {
+#[must_use]
+pub fn tag(case: &Case, retention: &Retention) -> ETag {
     let life = Life { born_on: case.date_of_birth, ..Life::default() };
     if !retention.on_hold && retention.period == life.period(RetentionSettings::default()) {
         return ETag::version(case.version);

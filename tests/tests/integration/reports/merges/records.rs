@@ -251,7 +251,10 @@ on_both_databases!(
         withdraw(format!("/decisions/{decision}")).await;
         let second = decide(&day, &sitting, &booking).await;
         refused(day.undo(&duplicate).await, 409, "", "decided_since");
+        let read = async || day.head().get(&format!("/cases/{duplicate}")).ok().await;
+        assert_eq!(read().await["notOffered"][0]["operation"], "undoCaseMerge");
         withdraw(format!("/decisions/{second}")).await;
+        assert_eq!(read().await["operations"], json!(["undoCaseMerge"]));
         day.undo(&duplicate).await.expect(200);
         assert_eq!(
             day.head().get(&format!("/decisions/{second}")).ok().await["caseId"],

@@ -1,0 +1,33 @@
+//! One case. Permission: `cases.read`, within the caller's scope. It is here because the offers of a duplicate depend on the whole file.
+
+use permanence_api_macros::op;
+use permanence_cases::retention::views::tag;
+use permanence_cases::routes::CasePath;
+use permanence_cases::single::Unchecked;
+use permanence_cases::views::CaseView;
+use permanence_http::auth::{PendingAuthz, scope};
+use permanence_http::{Path, Reply, Routes, Tagged};
+
+use super::views_case::case_view;
+
+pub fn configure(routes: &mut Routes) {
+    routes.add(get_case);
+}
+
+/// Get a case
+///
+/// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
+#[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
+async fn get_case(
+    who: PendingAuthz<scope::CasesRead>,
+    path: Path<CasePath>,
+) -> Reply<Tagged<CaseView>> {
+    let (services, council, principal) = who.parts();
+    let (found, list) =
+        Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
+    let who = who.complete(list).await?;
+    let (services, caller) = (who.services(), who.caller());
+    let (case, retention) = found.for_caller(services, &caller).await?;
+    let view = case_view(services, &caller, &case, &retention).await;
+    Ok(Tagged::with_tag(view, tag(&case, &retention)))
+}
