@@ -30,11 +30,13 @@ use serde_json::{Value, json};
 /// Number of calls of which the median is taken.
 const CALLS: usize = 21;
 
+const WORKER: &str = "sw-1";
+
 impl Service {
     async fn send(&self, method: Method, path: &str, body: &Value) -> Value {
         let address = format!("{}/v1/councils/derby/{path}", self.address);
         let call = self.client.request(method, address).bearer_auth(&self.token).json(body);
-        let answer = call.send().await.unwrap();
+        let answer = call.header("If-Match", "*").send().await.unwrap();
         let status = answer.status();
         let text = answer.text().await.unwrap();
         assert!(status.is_success(), "{path}: {status} {text}");
@@ -75,6 +77,15 @@ async fn book(service: &Service) -> (String, String, Vec<String>) {
     (text(&sitting), text(&last["id"]), booked)
 }
 
+/// Gives a worker twenty cases, including the booked ones. The invented files name no workers.
+async fn allocate(service: &Service) {
+    for case in service.get("cases?status=open&limit=20").await["items"].as_array().expect("cases")
+    {
+        let path = format!("cases/{}", case["id"].as_str().expect("an id"));
+        service.send(Method::PATCH, &path, &json!({ "socialWorker": WORKER })).await;
+    }
+}
+
 #[tokio::main(flavor = "current_thread")]
 async fn main() {
     let folder = tempfile::tempdir().unwrap();
@@ -86,16 +97,8 @@ async fn main() {
     println!("{} cases", import["result"]["casesCreated"]);
     let (sitting, booking, cases) = book(&service).await;
     let case = &cases[0];
-    let worker = service.get(&format!("cases/{case}")).await["socialWorker"].clone();
-    let arguments = [
-        "token",
-        "--council",
-        "derby",
-        "--role",
-        "social_worker",
-        "--subject",
-        worker.as_str().unwrap(),
-    ];
+    allocate(&service).await;
+    let arguments = ["token", "--council", "derby", "--role", "social_worker", "--subject", WORKER];
     let of_worker =
         String::from_utf8(program(folder.path()).args(arguments).output().unwrap().stdout).unwrap();
     let screens = [
