@@ -261,6 +261,26 @@ async fn an_overview_offers_an_exception_report_only_for_a_child_with_a_finding(
     assert!(items(&after["case"]["operations"]).any(|it| it == "createExceptionReport"));
 }
 
+#[tokio::test]
+async fn without_strict_mode_the_withdrawal_of_another_posts_decision_gets_a_warning() {
+    let database = TestDatabase::sqlite();
+    let day = Day::at(&database, "derby", BEFORE).await;
+    let mut body = urgent("special_guardianship_support", "approved");
+    body["caseId"] = json!(child(&day.by(Role::PanelAdministrator), "CH-1").await);
+    for (role, is_warned) in [(Role::HeadOfService, false), (Role::PanelChair, true)] {
+        let made = day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
+        let path = format!("/decisions/{}/withdrawal", id(&made));
+        let withdrawn =
+            day.post(role, &path, json!({ "reason": "A slip." })).if_match("*").ok().await;
+        assert_eq!(withdrawn["status"], "withdrawn");
+        assert_eq!(
+            items(&withdrawn["findings"]).any(|it| it["code"] == "post_not_held"),
+            is_warned,
+            "{withdrawn}"
+        );
+    }
+}
+
 fn urgent(request_type: &str, outcome: &str) -> Value {
     json!({ "requestType": request_type, "outcome": outcome, "rationale": "It suits the child.", "reason": "The court sits on Friday.", "timescale": "This week." })
 }
