@@ -9,7 +9,7 @@ use permanence_service::rights::{Rights, Role};
 pub const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
 
 /// Posts of the shared vocabulary that are a role of the API under another name.
-pub const OF_EVERY_COUNCIL: [(&str, Role); 3] = [
+const OF_EVERY_COUNCIL: [(&str, Role); 3] = [
     ("local_authority_lawyer", Role::LegalAdviser),
     ("legal_services_representative", Role::LegalAdviser),
     ("minute_taker", Role::PanelAdministrator),

@@ -175,6 +175,17 @@ pub async fn get(services: &Services, caller: &Caller, id: CaseId) -> Result<Cas
     services.store.read(async |conn: &mut Conn| case_of(conn, caller, id).await).await
 }
 
+/// Whether a case that is already loaded is within the caller's scope.
+pub async fn is_visible(
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+) -> Result<bool, ServiceError> {
+    let read =
+        async |conn: &mut Conn| case_is_visible(conn, &caller.council, &caller.scope, case).await;
+    Ok(services.store.read(read).await?)
+}
+
 /// Returns those of the given cases that are within the caller's scope, in no particular order.
 pub async fn visible(
     services: &Services,

@@ -6,7 +6,6 @@ use permanence_cases::child::child_of;
 use permanence_cases::record::Case;
 use permanence_cases::routes::CasePath;
 use permanence_cases::service as cases;
-use permanence_cases::store::case_is_visible;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Path, Reply, Routes};
 use permanence_panel::due_work::{About, Extent, catch_up};
@@ -51,9 +50,5 @@ async fn get_case_overview(
 /// A permission from another role of the caller may cover fewer cases.
 async fn covering(reader: Option<CouncilContext>, case: &Case) -> Reply<Option<CouncilContext>> {
     let Some(reader) = reader else { return Ok(None) };
-    let scope = &reader.caller.scope;
-    let is_visible = reader
-        .read(async |conn, council| case_is_visible(conn, council, scope, case).await)
-        .await?;
-    Ok(is_visible.then_some(reader))
+    Ok(cases::is_visible(&reader.services, &reader.caller, case).await?.then_some(reader))
 }

@@ -20,6 +20,7 @@ use super::service::{
     DriftException, ExceptionCounts, ExceptionFilter, ExceptionQuestion, ExceptionSort,
 };
 use super::{listing, service};
+use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::service::{WeeklyQuestion, weekly};
 use crate::weekly::views_summary::OverdueSummary;
 
@@ -289,7 +290,7 @@ pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
     let operations = Operations::of([(
         "createExceptionReport",
         Right::ExceptionsWrite,
-        exception.finding.certainty != Certainty::CannotBeKnown,
+        can_be_reported(&exception.finding),
     )])
     .on(Some(&case));
     ExceptionView {

@@ -1,6 +1,7 @@
 //! Resolves a role to recipients. Leaves out people who have left, and people from whom the case is hidden.
 
 use chrono::NaiveDate;
+use permanence_cases::posts::holders;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
@@ -13,7 +14,7 @@ use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
 use crate::members::record::PanelMember;
 use crate::people::record::{Person, PersonKind};
-use crate::posts::service::{OF_EVERY_COUNCIL, THE_CHAIR};
+use crate::posts::service::THE_CHAIR;
 use crate::sittings::record::chair_role;
 
 /// A person whom a record names, also if the council keeps no record of them.
@@ -173,10 +174,7 @@ impl State<'_> {
         if !own.is_empty() {
             return own;
         }
-        let stated = self.policy.rulebook.holders.get(post).into_iter().flatten().map(Code::as_str);
-        let usual = OF_EVERY_COUNCIL.into_iter().filter(|(own, _)| *own == post);
-        let roles = stated.chain(usual.map(|(_, role)| role.as_str()));
-        roles.flat_map(|role| self.with_role(role, case, day)).collect()
+        holders(self.policy, post).flat_map(|role| self.with_role(role, case, day)).collect()
     }
 
     fn with_role(&self, role: &str, case: Option<&Case>, day: Option<&Day>) -> Vec<&Recipient> {

@@ -24,7 +24,7 @@ use crate::people::record::Person;
 use crate::people::store::person_list_known;
 use crate::sittings::record::{Sitting, chair_role};
 
-pub(crate) use permanence_cases::posts::{OF_EVERY_COUNCIL, THE_CHAIR};
+pub(crate) use permanence_cases::posts::THE_CHAIR;
 
 /// The posts of a caller on one day.
 #[derive(Debug, Clone)]
