@@ -11,6 +11,7 @@ mod pdf;
 mod process;
 mod random;
 pub mod receiver;
+pub mod released;
 mod request;
 mod sandbox;
 pub mod smtp;

@@ -8,7 +8,7 @@ use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{TestApp, councils};
+use crate::support::{TestApp, councils, released};
 
 struct Release {
     commit: &'static str,
@@ -30,11 +30,6 @@ const FORMAT_16: Release = Release {
 };
 /// It was dumped during two uploads. Its restricted cases have grants with and without the prefix `with-post:`.
 const FORMAT_19: Release = Release { commit: "9dffcb37", ..FORMAT_16 };
-
-fn data(name: &str) -> String {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/data/released");
-    std::fs::read_to_string(format!("{folder}/{name}")).expect("it is committed")
-}
 
 /// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
 fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
@@ -128,7 +123,7 @@ fn without_later_work(path: &str, then: &mut Value, now: &mut Value) {
 
 async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     let version = release.commit;
-    database.run(&data(&format!("{version}.{kind}.sql"))).await;
+    database.run(&released::dump(&format!("{version}.{kind}"))).await;
     let before = database.lines("SELECT version AS line FROM __diesel_schema_migrations").await;
     let applied = migrations::run(database.url()).expect("the migrations are applied");
     let folder = format!("{}/../migrations/{kind}", env!("CARGO_MANIFEST_DIR"));
@@ -150,8 +145,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         let answer = app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
         if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
     };
-    let mut answers: Value =
-        serde_json::from_str(&data(&format!("{version}.{kind}.json"))).unwrap();
+    let mut answers = released::responses(&format!("{version}.{kind}"));
     let mut found = Vec::new();
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;

@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::compatibility::broken;
-use crate::support::Spec;
+use crate::support::{Spec, released};
 
 /// The specifications to which the exceptions below apply.
-const BEFORE_CORRECTIONS: [&str; 3] = ["31c073b.json", "44fc3f5.json", "6f36ac9.json"];
+const BEFORE_CORRECTIONS: [&str; 3] = ["31c073b", "44fc3f5", "6f36ac9"];
 
 /// Incompatible changes that correct a mistake in a released specification, each with the reason.
 const CORRECTED: [&str; 1] = [
@@ -26,18 +26,14 @@ fn is_format_of_filter(line: &str) -> bool {
 
 #[test]
 fn clients_of_every_released_description_still_work() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/released");
     let now = Spec::of_this_build();
     let mut compared = 0;
-    for entry in std::fs::read_dir(folder).expect("it is committed") {
-        let path = entry.expect("an entry").path();
-        let text = std::fs::read_to_string(&path).expect("text");
-        let old: Value = serde_json::from_str(&text).expect("JSON");
+    for (commit, old) in released::descriptions() {
         let mut found = broken(&old, now.document());
-        if BEFORE_CORRECTIONS.iter().any(|file| path.ends_with(file)) {
+        if BEFORE_CORRECTIONS.contains(&commit.as_str()) {
             found.retain(|line| !CORRECTED.contains(&line.as_str()) && !is_format_of_filter(line));
         }
-        assert!(found.is_empty(), "{}:\n{}", path.display(), found.join("\n"));
+        assert!(found.is_empty(), "{commit}:\n{}", found.join("\n"));
         compared += 1;
     }
     assert!(compared > BEFORE_CORRECTIONS.len());

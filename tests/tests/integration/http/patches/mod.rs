@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Answered, Client, Spec, TestApp};
+use crate::support::{Answered, Client, Spec, TestApp, released};
 
 const DERBY: &str = "/v1/councils/derby";
 const CSHARP: &str = "OpenAPI-Generator/1.0.0/csharp";
@@ -17,10 +17,8 @@ const BROWSER: &str = "Mozilla/5.0";
 
 /// What the released C# client sends for an object with these members: it adds null and false for those that were not set.
 fn csharp(model: &str, mut set: Value) -> Value {
-    static RELEASED: std::sync::LazyLock<Value> = std::sync::LazyLock::new(|| {
-        serde_json::from_str(include_str!("../../../../../openapi/released/44fc3f5.json"))
-            .expect("JSON")
-    });
+    static RELEASED: std::sync::LazyLock<Value> =
+        std::sync::LazyLock::new(|| released::description("44fc3f5"));
     let members = RELEASED["components"]["schemas"][model]["properties"].as_object().expect(model);
     for (name, member) in members {
         let unset = match member["type"].as_str() {

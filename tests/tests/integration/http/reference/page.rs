@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::{items, text};
 use crate::databases::TestDatabase;
-use crate::support::{Spec, TestApp};
+use crate::support::{Spec, TestApp, released};
 
 const WHERE: &str = "see the groups in api/src/reference.rs";
 
@@ -54,10 +54,7 @@ async fn eleven_calls_come_first_and_every_operation_is_in_one_small_group() {
 fn released_operations_keep_their_tags() {
     let now: BTreeMap<_, _> =
         Spec::of_this_build().operations().into_iter().map(|it| (it.id, it.said)).collect();
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../openapi/released");
-    for entry in std::fs::read_dir(folder).expect("it is committed") {
-        let old = std::fs::read(entry.expect("an entry").path()).expect("a file");
-        let old: Value = serde_json::from_slice(&old).expect("JSON");
+    for (_, old) in released::descriptions() {
         let paths = old["paths"].as_object().expect("paths").values();
         for was in paths.flat_map(|item| item.as_object().expect("methods").values()) {
             let id = text(&was["operationId"]);

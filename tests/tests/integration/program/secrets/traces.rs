@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use tokio::io::AsyncWriteExt as _;
 
 use super::{below, containing, succeeds};
+use crate::support::released::dump;
 use crate::support::{FaultyDisk, Process, library, wait_until};
 
 /// The beginning of every postcode.
@@ -149,8 +150,7 @@ async fn a_long_read_delays_the_overwriting_and_no_writer() {
 fn released(home: &Path) {
     std::fs::create_dir_all(home.join("data")).expect("a folder");
     let mut conn = open(home);
-    conn.batch_execute(include_str!("../../../../data/released/44fc3f5.sqlite.sql"))
-        .expect("it loads");
+    conn.batch_execute(&dump("44fc3f5.sqlite")).expect("it loads");
     // More than the migrations use again.
     let content = a_return(1_000).swap_remove(0).1.repeat(100);
     conn.batch_execute(&format!(

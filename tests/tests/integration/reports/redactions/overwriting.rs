@@ -5,6 +5,7 @@ use std::process::Command;
 use permanence_api::store::migrations;
 
 use super::*;
+use crate::support::released::dump;
 use crate::support::{library, pinned, wait_until};
 
 /// Rows `n(i)` from 1 to this number.
@@ -33,7 +34,7 @@ fn printed(command: &mut Command) -> String {
 #[tokio::test]
 async fn copies_of_moved_rows_go_and_all_else_of_a_release_stays() {
     let database = TestDatabase::empty_sqlite();
-    database.run(include_str!("../../../../data/released/99e5eb4.sqlite.sql")).await;
+    database.run(&dump("99e5eb4.sqlite")).await;
     migrations::run(database.url()).expect("it migrates");
     migrations::remove_old_traces(database.url()).expect("it is rebuilt");
     let rows = "SELECT i * 7919 % 5003, CASE i % 3 WHEN 0 THEN 'kept' ELSE 'deletedmark' END || hex(zeroblob(i * i % 190)) FROM n";

@@ -3,10 +3,10 @@
 use permanence_api::store::migrations;
 
 use super::*;
+use crate::support::released::dump;
 
 async fn is_disposed_of(database: TestDatabase, file: &str) {
-    let path = format!("{}/data/released/{file}.sql", env!("CARGO_MANIFEST_DIR"));
-    database.run(&std::fs::read_to_string(path).expect("it is committed")).await;
+    database.run(&dump(file)).await;
     migrations::run(database.url()).expect("the migrations are applied");
     let app = TestApp::with(database.clone(), councils(), "2026-06-01T09:00:00Z", &[]).await;
     let server = (&app, "derby");

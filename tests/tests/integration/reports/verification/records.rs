@@ -6,12 +6,9 @@ use futures_util::future::join;
 use reqwest::Method;
 
 use super::*;
+use crate::support::released::dump;
 use crate::support::{NOW, wait_until};
 use crate::{on_both_databases, on_both_servers};
-
-fn source(path: &str) -> String {
-    std::fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
-}
 
 /// Runs the demo, and then what it leaves to its users. Returns the server.
 async fn lived_in(home: &Path, database: &TestDatabase) -> Process {
@@ -119,7 +116,7 @@ fn changes(database: &TestDatabase) -> Vec<(&'static str, String)> {
 }
 
 async fn released(database: TestDatabase, home: &Path, file: &str) {
-    database.run(&source(&format!("tests/data/released/{file}.sql"))).await;
+    database.run(&dump(file)).await;
     succeeds(home, &database, &["migrate"]).await;
     let said = succeeds(home, &database, &["verify"]).await;
     let texts = ["legal_advice", "minutes", "issued_letters"]
