@@ -3,33 +3,71 @@
 //! `tests/data/released/` contains a small database of each format with records of every kind, and the responses that
 //! the released version gave for it. All people in it are invented. A path without a council is Derby's.
 
+use std::collections::BTreeMap;
+
 use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{TestApp, councils, released};
+use crate::support::{TestApp, councils, released, text};
 
 struct Release {
     commit: &'static str,
+    format: u32,
     /// The time of its responses.
     time: &'static str,
     /// The roles of their reader, in addition to those that every release has.
     roles: &'static [Role],
     councils: &'static [&'static str],
+    /// What today's server adds to its lists: the list and the code of a task or an operation, with the number of entries.
+    later_work: &'static [(&'static str, usize)],
 }
 
-const FORMAT_1: Release =
-    Release { commit: "31c073b", time: "2026-03-25T15:00:00Z", roles: &[], councils: &["derby"] };
-const FORMAT_9: Release = Release { commit: "44fc3f5", ..FORMAT_1 };
+const FORMAT_1: Release = Release {
+    commit: "31c073b",
+    format: 1,
+    time: "2026-03-25T15:00:00Z",
+    roles: &[],
+    councils: &["derby"],
+    // The council's repeating duties.
+    later_work: &[
+        ("actions report_undecided_children", 1),
+        ("actions send_decision_indicator", 1),
+        ("actions send_stability_indicator", 1),
+        ("actions write_annual_report", 1),
+    ],
+};
+const FORMAT_9: Release = Release { commit: "44fc3f5", format: 9, ..FORMAT_1 };
 const FORMAT_16: Release = Release {
     commit: "99e5eb4",
+    format: 16,
     time: "2026-04-02T09:00:00Z",
     roles: &[Role::DataProtectionOfficer],
     councils: &["derby", "somerset"],
+    later_work: &[
+        ("actions submit_missing_papers", 1),
+        ("history runJobs", 1),
+        ("records minutes", 1),
+        ("tasks minutes", 1),
+        ("tasks submit_missing_papers", 1),
+    ],
 };
 /// It was dumped during two uploads. Its restricted cases have grants with and without the prefix `with-post:`.
-const FORMAT_19: Release = Release { commit: "9dffcb37", ..FORMAT_16 };
+const FORMAT_19: Release = Release {
+    commit: "9dffcb37",
+    format: 19,
+    later_work: &[
+        ("actions give_case_access", 1),
+        ("actions submit_missing_papers", 3),
+        ("history runJobs", 1),
+        ("records minutes", 1),
+        ("tasks give_case_access", 1),
+        ("tasks minutes", 1),
+        ("tasks submit_missing_papers", 3),
+    ],
+    ..FORMAT_16
+};
 
 /// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
 fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
@@ -96,29 +134,22 @@ fn without_other_child(history: &mut Vec<Value>) {
     history.iter_mut().filter(|it| is_undone(it)).for_each(|it| it["differences"] = json!([]));
 }
 
-/// Leaves out of two lists what the server has done since the upgrade.
-fn without_later_work(path: &str, then: &mut Value, now: &mut Value) {
-    let [Some(then), Some(now)] = [then, now].map(|it| it.get_mut("items")?.as_array_mut()) else {
-        return;
+/// Takes out of a list what the server has done since the upgrade. Returns the list's name and the code of each such entry.
+fn take_later_work(path: &str, then: &Value, now: &mut Value) -> Vec<String> {
+    let (Some(then), Some(now)) =
+        (then["items"].as_array(), now.get_mut("items").and_then(Value::as_array_mut))
+    else {
+        return Vec::new();
     };
-    let task = |it: &Value| it.get("followUp").unwrap_or(it).clone();
-    if path.ends_with("/history") {
-        now.retain(|it| {
-            it["operation"] != "runJobs" || then.iter().any(|old| old["seq"] == it["seq"])
-        });
-    } else if ["/actions", "/records", "/tasks"].contains(&path) {
-        let later = [
-            "give_case_access",
-            "oversee_restricted_child",
-            "submit_missing_papers",
-            "approve_minutes",
-            "minutes",
-        ];
-        let stored: Vec<Value> = then.iter().map(|it| task(it)["id"].clone()).collect();
-        now.retain(|it| {
-            stored.contains(&task(it)["id"]) || later.iter().all(|code| task(it)["code"] != *code)
-        });
-    }
+    let (list, key, code) = match path.rsplit_once('/') {
+        Some((_, "history")) => ("history", "/seq", "/operation"),
+        Some(("", "tasks")) => ("tasks", "/followUp/id", "/followUp/code"),
+        Some(("", list @ ("actions" | "records"))) => (list, "/id", "/code"),
+        _ => return Vec::new(),
+    };
+    let value = |entry: &Value, at: &str| entry.pointer(at).cloned().expect(at);
+    let is_new = |it: &mut Value| then.iter().all(|old| value(old, key) != value(it, key));
+    now.extract_if(.., is_new).map(|it| format!("{list} {}", text(&value(&it, code)))).collect()
 }
 
 async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
@@ -146,26 +177,13 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
     };
     let mut answers = released::responses(&format!("{version}.{kind}"));
-    let mut found = Vec::new();
+    let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;
-        without_later_work(path, then, &mut now);
-        // The exceptions below are for older releases.
-        if version == FORMAT_19.commit {
-            lost(then, &now, path, &mut found);
-            continue;
+        for entry in take_later_work(path, then, &mut now) {
+            *later_work.entry(entry).or_insert(0) += 1;
         }
-        // The council's repeating duties are new actions beside those that were stored.
-        if let ("/actions", Some(items)) =
-            (path.as_str(), now.get_mut("items").and_then(Value::as_array_mut))
-        {
-            let stored = then["items"].as_array().unwrap();
-            items.retain(|action| {
-                action["details"]["periodFrom"].is_null()
-                    || stored.iter().any(|one| one["id"] == action["id"])
-            });
-        }
-        if path.ends_with("/history") {
+        if release.format < 19 && path.ends_with("/history") {
             without_other_child(then["items"].as_array_mut().unwrap());
         }
         lost(then, &now, path, &mut found);
@@ -186,10 +204,13 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/operations: "completeDistribution" is now null"#,
     ];
     found.retain(|line| line != r#"/decisions?kind=recommendation/items/0/operations: "withdrawDecision" is now null"#);
-    if version != FORMAT_19.commit {
+    if release.format < 19 {
         found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
+    let later_work: Vec<_> =
+        later_work.iter().map(|(entry, count)| (entry.as_str(), *count)).collect();
+    assert_eq!(later_work, release.later_work);
     for council in release.councils {
         let chain = get(&format!("/v1/councils/{council}/audit-chain?compareRecords=true")).await;
         assert_eq!(chain["intact"], json!(true), "{chain}");
