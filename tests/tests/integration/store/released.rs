@@ -3,14 +3,14 @@
 //! `tests/data/released/` contains a small database of each format with records of every kind, and the responses that
 //! the released version gave for it. All people in it are invented. A path without a council is Derby's.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{TestApp, councils, released, text};
+use crate::support::{TestApp, councils, id, released, text};
 
 struct Release {
     commit: &'static str,
@@ -68,6 +68,10 @@ const FORMAT_19: Release = Release {
     ],
     ..FORMAT_16
 };
+/// It was restored from a backup, and dumped during two uploads. `82cf19d6.sync.json` is the last sync of its case system.
+/// Child `301` came from a return and Annex A list 8 before that sync. Two references and an id end with blanks,
+/// and a return has created a second case `5002` beside one of them.
+const FORMAT_23: Release = Release { commit: "82cf19d6", format: 23, later_work: &[], ..FORMAT_16 };
 
 /// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
 fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
@@ -141,7 +145,7 @@ fn take_later_work(path: &str, then: &Value, now: &mut Value) -> Vec<String> {
     else {
         return Vec::new();
     };
-    let (list, key, code) = match path.rsplit_once('/') {
+    let (list, key, code) = match path.trim_end_matches("?limit=200").rsplit_once('/') {
         Some((_, "history")) => ("history", "/seq", "/operation"),
         Some(("", "tasks")) => ("tasks", "/followUp/id", "/followUp/code"),
         Some(("", list @ ("actions" | "records"))) => (list, "/id", "/code"),
@@ -152,15 +156,18 @@ fn take_later_work(path: &str, then: &Value, now: &mut Value) -> Vec<String> {
     now.extract_if(.., is_new).map(|it| format!("{list} {}", text(&value(&it, code)))).collect()
 }
 
-async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
-    let version = release.commit;
-    database.run(&released::dump(&format!("{version}.{kind}"))).await;
+async fn upgraded(database: TestDatabase, release: &Release, kind: &str) -> TestApp {
+    database.run(&released::dump(&format!("{}.{kind}", release.commit))).await;
     let before = database.lines("SELECT version AS line FROM __diesel_schema_migrations").await;
     let applied = migrations::run(database.url()).expect("the migrations are applied");
     let folder = format!("{}/../migrations/{kind}", env!("CARGO_MANIFEST_DIR"));
     let all = std::fs::read_dir(folder).expect("the migrations").flatten();
     assert_eq!(before.len() + applied.len(), all.filter(|entry| entry.path().is_dir()).count());
-    let app = TestApp::with(database, councils(), release.time, &[]).await;
+    TestApp::with(database, councils(), release.time, &[]).await
+}
+
+async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
+    let app = upgraded(database, release, kind).await;
     let roles = [
         Role::HeadOfService,
         Role::PanelChair,
@@ -176,7 +183,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         let answer = app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
         if path.ends_with("/file") { Value::String(answer.text) } else { answer.json() }
     };
-    let mut answers = released::responses(&format!("{version}.{kind}"));
+    let mut answers = released::responses(&format!("{}.{kind}", release.commit));
     let (mut found, mut later_work) = (Vec::new(), BTreeMap::new());
     for (path, then) in answers.as_object_mut().unwrap() {
         let mut now = get(path).await;
@@ -203,7 +210,9 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/operations: "ratifyUrgentDecision" is now null"#,
         r#"/operations: "completeDistribution" is now null"#,
     ];
-    found.retain(|line| line != r#"/decisions?kind=recommendation/items/0/operations: "withdrawDecision" is now null"#);
+    if release.format < 23 {
+        found.retain(|line| line != r#"/decisions?kind=recommendation/items/0/operations: "withdrawDecision" is now null"#);
+    }
     if release.format < 19 {
         found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
     }
@@ -215,6 +224,37 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         let chain = get(&format!("/v1/councils/{council}/audit-chain?compareRecords=true")).await;
         assert_eq!(chain["intact"], json!(true), "{chain}");
     }
+}
+
+/// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.
+async fn the_sync_continues(database: TestDatabase, kind: &str) {
+    let app = upgraded(database, &FORMAT_23, kind).await;
+    let (system, head) =
+        (app.client("derby", Role::IntegrationClient), app.client("derby", Role::HeadOfService));
+    let then = released::responses(&format!("{}.{kind}", FORMAT_23.commit));
+    let mut sync: Value =
+        serde_json::from_str(include_str!("../../../data/released/82cf19d6.sync.json")).unwrap();
+    sync["extractedOn"] = json!("2026-04-01");
+    let cases = async || head.all("/cases").await.iter().map(id).collect::<BTreeSet<_>>();
+    let before = cases().await;
+
+    let answer = system.post("/external/lcs/cases", &sync).ok().await;
+    assert_eq!(answer["notUsed"], 0, "{answer}");
+    let (children, results) =
+        (sync["cases"].as_array().unwrap(), answer["results"].as_array().unwrap());
+    assert_eq!(results.len(), children.len());
+    let mut found = Vec::new();
+    for (child, result) in children.iter().zip(results) {
+        let path = format!("/external/lcs/cases/{}", id(child).replace(' ', "%20"));
+        let case = id(&then[&path]);
+        assert_eq!(result["caseId"], case, "{result}");
+        assert!(result["status"] == "unchanged" || result["status"] == "changed", "{result}");
+        assert_eq!(id(&system.get(&path).ok().await), case);
+        let path = format!("/cases/{case}/care-events");
+        lost(&then[&path]["items"], &head.all(&path).await.into(), &path, &mut found);
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+    assert_eq!(cases().await, before);
 }
 
 #[tokio::test]
@@ -259,4 +299,26 @@ async fn a_database_of_format_19_opens_without_loss_on_sqlite() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_database_of_format_19_opens_without_loss_on_postgres() {
     opens_whole(TestDatabase::empty_postgres(), &FORMAT_19, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_database_of_format_23_opens_without_loss_on_sqlite() {
+    opens_whole(TestDatabase::empty_sqlite(), &FORMAT_23, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_database_of_format_23_opens_without_loss_on_postgres() {
+    opens_whole(TestDatabase::empty_postgres(), &FORMAT_23, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_sync_continues_in_a_database_of_format_23_on_sqlite() {
+    the_sync_continues(TestDatabase::empty_sqlite(), "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_sync_continues_in_a_database_of_format_23_on_postgres() {
+    the_sync_continues(TestDatabase::empty_postgres(), "postgres").await;
 }
