@@ -1,6 +1,6 @@
 //! The program of docs/integration.md runs for 100 nights, with edits on both sides. Each difference is then a listed conflict.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::atomic::{AtomicI64, Ordering};
 
@@ -15,12 +15,18 @@ const COUNCIL: &str = "/v1/councils/east-riding";
 const PAGE: &str = include_str!("../../../../../docs/integration.md");
 const MEMBERS: [&str; 6] =
     ["reference", "givenName", "familyName", "dateOfBirth", "socialWorker", "team"];
+const TOO_CLOSE: &str = "Two reviews are at most a week apart.";
+const OUTSIDE_CARE: &str = "A review is dated outside every time in care,";
 
 struct CaseSystem {
     random: Random,
     children: Vec<Value>,
     workers: BTreeMap<String, Value>,
     merges: Vec<[Value; 2]>,
+    /// The ids of the children whose reviews staff have changed.
+    edited: BTreeSet<String>,
+    /// The warnings about reviews that any night has had.
+    warned: BTreeSet<&'static str>,
     last_id: usize,
 }
 
@@ -41,7 +47,7 @@ impl CaseSystem {
 
     /// Makes one change of a kind to some child.
     fn change(&mut self, kind: usize, today: NaiveDate) {
-        let (at, id, day) =
+        let (at, new_id, day) =
             (self.random.below(self.children.len() - 1), self.id(), today.to_string());
         let earlier = (today - Days::new(1 + self.random.below(100) as u64)).to_string();
         let child = &mut self.children[at];
@@ -50,12 +56,12 @@ impl CaseSystem {
         let is_open = events[last]["endedOn"].is_null();
         let a_review = events.iter().position(|event| event["kind"] == "review");
         match (kind, a_review) {
-            (0, _) => events.push(review(&id, &day)),
+            (0, _) => events.push(review(&new_id, &day)),
             (1, Some(at)) => events[at]["startedOn"] = earlier.into(),
             (2, Some(at)) => drop(events.remove(at)),
             (3, _) if is_open => events[last] = ended(events[last].clone(), &day, "E4A"),
             (4, _) => {
-                let mut next = episode(&id, &day);
+                let mut next = episode(&new_id, &day);
                 if is_open {
                     events[last] = ended(events[last].clone(), &day, "X1");
                     next["details"]["start"] = "P".into();
@@ -68,7 +74,7 @@ impl CaseSystem {
             (6, _) => child["socialWorker"] = Value::Null,
             (7, _) => {
                 (child["reference"], child["familyName"]) =
-                    (format!("NEW-{id}").into(), "Sample".into())
+                    (format!("NEW-{new_id}").into(), "Sample".into())
             }
             (8, _) => {
                 // The duplicate's reviews are kept, and its episodes are dropped.
@@ -79,6 +85,9 @@ impl CaseSystem {
                     .iter()
                     .filter(|it| it["kind"] == "review");
                 self.children[at]["careEvents"].as_array_mut().unwrap().extend(reviews.cloned());
+                if self.edited.contains(&id(&duplicate)) {
+                    self.edited.insert(id(&self.children[at]));
+                }
                 self.merges.push([self.children[at]["id"].clone(), duplicate["id"].clone()]);
             }
             _ => self.admit(),
@@ -86,7 +95,8 @@ impl CaseSystem {
     }
 
     /// Runs the documented program, and returns whether it succeeded and what it printed.
-    async fn run(&self, app: &TestApp, folder: &Path) -> (bool, String) {
+    /// Its warnings about reviews are checked here and left out.
+    async fn run(&mut self, app: &TestApp, folder: &Path) -> (bool, String) {
         let system =
             json!({ "children": self.children, "workers": self.workers, "merges": self.merges });
         std::fs::write(folder.join("system.json"), system.to_string()).unwrap();
@@ -103,13 +113,55 @@ impl CaseSystem {
             .env("PERMANENCE_TOKEN", app.token("east-riding", Role::IntegrationClient));
         let ended = tokio::task::spawn_blocking(move || python.output()).await.unwrap().unwrap();
         assert!(ended.stderr.is_empty(), "{}", String::from_utf8_lossy(&ended.stderr));
-        // Random days put some reviews close together or outside a time in care, and the sync rightly warns of those.
-        let is_doubt = |line: &str| {
-            [" None Two reviews ", " None A review "].iter().any(|it| line.contains(it))
-        };
-        let printed = String::from_utf8(ended.stdout).unwrap();
-        (ended.status.success(), printed.split_inclusive('\n').filter(|it| !is_doubt(it)).collect())
+        let (mut warnings, mut rest) = (Vec::new(), String::new());
+        for line in String::from_utf8(ended.stdout).unwrap().split_inclusive('\n') {
+            match [TOO_CLOSE, OUTSIDE_CARE].into_iter().find(|it| line.contains(it)) {
+                Some(text) => warnings.push((line.split(' ').next().unwrap().to_owned(), text)),
+                None => rest += line,
+            }
+        }
+        assert_eq!(warnings, self.expected_warnings(app).await);
+        self.warned.extend(warnings.iter().map(|(_, text)| *text));
+        (ended.status.success(), rest)
     }
+
+    /// Random days put some reviews close together or outside a time in care. Returns each child's id with each warning.
+    async fn expected_warnings(&self, app: &TestApp) -> Vec<(String, &'static str)> {
+        let mut expected = Vec::new();
+        for child in &self.children {
+            let sent = child["careEvents"].as_array().unwrap().iter().cloned();
+            let (episodes, mut reviews): (Vec<_>, _) = sent.partition(|it| it["kind"] == "episode");
+            if !episodes.last().unwrap()["endedOn"].is_null() {
+                continue;
+            }
+            if self.edited.contains(&id(child)) {
+                let case = id(&case_of(app, child).await);
+                let head = app.client("east-riding", Role::HeadOfService);
+                reviews = head.all(&format!("/cases/{case}/care-events?kind=review")).await;
+                reviews.retain(|it| it["withdrawnOn"].is_null());
+            }
+            expected.extend(warnings_for(&episodes, &reviews).map(|text| (id(child), text)));
+        }
+        expected
+    }
+}
+
+/// The warnings for a child in care. Close reviews matter only in the present time in care.
+fn warnings_for(episodes: &[Value], reviews: &[Value]) -> impl Iterator<Item = &'static str> {
+    let date = |value: &Value| value.as_str().map(|it| it.parse::<NaiveDate>().unwrap());
+    let start = |event: &Value| date(&event["startedOn"]).unwrap();
+    let days: Vec<NaiveDate> = reviews.iter().map(start).collect();
+    let admitted_on = start(episodes.iter().rfind(|it| it["details"]["start"] == "S").unwrap());
+    let has_close_one = |day: &NaiveDate| {
+        *day >= admitted_on && days.iter().any(|next| (1..=7).contains(&(*next - *day).num_days()))
+    };
+    let is_in_care = |day: &NaiveDate| {
+        episodes
+            .iter()
+            .any(|it| start(it) <= *day && date(&it["endedOn"]).is_none_or(|end| *day <= end))
+    };
+    let too_close = days.iter().any(has_close_one).then_some(TOO_CLOSE);
+    too_close.into_iter().chain((!days.iter().all(is_in_care)).then_some(OUTSIDE_CARE))
 }
 
 async fn read(app: &TestApp, path: &str) -> Value {
@@ -135,8 +187,8 @@ async fn decide(app: &TestApp, child: &Value, withdraws: bool) {
     }
 }
 
-/// Staff change a member of a case, or enter, correct or withdraw a review.
-async fn edit(app: &TestApp, child: &Value, number: u64, today: NaiveDate) {
+/// Staff change a member of a case, or enter, correct or withdraw a review. Returns whether it was a review.
+async fn edit(app: &TestApp, child: &Value, number: u64, today: NaiveDate) -> bool {
     let (head, case) = (app.client("east-riding", Role::HeadOfService), case_of(app, child).await);
     let path = format!("/cases/{}", id(&case));
     let reviews = head.all(&format!("{path}/care-events?kind=review")).await;
@@ -144,15 +196,18 @@ async fn edit(app: &TestApp, child: &Value, number: u64, today: NaiveDate) {
         .iter()
         .find(|it| it["counts"] == true)
         .map(|it| format!("{path}/care-events/{}", id(it)));
-    let request = match (number % 5, review) {
-        (0, Some(review)) => head.patch(&review, json!({ "startedOn": "2025-10-21" })),
-        (1, Some(review)) => head.patch(&review, json!({ "withdrawnOn": today })),
-        (2, _) if case["status"] == "open" => head
-            .post(&format!("{path}/care-events"), json!({ "kind": "review", "startedOn": today })),
-        (3, _) => head.patch(&path, json!({ "familyName": "Invented" })),
-        _ => head.patch(&path, json!({ "socialWorker": "sw-cover" })),
+    let (request, is_review) = match (number % 5, review) {
+        (0, Some(review)) => (head.patch(&review, json!({ "startedOn": "2025-10-21" })), true),
+        (1, Some(review)) => (head.patch(&review, json!({ "withdrawnOn": today })), true),
+        (2, _) if case["status"] == "open" => {
+            let review = json!({ "kind": "review", "startedOn": today });
+            (head.post(&format!("{path}/care-events"), review), true)
+        }
+        (3, _) => (head.patch(&path, json!({ "familyName": "Invented" })), false),
+        _ => (head.patch(&path, json!({ "socialWorker": "sw-cover" })), false),
     };
     assert!(request.if_match("*").await.status < 300);
+    is_review
 }
 
 /// Resolves each conflict from the list alone, and returns their number.
@@ -239,6 +294,8 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
         children: Vec::new(),
         workers,
         merges: Vec::new(),
+        edited: BTreeSet::new(),
+        warned: BTreeSet::new(),
         last_id: 0,
     };
     (0..55).for_each(|_| system.admit());
@@ -254,7 +311,10 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
             decide(&app, open[system.random.below(open.len())], day % 30 == 2).await;
         }
         if day > 0 {
-            edit(&app, &system.children[system.random.below(40)], day, today).await;
+            let child = &system.children[system.random.below(40)];
+            if edit(&app, child, day, today).await {
+                system.edited.insert(id(child));
+            }
         }
         if day == 12 {
             system.workers.get_mut("w0").unwrap()["leftOn"] = today.to_string().into();
@@ -281,6 +341,7 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
             );
         }
     }
+    assert_eq!(system.warned, BTreeSet::from([TOO_CLOSE, OUTSIDE_CARE]));
     assert!(take_the_values_of_the_source(&app).await > 20);
     assert_agreement(&app, &system, &written()).await;
 
