@@ -30,6 +30,7 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
         "reinstateSitting",
         "recordUrgentDecision",
         "closeCase",
+        "createExceptionReport",
     ] {
         assert!([true, false].iter().all(|it| seen.contains(&(name.to_owned(), *it))), "{name}");
     }
