@@ -9,7 +9,7 @@
 //! the two agree on every fact that both give: an old type of placement says nothing about a newer placement.
 //!
 //! A date that may in truth be earlier is replaced by an earlier date from another source, if that source's data
-//! reaches the later day.
+//! reaches the later day. It becomes exact if another source has the same date as exact.
 
 mod last_days;
 mod outdated;
@@ -253,9 +253,8 @@ fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Sett
         }
         for (name, other) in told() {
             let earlier = group.get(name).is_some_and(|counts| {
-                counts.told.may_be_earlier
-                    && counts.told.value != other.value
-                    && precedes(other, &counts.told)
+                let confirms = counts.told.value == other.value && !other.may_be_earlier;
+                counts.told.may_be_earlier && (confirms || precedes(other, &counts.told))
             });
             if earlier || !group.contains_key(name) {
                 let counts = Settled { by: account.by, told: other.clone() };

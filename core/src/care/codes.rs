@@ -8,6 +8,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+pub use end::{EndReason, Leaver};
 pub use placement::{Placement, PlacementGroup};
 
 /// A code that is not in its set.
@@ -66,6 +67,7 @@ macro_rules! coded {
     };
 }
 
+mod end;
 mod placement;
 
 coded! {
@@ -192,95 +194,6 @@ coded! {
         Private = "PR4",
         /// Voluntary.
         Voluntary = "PR5",
-    }
-}
-
-coded! {
-    /// Why an episode ended (`REC`).
-    EndReason, "REC", {
-        /// Another episode began on the same day.
-        NextEpisode = "X1",
-        /// Adopted, unopposed.
-        AdoptedUnopposed = "E11",
-        /// Adopted, the court dispensed with consent.
-        AdoptedConsentDispensed = "E12",
-        /// Died.
-        Died = "E2",
-        /// Another council took over.
-        OtherCouncil = "E3",
-        /// Went home as planned.
-        HomePlanned = "E4A",
-        /// Went home, not as planned.
-        HomeUnplanned = "E4B",
-        /// Went to live with a person who has no parental responsibility.
-        OtherHome = "E13",
-        /// Child arrangements order.
-        ChildArrangementsOrder = "E41",
-        /// Special guardianship to the former carer, until 2017-18.
-        GuardianshipFormerCarer = "E43",
-        /// Special guardianship to others, until 2017-18.
-        GuardianshipOther = "E44",
-        /// Special guardianship to the former carer, who is a relative or friend.
-        GuardianshipFormerCarerRelative = "E45",
-        /// Special guardianship to the former carer, who is not a relative or friend.
-        GuardianshipFormerCarerUnrelated = "E46",
-        /// Special guardianship to another carer, who is a relative or friend.
-        GuardianshipOtherRelative = "E47",
-        /// Special guardianship to another carer, who is not a relative or friend.
-        GuardianshipOtherUnrelated = "E48",
-        /// Independent living with support.
-        IndependentSupported = "E5",
-        /// Independent living without support.
-        IndependentUnsupported = "E6",
-        /// Residential care of adult services.
-        AdultServices = "E7",
-        /// Another reason.
-        OtherReason = "E8",
-        /// Sentenced to custody.
-        Custody = "E9",
-        /// Remand ended.
-        RemandEnded = "E14",
-        /// Found to be 18 or over.
-        FoundAdult = "E15",
-        /// Moved abroad.
-        MovedAbroad = "E16",
-        /// Stayed with the carers after 18.
-        StayedPut = "E17",
-    }
-}
-
-impl EndReason {
-    /// Whether the child stopped being looked after.
-    #[must_use]
-    pub const fn ends_care(self) -> bool {
-        !matches!(self, Self::NextEpisode)
-    }
-
-    /// Whether a care order can end for this reason. A sentence and the end of a remand are not among the events in sections 39
-    /// and 91 of the Children Act 1989. With any other reason, the order may have been discharged.
-    #[must_use]
-    pub const fn can_end_order(self) -> bool {
-        !matches!(self, Self::Custody | Self::RemandEnded)
-    }
-
-    /// Whether it records an adoption order.
-    #[must_use]
-    pub const fn is_adoption(self) -> bool {
-        matches!(self, Self::AdoptedUnopposed | Self::AdoptedConsentDispensed)
-    }
-
-    /// Whether it records a special guardianship order.
-    #[must_use]
-    pub const fn is_special_guardianship(self) -> bool {
-        matches!(
-            self,
-            Self::GuardianshipFormerCarer
-                | Self::GuardianshipOther
-                | Self::GuardianshipFormerCarerRelative
-                | Self::GuardianshipFormerCarerUnrelated
-                | Self::GuardianshipOtherRelative
-                | Self::GuardianshipOtherUnrelated
-        )
     }
 }
 

@@ -23,14 +23,14 @@ use serde::{Deserialize, Serialize};
 
 pub use accounts::{Account, GROUPS, Settled, Teller, Told, members, settle};
 pub use codes::{
-    CodedValue, EndReason, EpisodeStart, LegalStatus, Placement, PlacementGroup, Provider,
+    CodedValue, EndReason, EpisodeStart, Leaver, LegalStatus, Placement, PlacementGroup, Provider,
     UnknownCareCode,
 };
 pub use coverage::{Coverage, Delivery, Run};
 pub use facts::{CareFact, CareFacts, CareValue, ReviewOn, facts, provider_type};
 pub use measures::{FromAdmission, Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
-pub use state::{CareState, Doubt, Evidence, SourceState};
+pub use state::{CareState, Doubt, Evidence, Involvement, SourceState};
 pub(crate) use timeline::is_adoption_option;
 pub use timeline::{
     EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare, Timeline,

@@ -69,8 +69,11 @@ names! {
     OPTION_CHOSEN_ON = "option_chosen_on",
     FALLBACK_OPTIONS = "fallback_options",
     STEPS_UNKNOWN_UNTIL = "steps_unknown_until",
+    PLANS_COMPLETE = "plans_complete",
     LEGAL_STATUS_STARTED_ON = "legal_status_started_on",
     SPAN_CHANGES = "span_changes",
+    SHORT_BREAK_PLACEMENT_TYPE = "short_break_placement_type",
+    SHORT_BREAK_PLACED_ON = "short_break_placed_on",
     ;
     /// Facts of the case itself, for a council that declares them.
     OF_CASE:

@@ -7,6 +7,7 @@ use chrono::NaiveDate;
 use serde_json::Value;
 
 use super::{last_day, one_rule, silence, unknown};
+use crate::code::camel;
 use crate::evaluation::{Certainty, ClauseAnswer, Effect, Finding, Question};
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::{Limit, Policy, Rule, Step};
@@ -81,7 +82,8 @@ fn first_day(flag: &Finding) -> Option<NaiveDate> {
     flag.ran_out_on.or(flag.since)
 }
 
-/// A one-off step that was due before the council began to record such steps raises no flag.
+/// A one-off step that was due before the council began to record such steps raises no flag, unless the question asks
+/// for those too.
 fn leave_out_untracked(rule: &Rule, question: &Question, answer: &mut ClauseAnswer) {
     let Some(from) = rule.tracked_from(Step::Once, &question.facts) else { return };
     let is_untracked = |it: &Finding| {
@@ -90,7 +92,13 @@ fn leave_out_untracked(rule: &Rule, question: &Question, answer: &mut ClauseAnsw
     if answer.findings.iter().all(is_untracked) {
         withdraw_status(rule, answer);
     }
-    answer.findings.retain(|it| !is_untracked(it));
+    if question.facts.is_absent(Step::WITH_EARLIER) {
+        return answer.findings.retain(|it| !is_untracked(it));
+    }
+    for finding in answer.findings.iter_mut().filter(|it| is_untracked(it)) {
+        finding.certainty = Certainty::CannotBeKnown;
+        finding.missing = vec![camel(Step::TRACKED_FROM)];
+    }
 }
 
 /// Takes back the results that repeat the findings.

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 
 use crate::code::FactName;
-use crate::contract::fact::{LOOKED_AFTER, STEPS_UNKNOWN_UNTIL};
+use crate::contract::fact::{LOOKED_AFTER, PLANS_COMPLETE, STEPS_UNKNOWN_UNTIL};
 use crate::evaluation::Question;
 use crate::facts::{FactValue, Facts};
 
@@ -42,7 +42,8 @@ pub(super) fn of(question: &Question, reads: &BTreeSet<FactName>) -> Option<Naiv
 
 /// Whether the evaluator itself reads a fact for every rule on due dates and drift.
 pub(crate) fn is_read_for_limits(fact: &FactName) -> bool {
-    [RECORDS, BY_FACT, REVIEWS_KNOWN_TO, STEPS_UNKNOWN_UNTIL].contains(&fact.as_str())
+    [RECORDS, BY_FACT, REVIEWS_KNOWN_TO, STEPS_UNKNOWN_UNTIL, PLANS_COMPLETE]
+        .contains(&fact.as_str())
 }
 
 /// Whether the facts come from records. In a question that a caller writes, a fact is often left out to say "not yet".

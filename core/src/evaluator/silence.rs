@@ -1,27 +1,46 @@
-//! Interprets a step that has no record. If staff keep the child's records in this service, the step counts as not taken.
+//! Interprets a step that has no record. Since the council records its steps here, such a step was not taken. An earlier one is
+//! unknown.
 
 use std::collections::BTreeSet;
 
-use crate::code::{FactName, snake};
+use super::last_day::is_of_records;
+use crate::code::{FactName, camel, snake};
 use crate::contract::fact;
-use crate::evaluation::{Certainty, Finding};
-use crate::facts::{FactType, FactValue};
+use crate::evaluation::{Certainty, Effect, Finding};
+use crate::facts::FactType;
 use crate::mechanism::{Context, Mechanism};
 use crate::rulebook::{Rule, Step};
 use crate::vocabulary::Supplier;
 
-/// Removes the doubt of a finding about steps that would be on record if they had been taken.
+/// Sets the certainty of a finding about steps that are not on record.
 pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) {
-    let Some(until) = context.facts().get(fact::STEPS_UNKNOWN_UNTIL) else { return };
-    let was_due_before = until.as_date().is_some_and(|until| finding.ran_out_on <= Some(until));
-    if finding.missing.is_empty() || was_due_before {
+    let facts = context.facts();
+    if facts.is_absent(fact::STEPS_UNKNOWN_UNTIL) {
         return;
     }
-    let mut steps: BTreeSet<FactName> =
+    let would_be_recorded = Step::would_be_recorded(facts, finding);
+    // Plans have a source of their own.
+    let is_complete = |name: &FactName| match facts.boolean(fact::PLANS_COMPLETE) {
+        Some(is_complete) if *name == fact::PERMANENCE_PLAN_ON => is_complete,
+        _ => would_be_recorded && Step::is_on_record(facts, name.as_str()),
+    };
+    let needed: BTreeSet<FactName> =
         meeting(rule).iter().flat_map(|name| context.would_settle(name)).collect();
-    steps.retain(|name| is_step(context, name) && context.is_absent(name));
-    finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));
-    if finding.missing.is_empty() {
+    let steps = needed.iter().filter(|name| is_step(context, name) && context.is_absent(name));
+    let (not_taken, unknown): (Vec<&FactName>, Vec<_>) = steps.partition(|it| is_complete(it));
+    let had_doubt = !finding.missing.is_empty();
+    finding.missing.retain(|name| !not_taken.iter().any(|step| step.is_camel(name)));
+    if !finding.missing.is_empty() {
+        return;
+    }
+    let rests_on_silence =
+        rule.certain_when.is_none() && !unknown.is_empty() && unknown.len() == needed.len();
+    let is_earlier = !would_be_recorded && finding.effect == Effect::Flag && is_of_records(facts);
+    if is_earlier && (rule.step.is_some() || rests_on_silence) {
+        finding.certainty = Certainty::CannotBeKnown;
+        finding.missing.extend(unknown.iter().map(|it| it.camel()));
+        finding.missing.extend(unknown.is_empty().then(|| camel(Step::TRACKED_FROM)));
+    } else if had_doubt {
         let mut anchors = finding.evidence.keys().filter_map(|it| FactName::new(snake(it)).ok());
         let is_bound = anchors.any(|anchor| context.is_lower_bound(&anchor));
         finding.certainty = if is_bound { Certainty::AtLeast } else { Certainty::Certain };
@@ -30,8 +49,7 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
 
 /// Makes a finding unknown if its step is on record for no child. The lack of a record then proves nothing.
 pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, finding: &mut Finding) {
-    let on_record = context.facts().list(Step::ON_RECORD);
-    if rule.step.is_none() || on_record.is_empty() {
+    if rule.step.is_none() || context.facts().list(Step::ON_RECORD).is_empty() {
         return;
     }
     let sources = |name: &FactName| context.policy().dictionary().sources(name).to_vec();
@@ -44,7 +62,7 @@ pub(super) fn doubt_if_never_recorded(context: &Context<'_>, rule: &Rule, findin
             steps.retain(|name| !starts.contains(name));
         }
     }
-    let is_recorded = |name: &FactName| on_record.contains(&FactValue::Text(name.to_string()));
+    let is_recorded = |name: &FactName| Step::is_on_record(context.facts(), name.as_str());
     if !steps.is_empty() && !steps.iter().any(is_recorded) {
         finding.certainty = Certainty::CannotBeKnown;
         finding.missing.retain(|name| !steps.iter().any(|step| step.is_camel(name)));

@@ -9,8 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::{Rule, Rulebook};
 use crate::care::ADULT_AGE;
 use crate::code::FactName;
-use crate::evaluation::Capability;
-use crate::facts::Facts;
+use crate::contract::fact;
+use crate::evaluation::{Capability, Finding};
+use crate::facts::{FactValue, Facts};
 use crate::mechanism::{Context, Mechanism};
 
 /// A step of the council's own process, such as a hearing, a meeting or a notification.
@@ -28,6 +29,24 @@ impl Step {
     pub const TRACKED_FROM: &'static str = "steps_tracked_from";
     /// The fact with the names of the facts that any child has. If it is given, no other step is taken as tracked.
     pub const ON_RECORD: &'static str = "steps_on_record";
+    /// The fact that asks for the one-off steps that were due before that day too. Their findings then cannot be known, and lack
+    /// only that day.
+    pub const WITH_EARLIER: &'static str = "with_earlier_steps";
+
+    /// Whether the step of a finding would be on record if it had been taken. A finding without a day counts from the start of care.
+    pub fn would_be_recorded(facts: &Facts, finding: &Finding) -> bool {
+        let since = finding.since.or_else(|| facts.date(fact::BECAME_LOOKED_AFTER_ON));
+        let late_on = finding.ran_out_on.or_else(|| since?.succ_opt());
+        let until = facts.get(fact::STEPS_UNKNOWN_UNTIL).map(FactValue::as_date);
+        until.is_some_and(|until| until.is_none() || late_on > until)
+    }
+
+    /// Whether any child has this fact, or the question does not say which facts are on record.
+    pub fn is_on_record(facts: &Facts, name: &str) -> bool {
+        let names = facts.list(Self::ON_RECORD);
+        names.is_empty()
+            || names.iter().any(|it| matches!(it, FactValue::Text(text) if text == name))
+    }
 }
 
 /// A rule on due dates or drift.

@@ -9,22 +9,31 @@ const UNDER_AGE: i64 = 16;
 const UNREGISTERED: [&str; 3] =
     ["supported_accommodation", "supported_lodgings", "independent_living"];
 pub(super) const CONFIRMED: &str = "placement_confirmed_lawful_on";
-const PLACED: &str = "placement_started_on";
+pub(super) const OF_CARE: Placed = Placed { kind: "placement_type", since: "placement_started_on" };
+/// Regulation 48(3) does not lift the ban for short breaks.
+pub(super) const OF_BREAK: Placed =
+    Placed { kind: "short_break_placement_type", since: "short_break_placed_on" };
 
-pub(super) fn add(input: &mut Input<'_>) {
+/// The facts with the type and the first day of a placement.
+pub(super) struct Placed {
+    pub(super) kind: &'static str,
+    pub(super) since: &'static str,
+}
+
+pub(super) fn add(input: &mut Input<'_>, placed: &Placed) {
     let name = match () {
         () if input.age().is_none_or(|age| age >= UNDER_AGE) => return,
-        () if UNREGISTERED.iter().any(|kind| input.is("placement_type", kind)) => {
+        () if UNREGISTERED.iter().any(|kind| input.is(placed.kind, kind)) => {
             "unregistered_under_16_on"
         }
         // Every placement that the law allows has a type of its own.
-        () if input.is("placement_type", "other") => "unlisted_under_16_on",
+        () if input.is(placed.kind, "other") => "unlisted_under_16_on",
         () => return,
     };
-    let placed_on = input.past(PLACED);
+    let placed_on = input.past(placed.since);
     let since = placed_on.or(input.past("records_known_to")).unwrap_or(input.as_of);
     if let Some(since) = BANNED_FROM.max(Some(since)).filter(|day| *day <= input.as_of) {
-        let is_bound = placed_on.is_none() || input.is_bound(PLACED);
+        let is_bound = placed_on.is_none() || input.is_bound(placed.since);
         input.set_start(name, since, is_bound);
         input.copy(CONFIRMED);
     }

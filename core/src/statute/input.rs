@@ -4,8 +4,9 @@ use chrono::NaiveDate;
 
 use super::reviews::Reviews;
 use super::{accommodation, adoption, approvals, connected, editions, pathway, plan, proceedings};
-use crate::care::ADULT_AGE;
+use crate::care::{ADULT_AGE, Involvement};
 use crate::code::FactName;
+use crate::contract::fact;
 use crate::facts::{FactValue, Facts};
 
 /// The rules read fewer facts than this about most children.
@@ -68,6 +69,8 @@ const SOURCES: &[&str] = &[
     "shobpa_decision",
     "shobpa_decision_on",
     "short_break_over_17_days_on",
+    accommodation::OF_BREAK.kind,
+    accommodation::OF_BREAK.since,
     "short_breaks_over_75_days_on",
     "short_breaks_reviewed_on",
     "temporary_approval_extension_conditions",
@@ -117,12 +120,12 @@ pub(super) fn derive(sent: &Facts, as_of: NaiveDate) -> (Facts, Quiet) {
     }
     AS_SENT.iter().for_each(|name| input.copy(name));
     proceedings::add(&mut input);
-    if input.has_short_breaks() {
-        short_breaks(&mut input);
-    } else if input.has_left_care() {
-        approvals::add_leaving(&mut input, true);
-    } else {
-        in_care(&mut input);
+    match Involvement::of(sent, as_of) {
+        Involvement::ShortBreaks => short_breaks(&mut input),
+        Involvement::NotInCare | Involvement::OtherStatus => {
+            approvals::add_leaving(&mut input, true)
+        }
+        Involvement::InCare | Involvement::Unknown => in_care(&mut input),
     }
     (input.derived, input.quiet)
 }
@@ -133,7 +136,7 @@ fn in_care(input: &mut Input<'_>) {
     if adoption::is_placed(input) {
         return adoption::add_placed(input, reviews);
     }
-    accommodation::add(input);
+    accommodation::add(input, &accommodation::OF_CARE);
     connected::add(input);
     pathway::add(input);
     approvals::add_long_term(input);
@@ -149,6 +152,12 @@ fn in_care(input: &mut Input<'_>) {
 
 /// Regulation 48 replaces the ordinary reviews and the plan for permanence, but only within its limits.
 fn short_breaks(input: &mut Input<'_>) {
+    // A caller may give the place of a short break as the child's placement.
+    let has_own = !input.sent.is_absent(accommodation::OF_BREAK.kind);
+    accommodation::add(
+        input,
+        if has_own { &accommodation::OF_BREAK } else { &accommodation::OF_CARE },
+    );
     let mut passed = Vec::new();
     for (name, was_suspended) in
         [("short_break_over_17_days_on", true), ("short_breaks_over_75_days_on", false)]
@@ -274,20 +283,9 @@ impl Input<'_> {
         age.map(i64::from).or_else(|| self.sent.integer("age"))
     }
 
-    fn has_left_care(&self) -> bool {
-        self.sent.boolean("looked_after") == Some(false)
-            || self.in_period("adoption_order_on") > self.sent.date("became_looked_after_on")
-    }
-
-    /// The legal status shows short breaks; between two breaks their first day does.
-    fn has_short_breaks(&self) -> bool {
-        match self.sent.code("legal_status") {
-            Some(status) => *status == "short_breaks",
-            None => {
-                self.sent.boolean("looked_after") != Some(true)
-                    && self.sent.date("short_breaks_started_on").is_some()
-            }
-        }
+    /// Whether the facts come from records. A caller who writes a question leaves out what it is not about.
+    pub(super) fn is_of_records(&self) -> bool {
+        !self.sent.is_absent(fact::FACTS_KNOWN_TO)
     }
 }
 

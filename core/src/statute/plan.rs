@@ -26,16 +26,22 @@ pub(super) fn add(input: &mut Input<'_>, reviews: &Reviews, series: Series) {
     }
     let has_none = facts.boolean("has_permanence_plan") == Some(false)
         || facts.get("permanence_plan_on") == Some(&FactValue::None);
+    let is_unknown = input.is_of_records()
+        && !is_for_adoption(input)
+        && ["has_permanence_plan", "permanence_plan_on"].iter().all(|name| facts.is_absent(name));
+    let may_have_none = has_none || is_unknown;
     let first = series.first.day().or_else(|| reviews.first_due());
     let Some(limit) = first.and_then(|first| first.checked_add_months(SECOND_WITHIN)) else {
         return;
     };
     let second_on_record = reviews.days().nth(1);
     let is_past = second_on_record.is_some() || facts.date("reviews_known_from") > Some(limit);
-    // An overdue review alone raises no doubt about the plan, and a dated plan is not called late on an estimate.
+    // A dated plan is not called late on an estimate.
     match series.second {
-        Known::None if has_none => input.set_day(LIMIT, limit),
-        Known::Unknown if (has_none || is_past) && input.past("permanence_plan_on").is_none() => {
+        Known::None if may_have_none => input.set_day(LIMIT, limit),
+        Known::Unknown
+            if (may_have_none || is_past) && input.past("permanence_plan_on").is_none() =>
+        {
             input.set_bound(LIMIT, second_on_record.map_or(limit, |day| day.min(limit)));
         }
         _ => {}

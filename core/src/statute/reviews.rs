@@ -93,6 +93,15 @@ impl Reviews {
         if self.latest_before_records().is_some() {
             input.set("statutory_reviews_held", FactValue::Integer(self.count().max(2)));
         }
+        // The only review since the first day on record may be the first, after which the next is due sooner.
+        if let ([only], Some(began)) = (self.held.as_slice(), self.began)
+            && (series.first, series.second) == (Known::Unknown, Known::Unknown)
+            && only.number.is_none()
+            && self.is_complete_after(began)
+            && input.is_of_records()
+        {
+            input.set_day("possible_first_statutory_review_on", only.on);
+        }
         series
     }
 

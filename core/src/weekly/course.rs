@@ -5,7 +5,7 @@ use chrono::{Months, NaiveDate};
 use super::timescale;
 use crate::Facts;
 use crate::care::{
-    LegalStatus, Placement, PlacementGroup, Plan, PlanEntry, PlanSource, Timeline,
+    Involvement, LegalStatus, Placement, PlacementGroup, Plan, PlanEntry, PlanSource, Timeline,
     is_adoption_option,
 };
 use crate::contract::fact;
@@ -30,10 +30,10 @@ pub(super) struct Course<'a> {
 
 impl Course<'_> {
     pub(super) fn is_in_care(&self) -> bool {
-        let has_status = self.facts.code(LEGAL_STATUS).is_some() && !self.has_status(&["plo"]);
-        let is_shown = has_status || self.in_care_since().is_some();
-        self.facts.boolean(fact::LOOKED_AFTER).unwrap_or(is_shown)
-            && !self.has_status(&["short_breaks"])
+        match Involvement::of(self.facts, self.as_of) {
+            Involvement::Unknown => self.timeline.in_care().is_some(),
+            known => known == Involvement::InCare,
+        }
     }
 
     pub(super) fn age(&self) -> Option<u32> {

@@ -177,7 +177,8 @@ impl Assessment {
     /// Whether a matter that was late on an earlier day is known to have ended.
     pub fn has_resolved(&self, matter: &Code, day: NaiveDate) -> bool {
         let is_in_doubt = self.unknown.iter().any(|it| {
-            (it.basis == Basis::Records && it.missing == [situation::IN_CARE])
+            (it.basis == Basis::Records
+                && situation::DECIDE_DUTIES.iter().any(|name| it.missing == [*name]))
                 || (it.matter == *matter && it.due_on.is_none_or(|due| due < day))
         });
         !self.is_late(matter) && !is_in_doubt

@@ -3,12 +3,15 @@
 use chrono::NaiveDate;
 
 use super::{Basis, Reason};
-use crate::care::ADULT_AGE;
+use crate::care::{ADULT_AGE, Involvement};
 use crate::statute::pathway::birthday;
 use crate::{Certainty, Code, Facts};
 
 /// The fact that is missing if no rule can check a child.
-pub(super) const IN_CARE: &str = "lookedAfter";
+const IN_CARE: &str = "lookedAfter";
+
+/// The facts that decide which duties a child has. While one is missing, a duty may vanish without being done.
+pub(super) const DECIDE_DUTIES: [&str; 3] = [IN_CARE, "legalStatus", "placementType"];
 
 /// A child on one day. `None` means that the records do not show it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -28,14 +31,13 @@ pub struct Situation {
 impl Situation {
     /// Reads it from the facts of the child.
     pub fn of(facts: &Facts) -> Self {
-        let legal_status = facts.code("legal_status").cloned();
-        let has_status = legal_status.is_some() || facts.date("short_breaks_started_on").is_some();
-        let in_care = facts.boolean("looked_after");
-        let in_care = in_care.or(facts.date("became_looked_after_on").map(|_| true));
         Self {
             date_of_birth: facts.date("date_of_birth"),
-            is_involved: if has_status { Some(true) } else { in_care },
-            legal_status,
+            is_involved: match Involvement::of(facts, NaiveDate::MAX) {
+                Involvement::Unknown => None,
+                known => Some(known != Involvement::NotInCare),
+            },
+            legal_status: facts.code("legal_status").cloned(),
             placement: facts.code("placement_type").cloned(),
             known_to: facts.date("records_known_to"),
         }

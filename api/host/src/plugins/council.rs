@@ -4,6 +4,7 @@ use std::borrow::Borrow;
 use std::sync::{Arc, OnceLock};
 
 use chrono::NaiveDate;
+use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::{CouncilPolicy, Policy, Step};
@@ -198,6 +199,13 @@ impl Council {
             && let Ok(name) = FactName::new(Step::TRACKED_FROM)
         {
             facts.insert(name, FactValue::Date(*day));
+        }
+        // That day applies to every stored child, whatever the source of their records.
+        if let Some(day) = facts.date(Step::TRACKED_FROM)
+            && !facts.is_absent(fact::FACTS_KNOWN_TO)
+            && let Ok(name) = FactName::new(fact::STEPS_UNKNOWN_UNTIL)
+        {
+            facts.insert(name, FactValue::Date(day));
         }
         if let Some(names) = self.steps_on_record.get()
             && let Ok(name) = FactName::new(Step::ON_RECORD)

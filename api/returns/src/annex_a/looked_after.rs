@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::PermanenceOption;
-use permanence_core::care::{EndReason, LegalStatus, PlacementGroup, provider_type};
+use permanence_core::care::{Leaver, LegalStatus, PlacementGroup, provider_type};
 use serde_json::json;
 
 use super::words::{self, Ending};
@@ -48,7 +48,16 @@ pub(crate) const DEPENDENTS: Dependents = &[
         ],
     ),
     (STATUS_SINCE, &["placement_order_on", "interim_care_order_on", "looked_after_before_remand"]),
-    (PLACEMENT, &["placement_type", "placed_for_adoption_on", "provider_type", "matched"]),
+    (
+        PLACEMENT,
+        &[
+            "placement_type",
+            "placed_for_adoption_on",
+            "provider_type",
+            "matched",
+            "short_break_placement_type",
+        ],
+    ),
     (PLACED, &["placement_started_on", "placed_for_adoption_on"]),
     (PROVIDER, &["provider_type"]),
     (REVIEW, &["reviews", "reviews_known_from", "reviews_known_to", "short_breaks_reviewed_on"]),
@@ -67,9 +76,7 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     born(&mut facts, cells);
     let ending = words::ending(cells.text(REASON));
     let ended_on = happened(cells, CEASED, ceased.value());
-    let is_under_order = words::legal_status(cells.text(STATUS)).is_some_and(LegalStatus::is_order);
-    let fits = !is_under_order
-        || words::end_reason(cells.text(REASON)).is_none_or(EndReason::can_end_order);
+    let fits = ended_on.is_none_or(|day| end_fits(&facts, day, cells));
     match ended_on {
         Some(day) if day < started => return cells.refuse(Rule::ListEndInvalid, CEASED),
         Some(_) if ending == Ending::NotStated => {
@@ -81,6 +88,13 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
                 _ => None,
             };
             left(&mut facts, day, order);
+            // A later review casts doubt on this end.
+            if let Cell::Value(on) = cells.day(REVIEW)
+                && on > day
+                && Some(on) <= cells.drawn_on()
+            {
+                facts.since(Some(on), "reviews", json!([{ "reviewOn": on }]));
+            }
             return Some(facts);
         }
         _ => {}
@@ -102,6 +116,15 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
     // The child is still in care by law, but the list knows nothing after that day.
     facts.known.iter_mut().for_each(|fact| fact.known_on = ended_on.filter(|_| !fits));
     Some(facts)
+}
+
+/// Whether the reason for leaving care fits the other cells of the row.
+fn end_fits(facts: &Facts, left_on: NaiveDate, cells: &Cells<'_>) -> bool {
+    let born = facts.known.iter().find(|it| it.name == "date_of_birth");
+    let born = born.and_then(|it| it.value.as_str()?.parse().ok());
+    let home = words::placement(cells.text(PLACEMENT)).map(|it| it.group);
+    let child = Leaver::new(born, left_on, words::legal_status(cells.text(STATUS)), home);
+    words::end_reason(cells.text(REASON)).is_none_or(|reason| reason.fits(&child))
 }
 
 fn coded<T>(
@@ -127,6 +150,9 @@ fn short_breaks(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
         ["became_looked_after_on", "placement_type", "placement_started_on", "placement_order_on"];
     facts.none(since, &nothing);
     facts.day_or_earlier("short_breaks_started_on", started);
+    if let Some(kind) = words::placement(cells.text(PLACEMENT)).and_then(|it| it.group.fact()) {
+        facts.since(since, "short_break_placement_type", kind);
+    }
     if let Some(reviewed) = reviewed_on(cells) {
         facts.day("short_breaks_reviewed_on", reviewed);
     }

@@ -49,6 +49,10 @@ pub(super) fn add(facts: &mut CareFacts, standing: &Standing<'_>) {
     };
     facts.start("short_breaks_started_on", start);
     breaks.retain(|episode| episode.started_on >= first.started_on);
+    if let Some(kind) = latest.placement.and_then(|it| it.group().fact()) {
+        facts.set("short_break_placement_type", CareValue::Code(kind), Some(&latest.source));
+        facts.set_day("short_break_placed_on", latest.started_on, Some(&latest.source));
+    }
     super::break_limits::add(facts, history, &breaks, as_of);
     let held = history.reviews.iter().rev();
     let mut held = held.filter(|review| review.held_on <= as_of);

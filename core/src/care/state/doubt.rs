@@ -16,7 +16,7 @@ pub enum Doubt {
     EndWithoutReason,
     /// The last episode ends with a change (`X1`), but no episode follows.
     NextEpisodeMissing,
-    /// Care is recorded as ending with custody or a remand, but neither ends a care order.
+    /// The reason for leaving care does not fit the child's age, legal status or placement.
     EndDoesNotFit,
     /// Short breaks follow a care order without an end of care. They count as temporary stays.
     BreakUnderOrder,
@@ -40,6 +40,12 @@ pub enum Doubt {
     ReviewOutsideCare,
     /// A plan or a decision for adoption is dated outside every time in care.
     PlanOutsideCare,
+    /// A plan, a decision for adoption or a time missing from care is recorded after the child left care.
+    RecordAfterEnd,
+    /// The child seems to have left care, but a row about them was refused.
+    RowRefused,
+    /// The child lives with adopters, but no record shows that adoption is the plan.
+    AdoptionNotDecided,
 }
 
 impl Doubt {
@@ -60,7 +66,13 @@ impl Doubt {
 
     /// Whether it is about being in care, or since when. Every time limit depends on that.
     pub const fn is_about_care(self) -> bool {
-        !matches!(self, Self::ReviewsTooClose | Self::ReviewOutsideCare | Self::PlanOutsideCare)
+        !matches!(
+            self,
+            Self::ReviewsTooClose
+                | Self::ReviewOutsideCare
+                | Self::PlanOutsideCare
+                | Self::AdoptionNotDecided
+        )
     }
 
     const fn texts(self) -> (&'static str, &'static str, &'static str) {
@@ -97,8 +109,8 @@ impl Doubt {
             ),
             Self::EndDoesNotFit => (
                 "end_does_not_fit",
-                "Care is recorded as ending with custody or a remand, but neither ends a care order.",
-                "Continue the episodes under the order. If the order has ended, record another reason.",
+                "The reason for leaving care does not fit the child's age, legal status or placement.",
+                "Correct the reason, the date of birth or the last episode. A care order goes on during custody, so continue the episodes under it.",
             ),
             Self::BreakUnderOrder => (
                 "short_break_under_order",
@@ -154,6 +166,21 @@ impl Doubt {
                 "plan_outside_care",
                 "A plan or a decision for adoption is dated outside every time in care.",
                 "Correct its date, or record that time in care.",
+            ),
+            Self::RecordAfterEnd => (
+                "record_after_end_of_care",
+                "A plan, a decision for adoption or a time missing from care is recorded after the child left care.",
+                "Correct the episodes, or correct or withdraw that record.",
+            ),
+            Self::RowRefused => (
+                "reopened_without_care",
+                "The child seems to have left care, but a row about them was refused. It may be a return to care.",
+                "Correct the row that the import reports, and import the file again.",
+            ),
+            Self::AdoptionNotDecided => (
+                "adoption_not_decided",
+                "The child is recorded as living with adopters, but has no placement order, and no decision or plan for adoption.",
+                "Correct the placement, or record the order or the decision for adoption.",
             ),
         }
     }

@@ -11,7 +11,8 @@ use super::{CareState, Doubt};
 use crate::care::spells::starts_time_in_care;
 use crate::care::timeline::is_well_after;
 use crate::care::{
-    ADULT_AGE, CareHistory, EndReason, Episode, EpisodeStart, LegalStatus, Placement,
+    ADULT_AGE, CareHistory, EndReason, Episode, EpisodeStart, Leaver, LegalStatus, Placement,
+    PlacementGroup,
 };
 
 /// Statutory reviews are never further apart.
@@ -19,6 +20,9 @@ const MAX_REVIEW_GAP: Months = Months::new(6);
 
 /// A series of short breaks is over after this long without a break.
 pub(in crate::care) const SERIES_ENDS_AFTER: Months = MAX_REVIEW_GAP;
+
+/// A record may be dated this many days after the end of care, because it is often dated by its write-up.
+const WRITE_UP_DAYS: i64 = 14;
 
 /// A history as it counts on a day.
 pub(in crate::care) struct Reading<'a> {
@@ -230,31 +234,40 @@ impl<'a> Reading<'a> {
             None => CareState::InDoubt(Doubt::EndWithoutReason),
             Some(EndReason::NextEpisode) => CareState::InDoubt(Doubt::NextEpisodeMissing),
             Some(_) if self.is_adult() || last.is_short_break() => CareState::Left(ended_on),
-            Some(end) if !end.can_end_order() && self.has_order() => {
+            Some(end) if !end.fits(&self.leaver(ended_on)) => {
                 self.edit(self.begun().len() - 1, |it| it.end = None);
                 CareState::InDoubt(Doubt::EndDoesNotFit)
             }
-            Some(end) if end != EndReason::Died && self.has_review_after(ended_on) => {
-                CareState::InDoubt(Doubt::ReviewAfterEnd)
-            }
+            Some(_) if self.has_review_after(ended_on) => CareState::InDoubt(Doubt::ReviewAfterEnd),
             Some(_) => CareState::Left(ended_on),
         }
     }
 
-    /// Whether a care order is in force. The records show a remand in its place, although the order goes on.
-    fn has_order(&self) -> bool {
+    /// The child at the end of the latest time in care.
+    fn leaver(&self, left_on: NaiveDate) -> Leaver {
         use LegalStatus::{PoliceDetention, Remand, YouthRehabilitationOrder};
         let since = self.since();
-        let own = self.begun().iter().filter(|it| Some(it.started_on) >= since);
-        let mut statuses = own.filter_map(|it| it.legal_status);
-        statuses
-            .rfind(|it| !matches!(it, Remand | PoliceDetention | YouthRehabilitationOrder))
-            .is_some_and(LegalStatus::is_order)
+        let latest_first = || self.begun().iter().rev().filter(|it| Some(it.started_on) >= since);
+        let mut homes = latest_first().map(|it| it.placement.map(Placement::group));
+        let home = homes.find(|it| *it != Some(PlacementGroup::Temporary)).flatten();
+        let status = latest_first().next().and_then(|it| it.legal_status);
+        // The records show a remand in place of a care order, although the order goes on.
+        let is_under_order = latest_first()
+            .filter_map(|it| it.legal_status)
+            .find(|it| !matches!(it, Remand | PoliceDetention | YouthRehabilitationOrder))
+            .is_some_and(LegalStatus::is_order);
+        Leaver { is_under_order, ..Leaver::new(self.history.date_of_birth, left_on, status, home) }
     }
 
-    fn has_review_after(&self, day: NaiveDate) -> bool {
-        self.history.reviews.iter().any(|it| day < it.held_on && it.held_on <= self.as_of)
+    fn has_review_after(&self, left_on: NaiveDate) -> bool {
+        let mut days = self.history.reviews.iter().map(|it| it.held_on);
+        days.any(|on| is_long_after(on, left_on) && on <= self.as_of)
     }
+}
+
+/// Whether a record is dated too long after the end of care to belong to that time in care.
+pub(super) fn is_long_after(day: NaiveDate, left_on: NaiveDate) -> bool {
+    (day - left_on).num_days() > WRITE_UP_DAYS
 }
 
 /// Whether a child whose last single break has ended may have another one of the same series on this day.

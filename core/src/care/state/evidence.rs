@@ -2,33 +2,12 @@
 
 use chrono::{Months, NaiveDate};
 
-use super::{CareState, Doubt, Reading};
-use crate::care::{ADULT_AGE, CareHistory};
+use super::episodes::is_long_after;
+use super::{CareState, Doubt, Involvement, SourceState};
+use crate::care::ADULT_AGE;
 
 /// Data that ends longer than this before a closure says nothing against it. A council may have only its yearly return.
 const OUTDATED_AFTER: Months = Months::new(12);
-
-/// What one source says about a child on a day.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct SourceState {
-    /// Its answer.
-    pub state: CareState,
-    /// The last day of its data. For records that users keep, the day of the last change.
-    pub known_on: NaiveDate,
-    /// The first day of its latest time in care.
-    pub since: Option<NaiveDate>,
-    /// The first day of its latest episode.
-    pub changed_on: Option<NaiveDate>,
-    /// The first day of care that it has after the day in question.
-    pub next_start: Option<NaiveDate>,
-    /// Whether users or a sync keep it. Such a source comes before files.
-    pub is_own: bool,
-    /// Whether it can go out of date, unlike the records that users keep.
-    pub is_delivered: bool,
-    /// Whether newer data lacks the child.
-    pub is_superseded: bool,
-}
 
 /// All that decides whether a child is in care.
 #[derive(Debug, Clone, Default)]
@@ -46,53 +25,14 @@ pub struct Evidence {
     pub reopened_on: Option<NaiveDate>,
     /// Whether a source closes the case when the child leaves, unless it has a doubt.
     pub is_closed_by_source: bool,
-}
-
-impl SourceState {
-    /// A file with this answer.
-    pub const fn new(state: CareState, known_on: NaiveDate) -> Self {
-        Self {
-            state,
-            known_on,
-            since: None,
-            changed_on: None,
-            next_start: None,
-            is_own: false,
-            is_delivered: true,
-            is_superseded: false,
-        }
-    }
-
-    /// What the episodes and reviews of a file say about the day `as_of`.
-    pub fn of_history(history: &CareHistory, as_of: NaiveDate, known_on: NaiveDate) -> Self {
-        let reading = Reading::of(history, as_of);
-        // Short breaks are often recorded ahead.
-        let later =
-            history.episodes.iter().filter(|it| it.started_on > as_of && !it.is_short_break());
-        Self {
-            since: reading.since(),
-            changed_on: reading.begun().last().map(|it| it.started_on),
-            next_start: later.map(|it| it.started_on).min(),
-            ..Self::new(reading.state, known_on)
-        }
-    }
-
-    /// Whether it has a time in care that began when that of `other` was over.
-    fn shows_return(&self, other: &Self) -> bool {
-        let over_on = other.state.left_on().or(other.changed_on.filter(|_| other.has_ended()));
-        self.state.may_be_in_care()
-            && self.since.zip(over_on).is_some_and(|(since, over_on)| since >= over_on)
-            && self.since != other.since
-    }
-
-    /// Whether its last episode is over, with or without a reason for leaving.
-    fn has_ended(&self) -> bool {
-        use Doubt::{EndDoesNotFit, EndWithoutReason, NextEpisodeMissing, ReviewAfterEnd};
-        matches!(
-            self.state.doubt(),
-            Some(EndDoesNotFit | EndWithoutReason | NextEpisodeMissing | ReviewAfterEnd)
-        )
-    }
+    /// The days of the records that only a child in care can have, each with the doubt that it casts on an earlier end of care.
+    pub records: Vec<(NaiveDate, Doubt)>,
+    /// The last day of the newest data of which a row on the child's care was refused. That row may be such a record.
+    pub refused_to: Option<NaiveDate>,
+    /// The first day of care that a user has set as a fact.
+    pub stated_start: Option<NaiveDate>,
+    /// What the facts say that rules will read.
+    pub in_facts: Option<Involvement>,
 }
 
 impl Evidence {
@@ -100,7 +40,7 @@ impl Evidence {
     ///
     /// A closed case is in doubt as long as current records have the child in care. No other closed case is.
     pub fn state(&self, as_of: NaiveDate, today: NaiveDate) -> CareState {
-        let (recorded, source) = self.by_sources();
+        let (recorded, source) = self.recorded(as_of);
         let state = match (self.stated, recorded) {
             (Some((false, _)), CareState::InCare) => CareState::InDoubt(Doubt::DeniedByFact),
             (Some((false, day)), CareState::NoRecord) => CareState::Left(day),
@@ -116,6 +56,26 @@ impl Evidence {
         }
     }
 
+    /// The answer of the sources, unless a later record casts doubt on an end of care. Imports close and reopen cases by it.
+    pub fn recorded(&self, as_of: NaiveDate) -> (CareState, Option<&SourceState>) {
+        let (state, source) = self.by_sources();
+        let Some(left_on) = state.left_on().filter(|_| !self.is_adult(as_of)) else {
+            return (state, source);
+        };
+        let is_explained = self.has_other_status()
+            || self.sources.iter().any(|it| it.has_short_breaks || it.next_start.is_some());
+        let later =
+            self.records.iter().filter(|(on, _)| is_long_after(*on, left_on) && *on <= as_of);
+        match later.map(|(_, doubt)| *doubt).min().filter(|_| !is_explained) {
+            // The record stays, however old the source of the end is.
+            Some(doubt) => (CareState::InDoubt(doubt), None),
+            None if self.refused_to >= Some(left_on) => {
+                (CareState::InDoubt(Doubt::RowRefused), source)
+            }
+            None => (state, source),
+        }
+    }
+
     /// The answer of the sources alone, and the source that gives it.
     pub fn by_sources(&self) -> (CareState, Option<&SourceState>) {
         let sources = || self.sources.iter().filter(|it| it.state != CareState::NoRecord);
@@ -128,7 +88,7 @@ impl Evidence {
         let Some(first) = current.rev().max_by_key(rank).or_else(|| sources().next()) else {
             return (CareState::NoRecord, None);
         };
-        let is_newer = |it: &SourceState| it.known_on > first.known_on;
+        let is_newer = |it: &SourceState| it.is_newer_than(first);
         let is_as_new = |it: &SourceState| !first.is_own && it.known_on == first.known_on;
         let (doubt, other) = match first.state {
             CareState::Left(day) => {
@@ -153,6 +113,12 @@ impl Evidence {
                     |it: &&SourceState| is_newer(it) && it.state.left_on() > first.changed_on;
                 (Doubt::LeftElsewhere, sources().find(has_left))
             }
+            // Only the episodes show what has changed, so a list does not fill a gap in them.
+            CareState::InCare => {
+                let mut others = sources().filter(|it| !first.shows_return(it));
+                let gap = others.find_map(SourceState::breaks_off);
+                return (gap.map_or(first.state, CareState::InDoubt), Some(first));
+            }
             state => return (state, Some(first)),
         };
         match other {
@@ -161,13 +127,28 @@ impl Evidence {
         }
     }
 
+    fn is_adult(&self, day: NaiveDate) -> bool {
+        self.date_of_birth.and_then(|born| day.years_since(born)) >= Some(ADULT_AGE)
+    }
+
+    /// Another legal status, such as a supervision order, explains an open case and further work on it.
+    const fn has_other_status(&self) -> bool {
+        matches!(self.in_facts, Some(Involvement::OtherStatus | Involvement::ShortBreaks))
+    }
+
     fn when_open(&self, state: CareState, now: NaiveDate) -> CareState {
         let next_start = self.sources.iter().filter_map(|it| it.next_start).min();
         let is_kept_open = |left_on: NaiveDate| {
             self.closed_on.is_none()
+                && !self.has_other_status()
                 && (self.is_closed_by_source || self.reopened_on.is_some_and(|on| on >= left_on))
         };
         match (state, next_start) {
+            _ if self.stated_start > Some(now) => CareState::InDoubt(Doubt::StartsInFuture),
+            // Rules read only the facts, so a child whom these do not have in care must not pass as checked.
+            (CareState::InCare, _) if self.in_facts.is_some_and(|it| it != Involvement::InCare) => {
+                CareState::InDoubt(Doubt::InCareElsewhere)
+            }
             (CareState::InCare | CareState::InDoubt(_), _) => state,
             (_, Some(start)) if start > now => CareState::InDoubt(Doubt::StartsInFuture),
             (CareState::Left(day), None) if is_kept_open(day) => {
@@ -183,12 +164,11 @@ impl Evidence {
         source: Option<&SourceState>,
         now: NaiveDate,
     ) -> CareState {
-        let age = self.date_of_birth.and_then(|born| now.years_since(born));
         let is_outdated = |it: &SourceState| {
             let current_to = it.known_on.checked_add_months(OUTDATED_AFTER);
             it.is_superseded || (it.is_delivered && current_to < self.closed_on)
         };
-        let is_adult = age.is_some_and(|age| age >= ADULT_AGE);
+        let is_adult = self.is_adult(now);
         let starts_later =
             self.sources.iter().any(|it| it.next_start > Some(now) && !is_outdated(it));
         match state {
@@ -199,7 +179,7 @@ impl Evidence {
             _ if is_adult || source.is_some_and(is_outdated) => CareState::NoRecord,
             // The closure agrees with the newer source.
             CareState::InDoubt(Doubt::LeftElsewhere) => source.map_or(state, |it| it.state),
-            CareState::InCare | CareState::InDoubt(Doubt::InCareElsewhere) => {
+            CareState::InCare | CareState::InDoubt(Doubt::InCareElsewhere | Doubt::RowRefused) => {
                 CareState::InDoubt(Doubt::ClosedInCare)
             }
             _ => state,

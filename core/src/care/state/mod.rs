@@ -2,16 +2,21 @@
 //!
 //! [`SourceState::of_history`] reads the episodes of one source. [`Evidence::state`] then decides between the sources, and compares
 //! the result with the status of the case. Records that cannot all be true give a [`Doubt`], and never take a child out of care.
+//! Rules get only facts, and [`Involvement::of`] reads the answer from those.
 
 mod doubt;
 mod episodes;
 mod evidence;
+mod involvement;
+mod source;
 
 use chrono::NaiveDate;
 
 pub use doubt::Doubt;
 pub(in crate::care) use episodes::{Reading, SERIES_ENDS_AFTER, is_between_breaks};
-pub use evidence::{Evidence, SourceState};
+pub use evidence::Evidence;
+pub use involvement::Involvement;
+pub use source::SourceState;
 
 /// Whether a child is in care on a day.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]

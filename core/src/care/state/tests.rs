@@ -96,12 +96,12 @@ fn the_state_the_fact_and_the_timeline_agree() {
 }
 
 #[test]
-fn every_other_reason_ends_a_care_order() {
+fn a_young_fostered_child_leaves_a_care_order_for_every_reason_that_fits() {
     let doubtful = |end: &&EndReason| {
         source(&format!("2025-01-06 S C2 2025-09-01 {end}"), TODAY).state != Left(day("2025-09-01"))
     };
     let codes: Vec<&str> = EndReason::ALL.iter().filter(doubtful).map(|it| it.code()).collect();
-    assert_eq!(codes, ["X1", "E9", "E14"]);
+    assert_eq!(codes, ["X1", "E11", "E12", "E5", "E6", "E7", "E9", "E14", "E15", "E17"]);
 }
 
 #[test]
