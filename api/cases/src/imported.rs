@@ -77,7 +77,10 @@ pub struct Imported {
     /// earlier versions removes a wrong one.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub overridden: BTreeSet<String>,
-    /// Whether the files end the child's care, but have a refused row that may say otherwise.
+    /// The sources with a refused row that may take back the end of the child's care, each with the last day of its data.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub refused: BTreeMap<Teller, NaiveDate>,
+    /// The same without source and day, as version 1.1.0 wrote it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_refused_row: bool,
     /// The values of a table of facts that a user overrides.
@@ -125,9 +128,17 @@ pub struct Synced {
     /// Whether files or another system have gone on without it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_stopped: bool,
+    /// Whether what it last sent was not used in full. A sync of other children's changes then does not renew this child.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_behind: bool,
 }
 
 impl Imported {
+    /// The last day of the newest data with a refused row.
+    pub fn refused_to(&self) -> Option<NaiveDate> {
+        self.refused.values().max().copied().max(self.has_refused_row.then_some(NaiveDate::MAX))
+    }
+
     pub fn running_syncs(&self) -> impl Iterator<Item = (&String, &Synced)> {
         self.synced.iter().filter(|(_, sent)| !sent.has_stopped)
     }

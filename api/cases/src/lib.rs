@@ -31,6 +31,7 @@ pub mod store;
 mod store_posts;
 mod store_single;
 pub mod store_synced;
+pub mod syncs;
 pub mod views;
 pub mod views_people;
 pub mod views_warnings;

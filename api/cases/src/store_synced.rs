@@ -7,8 +7,10 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::CaseId;
-use permanence_store::schema::external_refs;
+use permanence_store::schema::{cases, external_refs};
 use permanence_store::{Conn, StoreError, among, on};
+
+use crate::record::CaseStatus;
 
 /// The days of one case, by system.
 pub type SyncDays = BTreeMap<String, NaiveDate>;
@@ -25,6 +27,31 @@ pub async fn sync_days(
     }
     let of_cases = sync_rows(council.as_str()).filter(among!(external_refs::record_id, cases));
     Ok(days_by_case(on!(conn, load(of_cases))?))
+}
+
+/// The days of the open cases that a system has synced.
+pub async fn open_sync_days(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<HashMap<CaseId, SyncDays>, StoreError> {
+    let of_open = sync_rows(council.as_str())
+        .filter(external_refs::synced_on.is_not_null())
+        .filter(external_refs::record_id.eq_any(open_cases(council.as_str()).select(cases::id)));
+    Ok(days_by_case(on!(conn, load(of_open))?))
+}
+
+pub(crate) async fn open_case_count(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<usize, StoreError> {
+    let count: i64 = on!(conn, get_result(open_cases(council.as_str()).count()))?;
+    Ok(usize::try_from(count).unwrap_or_default())
+}
+
+#[diesel::dsl::auto_type(no_type_alias)]
+fn open_cases<'a>(council: &'a str) -> _ {
+    let open: &'static str = CaseStatus::Open.as_str();
+    cases::table.filter(cases::council.eq(council)).filter(cases::status.eq(open))
 }
 
 /// The query for the [`SyncRow`] of each id that a case has in another system.

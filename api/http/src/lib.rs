@@ -51,6 +51,7 @@ mod request_id;
 mod responses;
 mod router;
 pub mod server;
+mod source_metrics;
 mod table;
 mod upload;
 pub mod values;

@@ -17,7 +17,7 @@ use crate::metrics::Metrics;
 use crate::router::{Router, dispatch};
 use crate::{
     BodyLimit, Configure, FormLimit, Routes, UploadLimit, UploadRoom, docs, installation_metrics,
-    middleware,
+    middleware, source_metrics,
 };
 
 /// Time in which a new connection must send its first request. The framework counts it from a clock that stands still while a thread
@@ -149,6 +149,7 @@ async fn render_metrics(
         let about = "Approved redactions whose traces may still be in the SQLite file.";
         text = format!("{text}# HELP {name} {about}\n# TYPE {name} gauge\n{name} {count}\n");
     }
+    text += &source_metrics::render(&services.latest()).await;
     text += &installation_metrics::render(&state.config, services.logs().alerts());
     HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
 }

@@ -39,6 +39,7 @@ pub mod private;
 mod row;
 pub mod schema;
 mod scope;
+pub mod source_days;
 mod sqlite;
 pub mod together;
 pub mod types;

@@ -93,7 +93,7 @@ pub(super) async fn overview(
         case,
         facts: of_sheet(sheet).iter().take(MAX_ENTRIES.into()).map(CaseFactView::from).collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
-        timeline: CareTimeline::of(&sheet.timeline, sheet.complete),
+        timeline: CareTimeline::of(sheet, context.council.has_tracking_day()),
         bookings: panel.bookings,
         decisions: panel.decisions,
         tasks: panel.tasks,

@@ -2,8 +2,9 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
-use permanence_cases::facts::complete::Completeness;
-use permanence_core::care::{CodedValue as _, Episode, Home, Plan, TimeInCare, Timeline};
+use permanence_cases::facts::complete::{Current, Source};
+use permanence_cases::facts::sheet::Sheet;
+use permanence_core::care::{CodedValue as _, Episode, Home, Plan, TimeInCare};
 
 /// A child's times in care from all sources. Rules see only the records of the spans that have not ended.
 #[dto]
@@ -93,15 +94,18 @@ pub struct CareEpisodeView {
 }
 
 impl CareTimeline {
-    pub(super) fn of(timeline: &Timeline, complete: Completeness) -> Self {
+    pub(super) fn of(sheet: &Sheet<'_>, has_tracking_day: bool) -> Self {
+        let (timeline, complete) = (&sheet.timeline, sheet.complete);
+        let last_day = |kind: Option<Current>| Some(kind?.to.unwrap_or(sheet.as_of));
+        let has_steps = has_tracking_day || complete.episodes.source != Source::Files;
         Self {
             times_in_care: timeline.times_in_care().iter().map(TimeInCareView::from).collect(),
             plans_outside_care: plans(timeline.plans_outside_care(), None),
-            kept_here: complete.is_kept_here,
-            episodes_complete_to: complete.episodes,
-            reviews_complete_to: complete.reviews,
-            plans_complete_to: complete.plans,
-            steps_complete_to: complete.steps,
+            kept_here: complete.is_kept_here(),
+            episodes_complete_to: last_day(Some(complete.episodes)),
+            reviews_complete_to: last_day(complete.reviews),
+            plans_complete_to: last_day(complete.plans),
+            steps_complete_to: has_steps.then_some(sheet.as_of),
         }
     }
 }

@@ -186,7 +186,7 @@ impl Child {
             let given = |event: &CareEvent| event.uncorrected().unwrap_or_else(|| event.clone());
             let before = Self { events: events.map(given).collect(), ..self.clone() };
             let Sources { accounts: mut wrong, states, .. } = before.histories(as_of, timeline)?;
-            self.with_corrections(&mut sources.states, &states);
+            self.with_corrections(&mut sources.states, &states, as_of);
             wrong.retain(|it| !sources.accounts.contains(it));
             wrong.iter().for_each(|wrong| corrected::overrule(&mut sources.accounts, wrong));
         }

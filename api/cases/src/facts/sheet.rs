@@ -117,7 +117,7 @@ impl<'a> Sheet<'a> {
             settled = settle(&sources.accounts);
         }
         Ok(Self {
-            complete: child.completeness(&settled, as_of),
+            complete: child.completeness(&sources.accounts, &settled, as_of),
             timeline,
             accounts: sources.accounts,
             settled,
@@ -205,7 +205,7 @@ impl<'a> Sheet<'a> {
     /// The same, and the facts that are unknown only because the dictionary does not accept their value.
     pub fn facts_and_rejected(&self) -> (Facts, BTreeSet<FactName>) {
         let mut members = members(&self.settled);
-        self.complete.describe(&mut members, self.as_of);
+        self.add_last_days(&mut members);
         members.extend(of_case::facts(&self.child.case, self.dictionary));
         for fact in self.said_today() {
             members.insert(fact.name.camel(), fact.value.clone());

@@ -17,7 +17,7 @@ use crate::exceptions::listing::exception_page;
 use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
-use crate::weekly::outlook::{OfPanels, Whom, evaluate};
+use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewReport {
@@ -75,7 +75,7 @@ async fn plan(
     let (found, _) =
         exception_page(&context.services, &context.council, &context.caller, question).await?;
     let (panels, window) =
-        (OfPanels::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
+        (CouncilRecords::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
     let seen =
         evaluate(context, &panels, std::slice::from_ref(&child), (window, today), Whom::All)?;
     let warnings = seen.into_iter().flat_map(|it| it.warnings).filter(|it| {

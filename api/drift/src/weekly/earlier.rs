@@ -22,7 +22,7 @@ use permanence_store::{Conn, StoreError};
 use serde::de::DeserializeOwned;
 
 use super::lists::Compared;
-use super::outlook::{Evaluated, OfPanels, Whom, evaluate};
+use super::outlook::{CouncilRecords, Evaluated, Whom, evaluate};
 use super::snapshot::Listed;
 use super::sources::{not_in_files, not_used};
 use super::store::{Past, past_at};
@@ -53,7 +53,7 @@ pub(crate) async fn compare(
         Ok::<_, StoreError>((children, false))
     });
     let (children, is_rewound) = load.await?;
-    let panels = OfPanels::load(context, &children, day).await?;
+    let panels = CouncilRecords::load(context, &children, day).await?;
     let compute = context.off_the_async_threads(move |context| {
         let children: Vec<Child> = children.into_iter().map(Child::dated).collect();
         let window = Window { as_of: day, weeks: 0 };

@@ -15,7 +15,7 @@ use strum::VariantArray;
 
 use super::families::Families;
 pub use super::missing::MissingFact;
-use super::missing::{Counts, missing_facts};
+use super::missing::{Counts, EARLIER_STEPS, missing_facts};
 use super::snapshot::{Listed, Snapshot};
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
@@ -74,6 +74,8 @@ pub(crate) struct Lists {
     all: Vec<ListedChild>,
     stages: BTreeMap<Stage, usize>,
     unseen: BTreeSet<&'static str>,
+    /// The number of children for whom each clause was not checked.
+    unchecked: BTreeMap<ClauseId, usize>,
     overdue_in_law: usize,
     checked: usize,
     known_to: Option<NaiveDate>,
@@ -216,6 +218,15 @@ impl Weekly {
         self.parts.iter().flat_map(|part| &part.unseen).copied().collect()
     }
 
+    /// The clauses that were not checked, each with its number of children.
+    pub(super) fn unchecked_clauses(&self) -> BTreeMap<&ClauseId, usize> {
+        let mut clauses = BTreeMap::new();
+        for (clause, children) in self.parts.iter().flat_map(|part| &part.unchecked) {
+            *clauses.entry(clause).or_default() += children;
+        }
+        clauses
+    }
+
     /// Every stage with its number of children.
     pub fn stages(&self) -> impl Iterator<Item = (Stage, usize)> {
         let count = |stage| self.parts.iter().filter_map(|part| part.stages.get(stage)).sum();
@@ -283,6 +294,10 @@ impl Lists {
         self.known_to = self.known_to.max(child.situation.known_to.filter(|_| child.is_listed));
         self.missing.add(child);
         self.unseen.extend(&child.tracked.unseen);
+        self.unseen.extend(child.unchecked.has_earlier_step.then_some(EARLIER_STEPS));
+        for clause in &child.unchecked.clauses {
+            *self.unchecked.entry(clause.clone()).or_default() += 1;
+        }
         if let Some(progress) = &child.tracked.progress {
             *self.stages.entry(progress.stage).or_default() += 1;
             if let Some(day) = child.tracked.all_known_to {

@@ -7,10 +7,16 @@ use permanence_cases::facts::written::{expected, is_kept_as_records};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
+use permanence_core::rulebook::Step;
 use permanence_core::{ClauseId, Finding};
 
+use super::remedy::remedy_of_episode;
 use super::sources::{CONSISTENT_RECORDS, VALID_DATA};
 use crate::weekly::caseload::entry::Entry;
+
+/// As words that can follow "Not checked:".
+pub(super) const EARLIER_STEPS: &str =
+    "the council's own steps that were due before it began to record them here";
 
 /// A fact that the records of some children lack.
 pub struct MissingFact {
@@ -109,15 +115,24 @@ impl MissingFact {
             ),
             fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => (
                 means,
-                "Import Annex A list 8 or the reviews of earlier returns, or record the review.",
+                "Import Annex A list 8 or the reviews of earlier returns, or record the review. In a sync, send every review, and the `start` of the first episode.",
             ),
-            fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => {
-                (means, "Import Annex A list 8 with its permanence plans, or record the plan.")
-            }
+            fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => (
+                means,
+                "Import Annex A list 8 with its permanence plans, or record the plan. In a sync, send every plan, and name `permanence_plan` in `completeKinds`.",
+            ),
             fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => {
                 (means, "Import Annex A list 10, or record the day on the case.")
             }
-            _ => (means, "Record it on the case, or record that there is none."),
+            Step::TRACKED_FROM => (
+                Some("The council's own steps that were due before it began to record them here."),
+                "Record them on the case.",
+            ),
+            other => (
+                means,
+                remedy_of_episode(other)
+                    .unwrap_or("Record it on the case, or record that there is none."),
+            ),
         };
         let given = dictionary.by_wire_name(name).filter(|(name, _)| {
             !is_kept_as_records(name.as_str()) && dictionary.derived_from(name.as_str()).is_none()

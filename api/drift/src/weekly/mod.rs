@@ -14,6 +14,7 @@ pub(crate) mod outlook;
 pub mod page;
 pub mod picture;
 mod refused;
+mod remedy;
 pub mod routes;
 pub mod service;
 pub mod snapshot;

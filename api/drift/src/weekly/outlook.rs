@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
-use permanence_core::care::{CareState, Doubt, Timeline};
+use permanence_cases::syncs::{Syncs, Unsent};
+use permanence_core::care::{ADULT_AGE, CareState, Involvement, Timeline};
 use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
-use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Assessment, Outlook, Practice, Progress, Situation, Wait, Window};
-use permanence_core::{Answer, Capability, FactName, Finding};
+use permanence_core::rulebook::{Policy, Step};
+use permanence_core::weekly::{
+    Assessment, Basis, Outlook, Practice, Progress, Reason, Situation, Wait, Window,
+};
+use permanence_core::{Answer, Capability, FactName, FactValue, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
 use permanence_panel::due_work::postponed::{OverdueRequests, overdue_requests};
 use permanence_service::calendar::Calendar;
@@ -18,10 +21,11 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::earlier::was_open;
 use super::families::Kin;
+use super::remedy::Remedies;
 use super::service::assess;
-use super::sources::{all_known_to, question};
+use super::sources::{gap_in_episode, not_in_sync, question};
 use super::store::ReportOn;
-use super::unchecked::{Reach, Unchecked};
+use super::unchecked::{Reach, Unchecked, take_earlier_steps};
 
 /// What the law, the policy and the warnings of drift say about a child.
 pub(crate) struct Evaluated {
@@ -36,7 +40,11 @@ pub(crate) struct Evaluated {
     pub timeline: Timeline,
     pub all_known_to: Option<NaiveDate>,
     pub care: CareState,
-    doubts: Vec<Doubt>,
+    /// The doubts about the records, and the gaps in them.
+    of_records: Vec<Reason>,
+    remedies: Remedies,
+    /// Whether a running sync leaves the child out. Their question then depends on how many others it leaves out.
+    pub is_left_out: bool,
     /// Whether the case was open, or is closed and in doubt.
     pub is_listed: bool,
 }
@@ -45,25 +53,39 @@ impl Evaluated {
     /// The findings as reasons, with the doubts about the records.
     pub(crate) fn assess(&self, window: Window, reports: &[ReportOn]) -> Assessment {
         let mut assessment = assess(&self.outlook, window, reports);
-        let situation = &self.outlook.situation;
-        assessment.unknown.extend(self.doubts.iter().filter_map(|it| question(*it, situation)));
+        for reason in assessment.unknown.iter_mut().filter(|it| it.basis != Basis::Records) {
+            if let Some(step) = self.remedies.next_step(reason) {
+                reason.next_step = step;
+            }
+        }
+        assessment.unknown.extend(self.of_records.iter().cloned());
         assessment
     }
 }
 
-/// What the panels' records add to the questions of a day.
-pub(crate) struct OfPanels {
+/// What the council's other records add to the questions of a day.
+pub(crate) struct CouncilRecords {
     calendar: Calendar,
     overdue: OverdueRequests,
+    syncs: Syncs,
 }
 
-impl OfPanels {
+impl CouncilRecords {
     pub(crate) async fn load(
         context: &CouncilContext,
         children: &[Child],
         as_of: NaiveDate,
     ) -> Result<Self, ServiceError> {
+        let today = context.services.today();
+        let mut syncs = Syncs::default();
+        if children.iter().any(|it| it.may_be_quiet(as_of.min(today))) {
+            let read = context
+                .work()
+                .list(async move |conn, it| Syncs::load(conn, &it.council, today).await);
+            syncs = Box::pin(read).await?;
+        }
         Ok(Self {
+            syncs,
             calendar: Calendar::of(
                 context,
                 context.policy(as_of)?,
@@ -87,7 +109,7 @@ pub(crate) enum Whom {
 /// One for each child, in the same order, as it is seen on the day `today`. It is computed on the current thread.
 pub(crate) fn evaluate(
     context: &CouncilContext,
-    OfPanels { calendar, overdue }: &OfPanels,
+    CouncilRecords { calendar, overdue, syncs }: &CouncilRecords,
     children: &[Child],
     (window, today): (Window, NaiveDate),
     whom: Whom,
@@ -96,7 +118,12 @@ pub(crate) fn evaluate(
     let practice = Practice::of(policy).ok_or(EvaluateError::ServerFault)?;
     let asked =
         children.iter().map(|child| questions(council, policy, calendar, child, (window, today)));
-    let asked: Vec<ChildQuestions> = asked.collect::<Result<_, _>>()?;
+    let mut asked: Vec<ChildQuestions> = asked.collect::<Result<_, _>>()?;
+    if let Ok(name) = FactName::new(Step::WITH_EARLIER) {
+        for child in &mut asked {
+            child.now.question.facts.insert(name.clone(), FactValue::Boolean(true));
+        }
+    }
     let is_asked = |child: &ChildQuestions| child.is_listed || whom == Whom::All;
     let listed = asked.iter().filter(|it| is_asked(it));
     let now: Vec<&Asked> = listed.clone().map(|it| &it.now).collect();
@@ -104,14 +131,18 @@ pub(crate) fn evaluate(
     let wanted = [(Capability::Exceptions, Extent::Findings)];
     let mut now = council.evaluate_several_here(wanted, &now)?.into_iter();
     let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
-    let seen = asked.into_iter().zip(children).map(|(child, Child { case, .. })| {
+    let seen = asked.into_iter().zip(children).map(|(mut child, Child { case, .. })| {
         let of = |answer: Option<[Answer; 1]>| answer.map(|[it]| it.findings).unwrap_or_default();
         let (mut findings, ahead) = match is_asked(&child) {
             true => (of(now.next()), of(ahead.next())),
             false => (Vec::new(), Vec::new()),
         };
         findings.extend(not_accepted(policy, Capability::Exceptions, &child.rejected));
-        let unchecked = child.unchecked(&findings, policy);
+        let earlier = take_earlier_steps(&child.now.question, &mut findings);
+        let mut unchecked = child.unchecked(&findings, policy);
+        unchecked.add_earlier_steps(earlier);
+        let unsent = child.unsent.iter().filter(|it| syncs.asks_about(it));
+        child.of_records.extend(unsent.filter_map(|it| not_in_sync(it, &child.situation)));
         findings.extend(
             overdue.get(&case.id).filter(|_| child.is_listed).into_iter().flatten().cloned(),
         );
@@ -133,7 +164,9 @@ pub(crate) fn evaluate(
             timeline,
             all_known_to: child.all_known_to,
             care: child.care,
-            doubts: child.doubts,
+            of_records: child.of_records,
+            remedies: child.remedies,
+            is_left_out: child.unsent.is_some() && syncs.is_running(),
             is_listed: child.is_listed,
         }
     });
@@ -154,13 +187,15 @@ pub(crate) struct ChildQuestions {
     kin: Kin,
     all_known_to: Option<NaiveDate>,
     care: CareState,
-    doubts: Vec<Doubt>,
+    of_records: Vec<Reason>,
+    remedies: Remedies,
+    unsent: Option<Unsent>,
     is_listed: bool,
 }
 
 impl ChildQuestions {
     pub(crate) fn unchecked(&self, findings: &[Finding], policy: &Policy) -> Unchecked {
-        self.reach.unchecked(findings, &self.rejected, policy)
+        self.reach.unchecked((&self.now.question, findings), &self.rejected, policy)
     }
 }
 
@@ -176,15 +211,23 @@ pub(crate) fn questions(
     let (mut facts, rejected) = sheet.facts_and_rejected();
     calendar.add_to(policy, &mut facts);
     let mut situation = Situation::of(&facts);
-    situation.known_to = sheet.complete.synced_to.or(situation.known_to);
+    situation.known_to = sheet.complete.episodes.to.or(situation.known_to);
     if situation.is_involved.is_none() && begins_after(child, window.as_of) {
         situation.is_involved = Some(false);
     }
+    let care = sheet.care_with(&facts, today);
+    let doubts = sheet.doubts(care).into_iter();
+    let mut of_records: Vec<Reason> = doubts.filter_map(|it| question(it, &situation)).collect();
+    let is_child = situation.age(window.as_of) < Some(ADULT_AGE);
+    if is_child && Involvement::of(&facts, window.as_of) == Involvement::InCare {
+        let gaps = sheet.gaps_in_episode().into_iter();
+        of_records.extend(gaps.filter_map(|name| gap_in_episode(name, &situation)));
+    }
+    let is_involved = care.may_be_in_care() || care == CareState::ShortBreaks;
     let edition = policy.rulebook.edition.id.clone();
     let now = Asked { edition, ..council.ask(window.as_of, facts) };
     let mut ahead = now.clone();
     ahead.question.as_of = window.day_ahead(&situation);
-    let care = sheet.care(today);
     Ok(ChildQuestions {
         situation,
         rejected,
@@ -192,9 +235,11 @@ pub(crate) fn questions(
         ahead,
         reach: Reach::of(&sheet),
         kin: Kin::of(&sheet),
-        all_known_to: all_known_to(&sheet),
+        all_known_to: sheet.all_known_to(),
         care,
-        doubts: sheet.doubts(care),
+        of_records,
+        remedies: Remedies::of(&sheet),
+        unsent: sheet.unsent(window.as_of.min(today)).filter(|_| is_involved),
         is_listed: was_open(&child.case, window.as_of) || care.doubt().is_some(),
         timeline: sheet.timeline,
     })

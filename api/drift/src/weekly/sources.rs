@@ -2,39 +2,24 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
-use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::imported::details_of;
+use permanence_cases::syncs::Unsent;
 use permanence_core::care::Doubt;
+use permanence_core::code::camel;
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_core::weekly::{Reason, Situation, long_date};
+
+use super::remedy::remedy_of_episode;
+
+/// The codes of the gaps in the present episode. They are missing data and no questions, because a whole file may lack the column.
+pub(super) const GAPS_IN_EPISODE: [&str; 2] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN];
+const LEGAL_STATUS_UNKNOWN: &str = "legal_status_unknown";
+const PLACEMENT_UNKNOWN: &str = "placement_unknown";
 
 /// The name under which the missing facts have the values that a sync could not use.
 pub(super) const VALID_DATA: &str = "validData";
 /// The same for reviews and plans that do not fit the other records.
 pub(super) const CONSISTENT_RECORDS: &str = "consistentRecords";
-
-/// The last day up to which the child's care, reviews, plan and match are all known; `None` if users keep the records.
-/// For each of these the newest source counts, so an old file does not matter once another has replaced it.
-pub(super) fn all_known_to(sheet: &Sheet<'_>) -> Option<NaiveDate> {
-    let complete = sheet.complete;
-    if complete.is_kept_here {
-        return None;
-    }
-    let newest = |name: &str| {
-        let given = sheet.accounts.iter().filter_map(|account| account.facts.get(name));
-        given.map(|told| told.known_on).max()
-    };
-    let has_day = |name: &str| sheet.value(name).and_then(day).is_some();
-    let care = [fact::LOOKED_AFTER, "legal_status", fact::PLACEMENT_TYPE].map(newest);
-    let reviews = newest(fact::REVIEWS).map(|on| on.max(complete.reviews.unwrap_or(on)));
-    let history = care.into_iter().chain([reviews]).flatten().min();
-    let plan = complete.plans.filter(|_| !has_day(fact::PERMANENCE_PLAN_ON));
-    let awaits_match = has_day(fact::SHOBPA_DECISION_ON)
-        && sheet.value(fact::MATCHED_ON).is_some_and(serde_json::Value::is_null);
-    let matched = newest(fact::MATCHED_ON).filter(|_| awaits_match);
-    [complete.synced_to.or(history), plan, matched].into_iter().flatten().min()
-}
 
 /// That the newest complete file lacks the child.
 pub(crate) fn not_in_files(
@@ -54,6 +39,29 @@ pub(crate) fn not_in_files(
         ),
         "Check that the child has left care, and close the case. Otherwise correct the export.",
     )
+}
+
+/// That a running sync does not send the child.
+pub(super) fn not_in_sync(unsent: &Unsent, situation: &Situation) -> Option<Reason> {
+    let since = long_date(unsent.since);
+    situation.gap(
+        "not_in_sync",
+        "lookedAfter",
+        &format!("The child's records end on {since}, although the case system still syncs other children."),
+        "Send the child in the sync, also if they have left care. Or record the end of care here, and close the case.",
+    )
+}
+
+/// That the present episode lacks one of the [`Sheet::gaps_in_episode`](permanence_cases::facts::sheet::Sheet::gaps_in_episode).
+pub(super) fn gap_in_episode(name: &str, situation: &Situation) -> Option<Reason> {
+    let [code, what] = match name {
+        fact::PLACEMENT_TYPE => [PLACEMENT_UNKNOWN, "placement"],
+        _ => [LEGAL_STATUS_UNKNOWN, "legal status"],
+    };
+    let message = format!(
+        "The child's {what} is not known, so the duties that depend on it cannot be checked."
+    );
+    situation.gap(code, &camel(name), &message, remedy_of_episode(name)?)
 }
 
 /// A doubt about the child's records as a question.

@@ -11,6 +11,7 @@ use super::outlook::Evaluated;
 use super::picture::picture;
 use super::service::latest_report;
 use super::snapshot::Topic;
+use super::sources::GAPS_IN_EPISODE;
 use crate::weekly::store::ReportOn;
 
 const PLAN: &str = "permanence_plan";
@@ -145,7 +146,11 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
             next_step: "Record the plan, or agree one at the next review.".to_owned(),
             ..it.clone()
         });
-    let gaps = now.unknown.iter().filter(|it| it.basis == Basis::Records).cloned();
+    let gaps = now
+        .unknown
+        .iter()
+        .filter(|it| it.basis == Basis::Records && !GAPS_IN_EPISODE.contains(&it.code.as_str()))
+        .cloned();
     let unlisted = now.unknown.iter().filter(|it| it.code == UNLISTED_PLACEMENT).map(|it| Reason {
         message: "The child is under 16, in a type of placement that the law does not list. Is it lawful?".to_owned(),
         next_step: "Check that the placement is lawful and record that, or move the child.".to_owned(),

@@ -1,25 +1,26 @@
-//! Distinguishes missing facts from unchecked ones. A fact is not reported as missing if none of the child's sources can
-//! supply it.
+//! Distinguishes missing facts from unchecked ones. If no source can show what a council's rule needs, the child is only counted.
+//! A limit of the law always names its child.
 
 use std::collections::BTreeSet;
 
+use permanence_cases::facts::complete::Source;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::Teller;
-use permanence_core::code::snake;
+use permanence_core::code::{camel, snake};
 use permanence_core::contract::fact;
+use permanence_core::evaluation::Question;
 use permanence_core::mechanism::Mechanism;
-use permanence_core::rulebook::{IfUnknown, Policy};
+use permanence_core::rulebook::{IfUnknown, Policy, Step};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::weekly::Reason;
-use permanence_core::{Certainty, Code, FactName, Finding};
+use permanence_core::{Certainty, ClauseId, Code, FactName, Finding, statute};
 
 const OF_REVIEWS: [&str; 3] =
     [fact::REVIEWS, fact::FIRST_STATUTORY_REVIEW_ON, "short_breaks_reviewed_on"];
 
-/// What the sources of a child can show, beside episodes.
+/// What the sources of a child can show, beside episodes and the council's own steps.
 #[derive(Clone, Copy)]
 pub(super) struct Reach {
-    steps: bool,
     plans: bool,
     matches: bool,
     /// A return must not have the reviews of short breaks (its check 399).
@@ -33,18 +34,23 @@ pub(crate) struct Unchecked {
     facts: Vec<String>,
     /// The matters in which every doubt comes from such a fact.
     matters: Vec<Code>,
+    /// The clauses of the findings that depend on such a fact, or on an earlier step.
+    pub(super) clauses: BTreeSet<ClauseId>,
+    /// Whether a step was due before the council began to record its steps.
+    pub(super) has_earlier_step: bool,
 }
 
 impl Reach {
     pub(super) fn of(sheet: &Sheet<'_>) -> Self {
         let mut listed = sheet.child.listed.iter().flat_map(|list| &list.facts);
-        let has_breaks = sheet.value("legal_status").is_some_and(|it| it == "short_breaks");
         let is_in_returns_only = sheet.child.listed.is_empty()
             && sheet.child.events.iter().all(|it| Teller::of(&it.source) == Teller::Ssda903);
+        let has_breaks = sheet.value(fact::SHORT_BREAKS_STARTED_ON).is_some()
+            || sheet.value("legal_status").is_some_and(|it| it == "short_breaks");
         Self {
             reviews: !(has_breaks && is_in_returns_only),
-            steps: sheet.complete.steps.is_some(),
-            plans: sheet.complete.plans.is_some(),
+            plans: sheet.complete.plans.is_some()
+                || sheet.complete.episodes.source != Source::Files,
             matches: listed.any(|it| it.name == fact::MATCHED_ON),
         }
     }
@@ -52,44 +58,63 @@ impl Reach {
     /// `rejected` are the facts with a stored value that cannot be used: those are missing.
     pub(super) fn unchecked(
         self,
-        findings: &[Finding],
+        (question, findings): (&Question, &[Finding]),
         rejected: &BTreeSet<FactName>,
         policy: &Policy,
     ) -> Unchecked {
-        let dictionary = policy.dictionary();
-        let starts: Vec<&String> =
-            findings.iter().filter_map(|it| missing_start(it, policy)).collect();
-        let is_hidden = |name: &&String| {
+        let (dictionary, law) = (policy.dictionary(), statute::on(question.as_of));
+        let is_hidden = |finding: &Finding, name: &str| {
             let name = snake(name);
-            dictionary.get(&name).is_some()
-                && !starts.iter().any(|start| snake(start) == name)
+            if !self.reviews && OF_REVIEWS.contains(&name.as_str()) {
+                return true;
+            }
+            let is_shown = match dictionary.vocabulary().supplier(&name) {
+                Some(Supplier::Case | Supplier::CareHistory) => true,
+                Some(Supplier::Plans) if self.plans => true,
+                Some(Supplier::AdoptionList) if self.matches => true,
+                _ => {
+                    Step::would_be_recorded(&question.facts, finding)
+                        && Step::is_on_record(&question.facts, &name)
+                }
+            };
+            let is_law =
+                finding.clauses.iter().any(|id| law.is_some_and(|law| law.clause(id).is_some()));
+            !is_shown
+                && !is_law
+                && dictionary.get(&name).is_some()
                 && !rejected.contains(name.as_str())
-                && (!self.shows(dictionary.vocabulary().supplier(&name))
-                    || (!self.reviews && OF_REVIEWS.contains(&name.as_str())))
         };
-        let (mut facts, mut hidden, mut open) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        let (mut facts, mut named) = (BTreeSet::new(), BTreeSet::new());
+        let (mut hidden, mut open, mut clauses) =
+            (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for finding in findings.iter().filter(|it| it.certainty == Certainty::CannotBeKnown) {
-            let own: Vec<&String> = finding.missing.iter().filter(is_hidden).collect();
-            let is_open = own.is_empty() || missing_start(finding, policy).is_some();
-            let matters = if is_open { &mut open } else { &mut hidden };
-            matters.insert(finding.matter.as_ref().unwrap_or(&finding.code));
+            let (start, matter) =
+                (missing_start(finding, policy), finding.matter.as_ref().unwrap_or(&finding.code));
+            let (own, others): (Vec<&String>, Vec<_>) =
+                finding.missing.iter().partition(|it| Some(*it) != start && is_hidden(finding, it));
+            if own.is_empty() || start.is_some() {
+                open.insert(matter);
+                named.extend(others);
+            } else {
+                hidden.insert(matter);
+                clauses.extend(finding.clauses.iter().cloned());
+            }
             facts.extend(own);
         }
         Unchecked {
-            facts: facts.into_iter().cloned().collect(),
+            facts: facts.difference(&named).copied().cloned().collect(),
             matters: hidden.difference(&open).copied().cloned().collect(),
+            clauses,
+            has_earlier_step: false,
         }
     }
+}
 
-    fn shows(self, supplier: Option<Supplier>) -> bool {
-        match supplier {
-            _ if self.steps => true,
-            Some(Supplier::Case | Supplier::CareHistory) => true,
-            Some(Supplier::Plans) => self.plans,
-            Some(Supplier::AdoptionList) => self.matches,
-            _ => false,
-        }
-    }
+/// Takes out the findings on the one-off steps that were due before the council's day for steps. They are only counted.
+pub(super) fn take_earlier_steps(question: &Question, findings: &mut Vec<Finding>) -> Vec<Finding> {
+    let (has_day, day) =
+        (question.facts.date(Step::TRACKED_FROM).is_some(), camel(Step::TRACKED_FROM));
+    findings.extract_if(.., |it| has_day && it.missing.contains(&day)).collect()
 }
 
 /// The first day of a deadline that is known to run. It is missing even if no source shows it, or the child would be on no list.
@@ -103,6 +128,11 @@ fn missing_start<'a>(finding: &'a Finding, policy: &Policy) -> Option<&'a String
 }
 
 impl Unchecked {
+    pub(super) fn add_earlier_steps(&mut self, findings: Vec<Finding>) {
+        self.has_earlier_step = !findings.is_empty();
+        self.clauses.extend(findings.into_iter().flat_map(|it| it.clauses));
+    }
+
     pub(crate) fn has_fact(&self, name: &str) -> bool {
         self.facts.iter().any(|it| it == name)
     }

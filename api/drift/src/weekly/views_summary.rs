@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::ClauseId;
 use permanence_core::weekly::{Rank, Stage};
 use permanence_http::values::number;
 
@@ -71,6 +72,22 @@ pub struct OverdueSummary {
     /// If any data about a child in care is over 14 days old, the last day of the oldest; otherwise null. Warn the reader then,
     /// because later delays are not known.
     pub old_data_ends_on: Option<NaiveDate>,
+    /// The clauses that were not checked for some children, such as a step that was due before the council began to record its
+    /// steps here. These children are on no list for it.
+    #[rule(items(0, 1000))]
+    pub not_checked_clauses: Vec<UncheckedClauseCount>,
+}
+
+/// A clause that was not checked for some children.
+#[dto]
+pub struct UncheckedClauseCount {
+    /// Id of the clause.
+    #[rule(len(1, 80))]
+    #[schema(example = "ANY-MEETING-01")]
+    pub clause: String,
+    /// Number of children.
+    #[schema(example = 40)]
+    pub children: u32,
 }
 
 /// A stage on the way to a permanent home.
@@ -125,6 +142,7 @@ impl OverdueSummary {
             .chain(self.new_since.as_mut())
             .chain(self.resolved_since.as_mut())
             .chain([&mut self.waiting_longest, &mut self.questions])
+            .chain(self.not_checked_clauses.iter_mut().map(|it| &mut it.children))
             .chain(
                 self.missing_facts
                     .iter_mut()
@@ -143,6 +161,10 @@ impl From<&Weekly> for OverdueSummary {
             clauses: fact.clauses.iter().map(ToString::to_string).collect(),
             settled_by: fact.remedy.clone(),
             not_checked: number(fact.not_checked),
+        };
+        let clause = |(clause, children): (&ClauseId, usize)| UncheckedClauseCount {
+            clause: clause.to_string(),
+            children: number(children),
         };
         let stage = |(stage, children): (Stage, usize)| StageCount {
             stage,
@@ -169,6 +191,7 @@ impl From<&Weekly> for OverdueSummary {
             stages: lists.stages().map(stage).collect(),
             not_checked: lists.not_checked(),
             old_data_ends_on: lists.older_than(STALE_AFTER).map(|(_, day)| day),
+            not_checked_clauses: lists.unchecked_clauses().into_iter().map(clause).collect(),
             missing_facts: lists.missing.iter().map(fact).collect(),
         }
     }

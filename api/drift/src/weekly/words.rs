@@ -12,7 +12,7 @@ use permanence_core::weekly::{self, Practice, Progress, Reason, long_date};
 use super::lists::{Entry, ListKind, Row, Weekly};
 
 /// Age of the data in days from which readers are warned.
-pub(super) const STALE_AFTER: i64 = 14;
+pub(super) const STALE_AFTER: i64 = permanence_cases::syncs::QUIET_AFTER;
 
 /// These clauses read the facts of ordinary reviews, whose descriptions would mislead.
 const REVIEWS_OF_BREAKS: [&str; 2] = ["ENG-REVIEW-04", "ENG-REVIEW-05"];

@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_cases::care_events::history::EPISODE;
+use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_returns::report::{Action, Rule, Severity};
 use permanence_service::case_people::SEPARATOR;
@@ -45,7 +46,32 @@ pub(crate) struct Sent {
     pub(crate) dry_run: bool,
     pub(crate) confirm: bool,
     pub(crate) complete_kinds: BTreeSet<String>,
+    /// Whether the system's other children are unchanged.
+    pub(crate) changes_only: bool,
     pub(crate) children: Vec<SentChild>,
+}
+
+impl Sent {
+    /// What is wrong with the request as a whole.
+    pub(crate) fn warnings(&self) -> Vec<SyncIssue> {
+        let plan = CareEventKind::PermanencePlan.as_str();
+        let has_plan =
+            |child: &&SentChild| child.events.iter().any(|(_, it)| it.kind.as_str() == plan);
+        let with_plan = self.children.iter().filter(has_plan).count();
+        if self.children.is_empty() {
+            let message =
+                "The request has no children, so it does not count as a sync. Check your query.";
+            vec![SyncIssue::warning("no_children", "cases", message)]
+        } else if with_plan > 0 && !self.complete_kinds.contains(plan) {
+            let message = format!(
+                "`completeKinds` lacks `permanence_plan`, so a child without a plan is under missing data, and is never overdue. Add it if your system has every plan. Children without a plan in this request: {}.",
+                self.children.len() - with_plan
+            );
+            vec![SyncIssue::warning("plans_not_declared", "completeKinds", &message)]
+        } else {
+            Vec::new()
+        }
+    }
 }
 
 #[derive(Debug, Clone, Default)]

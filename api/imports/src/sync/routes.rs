@@ -31,13 +31,14 @@ pub struct SystemPath {
 
 /// All that your system holds on some children.
 #[dto(input)]
-#[schema(example = json!({"cases": [{
+#[schema(example = json!({"completeKinds": ["review", "permanence_plan"], "cases": [{
     "id": "5230", "reference": "CH-25230", "givenName": "Linnet", "familyName": "Example", "dateOfBirth": "2018-06-11",
     "socialWorker": "sw-104", "team": "north",
     "careEvents": [
         {"id": "E-311", "kind": "episode", "startedOn": "2025-10-01",
          "details": {"start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR1"}},
-        {"id": "R-902", "kind": "review", "startedOn": "2025-10-20"}
+        {"id": "R-902", "kind": "review", "startedOn": "2025-10-20"},
+        {"id": "P-77", "kind": "permanence_plan", "startedOn": "2025-10-20", "details": {"option": "permanent_fostering"}}
     ]
 }]}))]
 pub struct CasesSync {
@@ -49,8 +50,8 @@ pub struct CasesSync {
     #[serde(default)]
     #[schema(example = false)]
     pub confirm: bool,
-    /// The kinds of care event of which your system has every one, so that a missing one did not happen. It matters for `review`
-    /// and `placed_for_adoption`. Default: `review`.
+    /// The kinds of care event of which your system has every one, so that a missing one did not happen. It matters for `review`,
+    /// `permanence_plan` and `placed_for_adoption`: a child is overdue only for a kind that is named here. Default: `review`.
     #[rule(items(0, 14))]
     pub complete_kinds: Option<Vec<CareEventKind>>,
     /// The children. Those who are not listed stay as they are.
@@ -60,6 +61,10 @@ pub struct CasesSync {
     /// they are. Default: today, but then the loss of a whole time in care waits for `confirm`.
     #[schema(example = json!(null))]
     pub extracted_on: Option<NaiveDate>,
+    /// Whether you send only the children who have changed. The others that you have sent before then count as up to date.
+    #[serde(default)]
+    #[schema(example = false)]
+    pub changes_only: bool,
 }
 
 /// All that your system holds on one child. A field that you sent before and that is now absent, null or empty is cleared.
@@ -159,9 +164,10 @@ pub struct CareEventSync {
 /// Says "this is all that my system holds on these children": details, allocation, and care events such as episodes and
 /// reviews. The server finds each case by your id, or else by its reference as an import does. It creates, corrects and withdraws
 /// records, and closes or reopens the case when the last episode says so. An edit by a user stays until you send another value.
-/// Each child's records count as complete up to the day of their last extract, so send all children every night.
+/// Each child's records count as complete up to the day of their last extract, so send all children every night,
+/// or set `changesOnly`. A child whom you leave out for 14 days becomes a question on the weekly list.
 ///
-/// An invalid value loses only itself, or its event: read `notUsed` and each result. A loss of records or an end of care that an
+/// An invalid value loses only itself, or its event: read `notUsed`, `warnings` and each result. A loss of records or an end of care that an
 /// unusual share of the children would have waits for `confirm`.
 #[op(post "/v1/councils/{council}/external/{system}/cases", tag = "Integration", also(409))]
 async fn sync_cases(
@@ -169,8 +175,10 @@ async fn sync_cases(
     path: Path<SystemPath>,
     body: Partial<CasesSync>,
 ) -> Reply<Json<SyncResults>> {
-    let (CasesSync { dry_run, confirm, complete_kinds, extracted_on, .. }, mut children) =
-        off_worker(move || read(body)).await??;
+    let (
+        CasesSync { dry_run, confirm, complete_kinds, extracted_on, changes_only, .. },
+        mut children,
+    ) = off_worker(move || read(body)).await??;
     let (system, today) = (system_of(&path.system)?, who.services().today());
     if extracted_on.is_some_and(|day| day > today) {
         let message = "The day of the extract must not be in the future.";
@@ -187,6 +195,7 @@ async fn sync_cases(
         day: extracted_on.unwrap_or(today),
         dry_run,
         confirm,
+        changes_only,
         complete_kinds: complete_kinds.iter().map(|kind| kind.as_str().to_owned()).collect(),
         children,
     });

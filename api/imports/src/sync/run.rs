@@ -6,7 +6,7 @@ use permanence_service::Caller;
 use permanence_store::ids::ImportId;
 use serde_json::json;
 
-use super::record::{SYNC, Sent};
+use super::record::{SYNC, Sent, SyncIssue};
 use crate::progress::Progress;
 use crate::record::{Import, ImportIssue, ImportStatus};
 use crate::work::outcome::result_of;
@@ -20,22 +20,26 @@ pub(super) fn import_of(
     now: DateTime<Utc>,
 ) -> (Import, Vec<ImportIssue>) {
     let (mut progress, mut issues) = (Progress::default(), Vec::new());
+    let stored = |issue: SyncIssue, progress: &mut Progress| ImportIssue {
+        seq: progress.checkpoint.count(&issue.severity),
+        field: issue.member,
+        rule: issue.rule,
+        severity: issue.severity,
+        action: issue.action,
+        message: issue.message,
+        ..ImportIssue::default()
+    };
+    issues.extend(sent.warnings().into_iter().map(|issue| stored(issue, &mut progress)));
     for ((child, given), row) in children.iter().zip(&sent.children).zip(1..) {
         let Some(Compared { result, case_id, .. }) = child else { continue };
         progress.children += 1;
         progress.checkpoint.counts.add(&result.counts);
         issues.extend(result.issues.iter().cloned().map(|issue| ImportIssue {
-            seq: progress.checkpoint.count(&issue.severity),
-            file: None,
             line: Some(row),
-            field: issue.member,
-            rule: issue.rule,
-            severity: issue.severity,
-            action: issue.action,
-            message: issue.message,
             case_id: *case_id,
             reference:
                 Some(given.reference.clone()).filter(|it| !it.is_empty() && case_id.is_none()),
+            ..stored(issue, &mut progress)
         }));
     }
     let import = Import {

@@ -3,11 +3,14 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use chrono::{DateTime, Utc};
+use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::care_events::history::EPISODE;
+use permanence_cases::imported::details_of;
 use permanence_cases::protections::access::service::RESTRICT;
 use permanence_cases::protections::service::logged;
 use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
+use permanence_cases::store_synced::open_sync_days;
+use permanence_core::CouncilCode;
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
@@ -19,7 +22,7 @@ use serde_json::json;
 
 use super::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 use super::run::import_of;
-use super::store::sync_note_in_txn;
+use super::store::{sync_note_in_txn, sync_renew_in_txn};
 use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
@@ -127,7 +130,7 @@ async fn write(
     if sent.dry_run {
         return Ok(());
     }
-    let (now, day) = (services.now(), sent.day);
+    let (now, day, changes_only) = (services.now(), sent.day, sent.changes_only);
     let (import, issues) = import_of(children, sent, caller, now);
     let restricted: Vec<CaseId> =
         children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id).collect();
@@ -156,7 +159,9 @@ async fn write(
         import_create_in_txn(tx, &council, &import).await?;
         import_issues_add_in_txn(tx, &council, import.id, issues).await?;
         // Findings depend on the day, and their caches follow the audit log.
-        if sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await? {
+        let has_moved = sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await?;
+        let renews = changes_only && !current.is_empty();
+        if (renews && renew_unchanged_in_txn(tx, &council, &system, day).await?) || has_moved {
             let subject = Subject { kind: SYNC_DAY.name, ..import.subject() };
             caller.record_as(tx, now, subject, &json!({ "system": system, "on": day }), None)?;
         }
@@ -166,6 +171,27 @@ async fn write(
         Some(council) => logged(services, &council, written).await,
         None => written.await,
     }
+}
+
+/// Gives the day of a sync of changes to the system's other open cases, unless a change of theirs was not used or files have
+/// taken over. Returns whether the day of any has moved.
+async fn renew_unchanged_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    system: &str,
+    day: NaiveDate,
+) -> Result<bool, ServiceError> {
+    let mut days = open_sync_days(tx, council).await?;
+    days.retain(|_, own| own.get(system).is_some_and(|last| *last < day));
+    if days.is_empty() {
+        return Ok(false);
+    }
+    let mut unchanged = Vec::new();
+    for case in case_list_by_ids(tx, council, &Vec::from_iter(days.into_keys())).await? {
+        let last = details_of(&case)?.imported.synced.remove(system);
+        unchanged.extend(last.filter(|it| !it.is_behind && !it.has_stopped).map(|_| case.id));
+    }
+    Ok(sync_renew_in_txn(tx, council, system, &unchanged, day).await?)
 }
 
 /// Restricts cases. The log names the usual operation, so that followers of the feed hide their copies.

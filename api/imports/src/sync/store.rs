@@ -27,6 +27,23 @@ pub(crate) async fn case_ids_by_external_ids(
     Ok(rows.into_iter().collect())
 }
 
+/// Moves the day of these cases in a system forward. Returns whether any has moved.
+pub(super) async fn sync_renew_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    system: &str,
+    cases: &[CaseId],
+    day: NaiveDate,
+) -> Result<bool, StoreError> {
+    let behind = external_refs::table
+        .filter(external_refs::council.eq(council.as_str()))
+        .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
+        .filter(external_refs::system.eq(system))
+        .filter(external_refs::record_id.eq_any(cases))
+        .filter(external_refs::synced_on.lt(day));
+    Ok(on!(tx, execute(diesel::update(behind).set(external_refs::synced_on.eq(day))))? > 0)
+}
+
 /// Marks an import as the sync of the cases with these ids. Returns whether the day of any has moved.
 pub(super) async fn sync_note_in_txn(
     tx: &mut Tx,

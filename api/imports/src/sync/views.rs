@@ -15,6 +15,9 @@ pub struct SyncResults {
     /// Result for each child.
     #[rule(items(0, 500))]
     pub results: Vec<SyncResult>,
+    /// Warnings about the request as a whole.
+    #[rule(items(0, 100))]
+    pub warnings: Vec<SyncIssueView>,
 }
 
 /// Result for one child.
@@ -89,6 +92,7 @@ impl SyncResults {
             events_withdrawn: result.counts.events_withdrawn,
             issues: result.issues.iter().map(SyncIssueView::from).collect(),
         });
-        Self { not_used, results: results.collect() }
+        let warnings = sent.warnings().iter().map(SyncIssueView::from).collect();
+        Self { not_used, results: results.collect(), warnings }
     }
 }

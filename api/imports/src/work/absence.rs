@@ -4,12 +4,12 @@
 use chrono::NaiveDate;
 use permanence_cases::imported::{Absence, IN_CARE, details_of, is_imported};
 use permanence_cases::record::CaseStatus;
-use permanence_core::care::{Coverage, Delivery};
+use permanence_core::care::{Coverage, Delivery, SourceState};
 use permanence_returns::is_unusual;
 use permanence_store::StoreError;
 
 use super::changes::Update;
-use super::standing::{Standing, is_in_care, known_to};
+use super::standing::{is_in_care, known_to};
 use super::stored::next_cases;
 use super::writer::Writer;
 
@@ -21,7 +21,7 @@ impl Update<'_> {
     pub(super) fn absence(
         &self,
         before: Option<Absence>,
-        standings: &[Standing],
+        standings: &[SourceState],
     ) -> Option<Absence> {
         let refresh = &self.context.refresh;
         let last_seen = known_to(standings).filter(|_| is_in_care(standings))?;

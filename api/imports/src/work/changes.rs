@@ -22,7 +22,7 @@ use permanence_cases::protections::returned::protect_in_txn;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
-use permanence_core::care::{Coverage, Teller};
+use permanence_core::care::{Coverage, SourceState, Teller};
 use permanence_core::case::Reopening;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
@@ -43,9 +43,6 @@ use super::standing::{is_in_care, known_to};
 use super::stored::{SOURCES, Stored};
 use crate::report::{Line, of_rule};
 use crate::staff::Staff;
-
-/// The days by which files or another system may be newer than a sync that still runs, as after a weekend.
-pub(super) const SYNC_PAUSE: i64 = 3;
 
 /// Context shared by all children of an import.
 #[derive(Debug, Clone)]
@@ -252,7 +249,8 @@ impl Update<'_> {
         let (imported, known_to) = (&mut details.imported, known_to(&standings));
         for (system, sent) in &mut imported.synced {
             let days = known_to.zip(self.stored.sync_days.get(system));
-            sent.has_stopped |= days.is_some_and(|(to, on)| (to - *on).num_days() > SYNC_PAUSE);
+            sent.has_stopped |=
+                days.is_some_and(|(to, on)| (to - *on).num_days() > SourceState::MARGIN);
         }
         self.person(latest, is_in_care(&standings), corrects_birth, imported);
         self.allocate(&allocations, latest, imported);
@@ -262,16 +260,25 @@ impl Update<'_> {
         let settles = (follows_files && !imported.has_synced_episodes())
             || (is_newest && self.is_back(&standings, imported));
         let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
-        if settles && (is_named || !self.records.is_empty()) {
+        let refused_before = imported.refused_to();
+        self.note_refused_rows(&episodes, &standings, imported);
+        let mut evidence = self.evidence(standings.clone(), self.imported_events(), &lists);
+        // The rows of a merged duplicate are not used either, and may have the child in care.
+        let has_unused_rows =
+            !self.stored.of_duplicates.is_empty() && self.case.status == CaseStatus::Open;
+        evidence.refused_to = imported.refused_to().max(has_unused_rows.then_some(NaiveDate::MAX));
+        if settles
+            && (is_named || !self.records.is_empty() || refused_before != imported.refused_to())
+        {
             let closed_on = self.case.closed_on;
-            self.settle(&standings, imported);
+            self.settle(&evidence, imported);
             // The sync has not heard of this time in care, and must not close the case again for the earlier one.
             if imported.has_synced_episodes() && closed_on > self.case.closed_on {
                 details.reopened = Some(Reopening { on: self.context.today, closed_on });
             }
         }
         if is_named && !imported.has_synced_episodes() {
-            self.report_doubt(&standings);
+            self.report_doubt(&evidence);
         }
         imported.absence = self.absence(imported.absence, &standings);
         let accepted = self.context.refresh.earlier.tables.get(IN_CARE);

@@ -1,11 +1,13 @@
 //! Closes and reopens cases that were imported or are synced. Any other case is closed only by a user, and an import
 //! reopens it only for a new time in care.
 //!
-//! A case is closed only if [`Evidence`] says that the child has left care, and no refused row may say otherwise.
+//! Whether the child has left care is the answer of [`Evidence::recorded`], as for the weekly list.
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::EPISODE;
+use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::closure::is_reopened;
+use permanence_cases::facts::care::records_of_care;
 use permanence_cases::facts::record::ListedFacts;
 use permanence_cases::imported::{IMPORT_UNDONE, Imported, LEFT_CARE};
 use permanence_cases::record::CaseStatus;
@@ -23,31 +25,21 @@ use crate::report::of_doubt;
 /// The reason for closing the case of an adult who is only in the header of the return.
 const CARE_LEAVER: &str = "care_leaver";
 
-/// What one source says about the child's last time in care.
-#[derive(Debug, Clone, Copy)]
-pub(super) struct Standing {
-    pub(super) source: SourceState,
-    /// Whether a refused row may say otherwise.
-    has_refused_row: bool,
-}
-
-impl Standing {
-    /// A time in care that goes on, and of which nothing else could be read.
-    pub(super) const fn unread(known_on: NaiveDate) -> Self {
-        let mut source = SourceState::new(CareState::InCare, known_on);
-        source.since = Some(NaiveDate::MAX);
-        Self { source, has_refused_row: true }
-    }
+/// A time in care that goes on, and of which nothing else could be read.
+pub(super) const fn unread(known_on: NaiveDate) -> SourceState {
+    let mut source = SourceState::new(CareState::InCare, known_on);
+    source.since = Some(NaiveDate::MAX);
+    source
 }
 
 impl Update<'_> {
-    /// The standing according to the episodes of a source, if it has any. An episode that begins later counts as begun.
+    /// What the episodes of a source say, if it has any. An episode that begins later counts as begun.
     pub(super) fn by_episodes(
         &self,
         source: Teller,
         episodes: &[Episode],
         behind: &Behind,
-    ) -> Option<Standing> {
+    ) -> Option<SourceState> {
         let last = episodes.last()?;
         let date_of_birth = self.case.date_of_birth.or_else(|| self.child.date_of_birth());
         let history =
@@ -68,13 +60,11 @@ impl Update<'_> {
         let breaks_off = source.state != CareState::InCare && source.state.left_on().is_none();
         let ended_on = last.ended_on.filter(|_| breaks_off).and_then(|day| day.pred_opt());
         source.known_on = ended_on.unwrap_or(data_to).max(last.started_on);
-        let has_refused_row = self.child.may_have_episode_after(table, Some(last))
-            || self.child.may_have_episode_after(Table::AnnexAList8, None);
-        Some(Standing { source, has_refused_row })
+        Some(source)
     }
 
-    /// The standing according to a list.
-    pub(super) fn by_list(&self, list: &ListedFacts, behind: &Behind) -> Option<Standing> {
+    /// What a list says.
+    pub(super) fn by_list(&self, list: &ListedFacts, behind: &Behind) -> Option<SourceState> {
         let mut source = list.care(NaiveDate::MAX)?;
         if source.state.doubt().is_none() {
             source.known_on =
@@ -82,21 +72,89 @@ impl Update<'_> {
         } else if self.is_adult() {
             source.state = CareState::Left(source.known_on);
         }
-        let has_refused_row = self.child.may_have_episode_after(Table::AnnexAList8, None);
-        Some(Standing { source, has_refused_row })
+        Some(source)
     }
 
-    /// Reports an end of care that does not fit the legal status. The checks of the return find the other doubts.
-    pub(super) fn report_doubt(&mut self, standings: &[Standing]) {
-        let doubt = evidence(standings).by_sources().0.doubt();
-        if let Some(doubt @ (Doubt::EndDoesNotFit | Doubt::BreakUnderOrder)) = doubt {
+    /// The sources, in their order of precedence, with the other records that bear on an end of care.
+    pub(super) fn evidence<'e>(
+        &self,
+        sources: Vec<SourceState>,
+        events: impl IntoIterator<Item = &'e CareEvent>,
+        lists: &[ListedFacts],
+    ) -> Evidence {
+        let mut evidence = Evidence::default();
+        evidence.sources = sources;
+        evidence.date_of_birth = self.case.date_of_birth;
+        if !is_in_care(&evidence.sources) {
+            evidence.records = records_of_care(events, lists, self.context.today);
+        }
+        evidence
+    }
+
+    /// The imported events of the case as they are after this import.
+    pub(super) fn imported_events(&self) -> impl Iterator<Item = &CareEvent> {
+        let is_own = |event: &&CareEvent| event.case_id == self.case.id;
+        let changed = self.changes.changed_events.iter().rev().take_while(is_own);
+        let new = self.changes.new_events.iter().rev().take_while(is_own);
+        let unchanged = self.stored.events.iter().filter({
+            let changed = changed.clone();
+            move |event| changed.clone().all(|it| it.id != event.id)
+        });
+        unchanged.chain(changed).chain(new).filter(|it| Teller::of(&it.source).is_import())
+    }
+
+    /// Notes the sources with a refused row that may be a later episode. The note lasts until that source is imported again.
+    pub(super) fn note_refused_rows(
+        &self,
+        episodes: &[(Teller, Vec<Episode>)],
+        sources: &[SourceState],
+        imported: &mut Imported,
+    ) {
+        let (refresh, today) = (&self.context.refresh, self.context.today);
+        for source in Teller::ALL.into_iter().filter(|it| it.is_import()) {
+            let last =
+                episodes.iter().find(|(by, _)| *by == source).and_then(|(_, all)| all.last());
+            let (table, to) = match source {
+                Teller::Ssda903 => {
+                    let covered = refresh.after.last_run(&refresh.after.episodes, NaiveDate::MAX);
+                    let ended_on = last.and_then(|it| it.ended_on);
+                    (Some(Table::Episodes), covered.map(|it| it.to).max(ended_on).unwrap_or(today))
+                }
+                Teller::AnnexA => (Some(Table::AnnexAList8), today),
+                _ => (Table::Episodes.in_source(source), today),
+            };
+            if table.is_some_and(|table| self.child.may_have_episode_after(table, last)) {
+                // An unchanged file must not rewrite the case.
+                let is_noted =
+                    imported.refused.get(&source).is_some_and(|on| Some(*on) >= left_on(sources));
+                imported.refused.extend((!is_noted).then_some((source, to)));
+                imported.has_refused_row = false;
+            } else if self.child.is_in(source)
+                || (source == Teller::Ssda903 && refresh.has_episodes())
+            {
+                imported.refused.remove(&source);
+                imported.has_refused_row = false;
+            }
+        }
+        if left_on(sources).is_none() {
+            imported.refused.clear();
+        }
+    }
+
+    /// Reports a doubt about the end of care, unless the checks of the return find it.
+    pub(super) fn report_doubt(&mut self, evidence: &Evidence) {
+        use Doubt::{BreakUnderOrder, EndDoesNotFit, RecordAfterEnd, ReviewAfterEnd};
+        let doubt = evidence.recorded(self.context.today).0.doubt();
+        if let Some(doubt @ (EndDoesNotFit | BreakUnderOrder | RecordAfterEnd | ReviewAfterEnd)) =
+            doubt
+        {
             self.changes.lines.push(of_doubt(&self.child.reference, doubt));
         }
     }
 
     /// Whether the sources have news of a child in care whose case is closed: a time in care that began after the closure or was
     /// not known, a new episode since the closure, or that they take back an end.
-    pub(super) fn is_back(&self, standings: &[Standing], imported: &Imported) -> bool {
+    pub(super) fn is_back(&self, sources: &[SourceState], imported: &Imported) -> bool {
         let episodes = self.stored.events.iter().filter(|it| it.kind == EPISODE);
         let episodes =
             episodes.map(|it| it.ended_on.and_then(|on| on.pred_opt()).max(it.started_on));
@@ -105,53 +163,45 @@ impl Update<'_> {
         // A user may close a case before the source has reported that the child is back.
         let known = episodes.chain(listed).max().flatten();
         let closed_on = self.case.closed_on;
-        let is_news = |Standing { source: it, .. }: &Standing| {
+        let is_news = |it: &SourceState| {
             (it.since > closed_on && it.since <= Some(self.context.today))
                 || (it.changed_on >= closed_on && it.changed_on > known)
                 || (it.since > known && (known.is_some() || Some(it.known_on) >= closed_on))
                 || imported.open_in_source == Some(false)
         };
         self.case.status == CaseStatus::Closed
-            && leaving(standings).is_none_or(|(day, _)| day > self.context.today)
-            && standings.iter().any(is_news)
+            && left_on(sources).is_none_or(|day| day > self.context.today)
+            && sources.iter().any(is_news)
     }
 
-    /// Closes or reopens the case. The standings are in the order of precedence of their sources.
-    pub fn settle(&mut self, standings: &[Standing], imported: &mut Imported) {
-        let left = leaving(standings).filter(|(day, _)| *day <= self.context.today);
-        let reason = self.case.closed_reason.as_deref().unwrap_or_default();
-        let by_user = self.is_closed_by_user();
-        let is_back = self.is_back(standings, imported);
+    /// Gives the case the status that the records ask for, unless a user has chosen the other.
+    pub fn settle(&mut self, evidence: &Evidence, imported: &mut Imported) {
+        let today = self.context.today;
+        let left_on = evidence.recorded(today).0.left_on().filter(|day| *day <= today);
+        let (is_open, reason) =
+            (self.case.status == CaseStatus::Open, self.case.closed_reason.as_deref());
+        let is_back = self.is_back(&evidence.sources, imported);
         let was_in_care = imported.open_in_source.take() == Some(true);
-        imported.has_refused_row = matches!(left, Some((_, true)));
-        match (self.case.status, left) {
-            // The user who reopened the case knows more than the files.
-            (CaseStatus::Open, Some((day, _))) if !was_in_care && is_reopened(&self.case, day) => {
-                imported.open_in_source = Some(false);
-                self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
+        let is_users_choice = match left_on {
+            // If the source agreed with the user, its next value applies.
+            Some(day) if is_open => !was_in_care && is_reopened(&self.case, day),
+            None if is_open => was_in_care,
+            Some(_) => self.is_closed_by_user(),
+            None => self.is_closed_by_user() && !is_back && !evidence.sources.is_empty(),
+        };
+        let has_reason_to_open = !evidence.sources.is_empty()
+            || (reason == Some(IMPORT_UNDONE) && self.child.opens_case);
+        match left_on {
+            _ if is_users_choice => {
+                imported.open_in_source = Some(left_on.is_none());
+                if is_open != left_on.is_none() {
+                    self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
+                }
             }
-            // The source agrees with the user, so its next value applies.
-            (CaseStatus::Open, None) if was_in_care => imported.open_in_source = Some(true),
-            (CaseStatus::Closed, Some(_)) if by_user => imported.open_in_source = Some(false),
-            (CaseStatus::Open, None | Some((_, true))) => {}
-            // The rows of a merged duplicate are not used, and may have the child in care.
-            (CaseStatus::Open, Some(_))
-                if !self.stored.of_duplicates.is_empty() && !self.is_adult() => {}
-            // The refused row may be a return to care.
-            (CaseStatus::Closed, Some((_, true))) if reason == LEFT_CARE && !self.is_adult() => {
-                self.reopen()
-            }
-            (CaseStatus::Closed, Some((day, _))) if reason == LEFT_CARE => {
-                self.case.closed_on = Some(day)
-            }
-            (_, Some((day, _))) => self.close(day, LEFT_CARE, Rule::LeftCare),
-            (CaseStatus::Closed, None) if standings.is_empty() && reason != IMPORT_UNDONE => {}
-            (CaseStatus::Closed, None) if by_user && !is_back => {
-                imported.open_in_source = Some(true);
-                self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some("status"));
-            }
-            (CaseStatus::Closed, None) if standings.is_empty() && !self.child.opens_case => {}
-            (CaseStatus::Closed, None) => self.reopen(),
+            Some(day) if reason == Some(LEFT_CARE) => self.case.closed_on = Some(day),
+            Some(day) => self.close(day, LEFT_CARE, Rule::LeftCare),
+            None if !is_open && has_reason_to_open => self.reopen(),
+            None => {}
         }
     }
 
@@ -199,26 +249,19 @@ impl Update<'_> {
     }
 }
 
-fn evidence(standings: &[Standing]) -> Evidence {
+/// The day on which the child left care, by the episodes and lists alone.
+fn left_on(sources: &[SourceState]) -> Option<NaiveDate> {
     let mut evidence = Evidence::default();
-    evidence.sources.extend(standings.iter().map(|it| it.source));
-    evidence
+    evidence.sources.extend(sources);
+    evidence.by_sources().0.left_on()
 }
 
 /// Whether the sources have the child, and do not end their time in care.
-pub(super) fn is_in_care(standings: &[Standing]) -> bool {
-    !standings.is_empty() && leaving(standings).is_none()
-}
-
-/// The day on which the child left care, and whether a refused row puts it in doubt.
-fn leaving(standings: &[Standing]) -> Option<(NaiveDate, bool)> {
-    let evidence = evidence(standings);
-    let (state, source) = evidence.by_sources();
-    let standing = standings.iter().find(|it| Some(&it.source) == source)?;
-    Some((state.left_on()?, standing.has_refused_row))
+pub(super) fn is_in_care(sources: &[SourceState]) -> bool {
+    !sources.is_empty() && left_on(sources).is_none()
 }
 
 /// The day of the newest source.
-pub(super) fn known_to(standings: &[Standing]) -> Option<NaiveDate> {
-    standings.iter().map(|it| it.source.known_on).max()
+pub(super) fn known_to(sources: &[SourceState]) -> Option<NaiveDate> {
+    sources.iter().map(|it| it.known_on).max()
 }

@@ -13,6 +13,7 @@ pub(crate) mod overdue;
 pub mod postponed;
 mod status;
 pub(crate) mod store;
+mod syncs;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -102,6 +103,7 @@ pub async fn catch_up(
             && filter.decision_id.is_none();
         if of_council && context.caller.scope.all {
             crate::duties::actions::settle(context, as_of).await?;
+            Box::pin(syncs::settle(context)).await?;
         }
         done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
     }

@@ -39,6 +39,9 @@ pub(crate) const CHECK_ACCESS: &str = "check_case_access";
 /// A restricted child is overdue, and no one above their social worker can see that.
 pub(crate) const OVERSEE_CHILD: &str = "oversee_restricted_child";
 
+/// The code of the task to mend a sync that has gone quiet.
+pub const RESTORE_SYNC: &str = "restore_sync";
+
 /// The tasks that those who manage access get even if the case is hidden from them. Reports do not count them.
 pub const ABOUT_ACCESS: [&str; 3] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD];
 

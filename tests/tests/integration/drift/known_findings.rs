@@ -117,17 +117,13 @@ on_both_databases!(
             .await;
     }
 
-    async fn a_step_that_was_due_before_tracking_began_is_not_listed(database: &TestDatabase) {
+    async fn a_step_is_overdue_only_if_it_was_due_since_tracking_began(database: &TestDatabase) {
         let setting = [("PERMANENCE__COUNCILS__EAST_RIDING__STEPS_TRACKED_FROM", "2025-09-01")];
         let app = TestApp::with(database.clone(), own_councils(), NOW, &setting).await;
         let day = Day { app, council: "east-riding" };
         import(&day).await;
-        assert_found(
-            &day,
-            "ERY-DEADLINE-02",
-            &[("OLD1", ""), ("PLAN1", "cannot_be_known 2026-06-28")],
-        )
-        .await;
+        assert_found(&day, "ERY-DEADLINE-02", &[("OLD1", ""), ("PLAN1", "certain 2026-06-28")])
+            .await;
         assert_eq!(rows(&day, "ERY-CHECKPOINT-01&certainty=certain").await.len(), 2);
     }
 );

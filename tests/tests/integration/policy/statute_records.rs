@@ -104,7 +104,8 @@ on_both_databases!(
             { "name": "list 10 2026-04-01.csv", "content": adoptions }]))
             .await;
         for (child, expected) in [
-            ("PLACED1", &["ENG-ADOPTION-03 2026-01-12 at_least"][..]),
+            // The return has the exact day of the placement, and the list agrees with it.
+            ("PLACED1", &["ENG-ADOPTION-03 2026-01-12 certain"][..]),
             ("ORDER1", &[]),
             ("LISTED1", &["ENG-PROCEEDINGS-01 2025-10-29 proceedingsExtendedTo"]),
             ("TEN1", &["ENG-ADOPTION-04 2026-03-10 certain"]),

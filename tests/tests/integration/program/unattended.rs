@@ -4,7 +4,9 @@
 use std::net::TcpListener;
 use std::path::Path;
 
+use permanence_api::auth::Role;
 use permanence_api::config::Config;
+use serde_json::json;
 
 use crate::support::{FaultyDisk, NOW, Process, wait_until};
 
@@ -102,5 +104,35 @@ async fn the_metrics_show_a_fixed_clock() {
             [("PERMANENCE__SERVER__METRICS_PORT", &*port), ("PERMANENCE__CLOCK__FIXED", fixed)];
         let _server = Process::start(home.path(), &settings);
         assert_eq!(metric(&port, "permanence_clock_fixed").await, expected);
+    }
+}
+
+#[tokio::test]
+async fn the_metrics_have_the_last_day_of_each_source() {
+    let (home, port) = (tempfile::tempdir().unwrap(), free_port());
+    let settings =
+        [("PERMANENCE__SERVER__METRICS_PORT", &*port), ("PERMANENCE__CLOCK__FIXED", NOW)];
+    let server = Process::start(home.path(), &settings);
+    let system = server.client("derby", Role::IntegrationClient);
+    let list = "Child Unique ID,Date Started to be Looked After,Date Ceased to be Looked After\nCH-2,2025-10-01,\n";
+    system.import_files([json!({ "name": "list 8 2026-01-05.csv", "content": list })]).await;
+    let child = json!({ "id": "1", "reference": "CH-1", "careEvents": [] });
+    system
+        .post("/external/lcs/cases", json!({ "cases": [child], "extractedOn": "2026-01-12" }))
+        .ok()
+        .await;
+    // A failed query sends no children.
+    system.post("/external/lcs/cases", json!({ "cases": [] })).ok().await;
+    for (labels, day) in [
+        (r#"source="files",system="""#, "2026-01-05"),
+        (r#"source="sync",system="lcs""#, "2026-01-12"),
+    ] {
+        let name =
+            format!(r#"permanence_source_last_day_timestamp_seconds{{council="derby",{labels}}}"#);
+        let seconds = i64::try_from(metric(&port, &name).await).unwrap();
+        assert_eq!(
+            chrono::DateTime::from_timestamp(seconds, 0).unwrap().date_naive().to_string(),
+            day
+        );
     }
 }

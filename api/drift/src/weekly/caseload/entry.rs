@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use crate::weekly::families::Kin;
 use crate::weekly::notes::Note;
-use crate::weekly::outlook::{OfPanels, Whom, evaluate};
+use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::sources;
 use crate::weekly::store::{ReportOn, reports_on};
@@ -33,6 +33,8 @@ pub struct Entry {
     pub(crate) is_accounted_for: bool,
     /// Whether an exception report can be made on one of its findings or warnings.
     pub(crate) is_reportable: bool,
+    /// Whether a running sync leaves the child out.
+    pub(super) is_left_out: bool,
     pub(crate) care: CareState,
     /// Why the latest time in care ended.
     pub(crate) end: Option<EndReason>,
@@ -80,7 +82,7 @@ pub(super) async fn entries(
             reports.entry(case.id).or_default().extend(note.reports());
         }
     }
-    let panels = OfPanels::load(context, &children, window.as_of).await?;
+    let panels = CouncilRecords::load(context, &children, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
         let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
         let seen = evaluate(context, &panels, &children, (window, context.services.today()), whom)?;
@@ -102,8 +104,10 @@ pub(super) async fn entries(
             }
             let is_reportable =
                 seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
-            let (mut outlook, unchecked) = (seen.outlook, seen.unchecked);
-            let is_accounted_for = has_left || (is_listed && absent.is_none());
+            let is_checked = is_listed && absent.is_none();
+            let unchecked = if is_checked { seen.unchecked } else { Unchecked::default() };
+            let mut outlook = seen.outlook;
+            let is_accounted_for = has_left || is_checked;
             let not_in_files = absent.into_iter().filter(|_| is_listed).collect();
             let case = Case { details: Value::Null, ..child.case };
             outlook.findings.retain(|_| is_in_caseload);
@@ -115,6 +119,7 @@ pub(super) async fn entries(
                 is_in_caseload,
                 is_accounted_for,
                 is_reportable,
+                is_left_out: seen.is_left_out,
                 care: seen.care,
                 end: seen.timeline.times_in_care().last().and_then(|it| it.end),
                 kin: seen.kin,

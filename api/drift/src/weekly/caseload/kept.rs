@@ -53,7 +53,11 @@ impl Caseload {
         });
         let (mark, cases) = read.await?;
         match mark.changed {
-            Changed::Cases(ids) => ids.into_iter().for_each(|id| self.remove(id)),
+            Changed::Cases(ids) if ids.is_empty() => {}
+            Changed::Cases(ids) => {
+                ids.into_iter().for_each(|id| self.remove(id));
+                self.forget_left_out();
+            }
             Changed::All => *self = Self::default(),
         }
         for (id, kind, summary) in cases {
@@ -108,6 +112,18 @@ impl Caseload {
             found.push(Group::of(places.map(|(id, place)| (*id, place.clone()))));
         }
         found
+    }
+
+    /// Another case can change the share of children whom a sync leaves out, and with it whether each has a question.
+    fn forget_left_out(&mut self) {
+        let is_left_out = |place: &Place| place.entry().is_some_and(|it| it.is_left_out);
+        for group in self.groups.iter_mut().filter(|it| it.places.values().any(is_left_out)) {
+            let group = Arc::make_mut(group);
+            group.sums = Sums::default();
+            for place in group.places.values_mut().filter(|it| is_left_out(it)) {
+                *place = Place { summary: place.summary.clone(), ..Place::default() };
+            }
+        }
     }
 
     fn remove(&mut self, id: CaseId) {

@@ -105,6 +105,14 @@ impl PageOne<'_> {
                 "Not checked, because no file shows it: {}.",
                 unchecked.join("; ")
             ));
+            let clauses = self.lists.unchecked_clauses().into_iter();
+            let rows = clauses.map(|(clause, children)| {
+                vec![clause.as_str().into(), children.to_string().into()]
+            });
+            let rows: Vec<Vec<Text>> = rows.collect();
+            if !rows.is_empty() {
+                page.table(&["Clause", "Children not checked"], rows);
+            }
         }
     }
 }

@@ -10,14 +10,13 @@ use permanence_core::care::{Coverage, SourceState};
 use super::Loss;
 use super::finding::Ids;
 use crate::sync::record::{Sent, SentChild, SyncIssue};
-use crate::work::changes::SYNC_PAUSE;
 use crate::work::stored::Stored;
 
 /// The refusal of an extract that is older than the child's last one, or than that of the system's successor.
 pub(super) fn refusal(sent: &Sent, last: &Synced, days: &SyncDays) -> Option<SyncIssue> {
     let (day, own) =
         (sent.extracted_on?, days.get(&sent.system).copied().max(last.partly_used_on)?);
-    let is_behind = days.values().any(|other| (*other - day).num_days() > SYNC_PAUSE);
+    let is_behind = days.values().any(|other| (*other - day).num_days() > SourceState::MARGIN);
     let is_older = day < own || (last.has_stopped && (day == own || is_behind));
     let message = "The server has newer data about this child, so nothing was changed.";
     is_older.then(|| SyncIssue::refusal("extract_older", "extractedOn", message))
@@ -82,5 +81,5 @@ pub(super) fn succeed(imported: &mut Imported, sent: &Sent, days: &SyncDays) {
 /// Whether this is another system, and its last extract is well before this one.
 fn is_behind(system: &str, sent: &Sent, days: &SyncDays) -> bool {
     system != sent.system
-        && days.get(system).is_some_and(|on| (sent.day - *on).num_days() > SYNC_PAUSE)
+        && days.get(system).is_some_and(|on| (sent.day - *on).num_days() > SourceState::MARGIN)
 }

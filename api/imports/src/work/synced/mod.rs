@@ -21,7 +21,7 @@ use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
 use permanence_core::care::{
-    CareHistory, Coverage, Doubt, Evidence, SourceState, Teller, Timeline,
+    CareHistory, Coverage, Doubt, Episode, Evidence, SourceState, Teller, Timeline,
 };
 use permanence_returns::report::{Action, Severity};
 use permanence_returns::{Behind, Refresh, check_history};
@@ -34,7 +34,7 @@ use self::finding::{Found, Ids, find};
 use super::changes::{Changes, Context, Update};
 use super::children::READING;
 use super::matching::Matched;
-use super::standing::{Standing, is_in_care};
+use super::standing::{self, is_in_care};
 use crate::report::{Line, of_doubt};
 use crate::sync::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 
@@ -106,8 +106,18 @@ fn child(
     let (mut changes, mut losses, mut issues) =
         (Changes::default(), BTreeMap::new(), given.unread.clone());
     let worker = matched.case.as_ref().and_then(|it| it.social_worker.clone());
+    let is_lost = !refusals.is_empty();
     refusals.extend(age::refusal(sent, &last, &matched.stored.sync_days));
     if !refusals.is_empty() {
+        // The system will not send this change again. An older extract has none.
+        if sent.changes_only && is_lost && last.has_episodes {
+            changes.of_case(context, &matched, None, |update| {
+                let mut details = details_of(&update.case)?;
+                details.imported.synced.entry(sent.system.clone()).or_default().is_behind = true;
+                details.write(&mut update.case.details);
+                Ok(())
+            })?;
+        }
         let result = ChildResult::without_change(SyncStatus::Refused, refusals);
         let case_id = matched.case.map(|it| it.id);
         return Ok(Compared {
@@ -133,8 +143,8 @@ fn child(
         let before = update.case.clone();
         if taken_back.is_some() {
             let mut details = details_of(&before)?;
-            details.imported.synced.entry(sent.system.clone()).or_default().takes_back_care =
-                taken_back;
+            let synced = details.imported.synced.entry(sent.system.clone()).or_default();
+            (synced.takes_back_care, synced.is_behind) = (taken_back, true);
             details.write(&mut update.case.details);
             return Ok(());
         }
@@ -222,26 +232,16 @@ impl Syncing<'_, '_> {
             is_own || !(is_outdated(it, &all) || details.imported.is_overtaken(it))
         });
         let mut history = history(None, &events, Coverage::default()).0;
-        let mut standing =
-            self.update.by_episodes(Teller::Api, &history.episodes, &Behind::default());
-        let stored = &self.update.stored.events;
-        if let Some(back_on) = later_admission(&events, stored) {
-            let later = stored.iter().filter(|it| {
-                Teller::of(&it.source) == Teller::Ssda903 && it.started_on >= Some(back_on)
-            });
-            let episodes = self::history(None, later, Coverage::default()).0.episodes;
-            standing = self.update.by_episodes(Teller::Api, &episodes, &Behind::default());
-        }
-        if self.given.lacks_open_episode && !is_in_care(standing.as_slice()) {
-            standing = Some(Standing::unread(self.update.context.today));
-        }
         let mut sent = values.clone();
         // What the files have changed in the meantime is no edit.
         sent.retain(|name, _| !last.has_stopped || details.imported.allocated(name).is_none());
         let members = match self.ids.is_first {
-            true => self.members(&sent, is_in_care(standing.as_slice())),
+            true => self.members(&sent, is_in_care(self.standing(&history, &events).as_slice())),
             false => values.clone(),
         };
+        // The date of birth may have changed, and with it whether the reason for leaving fits.
+        let standing = self.standing(&history, &events);
+        let evidence = self.update.evidence(Vec::from_iter(standing), &events, &[]);
         let (mut sends_episodes, mut closed_on) = (last.has_episodes, last.closed_on);
         if !self.ids.others.is_empty() {
             let message = "This case has several ids of your system. It has the events of each, and the details of the first. Merge the records in your system too, and then call `mergeCases` with both ids.";
@@ -253,19 +253,21 @@ impl Syncing<'_, '_> {
         {
             // An episode that was left out may be a later one.
             if before.status == CaseStatus::Closed || !self.given.lacks(events::EPISODE) {
-                self.update.settle(standing.as_slice(), &mut details.imported);
+                self.update.settle(&evidence, &mut details.imported);
             }
             let case = &self.update.case;
             closed_on = case
                 .closed_on
                 .filter(|_| !self.update.is_closed_by_user() || before.status == CaseStatus::Open);
             sends_episodes = true;
+            // The rows of files no longer decide.
+            (details.imported.refused, details.imported.has_refused_row) = Default::default();
             if !self.update.is_new && before.status == CaseStatus::Open {
                 self.losses.insert(Loss::Care, case.status == CaseStatus::Closed);
             }
         }
         history.date_of_birth = self.update.case.date_of_birth;
-        self.report_history(&history, &events, standing, last);
+        self.report_history(&history, &events, &evidence, last);
         let (case, system) = (&mut self.update.case, &self.sent.system);
         if self.update.is_new {
             Teller::Api.as_str().clone_into(&mut case.source);
@@ -288,6 +290,7 @@ impl Syncing<'_, '_> {
             complete_kinds,
             unread,
             restricts,
+            is_behind: is_in_doubt || (self.sent.changes_only && !age::is_whole(self.given)),
             ..Synced::default()
         };
         let people = case_people::stored(&case.details);
@@ -302,12 +305,33 @@ impl Syncing<'_, '_> {
         Ok(note_change(case, before, self.update.context.today)?)
     }
 
+    /// What the episodes say about the child's care.
+    fn standing(&self, own: &CareHistory, events: &[CareEvent]) -> Option<SourceState> {
+        let of = |episodes: &[Episode]| {
+            self.update.by_episodes(Teller::Api, episodes, &Behind::default())
+        };
+        let stored = &self.update.stored.events;
+        let standing = match later_admission(events, stored) {
+            Some(back_on) => {
+                let later = stored.iter().filter(|it| {
+                    Teller::of(&it.source) == Teller::Ssda903 && it.started_on >= Some(back_on)
+                });
+                of(&history(None, later, Coverage::default()).0.episodes)
+            }
+            None => of(&own.episodes),
+        };
+        match self.given.lacks_open_episode && !is_in_care(standing.as_slice()) {
+            true => Some(standing::unread(self.update.context.today)),
+            false => standing,
+        }
+    }
+
     /// Reports what cannot be true in the history.
     fn report_history(
         &mut self,
         history: &CareHistory,
         events: &[CareEvent],
-        standing: Option<Standing>,
+        evidence: &Evidence,
         last: &Synced,
     ) {
         for mut issue in check_history(&self.given.reference, history) {
@@ -320,7 +344,7 @@ impl Syncing<'_, '_> {
         if self.update.case.status == CaseStatus::Closed {
             return;
         }
-        self.update.report_doubt(standing.as_slice());
+        self.update.report_doubt(evidence);
         let (today, mut evidence) = (self.update.context.today, Evidence::default());
         evidence.sources.push(SourceState::of_history(history, today, today));
         // The checks above have reported the others.

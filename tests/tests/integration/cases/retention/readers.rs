@@ -176,6 +176,20 @@ on_both_databases!(
         council.restrict(case, true).await;
         let worker = council.worker("second");
         council.sync("second", "Newname", vec![adoption.clone()]).await;
+        // An adoption from foster care is in doubt, so the case stays open. Its records are sealed all the same.
+        let questions = worker.get("/overdue-children?list=questions").items().await;
+        assert_eq!(questions[0]["reason"]["code"], "end_does_not_fit");
+        assert!(worker.get(&format!("{path}/care-events")).items().await.is_empty());
+        assert!(
+            !worker
+                .get(&format!("{path}/overview"))
+                .await
+                .expect(200)
+                .text
+                .contains("SEALED visit")
+        );
+        adoption["details"]["placement"] = json!("A6");
+        council.sync("second", "Newname", vec![adoption.clone()]).await;
         worker.get(&path).await.expect(404);
 
         council.sync("second", "Newname", vec![adoption, episode("2026-01-05", None)]).await;

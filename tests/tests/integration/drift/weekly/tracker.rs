@@ -91,7 +91,9 @@ on_both_databases!(
         assert_eq!(references(&page(&day, Role::HeadOfService, "list=questions").await), ["N02"]);
         let overdue = page(&day, Role::HeadOfService, "").await;
         assert_eq!(row(&overdue, "U16")["reason"]["clauses"], json!(["ENG-ACCOMMODATION-01"]));
-        assert!(summary["missingData"].as_u64() <= Some(2), "{summary}");
+        // Only the limits of the law name a child: proceedings over 26 weeks, and a placement order over nine months.
+        let missing = page(&day, Role::HeadOfService, "list=missing_data").await;
+        assert_eq!(references(&missing), ["D02", "D01", "D04"], "{summary}");
         assert!(summary["notChecked"].as_str().unwrap().contains("DUD-DEADLINE-01"));
         let unchecked = page(&day, Role::HeadOfService, "fact=earlyPermanencePanelOn").await;
         assert!(references(&unchecked).len() > 10, "staff can still fill it in");

@@ -76,7 +76,11 @@ on_both_databases!(
 
         let returned = extract().replace("2025-06-02,X1", "2025-05-30,E4A").replace(",L,,", ",S,,");
         council.complete(&returned, 4).await.expect([0, 2, 0]);
-        council.complete(&returned.without(&["e22"]), 5).await.expect([0, 0, 1]);
+        // The review of October still needs a child in care.
+        let deleted = returned.without(&["e22"]);
+        council.complete(&deleted, 5).await.expect([0, 0, 1]).line("review_after_end_of_care");
+        assert_eq!(council.case("S2").await["status"], "open");
+        council.complete(&deleted.without(&["r23"]), 6).await.expect([0, 0, 1]);
         assert_eq!(council.case("S2").await["closedOn"], "2025-05-30");
     }
 );

@@ -1,15 +1,20 @@
 //! A case system keeps the children's histories right with one repeatable call.
 
+mod after_files;
 mod closures;
 mod corrections;
 mod days;
 mod disagreements;
 mod doubts;
+mod ends;
 mod extracts;
+mod gaps;
 mod guards;
 mod histories;
 mod merges;
 mod nights;
+mod pilot;
+mod quiet;
 mod values;
 mod workers;
 

@@ -1,0 +1,81 @@
+//! What a child's current sources have left out or stopped sending.
+
+use chrono::NaiveDate;
+use permanence_core::care::Teller;
+use permanence_core::contract::fact;
+use permanence_core::contract::record::day;
+use serde_json::Value;
+
+use super::child::Child;
+use super::complete::{Current, Source};
+use super::sheet::Sheet;
+use crate::imported::details_of;
+use crate::syncs::{Unsent, is_quiet};
+
+const LEGAL_STATUS: &str = "legal_status";
+
+impl Sheet<'_> {
+    /// Which of the legal status and the placement of a child in care are unknown. The law has duties that depend on each.
+    pub fn gaps_in_episode(&self) -> Vec<&'static str> {
+        let present = self.timeline.in_care().and_then(|time| time.episodes.last());
+        let is_unknown = |name: &str, is_in_episode: bool| {
+            // Another source may fill the gap, but not with what it knew before the episode began.
+            let known_on = self.settled.get(name).map(|it| it.told.known_on);
+            let is_earlier = !is_in_episode && known_on < present.map(|it| it.started_on);
+            self.value(name).is_none_or(Value::is_null)
+                || (is_earlier && self.said_today().all(|it| it.name != name))
+        };
+        let all = [
+            (LEGAL_STATUS, present.is_some_and(|it| it.legal_status.is_some())),
+            (fact::PLACEMENT_TYPE, present.is_some_and(|it| it.placement.is_some())),
+        ];
+        all.into_iter().filter(|(name, has)| is_unknown(name, *has)).map(|(name, _)| name).collect()
+    }
+
+    /// The last day up to which the child's care, reviews, plan and match are all known; `None` if staff keep the records.
+    /// Of files, the newest counts for each of these, so an old one does not matter once another has replaced it.
+    pub fn all_known_to(&self) -> Option<NaiveDate> {
+        let complete = self.complete;
+        if complete.episodes.source != Source::Files {
+            return complete.episodes.to;
+        }
+        let newest = |name: &str| {
+            let given = self.accounts.iter().filter_map(|account| account.facts.get(name));
+            given.map(|told| told.known_on).max()
+        };
+        let has_day = |name: &str| self.value(name).and_then(day).is_some();
+        let care = [fact::LOOKED_AFTER, LEGAL_STATUS, fact::PLACEMENT_TYPE].map(newest);
+        let reviews = newest(fact::REVIEWS)
+            .and_then(|on| Some(on).max(complete.reviews.and_then(|it| it.to)));
+        let plan =
+            complete.plans.filter(|_| !has_day(fact::PERMANENCE_PLAN_ON)).and_then(|it| it.to);
+        let awaits_match = has_day(fact::SHOBPA_DECISION_ON)
+            && self.value(fact::MATCHED_ON).is_some_and(Value::is_null);
+        let matched = newest(fact::MATCHED_ON).filter(|_| awaits_match);
+        care.into_iter().chain([reviews, plan, matched]).flatten().min()
+    }
+
+    /// The source of the child's episodes, if it has gone quiet by a day.
+    pub fn unsent(&self, day: NaiveDate) -> Option<Unsent> {
+        let Current { source, to } = self.complete.episodes;
+        let since = to.filter(|to| is_quiet(*to, day) && self.child.may_be_quiet(day))?;
+        let imported = details_of(&self.child.case).ok()?.imported;
+        let mut systems = imported.running_syncs().filter(|(_, it)| it.has_episodes);
+        let system =
+            systems.next().filter(|_| source == Source::Sync).map(|(name, _)| name.clone());
+        Some(Unsent { since, system })
+    }
+}
+
+impl Child {
+    /// False if the case is closed, a sync has sent the child lately, or only staff and yearly returns have them.
+    pub fn may_be_quiet(&self, day: NaiveDate) -> bool {
+        let is_extracted = || {
+            let mut sources = self.events.iter().map(|it| Teller::of(&it.source));
+            !self.listed.is_empty()
+                || sources.any(|it| !matches!(it, Teller::Api | Teller::Ssda903))
+        };
+        self.case.closed_on.is_none()
+            && self.synced_on().map_or_else(is_extracted, |on| is_quiet(on, day))
+    }
+}

@@ -1,0 +1,155 @@
+//! What follows from complete records: a review or a plan that they lack does not exist.
+
+use chrono::{Months, NaiveDate};
+use permanence_core::care::{GROUPS, Settled, Teller, TimeInCare};
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
+use permanence_core::contract::record::day;
+use serde_json::{Map, Value, json};
+
+use super::complete::{REVIEWS_KNOWN_TO, Source};
+use super::sheet::Sheet;
+use crate::syncs::is_quiet;
+
+/// About when the second review is due, and with it the plan.
+const PLAN_DUE: Months = Months::new(4);
+
+impl Sheet<'_> {
+    pub(super) fn conclude_from_silence(&mut self) {
+        self.conclude_on_plan();
+        if self.complete.episodes.source != Source::Files {
+            self.settled.remove(fact::RECORDS_KNOWN_TO);
+            self.conclude_on_reviews();
+        }
+    }
+
+    /// Tells the evaluator how far the facts are known. Those of files have their own last days already.
+    pub(super) fn add_last_days(&self, members: &mut Map<String, Value>) {
+        let complete = &self.complete;
+        let has_every_plan = (complete.is_kept_here() && complete.delivered_to.is_none())
+            || self.settled.get(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| !it.by.is_import());
+        members.insert(camel(fact::PLANS_COMPLETE), json!(has_every_plan));
+        // The council's setting replaces this day.
+        let steps_from = match complete.episodes.source {
+            Source::Files => return,
+            Source::Sync => self.child.first_stored_on(),
+            Source::Staff => complete.delivered_to,
+        };
+        members.insert(camel(fact::STEPS_UNKNOWN_UNTIL), json!(steps_from));
+        // A plan stays a plan, so only "no plan" goes out of date.
+        let has_no_plan = self.value(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| *it == false);
+        let plans_to = complete.plans.filter(|_| has_no_plan).and_then(|it| it.to);
+        let days =
+            [(complete.episodes.to, GROUPS.concat()), (plans_to, vec![fact::HAS_PERMANENCE_PLAN])];
+        let entry = |(to, names): (Option<NaiveDate>, Vec<&str>)| {
+            Some(json!({ "knownTo": to?, fact::FACTS: names }))
+        };
+        members.insert(camel(fact::FACTS_KNOWN_TO), days.into_iter().filter_map(entry).collect());
+        match self.reviews_known_to() {
+            Some(to) => members.insert(camel(REVIEWS_KNOWN_TO), json!(to)),
+            None => members.shift_remove(&camel(REVIEWS_KNOWN_TO)),
+        };
+    }
+
+    /// Without a source that has every review, nothing is known after the last one.
+    fn reviews_known_to(&self) -> Option<NaiveDate> {
+        let last_on_record = || {
+            let time = self.timeline.in_care()?;
+            Some(time.reviews.last().copied().unwrap_or(time.started_on))
+        };
+        match self.complete.reviews {
+            Some(reviews) if reviews.source != Source::Files => reviews.to,
+            files => (files.and_then(|it| it.to).max(last_on_record()))
+                .or_else(|| day(self.value("short_breaks_reviewed_on")?)),
+        }
+    }
+
+    fn conclude_on_plan(&mut self) {
+        let (episodes, plans) = (self.complete.episodes, self.complete.plans);
+        let due_on = self.timeline.in_care().and_then(|time| {
+            time.reviews.get(1).copied().or(time.started_on.checked_add_months(PLAN_DUE))
+        });
+        let listed = self.settled.get(fact::HAS_PERMANENCE_PLAN);
+        let has_none = |it: &&Settled| it.by == Teller::AnnexA && it.told.value == false;
+        let none_listed_on = listed.filter(has_none).map(|it| it.told.known_on);
+        let has_plan = self.settled.contains_key(fact::PERMANENCE_PLAN_ON)
+            || (listed.is_some() && none_listed_on.is_none());
+        // A plan that was due before staff took the child over may be in the other system.
+        let is_due_here = due_on > self.complete.delivered_to;
+        // An old list that had no plan before one was due says nothing about a child whom a sync has sent since.
+        let is_too_early = |on: NaiveDate| {
+            episodes.source == Source::Sync
+                && Some(on) < due_on
+                && episodes.to.is_some_and(|to| is_quiet(on, to))
+        };
+        if !has_plan && is_due_here && plans.is_some_and(|it| it.source != Source::Files) {
+            self.conclude(fact::HAS_PERMANENCE_PLAN, json!(false));
+        } else if none_listed_on.is_some_and(is_too_early) {
+            self.settled.remove(fact::HAS_PERMANENCE_PLAN);
+        }
+        if self.dictionary.wants(fact::OPTION)
+            && let Some(mut none) = self
+                .settled
+                .get(fact::HAS_PERMANENCE_PLAN)
+                .filter(|it| it.told.value == false)
+                .cloned()
+        {
+            none.told.value = Value::Null;
+            self.settled.entry(fact::OPTION.to_owned()).or_insert(none);
+        }
+    }
+
+    fn conclude_on_reviews(&mut self) {
+        let Some(reviews) = self.complete.reviews.filter(|it| it.source != Source::Files) else {
+            return;
+        };
+        let facts = match self.timeline.in_care() {
+            Some(time) if self.complete.is_kept_here() => self.reviews_of(time),
+            // The history of a sync has the years that it covers.
+            Some(_) => Vec::new(),
+            None if self.settled.contains_key(fact::SHORT_BREAKS_STARTED_ON) => {
+                let held = self.child.own_reviews().filter(|on| *on <= self.as_of);
+                let held = held.map(|on| json!({ camel(fact::REVIEW_ON): on })).collect();
+                vec![(fact::REVIEWS, Some(held).filter(|_| self.complete.delivered_to.is_none()))]
+            }
+            None => return,
+        };
+        self.conclude(REVIEWS_KNOWN_TO, json!(reviews.to.unwrap_or(self.as_of)));
+        for (name, value) in facts {
+            match value {
+                Some(value) => self.conclude(name, value),
+                None => drop(self.settled.remove(name)),
+            }
+        }
+    }
+
+    /// The facts on the reviews of a child who is kept here; `None` for those that are unknown.
+    fn reviews_of(&self, time: &TimeInCare) -> Vec<(&'static str, Option<Value>)> {
+        let known_from = match self.complete.delivered_to.filter(|to| *to > time.started_on) {
+            None => time.may_be_earlier.then_some(time.started_on),
+            Some(to) if !self.complete.has_delivered_reviews => Some(to),
+            Some(_) => {
+                self.settled.get(fact::REVIEWS_KNOWN_FROM).and_then(|it| day(&it.told.value))
+            }
+        };
+        let entry = |(on, number): (&NaiveDate, u32)| match known_from {
+            None => json!({ camel(fact::REVIEW_ON): on, camel(fact::REVIEW_NUMBER): number }),
+            Some(_) => json!({ camel(fact::REVIEW_ON): on }),
+        };
+        let is_listed = known_from.is_none() || !time.reviews.is_empty();
+        let mut facts = vec![
+            (fact::REVIEWS, is_listed.then(|| time.reviews.iter().zip(1..).map(entry).collect())),
+            (fact::REVIEWS_KNOWN_FROM, known_from.map(|from| json!(from))),
+        ];
+        // Without a first review, a deadline that ends with the second has no day, and is reported as unknown.
+        if known_from.is_none() && !time.reviews.is_empty() {
+            facts.push((fact::SECOND_STATUTORY_REVIEW_ON, Some(json!(time.reviews.get(1)))));
+        }
+        // A move that a user enters continues the time in care that a list shows.
+        let began = self.settled.get(fact::BECAME_LOOKED_AFTER_ON);
+        if !time.may_be_earlier && began.is_some_and(|it| it.told.may_be_earlier) {
+            facts.push((fact::BECAME_LOOKED_AFTER_ON, Some(json!(time.started_on))));
+        }
+        facts
+    }
+}

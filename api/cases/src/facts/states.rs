@@ -1,0 +1,146 @@
+//! What each source of a child says about their care.
+
+use chrono::{Days, NaiveDate};
+use permanence_core::care::{CareHistory, CareState, Doubt, SourceState, Teller};
+use permanence_core::contract::fact;
+use permanence_returns::format::Table;
+use permanence_service::fact_sheet::local_day;
+
+use super::child::Child;
+use super::record::ListedFacts;
+use crate::care_history::history::EPISODE;
+use crate::imported::{IN_CARE, details_of};
+use crate::syncs::is_quiet;
+
+/// A file that is at most this much older than the council's newest complete one is as new as that.
+const AS_NEW: Days = Days::new(28);
+
+impl ListedFacts {
+    /// What the list says about the day `as_of`, if it has a row on the child's care.
+    pub fn care(&self, as_of: NaiveDate) -> Option<SourceState> {
+        let fact = |name: &str| self.facts.iter().find(|it| it.name == name);
+        let looked_after = fact(fact::LOOKED_AFTER)?;
+        let (from, is_in_care) = (looked_after.holds_from?, looked_after.value == true);
+        let has_breaks = fact(fact::SHORT_BREAKS_STARTED_ON).is_some_and(|it| !it.value.is_null());
+        let state = match () {
+            () if from > as_of => CareState::NoRecord,
+            () if is_in_care && looked_after.known_on.is_some_and(|end| end <= as_of) => {
+                CareState::InDoubt(Doubt::EndDoesNotFit)
+            }
+            () if is_in_care => CareState::InCare,
+            () if has_breaks => CareState::ShortBreaks,
+            () => CareState::Left(from),
+        };
+        let mut source = SourceState::new(state, looked_after.known_on.unwrap_or(self.known_on));
+        source.since = Some(from);
+        source.has_short_breaks = has_breaks;
+        source.next_start = Some(from).filter(|from| is_in_care && *from > as_of);
+        Some(source)
+    }
+}
+
+impl Child {
+    /// What the history of a source says. `known_on` is the last day of its data about the child.
+    pub(super) fn state_of(
+        &self,
+        by: Teller,
+        history: &CareHistory,
+        (as_of, known_on): (NaiveDate, NaiveDate),
+    ) -> SourceState {
+        let mut source = SourceState::of_history(history, as_of, known_on);
+        let Some(last) = history.episodes.iter().rfind(|it| it.started_on <= as_of) else {
+            return source;
+        };
+        if last.source.file.is_some() {
+            let of_year = last.source.years.last().map(|year| self.coverage.known_to(*year));
+            let data_to = of_year.or(last.source.known_on).unwrap_or(known_on);
+            let table = Table::Episodes.in_source(by).filter(|_| by != Teller::Ssda903);
+            let is_behind = |table: Table| {
+                details_of(&self.case).is_ok_and(|it| it.imported.known_to.has(table.name()))
+            };
+            source.is_superseded = self.is_superseded(data_to) || table.is_some_and(is_behind);
+            return source;
+        }
+        source.is_own = true;
+        source.is_delivered = last.source.id.is_some();
+        let synced_on = self.synced_on().filter(|_| source.is_delivered);
+        source.known_on = synced_on.or_else(|| self.episodes_changed_on()).unwrap_or(as_of);
+        let has_taken_back = || {
+            let details = details_of(&self.case).unwrap_or_default();
+            details.imported.running_syncs().any(|(_, it)| it.takes_back_care == source.since)
+        };
+        if source.is_delivered && has_taken_back() {
+            source.state = CareState::InDoubt(Doubt::TakenBack);
+        }
+        source
+    }
+
+    /// What the lists of a source say.
+    pub(super) fn states_listed_by(
+        &self,
+        by: Teller,
+        as_of: NaiveDate,
+    ) -> impl Iterator<Item = SourceState> {
+        let lists = self.listed.iter().filter(move |list| list.source == by);
+        lists.filter_map(move |list| Some((list.care(as_of)?, list.known_on))).map(
+            |(mut source, on)| {
+                source.is_superseded = self.is_superseded(on);
+                source
+            },
+        )
+    }
+
+    /// Adds to the states of the corrected records what follows from those that the sources gave.
+    pub(super) fn with_corrections(
+        &self,
+        states: &mut Vec<SourceState>,
+        given: &[SourceState],
+        as_of: NaiveDate,
+    ) {
+        let corrected: Vec<SourceState> = states.clone();
+        for wrong in given.iter().filter(|it| {
+            corrected.iter().all(|own| own.state != it.state || own.known_on != it.known_on)
+        }) {
+            // The sources are extracts of one system, so they share its mistakes.
+            if wrong.state.left_on().is_some() {
+                states.retain(|it| it.state != wrong.state || !given.contains(it));
+            }
+            if wrong.state != CareState::InCare {
+                continue;
+            }
+            let is_ended_here = |it: &&mut SourceState| {
+                it.state.left_on().is_some() && given.iter().all(|old| old.state != it.state)
+            };
+            let is_ended = states.iter_mut().find(is_ended_here).map(|own| {
+                // A delivery that is about as new as the edit contradicts it. An older one may simply have missed the end.
+                let edited_on = self.episodes_changed_on().unwrap_or(own.known_on);
+                (own.is_own, own.known_on) = (true, edited_on - AS_NEW);
+            });
+            // The open case of a child without episodes is a question already.
+            let is_withdrawn = self.case.closed_on.is_some()
+                && corrected.iter().all(|it| it.state == CareState::NoRecord);
+            // A sync that no longer sends the child cannot confirm the end.
+            let is_dropped = wrong.is_own
+                && is_quiet(wrong.known_on, as_of)
+                && Some(wrong.known_on) < self.episodes_changed_on();
+            if (is_ended.is_some() && !is_dropped) || is_withdrawn {
+                let mut delivered = *wrong;
+                delivered.is_own = false;
+                states.push(delivered);
+            }
+        }
+    }
+
+    fn episodes_changed_on(&self) -> Option<NaiveDate> {
+        let episodes = self.events.iter().chain(&self.withdrawn).filter(|it| it.kind == EPISODE);
+        let own = episodes
+            .filter(|it| Teller::of(&it.source) == Teller::Api || it.uncorrected().is_some());
+        own.map(|it| local_day(it.updated_at)).max()
+    }
+
+    /// Whether the council has newer complete files than those of this day.
+    fn is_superseded(&self, known_on: NaiveDate) -> bool {
+        let newest = self.coverage.tables.get(IN_CARE).map(|it| it.to);
+        known_on.checked_add_days(AS_NEW) < newest || self.absent_since().is_some()
+    }
+}

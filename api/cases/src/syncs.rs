@@ -1,0 +1,114 @@
+//! Which of a council's syncs have gone quiet: for single children, for many, or altogether.
+
+use std::collections::BTreeMap;
+
+use chrono::NaiveDate;
+use permanence_core::CouncilCode;
+use permanence_store::ids::CaseId;
+use permanence_store::of_cases::CASES;
+use permanence_store::{Conn, StoreError};
+
+use crate::imported::details_of;
+use crate::store::case_list_by_ids;
+use crate::store_synced::{open_case_count, open_sync_days};
+
+/// The number of days without data after which a source is quiet.
+pub const QUIET_AFTER: i64 = 14;
+
+/// A child whose current source has gone quiet.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Unsent {
+    /// The last day of that source.
+    pub since: NaiveDate,
+    /// `None` for files.
+    pub system: Option<String>,
+}
+
+/// The syncs of a council on one day.
+#[derive(Debug, Default)]
+pub struct Syncs {
+    pub systems: BTreeMap<String, SyncState>,
+    /// Whether the running syncs send most of the open cases, so that they should have the others too.
+    sends_most: bool,
+}
+
+/// What one system has sent of the open cases.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct SyncState {
+    pub last_day: NaiveDate,
+    pub has_stopped: bool,
+    /// Number of cases that it has ever sent.
+    pub cases: usize,
+    /// Those of them that no system has sent lately.
+    unsent: usize,
+    /// Those of them whose episodes it still keeps, and has not sent lately.
+    pub left_out: usize,
+}
+
+/// Whether a source with this last day is quiet on a later day.
+pub fn is_quiet(last: NaiveDate, day: NaiveDate) -> bool {
+    (day - last).num_days() >= QUIET_AFTER
+}
+
+impl Syncs {
+    pub async fn load(
+        conn: &mut Conn,
+        council: &CouncilCode,
+        today: NaiveDate,
+    ) -> Result<Self, StoreError> {
+        let days = open_sync_days(conn, council).await?;
+        let (mut systems, mut sent) = (BTreeMap::<String, SyncState>::new(), 0);
+        for own in days.values() {
+            let is_sent = own.values().any(|day| !is_quiet(*day, today));
+            sent += usize::from(is_sent);
+            for (system, day) in own {
+                let state = systems.entry(system.clone()).or_default();
+                state.last_day = state.last_day.max(*day);
+                state.has_stopped = is_quiet(state.last_day, today);
+                state.cases += 1;
+                state.unsent += usize::from(!is_sent);
+            }
+        }
+        for (system, state) in systems.iter_mut().filter(|(_, state)| !state.has_stopped) {
+            let old = days
+                .iter()
+                .filter(|(_, own)| own.get(system).is_some_and(|day| is_quiet(*day, today)));
+            let ids: Vec<CaseId> = old.map(|(case, _)| *case).collect();
+            for some in ids.chunks(CASES) {
+                for case in case_list_by_ids(conn, council, some).await? {
+                    let last = details_of(&case)?.imported.synced.remove(system);
+                    state.left_out +=
+                        usize::from(last.is_some_and(|it| it.has_episodes && !it.has_stopped));
+                }
+            }
+        }
+        let sends_most = sent > 0 && sent * 2 > open_case_count(conn, council).await?;
+        Ok(Self { systems, sends_most })
+    }
+
+    /// Whether any system is still sending.
+    pub fn is_running(&self) -> bool {
+        self.systems.values().any(|it| !it.has_stopped)
+    }
+
+    /// Whether such a child gets a question. Otherwise one task covers all of them, or no sync is expected to send the child.
+    pub fn asks_about(&self, child: &Unsent) -> bool {
+        match &child.system {
+            Some(system) => {
+                self.systems.get(system).is_some_and(|it| !it.has_stopped && !it.has_failed())
+            }
+            None => self.sends_most,
+        }
+    }
+}
+
+impl SyncState {
+    /// Whether it has stopped without a successor, or leaves out several children and over a quarter of all.
+    pub const fn has_failed(&self) -> bool {
+        if self.has_stopped {
+            self.unsent > 0
+        } else {
+            self.left_out > 1 && self.left_out * 4 > self.cases
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! The last day of each source of a council's care records.
+
+use chrono::NaiveDate;
+use diesel::{ExpressionMethods as _, QueryDsl as _};
+use permanence_core::CouncilCode;
+
+use crate::coverage::import_coverage;
+use crate::schema::external_refs;
+use crate::{Conn, StoreError, on};
+
+/// The days of the files, and of each system that syncs.
+#[derive(Debug)]
+pub struct SourceDays {
+    pub files: Option<NaiveDate>,
+    pub systems: Vec<(String, Option<NaiveDate>)>,
+}
+
+pub async fn source_days(conn: &mut Conn, council: &CouncilCode) -> Result<SourceDays, StoreError> {
+    let coverage = import_coverage(conn, council).await?;
+    let returned = coverage.last_run(&coverage.episodes, NaiveDate::MAX).map(|run| run.to);
+    let by_system = external_refs::table
+        .filter(external_refs::council.eq(council.as_str()))
+        .filter(external_refs::synced_on.is_not_null())
+        .group_by(external_refs::system)
+        .select((external_refs::system, diesel::dsl::max(external_refs::synced_on)));
+    Ok(SourceDays {
+        files: coverage.tables.values().map(|it| it.to).chain(returned).max(),
+        systems: on!(conn, load(by_system))?,
+    })
+}
