@@ -10,6 +10,7 @@ pub enum Symptom {
     NoReader,
     HiddenByMistake,
     QuestionStays,
+    QuietUnnoticed,
     OverdueNotListed,
     CertainButWrong,
     CertainBeyondData,
@@ -32,7 +33,11 @@ impl Symptom {
     /// The number in `docs/development.md`.
     pub fn invariant(self) -> u8 {
         match self {
-            Self::NoOpenCase | Self::NoReader | Self::HiddenByMistake | Self::QuestionStays => 1,
+            Self::NoOpenCase
+            | Self::NoReader
+            | Self::HiddenByMistake
+            | Self::QuestionStays
+            | Self::QuietUnnoticed => 1,
             Self::OverdueNotListed | Self::CertainButWrong | Self::CertainBeyondData => 2,
             Self::RoutesDiffer => 3,
             Self::PastCounts => 4,

@@ -109,6 +109,23 @@ const CORRECTED: &[(&str, &str)] = &[
     ("law", "Use(A, Sync); Life(A, Enters); AddFiles(A); Pause(Sync); Reallocate(A)"),
     ("law", "Use(A, Files); Life(A, Enters); Use(A, Sync); Wait(40)"),
     ("law", "Use(C, Files); Life(C, Enters); Use(C, Sync); Wait(200)"),
+    // A child who was in files is judged like one who was only synced, and files can take over again.
+    (
+        "derby",
+        "Use(B, Files); Life(B, Enters); Life(B, InterimOrder); Use(B, Sync); Life(B, Review); Wait(200)",
+    ),
+    (
+        "bradford",
+        "Use(A, Files); Life(A, Enters); Life(A, Plan(Adoption)); Life(A, PlacementOrder); Use(A, Sync); AddFiles(A); Wait(200)",
+    ),
+    (
+        "somerset",
+        "Use(A, Sync); Life(A, Enters); Use(A, Files); Life(A, Review); Wait(100); Use(A, Sync); Wait(100)",
+    ),
+    // A person learns of a child whom the sync leaves out, of many such children, and of a sync that has stopped.
+    ("law", "Use(A, Sync); Life(A, Enters); Drop(A); Life(A, GoesHome); Wait(14)"),
+    ("law", "Use(A, Sync); Use(B, Sync); SiblingsEnter; Drop(A); Drop(B); Wait(14)"),
+    ("law", "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(14); DoTasks; Resume(Sync)"),
     // The day of a sync survives a merge and its undo.
     (
         "law",

@@ -89,17 +89,18 @@ impl Driver {
         for route in ROUTES {
             let lives = world.delivered_by(route);
             match route {
+                Route::Sync if world.is_syncing() => {
+                    let cases = lives
+                        .iter()
+                        .map(|it| synced(&format!("{:?}", it.child), it.case(), it.events()));
+                    sync(&self.server, cases.chain([steady_child(world)]).collect()).await?;
+                }
+                Route::Sync => {}
                 _ if lives.is_empty() => {}
                 Route::Hand => {
                     for life in lives {
                         self.enter(life).await?;
                     }
-                }
-                Route::Sync => {
-                    let cases = lives
-                        .iter()
-                        .map(|it| synced(&format!("{:?}", it.child), it.case(), it.events()));
-                    sync(&self.server, cases.collect()).await?;
                 }
                 Route::Files => _ = self.import(world, corrects_files).await?,
             }
@@ -222,6 +223,22 @@ fn settled_child(world: &World) -> InventedChild {
         child.take(Turn::Review, day);
     }
     child
+}
+
+/// Stands for the rest of a council in the sync, which goes on when it no longer sends one of the three children.
+fn steady_child(world: &World) -> Value {
+    let since = FIRST_DAY - Days::new(7);
+    let codes = json!({ "start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR1" });
+    let mut events = vec![
+        json!({ "kind": "episode", "startedOn": since, "details": codes }),
+        json!({ "kind": "permanence_plan", "startedOn": FIRST_DAY, "details": { "option": "return_home" } }),
+    ];
+    let reviews = (0..).map(|quarter| FIRST_DAY + Months::new(3 * quarter));
+    let held = reviews.take_while(|day| *day <= world.today);
+    events.extend(held.map(|day| json!({ "kind": "review", "startedOn": day })));
+    let worker = Person::Worker(world.workers[0]).subject();
+    let case = json!({ "reference": "STEADY", "dateOfBirth": Child::A.born(), "socialWorker": worker, "team": "north" });
+    synced("steady", case, events)
 }
 
 fn key(event: &Value) -> String {

@@ -123,8 +123,10 @@ fn meaning_of_a_difference(
         driver.server.council.panel.as_ref().is_some_and(|it| it.request.ends_with("_match"));
     let hearings_count_from = if is_match { care.with_carers_since } else { care.since };
     match (case.work.booked_for, last_action) {
-        // Files have no dates of plans, and none of a council's own steps.
-        _ if case.sources.contains(&Route::Files) => None,
+        // Files have no dates of plans. A sync has them, whatever files had the child before or have them beside it.
+        _ if case.sources.contains(&Route::Files) && !driver.world.delivers(child, Route::Sync) => {
+            None
+        }
         (None, None) => Some(Symptom::RoutesDiffer),
         (sitting, action) => (sitting < Some(hearings_count_from) && action < Some(care.since))
             .then_some(Symptom::PastCounts),

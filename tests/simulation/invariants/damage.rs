@@ -24,7 +24,7 @@ const CODES: [(&str, &[&str]); 4] = [
     ("start", &["S", "P", "L"]),
     ("legalStatus", &["V2", "V3", "V4", "C2", "J1"]),
     ("placement", &["T1", "K2", "P1", "A6"]),
-    ("end", &["X1", "E4A", "E9", "E2", "E11"]),
+    ("end", &["X1", "E4A", "E9", "E2", "E11", "E17"]),
 ];
 
 pub async fn check(driver: &Driver, child: Child) -> Outcome {
@@ -100,7 +100,7 @@ impl Trial<'_> {
                 }
                 stored => stored?,
             };
-            self.is_listed(&mistake, has_left(&mistake.applied_to(&events), self.today)).await?;
+            self.is_listed(&mistake, self.has_left(&mistake.applied_to(&events))).await?;
             self.server.patch(Clerk, &path, right).await?;
             self.is_settled(&mistake).await?;
         }
@@ -123,7 +123,7 @@ impl Trial<'_> {
             }
             wrong["careEvents"] = json!(sent);
             self.sync(&wrong, false).await?;
-            self.is_listed(&mistake, has_left(&sent, self.today)).await?;
+            self.is_listed(&mistake, self.has_left(&sent)).await?;
             self.sync(&right, true).await?;
             self.is_settled(&mistake).await?;
         }
@@ -203,6 +203,10 @@ impl Trial<'_> {
             _ => event["startedOn"] = Value::Null,
         }
         Mistake::Changed(at, event)
+    }
+
+    fn has_left(&self, events: &[Value]) -> bool {
+        has_left(events, self.life.child.born(), self.today)
     }
 
     fn other_day(&mut self, near: Option<NaiveDate>) -> NaiveDate {
@@ -294,7 +298,7 @@ fn patch(event: &Value) -> Value {
 }
 
 /// Whether events are a consistent account of a child who has left care, or has only short breaks.
-fn has_left(events: &[Value], today: NaiveDate) -> bool {
+fn has_left(events: &[Value], born: NaiveDate, today: NaiveDate) -> bool {
     let of_kind = |kind: &'static str| events.iter().filter(move |it| it["kind"] == kind);
     let mut episodes: Vec<&Value> = of_kind("episode").collect();
     episodes.sort_by_key(|it| day(&it["startedOn"]));
@@ -308,10 +312,24 @@ fn has_left(events: &[Value], today: NaiveDate) -> bool {
         ended_on(last).is_some()
             || earlier.last().is_none_or(|it| !is_under_order(it) || !has(it, "end", &["X1"]))
     } else {
-        let is_reviewed_since = |on| of_kind("review").any(|it| day(&it["startedOn"]) > Some(on));
-        ended_on(last).is_some_and(|on| !is_reviewed_since(on) || has(last, "end", &["E2"]))
-            && !has(last, "end", &["", "X1"])
-            && !(has(last, "end", &["E9"]) && is_under_order(last))
+        let needs_care_after = |on: NaiveDate| {
+            let records =
+                ["review", "permanence_plan", "placed_for_adoption"].into_iter().flat_map(of_kind);
+            records
+                .filter_map(|it| day(&it["startedOn"]))
+                .any(|it| it > on + Days::new(14) && it <= today)
+        };
+        let is_under = |age: u32| {
+            ended_on(last).is_some_and(|on| on + Days::new(1) < born + Months::new(12 * age))
+        };
+        let is_ruled_out = match text(&last["details"]["end"]) {
+            "" | "X1" => true,
+            "E9" => is_under_order(last) || is_under(10),
+            "E11" => !has(last, "placement", &["", "A6", "T1"]),
+            "E17" => is_under(18),
+            _ => false,
+        };
+        ended_on(last).is_some_and(|on| !needs_care_after(on)) && !is_ruled_out
     };
     is_over && earlier.iter().all(|it| ended_on(it).is_some())
 }

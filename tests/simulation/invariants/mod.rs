@@ -4,6 +4,7 @@ mod children;
 pub mod copies;
 pub mod damage;
 pub mod privacy;
+mod quiet;
 pub mod tasks;
 pub mod undo;
 
@@ -22,6 +23,7 @@ pub async fn check(driver: &mut Driver, copies: &mut Copies, is_thorough: bool) 
     let faults = [
         children::have_cases(driver).await?,
         children::are_listed(driver, &findings).await?,
+        quiet::is_noticed(driver).await?,
         copies.compare(driver, &findings).await?,
         tasks::have_owners(driver).await?,
     ];

@@ -29,7 +29,7 @@ impl World {
 
     /// Whether the server has all records of a child, and gets the next at once.
     fn is_current(&self, child: Child) -> bool {
-        self.case(child).is_some() && self.routes[&child].iter().all(|it| !self.paused.contains(it))
+        self.case(child).is_some() && self.routes[&child].iter().all(|it| self.delivers(child, *it))
     }
 
     pub fn fits(&self, step: Step) -> bool {
@@ -37,6 +37,7 @@ impl World {
         let is_open = |child: Child| has(child, |case| case.life.in_care().is_some());
         let is_plain = |child: Child| has(child, |case| case.work.restricted_to.is_none());
         let life = |child: Child| &self.lives[&child];
+        let was_synced = |case: &Case| case.sources.contains(&Route::Sync);
         match step {
             Wait(days) => days > 0 && (self.today + Days::new(days.into())).year() <= LAST_YEAR,
             Step::Life(child, turn) => self.can_take(child, turn),
@@ -50,8 +51,9 @@ impl World {
             Use(child, route) if life(child).turns.is_empty() => !self.uses(child, route),
             Use(child, route) => {
                 !self.uses(child, route)
-                    && !self.uses(child, Route::Sync)
-                    && (route != Route::Hand || self.can_take_over(child))
+                    && (route != Route::Hand
+                        || (self.can_take_over(child) && !has(child, was_synced)))
+                    && self.dropped.is_empty()
                     && is_plain(child)
                     && self.paused.is_empty()
                     && self.backup.is_none()
@@ -59,6 +61,8 @@ impl World {
             AddFiles(child) => self.routes[&child] == [Route::Sync] && self.is_current(child),
             Pause(route) => !self.delivered_by(route).is_empty(),
             Resume(route) => self.paused.contains(&route),
+            Drop(child) => self.uses(child, Route::Sync) && self.is_current(child),
+            Resend(child) => self.dropped.contains(&child),
             Repeat => {
                 [Route::Sync, Route::Files].iter().any(|it| !self.delivered_by(*it).is_empty())
             }
@@ -116,7 +120,7 @@ impl World {
                     && !self.has_only_new_files(child)
                     && !life(child).has_short_breaks()
             }
-            Restore => self.backup.is_some() && self.paused.is_empty(),
+            Restore => self.backup.is_some() && self.paused.is_empty() && self.dropped.is_empty(),
         }
     }
 }

@@ -98,6 +98,8 @@ fn weight(world: &World, step: Step) -> u32 {
         | WorkerLeaves(_)
         | Rehearse(_)
         | Hold(_) => 2,
+        Use(child, route) if route != Route::Hand && !world.uses(child, Route::Hand) => 20,
+        Drop(_) | Resend(_) => 15,
         Use(_, Route::Files) | Life(_, Turn::Dies | Turn::Transfers) => 2,
         Life(_, Turn::Remand | Turn::Sentenced) => 20,
         Damage(_) => 12,

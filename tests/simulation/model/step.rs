@@ -44,6 +44,9 @@ pub enum Step {
     /// The route delivers nothing until it resumes.
     Pause(Route),
     Resume(Route),
+    /// The sync goes on without the child, as with a faulty query, until it sends them again.
+    Drop(Child),
+    Resend(Child),
     /// The sync and the files arrive a second time.
     Repeat,
     /// `Review`, `GoesHome` or `Moves(Relative)` is delivered although it did not happen, and is corrected the day after.
@@ -103,7 +106,8 @@ impl Step {
         let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
-        let of_records = [Application, EndPlan, AddFiles, Damage, UndoImport, EnterTwice];
+        let of_records =
+            [Application, EndPlan, AddFiles, Drop, Resend, Damage, UndoImport, EnterTwice];
         let of_work = [Reallocate, WorkerLeaves, CloseEarly, Remark, Book, UseOffers];
         let of_privacy =
             [Restrict, Unrestrict, GiveAccess, Hold, Release, Redact, Dispose, Rehearse];
@@ -125,11 +129,13 @@ impl Step {
         use Step::*;
         match self {
             Wait(_) | Life(..) | SiblingsEnter | Application(_) | EndPlan(_) | Use(..)
-            | AddFiles(_) | Resume(_) | Repeat | Mistake(..) | UndoImport(_) | Reallocate(_)
-            | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
-            Pause(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_) | UseOffers(_)
-            | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_) | Merge(..)
-            | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_) => false,
+            | AddFiles(_) | Resume(_) | Resend(_) | Repeat | Mistake(..) | UndoImport(_)
+            | Reallocate(_) | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
+            Pause(_) | Drop(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_)
+            | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
+            | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_) => {
+                false
+            }
         }
     }
 }

@@ -24,6 +24,8 @@ pub struct World {
     pub lives: BTreeMap<Child, Life>,
     pub routes: BTreeMap<Child, Vec<Route>>,
     pub paused: BTreeSet<Route>,
+    /// The children whom the sync leaves out.
+    pub dropped: BTreeSet<Child>,
     /// The number of each team's worker. Those with a lower number in the team have left.
     pub workers: [u8; 2],
     pub disposed: BTreeMap<Child, Case>,
@@ -42,6 +44,8 @@ pub struct Stored {
     pub agenda: BTreeSet<Child>,
     /// The child whose case remains, and the child who was taken for its duplicate.
     pub merge: Option<[Child; 2]>,
+    /// The day on which the sync last sent any child.
+    pub synced_on: Option<NaiveDate>,
 }
 
 #[derive(Debug, Clone)]
@@ -79,6 +83,7 @@ impl World {
             lives: CHILDREN.map(|child| (child, Life::new(child))).into(),
             routes: CHILDREN.map(|child| (child, vec![Route::Hand])).into(),
             paused: BTreeSet::new(),
+            dropped: BTreeSet::new(),
             workers: [0, 1],
             disposed: BTreeMap::new(),
             redacted: Vec::new(),
@@ -109,16 +114,25 @@ impl World {
         self.routes[&child].contains(&route)
     }
 
+    /// Whether a route delivers the child's records as they happen.
+    pub fn delivers(&self, child: Child, route: Route) -> bool {
+        self.uses(child, route)
+            && !self.paused.contains(&route)
+            && !(route == Route::Sync && self.dropped.contains(&child))
+    }
+
+    /// Whether the sync runs. Once it has begun, it also sends the rest of the council.
+    pub fn is_syncing(&self) -> bool {
+        let has_begun = self.stored.cases.values().any(|case| case.sources.contains(&Route::Sync));
+        has_begun && !self.paused.contains(&Route::Sync)
+    }
+
     /// Whether files go on with a child whom another route has stopped delivering.
     pub fn has_only_new_files(&self, child: Child) -> bool {
-        let was_typed =
-            self.stored.cases.get(&child).is_some_and(|case| case.sources.contains(&Route::Hand));
-        let has_stopped = if self.uses(child, Route::Sync) {
-            self.paused.contains(&Route::Sync)
-        } else {
-            was_typed
-        };
-        self.uses(child, Route::Files) && has_stopped
+        let had_other = |case: &Case| case.sources.iter().any(|it| *it != Route::Files);
+        self.uses(child, Route::Files)
+            && !self.delivers(child, Route::Sync)
+            && self.stored.cases.get(&child).is_some_and(had_other)
     }
 
     pub fn is_merged(&self, child: Child) -> bool {
@@ -139,8 +153,7 @@ impl World {
     pub fn delivered_by(&self, route: Route) -> Vec<&Life> {
         let is_sent = |life: &&Life| {
             !life.turns.is_empty()
-                && self.uses(life.child, route)
-                && !self.paused.contains(&route)
+                && self.delivers(life.child, route)
                 && !self.disposed.contains_key(&life.child)
                 && (route != Route::Hand || !self.is_merged(life.child))
         };
@@ -192,7 +205,8 @@ impl World {
             }
             Use(child, Route::Hand) if self.case(child).is_some() => self.today + Days::new(1),
             // A shorter pause is a weekend, in which files do not take over.
-            Pause(Route::Sync) => self.today + Days::new(4),
+            Pause(Route::Sync) | Drop(_) => self.today + Days::new(4),
+            Use(child, Route::Files) if self.uses(child, Route::Sync) => self.today + Days::new(4),
             Mistake(..) => self.today + Days::new(2),
             Hear => self.stored.sitting.expect("a sitting"),
             _ => self.today,
@@ -232,6 +246,8 @@ impl World {
             AddFiles(child) => self.routes.entry(child).or_default().push(Route::Files),
             Pause(route) => _ = self.paused.insert(route),
             Resume(route) => _ = self.paused.remove(&route),
+            Drop(child) => _ = self.dropped.insert(child),
+            Resend(child) => _ = self.dropped.remove(&child),
             EnterTwice(child) => self.work(child).was_entered_twice = true,
             Reallocate(child) => self.life(child).worker = self.workers[1 - self.team(child)],
             WorkerLeaves(child) => self.workers[self.team(child)] += 2,
@@ -314,6 +330,13 @@ impl World {
     }
 
     fn deliver(&mut self) {
+        self.deliver_lives();
+        if self.is_syncing() {
+            self.stored.synced_on = Some(self.today);
+        }
+    }
+
+    fn deliver_lives(&mut self) {
         for route in super::step::ROUTES {
             let lives: Vec<Life> = self.delivered_by(route).into_iter().cloned().collect();
             for life in lives {
