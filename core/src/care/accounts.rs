@@ -252,13 +252,12 @@ fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Sett
             continue;
         }
         for (name, other) in told() {
-            let earlier = group.get(name).is_some_and(|counts| {
-                let confirms = counts.told.value == other.value && !other.may_be_earlier;
-                counts.told.may_be_earlier && (confirms || precedes(other, &counts.told))
-            });
-            if earlier || !group.contains_key(name) {
-                let counts = Settled { by: account.by, told: other.clone() };
-                group.insert(name, counts);
+            match group.get_mut(name) {
+                Some(counts) if counts.told.value == other.value => {
+                    counts.told.may_be_earlier &= other.may_be_earlier;
+                }
+                Some(counts) if !(counts.told.may_be_earlier && precedes(other, &counts.told)) => {}
+                _ => drop(group.insert(name, Settled { by: account.by, told: other.clone() })),
             }
         }
     }

@@ -22,6 +22,8 @@ struct Release {
     councils: &'static [&'static str],
     /// What today's server adds to its lists: the list and the code of a task or an operation, with the number of entries.
     later_work: &'static [(&'static str, usize)],
+    /// The number of facts with the last day of a synced child's records that it gave wrongly.
+    corrected_last_days: usize,
 }
 
 const FORMAT_1: Release = Release {
@@ -30,6 +32,7 @@ const FORMAT_1: Release = Release {
     time: "2026-03-25T15:00:00Z",
     roles: &[],
     councils: &["derby"],
+    corrected_last_days: 0,
     // The council's repeating duties.
     later_work: &[
         ("actions report_undecided_children", 1),
@@ -45,6 +48,7 @@ const FORMAT_16: Release = Release {
     time: "2026-04-02T09:00:00Z",
     roles: &[Role::DataProtectionOfficer],
     councils: &["derby", "somerset"],
+    corrected_last_days: 1,
     later_work: &[
         ("actions submit_missing_papers", 1),
         ("history runJobs", 1),
@@ -71,7 +75,13 @@ const FORMAT_19: Release = Release {
 /// It was restored from a backup, and dumped during two uploads. `82cf19d6.sync.json` is the last sync of its case system.
 /// Child `301` came from a return and Annex A list 8 before that sync. Two references and an id end with blanks,
 /// and a return has created a second case `5002` beside one of them.
-const FORMAT_23: Release = Release { commit: "82cf19d6", format: 23, later_work: &[], ..FORMAT_16 };
+const FORMAT_23: Release = Release {
+    commit: "82cf19d6",
+    format: 23,
+    later_work: &[],
+    corrected_last_days: 6,
+    ..FORMAT_16
+};
 
 /// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
 fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
@@ -108,17 +118,17 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
             let gone = then.iter().filter(|one| !now.contains(one));
             gone.for_each(|one| lost(one, &Value::Null, at, found));
         }
-        (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
-            for (place, (then, now)) in then.iter().zip(now).enumerate() {
-                lost(then, now, &format!("{at}/{place}"), found);
-            }
-        }
         // More facts follow from the records than before; those that were listed must still be there.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/facts/items") => {
             // Derby worked out the start of a plan itself, which the timeline does now.
             for one in then.iter().filter(|it| it["name"] != "fosteringPlanCountsFrom") {
                 let same = now.iter().find(|other| other["name"] == one["name"]);
                 lost(one, same.unwrap_or(&Value::Null), &format!("{at}/{}", one["name"]), found);
+            }
+        }
+        (Value::Array(then), Value::Array(now)) if then.len() == now.len() => {
+            for (place, (then, now)) in then.iter().zip(now).enumerate() {
+                lost(then, now, &format!("{at}/{place}"), found);
             }
         }
         _ if then == now => {}
@@ -216,6 +226,15 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     if release.format < 19 {
         found.retain(|line| !corrected.iter().any(|end| line.ends_with(end)));
     }
+    // The reviews of a synced child are known up to their sync, not up to today, and an earlier list sets no last day.
+    let of_syncs = found.extract_if(.., |line| {
+        let is_sync_day = ["2026-03-31", "2026-04-01"].iter().any(|day| {
+            line.ends_with(&format!(r#""reviewsKnownTo"/value: "2026-04-02" is now "{day}""#))
+        });
+        is_sync_day
+            || line.contains(r#""recordsKnownTo": {"name":"recordsKnownTo","value":"2026-02-10""#)
+    });
+    assert_eq!(of_syncs.count(), release.corrected_last_days);
     assert!(found.is_empty(), "{}", found.join("\n"));
     let later_work: Vec<_> =
         later_work.iter().map(|(entry, count)| (entry.as_str(), *count)).collect();

@@ -18,8 +18,17 @@ const OTHER_FILES: [&str; 5] =
     ["api/src/", "api/store/", "api/host/src/batch/", "/export/glossary.rs", "metrics.rs"];
 
 /// Names of fields and actions that stand before a message, as a code does.
-const NOT_CODES: [&str; 8] =
-    ["child_not_used", "columns", "description", "file", "id", "reference", "sheet", "status"];
+const NOT_CODES: [&str; 9] = [
+    "cases",
+    "child_not_used",
+    "columns",
+    "description",
+    "file",
+    "id",
+    "reference",
+    "sheet",
+    "status",
+];
 
 /// The files that write the report of an import or a sync.
 fn reports_issues(file: &Source) -> bool {
