@@ -50,7 +50,9 @@ pub(super) fn breaks_off(stored: &[Episode], new: &[Episode], has_refused_row: b
 fn lacks_start(old: &Episode, new: &[Episode]) -> bool {
     let [_, .., year] = old.source.years[..] else { return false };
     let first = new.iter().find(|episode| episode.source.years.contains(&year));
-    old.ended_on.is_none() && first.is_some_and(|first| first.started_on > year.first_day())
+    // Two years alone do not show that: an extract of early April can have been read as the return of the year before.
+    let was_open = old.ended_on.is_none() && old.started_on <= year.first_day();
+    was_open && first.is_some_and(|first| first.started_on > year.first_day())
 }
 
 /// Whether an episode takes the place of one that the files no longer contain.

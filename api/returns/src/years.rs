@@ -4,6 +4,9 @@
 //! return. If no child arrived, left or had a review yet, several years are possible. Then the name of the file or
 //! folder decides. If it does not, the files are rejected, because a wrong year would replace the data of another
 //! return.
+//!
+//! In the first weeks of a year, an extract with the child's whole history has so few dates of that year that they look like
+//! typing errors. It belongs to the year of its day if its records go on up to that day.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -263,6 +266,9 @@ impl Clock<'_> {
             tables.iter().map(|years| past(years, this_year)).collect();
         let shown =
             known.iter().find_map(|years| Some((latest(years, |tally| tally.within)?, years)));
+        if let Some(found) = self.running_year(tables, hint, shown.map(|(year, _)| year)) {
+            return found;
+        }
         if let Some((year, years)) = shown {
             return match hint {
                 Some(hint) if !hint.allows(year) => {
@@ -293,6 +299,35 @@ impl Clock<'_> {
             _ if first >= this_year => Found::Year(first, YearFrom::Dates, None),
             _ => Found::From(first),
         }
+    }
+
+    /// The year of the day of the extract, if it is later than the one that most dates show, and the records go on in it. A
+    /// return of the year before has no episode that began later, apart from a typing error.
+    fn running_year(
+        &self,
+        [episodes, reviews, _]: &[Years; 3],
+        hint: Option<Hint>,
+        shown: Option<CollectionYear>,
+    ) -> Option<Found> {
+        let (day, from) = match hint {
+            Some(Hint::Drawn(day)) if day <= self.today => (day, YearFrom::Name),
+            None => (self.today, YearFrom::Dates),
+            Some(_) => return None,
+        };
+        let year = CollectionYear::holding(day);
+        let so_far = |years: &Years| {
+            years.get(&year).copied().filter(|it| it.first <= Some(day)).unwrap_or_default()
+        };
+        let (begun, held) = (so_far(episodes).starts, so_far(reviews).within);
+        let last_year = episodes.get(&year.previous()).map_or(0, |it| it.starts);
+        let usual = i64::from(last_year) * (day - year.first_day()).num_days() / 365;
+        let goes_on = match hint {
+            Some(_) => begun + held > 0 && !episodes.is_empty(),
+            None => begun > 1 && shown == Some(year.previous()),
+        };
+        // A quiet month has fewer episodes than usual, but not under a quarter.
+        (goes_on && shown < Some(year) && i64::from(begun) >= usual / 4)
+            .then_some(Found::Year(year, from, None))
     }
 
     /// The year of files whose dates do not show when it ends: that of the files in the same folder, if they have one

@@ -1,5 +1,6 @@
 //! A refresh never loses a child: faulty files keep what is stored, and corrections survive good ones.
 
+mod april;
 mod corrections;
 mod faults;
 mod following;
