@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use permanence_core::care::Doubt;
+use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Issue, Rule, Severity};
 use permanence_store::ids::CaseId;
 
@@ -179,6 +180,27 @@ pub(crate) fn of_doubt(reference: &str, doubt: Doubt) -> Line {
     let message = format!("{} {}", doubt.message(), doubt.next_step());
     let (severity, action) = (Severity::Warning.as_str(), Action::KeptAsItStands.as_str());
     Line::of_case(reference, doubt.code(), severity, action, &message)
+}
+
+/// A table of an SSD extract lacks rows that the episodes of these children need.
+pub(crate) fn unlinked(table: Table, children: u32) -> Line {
+    let missing = match table {
+        Table::SsdClaPlacement => "placement",
+        Table::SsdLegalStatus => "legal status on its first day",
+        _ => "person",
+    };
+    let advice = match table {
+        Table::SsdClaPlacement => {
+            "Check that the extract has every type of placement: some leave out K3 and Z11 to Z14."
+        }
+        _ => "Check the filter and the dates of that table.",
+    };
+    let name = table.name();
+    let message =
+        format!("Children with an episode whose {missing} is not in {name}: {children}. {advice}");
+    let issue = Issue::of_file("", Rule::ChildNotLinked, Action::KeptAsItStands);
+    Line::from(Issue { table: Some(table), severity: Severity::Warning, ..issue })
+        .saying("episode_not_linked", &message)
 }
 
 /// A file names a worker who is not among the council's people.

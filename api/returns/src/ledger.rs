@@ -1,6 +1,6 @@
 //! Accounts for every row of an import: each is either used or reported, and the totals must agree.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_core::care::{CollectionYear, Source};
@@ -41,6 +41,8 @@ pub(super) struct Ledger {
     pub(super) taken_back: BTreeSet<(usize, u32)>,
     /// Sections with a refused row that may be about any child.
     pub(super) faulty: BTreeSet<usize>,
+    /// The number of children with an episode for which a table of an SSD extract has no row.
+    pub(super) unlinked: BTreeMap<Table, u32>,
 }
 
 impl Ledger {
@@ -68,6 +70,16 @@ impl Ledger {
             self.faulty.insert(at.section);
         }
         self.line(at, rule, Action::RowNotUsed, column);
+    }
+
+    /// Whether the files have a table.
+    pub(super) fn has(&self, table: Table) -> bool {
+        self.sections.iter().any(|it| it.table == Some(table))
+    }
+
+    /// Counts a child whose episodes need a row of this table.
+    pub(super) fn note_unlinked(&mut self, table: Table) {
+        *self.unlinked.entry(table).or_default() += 1;
     }
 
     pub(super) fn accept(&mut self, at: &RowAt) {

@@ -25,8 +25,8 @@ pub(super) struct Linked {
     pub(super) ids: Ids,
     /// The key of a row is the id of its child, and its last cell is its period of care. Both can be empty.
     waiting: Queue,
-    /// The person id for each period of care.
-    periods: HashMap<String, String>,
+    /// The person id for each period of care; `None` if rows of several children name it.
+    periods: HashMap<String, Option<String>>,
     /// The child and the period of each row of `ssd_permanence`, which can have either id.
     permanence: Vec<(String, String)>,
 }
@@ -35,7 +35,7 @@ pub(super) struct Linked {
 pub(super) struct Links {
     ids: Ids,
     reference: Id,
-    periods: HashMap<String, String>,
+    periods: HashMap<String, Option<String>>,
     /// The person ids for the remaining rows of `ssd_permanence`.
     permanence: VecDeque<Option<String>>,
 }
@@ -61,12 +61,13 @@ impl Linked {
         }
         if table == Table::SsdPermanence {
             budget.link(period, child)?;
-        } else if !period.is_empty()
-            && !child.is_empty()
-            && self.periods.get(period).is_none_or(|known| known != child)
-        {
-            budget.link(period, child)?;
-            self.periods.insert(period.to_owned(), child.to_owned());
+        } else if !period.is_empty() && cells::is_reference(child) {
+            if let Some(known) = self.periods.get_mut(period) {
+                known.take_if(|known| reference_key(known) != reference_key(child));
+            } else {
+                budget.link(period, child)?;
+                self.periods.insert(period.to_owned(), Some(child.to_owned()));
+            }
         }
         let is_read =
             |place: &usize| column(place).is_some_and(|it| it.is_read() && it.name != "CHILD");
@@ -84,9 +85,10 @@ impl Linked {
         let Self { ids, waiting, mut periods, permanence } = self;
         let usual = ids.used_in(permanence.iter().map(|(child, _)| child.as_str()));
         let settle = |(value, period): (String, String)| {
-            let child = person_id(&ids, value, periods.get(&period), usual)?;
+            let child =
+                person_id(&ids, value, periods.get(&period).and_then(Option::as_ref), usual)?;
             if !period.is_empty() && !child.is_empty() {
-                periods.entry(period).or_insert_with(|| child.clone());
+                periods.entry(period).or_insert_with(|| Some(child.clone()));
             }
             Some(child)
         };
@@ -105,7 +107,7 @@ impl Links {
             _ => row.key.to_owned(),
         };
         if id.is_empty() {
-            id = self.periods.get(period).cloned().unwrap_or_default();
+            id = self.periods.get(period).cloned().unwrap_or(Some(id))?;
         }
         if self.reference == Id::Legacy && cells::is_reference(&id) {
             return self.ids.legacy(&id).map(str::to_owned);

@@ -4,6 +4,9 @@
 //! - The legal status of an episode is the one in force on its first day. If several are in force, a placement order
 //!   counts, as in the return; otherwise the one that began last.
 //! - The placement is the one that the episode names. If it names none, it is the one in progress on the first day.
+//!   If it names one that is missing, it is never that of another episode, whose end may be missing too.
+
+use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::care::{
@@ -11,6 +14,7 @@ use permanence_core::care::{
     Provider, Review, Stretch,
 };
 
+use super::format::Table;
 use super::ledger::{Ledger, RowAt};
 use super::merge::merged;
 use super::records::Header;
@@ -98,10 +102,28 @@ impl Parts {
     }
 
     pub(super) fn history(self, ledger: &mut Ledger) -> CareHistory {
+        let named: BTreeSet<String> = self.episodes.iter().filter_map(|it| it.2.clone()).collect();
+        let has_ids = self.homes.iter().any(|(id, _)| id.is_some());
+        let mut unlinked = BTreeSet::new();
         let whole = self.episodes.into_iter().map(|(at, mut episode, name)| {
             episode.legal_status =
                 episode.legal_status.or_else(|| status_on(&self.statuses, episode.started_on));
-            if let Some(home) = home_of(&self.homes, name.as_deref(), episode.started_on) {
+            let by_id = self.homes.iter().find(|(id, _)| name.is_some() && *id == name);
+            let is_free = |id: &String| name.is_none() || !named.contains(id);
+            let free = self.homes.iter().filter(|(id, _)| id.as_ref().is_none_or(is_free));
+            let home = by_id.map(|it| &it.1.what).or_else(|| home_on(free, episode.started_on));
+            if ledger.table(&at) == Some(Table::SsdClaEpisodes) {
+                let lasts = episode.ended_on != Some(episode.started_on);
+                let lacks_home = match name {
+                    Some(_) => by_id.is_none() && (has_ids || home.is_none()),
+                    None => lasts && home.is_none() && ledger.has(Table::SsdClaPlacement),
+                };
+                let lacks_status =
+                    lasts && episode.legal_status.is_none() && ledger.has(Table::SsdLegalStatus);
+                unlinked.extend(lacks_home.then_some(Table::SsdClaPlacement));
+                unlinked.extend(lacks_status.then_some(Table::SsdLegalStatus));
+            }
+            if let Some(home) = home {
                 episode.placement = episode.placement.or(home.placement);
                 episode.provider = episode.provider.or(home.provider);
                 episode.provision = episode.provision.or_else(|| home.provision.clone());
@@ -112,8 +134,10 @@ impl Parts {
             }
             (at, episode)
         });
+        let whole = whole.collect();
+        unlinked.into_iter().for_each(|table| ledger.note_unlinked(table));
         CareHistory {
-            episodes: merged(whole.collect(), ledger),
+            episodes: merged(whole, ledger),
             reviews: merged(self.reviews, ledger),
             adoption_decisions: merged(self.decisions, ledger),
             adoptions: merged(self.adoptions, ledger),
@@ -133,15 +157,10 @@ fn status_on(statuses: &[Since<LegalStatus>], day: NaiveDate) -> Option<LegalSta
     counts.map(|status| status.what)
 }
 
-fn home_of<'a>(
-    homes: &'a [(Option<String>, Since<Home>)],
-    name: Option<&str>,
+fn home_on<'a>(
+    homes: impl Iterator<Item = &'a (Option<String>, Since<Home>)>,
     day: NaiveDate,
 ) -> Option<&'a Home> {
-    let named = homes.iter().find(|(own, _)| name.is_some() && own.as_deref() == name);
-    let on_day = || {
-        let there = homes.iter().filter(|(_, home)| home.holds_on(day));
-        there.max_by_key(|(_, home)| home.from)
-    };
-    named.or_else(on_day).map(|(_, home)| &home.what)
+    let there = homes.map(|(_, home)| home).filter(|home| home.holds_on(day));
+    there.max_by_key(|home| home.from).map(|home| &home.what)
 }

@@ -341,6 +341,13 @@ impl Reader {
         &self.ledger.sections
     }
 
+    /// The tables of an SSD extract that lack a row for an episode, each with the number of children. It is complete after the
+    /// last batch.
+    #[must_use]
+    pub fn unlinked(&self) -> &BTreeMap<Table, u32> {
+        &self.ledger.unlinked
+    }
+
     /// Each distinct text of a plan in the rows so far.
     #[must_use]
     pub fn plan_texts(&self) -> Vec<crate::PlanText> {

@@ -208,7 +208,7 @@ rules! {
     FormulaWithoutValue = "formula_without_value", Warning, "The formula was saved without its result. Open the workbook and save it again.";
     LegacyIdUsed = "legacy_id_used", Notice, "The children are known by pers_legacy_id, so it was used as their reference.";
     ReferenceAssumed = "reference_assumed", Warning, "No child is known by either id, so pers_person_id was used as the reference. A later return with pers_legacy_id changes the references.";
-    ChildNotLinked = "child_not_linked", Error, "The table ssd_person does not show which child has this id: it is missing there, or fits two people.";
+    ChildNotLinked = "child_not_linked", Error, "The tables do not show which child has this id: ssd_person lacks it, or the id or the period of care fits two people.";
     ChildMissing = "child_missing", Error, "The row names no child.";
     ChildUnusable = "child_not_usable", Error, "The child's reference must be at most 50 letters and digits, with only - _ / or . between them, and not a date or a decimal number.";
     ChildShortened = "child_shortened", Error, "A spreadsheet shortened the child's reference (as in 1.2E+11). Format the column as text.";

@@ -205,6 +205,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if lacks_many && !confirmed {
         writer.line(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()).await?;
     }
+    for (table, children) in reader.unlinked() {
+        writer.line(crate::report::unlinked(*table, *children)).await?;
+    }
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();
     sections.extend(plain::import(writer, &context, reader, sheets).await?);

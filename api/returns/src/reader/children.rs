@@ -56,6 +56,11 @@ impl Reader {
                 rows.push((at, record));
             }
         }
+        let has = |table| pieces.contains_key(&Piece::of(table));
+        if has(Table::SsdClaEpisodes) && !has(Table::SsdPerson) && self.ledger.has(Table::SsdPerson)
+        {
+            self.ledger.note_unlinked(Table::SsdPerson);
+        }
         let mut places: Vec<_> = rows.iter().map(|(at, _)| (at.section, at.row)).collect();
         let mut child = merge::child(rows, &mut self.ledger);
         let taken_back = std::mem::take(&mut self.ledger.taken_back);

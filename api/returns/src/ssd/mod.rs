@@ -26,6 +26,8 @@ pub(super) const NAMES: [&str; 2] = ["PERS_FORENAME", "PERS_SURNAME"];
 const MAX_LENGTH: usize = 200;
 /// The published scripts write this into a field that they do not fill yet.
 const PLACEHOLDER: &str = "SSD_PH";
+/// Data warehouses write this for an unknown id.
+const UNKNOWN: &str = "-1";
 
 /// The column with the id of a row, for the tables whose rows become records.
 pub(super) const fn id_column(table: Table) -> Option<&'static str> {
@@ -95,7 +97,12 @@ pub(super) fn episode(cells: &mut Cells<'_>) -> Option<Part> {
         referral: cells.referral("CLAE_REFERRAL_ID"),
         source: cells.source(),
     };
-    Some(Part::Episode(episode, cells.named("CLAE_CLA_PLACEMENT_ID")))
+    Some(Part::Episode(episode, placement_id(cells, "CLAE_CLA_PLACEMENT_ID")))
+}
+
+/// The key that links an episode to its placement. A spreadsheet may have changed the number in only one of the tables.
+fn placement_id(cells: &Cells<'_>, column: &str) -> Option<String> {
+    filled(cells.text(column)).filter(|id| *id != UNKNOWN).map(crate::cells::reference_key)
 }
 
 /// A legal status that does not affect whether a child is looked after is ignored.
@@ -119,7 +126,7 @@ pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
         provision: cells.named("CLAP_CLA_PLACEMENT_URN"),
         change: cells.code_of("REASON_PLACE_CHANGE", change, Rule::PlacementChangeInvalid),
     };
-    let name = cells.named("CLAP_CLA_PLACEMENT_ID");
+    let name = placement_id(cells, "CLAP_CLA_PLACEMENT_ID");
     Some(Part::Placement(name, Since { from, to, what }))
 }
 

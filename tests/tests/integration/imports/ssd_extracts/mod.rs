@@ -3,6 +3,7 @@
 mod corrections;
 mod following;
 mod guards;
+mod links;
 mod options;
 
 use std::collections::BTreeMap;
