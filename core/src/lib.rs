@@ -16,6 +16,7 @@ pub mod derived;
 pub mod evaluation;
 pub mod evaluator;
 pub mod facts;
+pub mod identifier;
 pub mod ids;
 pub mod labels;
 pub mod life_cycle;

@@ -1,5 +1,6 @@
 //! Cases by their ids in other systems.
 
+use permanence_core::identifier;
 use permanence_returns::reference_key;
 use permanence_service::external::record::{ExternalRef, ReferredKind, with_ref};
 use permanence_service::external::service::{find, update_or_create};
@@ -37,7 +38,8 @@ pub(super) async fn put_clearing(
     let update = async |id, admits| {
         let changes = (changes(new.clone(), key, cleared), people.clone());
         let case = super::service::get(services, caller, id).await?;
-        let why = sent_for(&case, |it| it.external_refs.contains(key));
+        let own = key.read(&case.external_refs());
+        let why = sent_for(&case, |it| it.external_refs.contains(&own));
         update_with(services, caller, id, admits, changes, why).await
     };
     let create = async |once| {
@@ -80,7 +82,7 @@ async fn spelled_otherwise(
     key: &ExternalRef,
     new: &NewCase,
 ) -> Result<Option<CaseId>, ServiceError> {
-    let keys = [index_key(&new.reference)];
+    let keys = [index_key(identifier::reference(&new.reference))];
     let read = async |conn: &mut Conn| case_list_by_index_keys(conn, &caller.council, &keys).await;
     let mut alike = services.store.read(read).await?;
     alike.retain(|case| {

@@ -2,6 +2,7 @@
 //! record.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::identifier::is_same_reference;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{ServiceError, Unit};
 use permanence_store::audit::record::AuditEvent;
@@ -49,7 +50,7 @@ pub fn with_duplicates(case: &Case) -> Vec<CaseId> {
 /// Whether a duplicate of the case has or had this reference.
 #[must_use]
 pub fn is_of_duplicate(case: &Case, reference: &str) -> bool {
-    duplicates(case).iter().flat_map(|it| &it.references).any(|it| it == reference)
+    duplicates(case).iter().flat_map(|it| &it.references).any(|it| is_same_reference(it, reference))
 }
 
 /// When the child was first entered, under any of their cases.

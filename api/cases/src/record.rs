@@ -1,7 +1,7 @@
 //! The case record, and the filters and sort orders of its queries.
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_service::external::record::{ExternalRef, with_ref};
+use permanence_service::external::record::{ExternalRef, read_refs, with_ref};
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
 
@@ -90,6 +90,7 @@ pub fn with_others(
     sent: Vec<ExternalRef>,
     key: ExternalRef,
 ) -> Vec<ExternalRef> {
+    let (sent, key) = (read_refs(&sent, &stored), key.read(&stored));
     // A merged case has several ids in one system, so the repeated key replaces none.
     let is_replaced =
         |one: &ExternalRef| sent.iter().any(|other| other.system == one.system && *other != key);

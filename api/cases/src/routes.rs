@@ -3,6 +3,7 @@
 use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, naming_duplicate, once};
@@ -226,9 +227,9 @@ async fn list_cases(
         after: listing.after::<CaseCursor>(&query.0)?,
         filter: CaseFilter {
             status: query.status.clone(),
-            social_worker: query.social_worker.clone(),
-            team: query.team.clone(),
-            service: query.service.clone(),
+            social_worker: spellings(&query.social_worker),
+            team: spellings(&query.team),
+            service: spellings(&query.service),
             reference: query.reference.clone(),
             updated_from: query.updated_from_at,
             ..CaseFilter::default()

@@ -4,10 +4,11 @@ use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_core::identifier::{self, is_same_reference, owned_id};
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::access::sealed::sealed_up_to;
 use permanence_service::case_people::{self, CasePerson};
-use permanence_service::external::record::{ExternalRef, ReferredKind, set_refs};
+use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs, set_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::pages::{one_more, page};
 use permanence_service::rights::{Right, Role};
@@ -20,7 +21,7 @@ use crate::facts::of_case::note_transfer;
 use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
-use crate::protections::returned::protected_in_txn;
+use crate::protections::returned::named_in_txn;
 use crate::record::{Case, CaseStatus, with_others};
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
@@ -107,7 +108,10 @@ fn name_people(case: &mut Case, people: People, today: NaiveDate) {
     let Some(mut people) = people else { return };
     let before = case_people::of(case);
     for one in people.iter_mut().filter(|one| one.from.is_none()) {
-        let same = before.iter().find(|it| CasePerson { from: None, ..(*it).clone() } == *one);
+        let same = before.iter().find(|it| {
+            let person = it.person.as_ref().map(owned_id);
+            CasePerson { person, from: None, ..(*it).clone() } == *one
+        });
         one.from = same.map_or(Some(today), |it| it.from);
     }
     match people.iter().find(|it| it.role == *SOCIAL_WORKER) {
@@ -131,18 +135,18 @@ pub(crate) async fn create_with(
 ) -> Result<Creation<Case>, ServiceError> {
     let work = services.work(caller);
     let mut details = serde_json::json!({});
-    set_refs(&mut details, new.external_refs);
+    set_refs(&mut details, read_refs(&new.external_refs, &[]));
     let default_worker = caller.scope.worker.clone().filter(|_| !caller.scope.all);
     let mut case = Case {
         id: CaseId::generate(),
-        reference: new.reference,
+        reference: identifier::reference(&new.reference).to_owned(),
         given_name: new.given_name,
         family_name: new.family_name,
         date_of_birth: new.date_of_birth,
-        sex: new.sex,
-        social_worker: new.social_worker.or(default_worker),
-        team: new.team,
-        service: new.service,
+        sex: new.sex.map(owned_id),
+        social_worker: new.social_worker.map(owned_id).or(default_worker),
+        team: new.team.map(owned_id),
+        service: new.service.map(owned_id),
         status: CaseStatus::Open,
         closed_on: None,
         closed_reason: None,
@@ -155,7 +159,6 @@ pub(crate) async fn create_with(
     };
     refuse_new(&claimed_posts(services, caller, &people), &case)?;
     name_people(&mut case, people, services.today());
-    let reference = case.reference.clone();
     let made = work.create(once, async move |unit| {
         if !case_is_visible(unit.tx, unit.council, unit.scope, &case).await? {
             return Err(not_the_callers());
@@ -166,9 +169,9 @@ pub(crate) async fn create_with(
             let of = (ReferredKind::Case, case.id.untyped());
             claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
         }
-        protected_in_txn(unit, case).await
+        named_in_txn(unit, case, true).await
     });
-    name_duplicate(services, caller, &reference, made.await).await
+    name_duplicate(services, caller, &new.reference, made.await).await
 }
 
 pub async fn get(services: &Services, caller: &Caller, id: CaseId) -> Result<Case, ServiceError> {
@@ -296,7 +299,8 @@ pub(super) async fn change(
         if case.reference == before.reference && refs == before.external_refs() {
             Ok(case)
         } else {
-            protected_in_txn(unit, case).await
+            let is_new = !is_same_reference(&case.reference, &before.reference);
+            named_in_txn(unit, case, is_new).await
         }
     });
     changed.await
@@ -314,7 +318,10 @@ fn closes_or_reallocates(case: &Case, before: &Case) -> bool {
 
 /// Notes in the details of a changed case its transfer to another service, and its former reference.
 pub fn note_change(case: &mut Case, before: &Case, today: NaiveDate) -> Result<(), StoreError> {
-    note_transfer(case, before, today);
+    if case.service.as_deref().map(identifier::id) != before.service.as_deref().map(identifier::id)
+    {
+        note_transfer(case, before, today);
+    }
     if is_imported(case) { keep_reference(case, &before.reference) } else { Ok(()) }
 }
 
@@ -327,18 +334,24 @@ impl CaseChanges {
         }
         // Another system may still send the reference of a duplicate, which keeps it.
         let is_stale = |it: &String| self.external_key.is_some() && is_of_duplicate(case, it);
-        let reference = self.reference.filter(|it| !is_stale(it));
-        set(&mut case.reference, reference);
+        // An earlier release may have stored it with padding, and another case without. Only a user's change removes that.
+        let is_repeated = |it: &String| match self.external_key {
+            Some(_) => is_same_reference(it, &case.reference),
+            None => *it == case.reference,
+        };
+        let reference = self.reference.filter(|it| !is_stale(it) && !is_repeated(it));
+        let read = |change: Option<Option<String>>| change.map(|it| it.map(owned_id));
+        set(&mut case.reference, reference.map(|it| identifier::reference(&it).to_owned()));
         set(&mut case.given_name, self.given_name);
         set(&mut case.family_name, self.family_name);
         set(&mut case.date_of_birth, self.date_of_birth);
-        set(&mut case.sex, self.sex);
-        set(&mut case.social_worker, self.social_worker);
-        set(&mut case.team, self.team);
-        set(&mut case.service, self.service);
+        set(&mut case.sex, read(self.sex));
+        set(&mut case.social_worker, read(self.social_worker));
+        set(&mut case.team, read(self.team));
+        set(&mut case.service, read(self.service));
         let refs = match (self.external_refs, self.external_key) {
             (sent, Some(key)) => with_others(case.external_refs(), sent.unwrap_or_default(), key),
-            (Some(refs), None) => refs,
+            (Some(refs), None) => read_refs(&refs, &case.external_refs()),
             (None, None) => return,
         };
         set_refs(&mut case.details, refs);

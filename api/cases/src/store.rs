@@ -5,9 +5,9 @@
 
 use diesel::prelude::*;
 use diesel::sql_types::Text;
-use permanence_core::CouncilCode;
+use permanence_core::{CouncilCode, identifier};
 use permanence_service::access::covers;
-use permanence_service::{Caller, ServiceError, case_people};
+use permanence_service::{Caller, ServiceError, case_people, spelled_like};
 use permanence_store::ids::CaseId;
 use permanence_store::keyset::{after, before};
 use permanence_store::schema::{attendance, audit_events, bookings, cases};
@@ -124,11 +124,22 @@ pub async fn case_find_by_reference(
     council: &CouncilCode,
     reference: &str,
 ) -> Result<Option<Case>, StoreError> {
-    let stored = cases::table
-        .filter(cases::council.eq(council.as_str()))
-        .filter(cases::reference.eq(reference));
-    let row = on!(conn, get_result(stored.select(CaseRow::as_select()))).optional()?;
-    case_remaining(conn, council, row.map(CaseRow::record)).await
+    let alike = case_list_by_reference(conn, council, reference).await?;
+    case_remaining(conn, council, identifier::closest(reference, alike, |it| &it.reference)).await
+}
+
+/// Returns the cases that have this reference with any padding, also merged duplicates.
+pub async fn case_list_by_reference(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    reference: &str,
+) -> Result<Vec<Case>, StoreError> {
+    let stored = cases::table.filter(cases::council.eq(council.as_str())).filter(spelled_like!(
+        cases::reference,
+        reference,
+        identifier::reference(reference)
+    ));
+    load!(conn, stored.select(CaseRow::as_select())).map(CaseRow::records)
 }
 
 /// The case itself, or the one that remains after all merges. The caller checks that it is within the scope.

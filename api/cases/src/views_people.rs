@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_core::identifier::owned_id;
 use permanence_http::Reply;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::values::code;
@@ -40,15 +41,16 @@ impl From<CasePerson> for CasePersonEntry {
 pub(crate) fn read(
     who: &Authz<scope::CasesWrite>,
     entries: Option<&[CasePersonEntry]>,
-    mut worker: Option<Option<String>>,
+    worker: Option<Option<String>>,
 ) -> Reply<Option<Vec<CasePerson>>> {
     let Some(entries) = entries else { return Ok(None) };
+    let mut worker = worker.map(|it| it.map(owned_id));
     let (today, mut people) = (who.services().today(), Vec::<CasePerson>::new());
     for (index, entry) in entries.iter().enumerate() {
         let at = |member: &str| format!("/people/{index}/{member}");
         let role = code(&at("role"), &entry.role)?;
         known_code(who.context()?.policy(today)?, "roles", &at("role"), &role)?;
-        let person = entry.person.clone();
+        let person = entry.person.as_ref().map(owned_id);
         let name = entry.name.clone().filter(|name| person.is_none() && !name.trim().is_empty());
         let one = CasePerson { role, person, name, from: entry.from_on };
         let is_worker = one.role == *SOCIAL_WORKER;

@@ -175,6 +175,13 @@ pub(crate) fn several_cases(reference: &str) -> Line {
     )
 }
 
+/// An earlier release has stored two cases whose references or ids differ only in padding.
+pub(crate) fn padded_twin(reference: &str) -> Line {
+    let message = "Another case has this reference or id, apart from the spaces around it. If it is the same child, merge the two cases.";
+    let (severity, action) = (Severity::Warning.as_str(), Action::KeptAsItStands.as_str());
+    Line::of_case(reference, "case_similar", severity, action, message)
+}
+
 /// A contradiction in the records of a child, which the weekly list has under questions.
 pub(crate) fn of_doubt(reference: &str, doubt: Doubt) -> Line {
     let message = format!("{} {}", doubt.message(), doubt.next_step());

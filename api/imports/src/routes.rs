@@ -4,6 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use permanence_api_macros::{dto, op};
 use permanence_core::care::CollectionYear;
+use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::{
@@ -140,6 +141,7 @@ async fn list_imports(
 ) -> Reply<Page<ImportView>> {
     let before = listing.after::<ImportId>(&query.0)?;
     let ListImports { system, status, limit, .. } = query.0;
+    let system = system.map(owned_id);
     let (found, next) =
         service::list_of(who.services(), &who.caller(), system, status, before, limit).await?;
     let views = found.iter().map(|it| ImportView::of(&it.import, it.undo.as_ref()));

@@ -2,6 +2,9 @@
 
 use std::borrow::Cow;
 
+use permanence_core::identifier::bare;
+pub use permanence_core::identifier::{code, reference};
+
 use crate::dates::{self, Written};
 
 /// Placeholders that programs write into empty cells.
@@ -45,51 +48,16 @@ pub(crate) fn is_decoration(text: &str) -> bool {
 /// The text of a cell without the characters that programs add around it; empty if the cell contains only a
 /// placeholder.
 ///
-/// To keep leading zeros, spreadsheets write a number as the formula `="000731"` or put an apostrophe before it.
 /// Control characters are replaced with spaces, because databases reject some of them.
 pub fn clean(text: &str) -> Cow<'_, str> {
-    let mut text = Cow::Borrowed(trim(text));
+    let mut text = Cow::Borrowed(bare(text));
     if text.contains(|c: char| c.is_control()) {
         text = Cow::Owned(text.replace(|c: char| c.is_control(), " "));
-    }
-    let inner = text
-        .strip_prefix("=\"")
-        .and_then(|rest| rest.strip_suffix('"'))
-        .or_else(|| text.strip_prefix('\''))
-        .map(|inner| trim(inner).to_owned());
-    if let Some(inner) = inner {
-        text = Cow::Owned(inner);
     }
     if text.len() <= 6 && BLANKS.iter().any(|blank| text.eq_ignore_ascii_case(blank)) {
         return Cow::Borrowed("");
     }
     text
-}
-
-/// Removes surrounding white space, including non-breaking spaces and byte order marks.
-fn trim(text: &str) -> &str {
-    text.trim_matches(|c: char| c.is_whitespace() || matches!(c, '\u{feff}' | '\u{200b}' | '\0'))
-}
-
-/// A code as the return writes it. Spreadsheets change `1` into `1.0`.
-pub fn code(text: &str) -> String {
-    let upper = text.trim().to_ascii_uppercase();
-    match upper.strip_suffix(".0") {
-        Some(number) if number.bytes().all(|byte| byte.is_ascii_digit()) => number.to_owned(),
-        _ => upper,
-    }
-}
-
-/// A child's reference, without the decimals that spreadsheets add to numbers.
-pub fn reference(text: &str) -> &str {
-    match text.split_once('.') {
-        Some((number, zeros))
-            if is_number(number) && !zeros.is_empty() && zeros.bytes().all(|b| b == b'0') =>
-        {
-            number
-        }
-        _ => text,
-    }
 }
 
 /// Whether a child's reference is valid: up to 50 letters and digits, with `-`, `_`, `/` or `.` between them. A decimal
@@ -118,8 +86,8 @@ pub fn is_shortened(text: &str) -> bool {
 /// A key that is the same for all spellings of one reference: spreadsheets remove leading zeros, and references that
 /// differ only in case belong to the same child.
 #[must_use]
-pub fn reference_key(reference: &str) -> String {
-    let upper = reference.to_ascii_uppercase();
+pub fn reference_key(text: &str) -> String {
+    let upper = reference(text).to_ascii_uppercase();
     if is_number(&upper) {
         let short = upper.trim_start_matches('0');
         return if short.is_empty() { "0" } else { short }.to_owned();
@@ -175,5 +143,6 @@ mod tests {
         assert_eq!(reference_key("a12"), reference_key("A12"));
         assert_ne!(reference_key("0A12"), reference_key("A12"));
         assert_eq!(reference_key("000"), "0");
+        assert_eq!(reference_key(" 0732.0 "), reference_key("732"));
     }
 }

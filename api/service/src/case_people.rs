@@ -6,6 +6,7 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER, is_about_carers};
+use permanence_core::identifier::bare;
 use permanence_core::vocabulary::Vocabulary;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -175,7 +176,7 @@ pub fn text_of(case: &Case, role: &str, day: NaiveDate) -> Option<String> {
 /// A text that names people, in the form of [`text_of`].
 #[must_use]
 pub fn tidy(text: &str) -> Option<String> {
-    let names: Vec<&str> = text.split(';').map(str::trim).filter(|it| !it.is_empty()).collect();
+    let names: Vec<&str> = text.split(';').map(bare).filter(|it| !it.is_empty()).collect();
     (!names.is_empty()).then(|| names.join(SEPARATOR))
 }
 

@@ -40,6 +40,7 @@ pub mod secrets;
 pub mod signs;
 pub mod small_numbers;
 pub mod store;
+pub mod store_padding;
 mod unit;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -165,7 +165,10 @@ fn is_same_event(new: &CareEvent, known: &CareEvent) -> bool {
     is_alike
         || (new.source_key.is_some() && new.source_key == known.source_key)
         || ((&new.kind, new.started_on) == (&known.kind, known.started_on)
-            && new.external_refs().iter().any(|id| known.external_refs().contains(id)))
+            && new
+                .external_refs()
+                .iter()
+                .any(|id| known.external_refs().iter().any(|it| it.is_same(id))))
 }
 
 fn is_same_entry(new: &TrackerEntry, known: &TrackerEntry) -> bool {

@@ -146,7 +146,7 @@ impl Name {
     fn is(&self, duplicate: &Duplicate) -> bool {
         match self {
             Self::Id(id) => duplicate.id == *id,
-            Self::External(key) => duplicate.external_refs.contains(key),
+            Self::External(key) => duplicate.external_refs.iter().any(|it| it.is_same(key)),
         }
     }
 

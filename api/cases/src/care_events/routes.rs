@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, Right, Role, Scope, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, created, once};
@@ -13,7 +14,7 @@ use permanence_http::{
     Reply, Routes, Tagged,
 };
 use permanence_service::CouncilContext;
-use permanence_service::external::record::{ExternalRef, distinct};
+use permanence_service::external::record::{ExternalRef, read_refs};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
@@ -166,13 +167,13 @@ async fn create_care_event(
     let (context, case_id) = (who.context()?, path.case_id.into());
     let CouncilContext { services, caller, .. } = &context;
     let mut details = members(&body.details)?;
-    add_refs(&mut details, &distinct(body.external_refs.clone().unwrap_or_default()));
+    add_refs(&mut details, &read_refs(body.external_refs.as_deref().unwrap_or_default(), &[]));
     let new = NewCareEvent {
         kind: body.kind,
         started_on: body.started_on,
         ended_on: body.ended_on,
         details,
-        source: body.source.clone(),
+        source: body.source.as_ref().map(owned_id),
     };
     let draft = new.clone().event(case_id, services.now());
     let findings = check::findings(&context, &draft).await;

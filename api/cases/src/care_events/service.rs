@@ -113,7 +113,7 @@ async fn refuse_used_id(unit: &mut Unit<'_>, event: &CareEvent) -> Result<(), Se
     let others = care_event_list_for_cases(unit.tx, unit.council, &[event.case_id]).await?;
     let others = others.iter().filter(|other| other.kind == event.kind);
     let used: Vec<_> = others.flat_map(CareEvent::external_refs).collect();
-    refs.iter().position(|key| used.contains(key)).map_or(Ok(()), |index| {
+    refs.iter().position(|key| used.iter().any(|it| it.is_same(key))).map_or(Ok(()), |index| {
         let message = "Another event of this kind and case has this id of the other system.";
         Err(ServiceError::conflict_at(format!("/externalRefs/{index}"), "already_used", message))
     })

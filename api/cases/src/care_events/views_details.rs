@@ -8,7 +8,7 @@ use permanence_service::{Fault, ServiceError};
 use serde_json::{Map, Value};
 use validator::Validate as _;
 
-use super::kinds::{CareEventKind, member_pointer};
+use super::kinds::{CareEventKind, member_pointer, read_values};
 use super::origin::SOURCE;
 use super::record::CareEvent;
 use super::routes::CareEventUpdate;
@@ -171,7 +171,11 @@ pub struct CareEventDetails {
 /// The details in the form in which they are stored.
 pub fn members(details: &CareEventDetails) -> Result<Map<String, Value>, Problem> {
     match serde_json::to_value(details).map_err(Problem::internal)? {
-        Value::Object(members) => Ok(members),
+        Value::Object(mut members) => {
+            read_values(&mut members);
+            members.retain(|_, value| !value.is_null());
+            Ok(members)
+        }
         _ => Ok(Map::new()),
     }
 }
@@ -181,9 +185,10 @@ pub fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(), Servic
     event.started_on = patch.started_on.apply(event.started_on);
     event.ended_on = patch.ended_on.apply(event.ended_on);
     event.withdrawn_on = patch.withdrawn_on.apply(event.withdrawn_on);
-    let (Some(changes), Value::Object(details)) = (patch.details, &mut event.details) else {
+    let (Some(mut changes), Value::Object(details)) = (patch.details, &mut event.details) else {
         return Ok(());
     };
+    read_values(&mut changes);
     for (name, value) in changes {
         if !CareEventKind::is_member(&name) {
             let message = "This field is unknown.";

@@ -6,6 +6,7 @@
 use chrono::NaiveDate;
 use permanence_core::care::CollectionYear;
 use permanence_core::case::EXTERNAL_REFS;
+use permanence_core::identifier;
 use permanence_service::external::record::{ExternalRef, refs_in};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
@@ -61,10 +62,13 @@ impl CareEvent {
         refs
     }
 
-    /// The id that a client gave it for this system.
+    /// The id that a client gave it for this system, without padding.
     pub fn id_in(&self, system: &str) -> Option<&str> {
         let mut refs = self.of_source(EXTERNAL_REFS)?.as_array()?.iter();
-        refs.find(|it| it.get("system").is_some_and(|it| it == system))?.get(ID)?.as_str()
+        refs.find(|it| it.get("system").is_some_and(|it| it == system))?
+            .get(ID)?
+            .as_str()
+            .map(identifier::id)
     }
 
     /// The event as another system last sent it, with that system's note.

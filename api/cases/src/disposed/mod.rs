@@ -9,7 +9,7 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::CouncilCode;
+use permanence_core::{CouncilCode, identifier};
 use permanence_returns::reference_key;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::{Conn, Store, StoreError};
@@ -19,6 +19,9 @@ use self::store::redaction_fingerprints;
 use crate::imported::details_of;
 use crate::last_sent::Sender;
 use crate::record::Case;
+
+/// The most spaces around a reference by which the digest of an earlier release is still found.
+const MAX_PADDING: usize = 50;
 
 /// The disposed children of a council.
 #[derive(Debug, Clone, Default)]
@@ -51,9 +54,15 @@ impl Disposed {
 
     #[must_use]
     pub fn likeness(&self, reference: &str, born_on: Option<NaiveDate>) -> Option<Likeness> {
-        let (reference, birth) = digests(&self.key, reference, born_on);
-        let agrees = |known: &String| known.is_empty() || birth.is_empty() || *known == birth;
-        let is_same = self.births.get(&reference)?.iter().any(agrees);
+        if self.births.is_empty() {
+            return None;
+        }
+        let agreements = spellings(reference).filter_map(|spelling| {
+            let (reference, birth) = digests(&self.key, &spelling, born_on);
+            let agrees = |known: &String| known.is_empty() || birth.is_empty() || *known == birth;
+            Some(self.births.get(&reference)?.iter().any(agrees))
+        });
+        let is_same = agreements.max()?;
         Some(if is_same { Likeness::SameChild } else { Likeness::SameReference })
     }
 }
@@ -65,14 +74,41 @@ pub async fn fingerprint(
     case: &Case,
 ) -> Result<String, StoreError> {
     let key = key(conn, council).await?;
-    let all = references(case)?.into_iter().map(|it| digests(&key, &it, case.date_of_birth));
+    let all = references(case)?
+        .into_iter()
+        .map(|it| digests(&key, &reference_key(&it), case.date_of_birth));
     Ok(all.map(|(reference, birth)| format!("{reference}/{birth}")).join(" "))
 }
 
 /// The digests of a case's references, and of its ids in other systems.
 pub(crate) fn digests_of(key: &[u8], case: &Case) -> Result<Vec<String>, StoreError> {
-    let ids = case.external_refs().into_iter().map(|it| format!("{} {}", it.system, it.id));
-    Ok(references(case)?.into_iter().chain(ids).map(|it| digests(key, &it, None).0).collect())
+    Ok(names(case)?.iter().map(|it| digests(key, &reference_key(it), None).0).collect())
+}
+
+/// The same, and those that an earlier release may have kept for the child.
+pub(crate) fn digests_to_find(key: &[u8], case: &Case) -> Result<Vec<String>, StoreError> {
+    Ok(names(case)?
+        .iter()
+        .flat_map(|it| spellings(it))
+        .map(|it| digests(key, &it, None).0)
+        .collect())
+}
+
+/// The key of a reference, and those of earlier releases, which included its padding. A digest cannot be trimmed.
+fn spellings(reference: &str) -> impl Iterator<Item = String> + use<> {
+    let read = identifier::reference(reference).to_ascii_uppercase();
+    let usual = [reference_key(reference), reference.to_ascii_uppercase(), format!("{read}.0")];
+    let padded = (1..=MAX_PADDING).flat_map(move |count| {
+        let spaces = " ".repeat(count);
+        [format!("{read}{spaces}"), format!("{spaces}{read}")]
+    });
+    usual.into_iter().dedup().chain(padded)
+}
+
+fn names(case: &Case) -> Result<Vec<String>, StoreError> {
+    let ids = case.external_refs();
+    let ids = ids.iter().map(|it| format!("{} {}", it.system, identifier::id(&it.id)));
+    Ok(references(case)?.into_iter().chain(ids).collect())
 }
 
 fn references(case: &Case) -> Result<Vec<String>, StoreError> {
@@ -95,8 +131,8 @@ pub(crate) async fn key(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<u8
 }
 
 /// The mark of a date of birth is one byte: enough to tell children apart, and too little to find the date.
-fn digests(key: &[u8], reference: &str, born_on: Option<NaiveDate>) -> (String, String) {
-    let digest = Sha256::new().chain_update(key).chain_update(reference_key(reference));
+fn digests(key: &[u8], spelling: &str, born_on: Option<NaiveDate>) -> (String, String) {
+    let digest = Sha256::new().chain_update(key).chain_update(spelling);
     let birth =
         born_on.map(|day| hex::encode(digest.clone().chain_update(day.to_string()).finalize()));
     (hex::encode(digest.finalize()), birth.unwrap_or_default().chars().take(2).collect())

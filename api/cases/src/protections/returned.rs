@@ -10,8 +10,10 @@ use permanence_store::Tx;
 use super::lost::Change;
 use super::record::{Positions, Protections};
 use super::service::stored;
-use super::store::{case_ids, lost_create_in_txn, lost_list, lost_remove_in_txn};
-use crate::disposed::{digests_of, key};
+use super::store::{
+    case_ids, lost_create_in_txn, lost_list, lost_list_unless_used, lost_remove_in_txn,
+};
+use crate::disposed::{digests_to_find, key};
 use crate::record::Case;
 use crate::store::{case_list_by_ids, case_of};
 
@@ -40,12 +42,21 @@ pub async fn remember_in_txn(unit: &mut Unit<'_>, line: &Protections) -> Result<
     Ok(())
 }
 
-/// Call it for a case that has just got its reference. Returns the case as it is afterwards.
-pub(crate) async fn protected_in_txn(
+/// Call it for a case that has just got its reference or an id. Returns the case as it is afterwards.
+///
+/// # Errors
+/// [`ServiceError::AlreadyExists`] if the reference is new, and another case has it with padding.
+pub(crate) async fn named_in_txn(
     unit: &mut Unit<'_>,
     case: Case,
+    is_new_reference: bool,
 ) -> Result<Case, ServiceError> {
-    match protect_in_txn(unit.tx, unit.council, &[&case], unit.now).await? {
+    let lost = match is_new_reference {
+        true => lost_list_unless_used(unit.tx, unit.council, &case).await?,
+        false => Some(lost_list(unit.tx, unit.council).await?),
+    };
+    let lost = lost.ok_or(ServiceError::AlreadyExists(None))?;
+    match apply_in_txn(unit.tx, unit.council, &lost, &[&case], unit.now).await? {
         true => case_of(unit.tx, &Caller::of_jobs(unit.council), case.id).await,
         false => Ok(case),
     }
@@ -59,13 +70,24 @@ pub async fn protect_in_txn(
     now: DateTime<Utc>,
 ) -> Result<bool, ServiceError> {
     let lost = lost_list(tx, council).await?;
+    apply_in_txn(tx, council, &lost, cases, now).await
+}
+
+async fn apply_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    lost: &[(String, Protections)],
+    cases: &[&Case],
+    now: DateTime<Utc>,
+) -> Result<bool, ServiceError> {
     if lost.is_empty() {
         return Ok(false);
     }
     let (key, caller, mut is_any) =
         (key(tx, council).await?, log_caller(council, APPLY_LOG), false);
     for case in cases {
-        let (id, digests) = (&case.id, digests_of(&key, case)?);
+        let (id, mut digests) = (&case.id, digests_to_find(&key, case)?);
+        digests.retain(|digest| lost.iter().any(|it| it.0 == *digest));
         let mut lines: Vec<_> =
             lost.iter().filter(|it| digests.contains(&it.0)).map(|it| it.1.clone()).collect();
         if lines.is_empty() {

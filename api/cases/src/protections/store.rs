@@ -1,8 +1,10 @@
 //! Finds the last change of each case's protections in the audit log, and stores those of lost cases.
 
 use diesel::prelude::*;
+use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::{CASE_ACCESS, HOLD};
+use permanence_service::spelled_like;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{audit_events, cases, lost_protections};
 use permanence_store::{Conn, Document, StoreError, Tx, on};
@@ -10,6 +12,7 @@ use permanence_store::{Conn, Document, StoreError, Tx, on};
 use super::record::{Positions, Protected, Protections};
 use crate::merged::{MERGE, UNDO_MERGE};
 use crate::protections::access::service::RESTRICT;
+use crate::record::Case;
 
 pub(super) async fn protection_positions(
     conn: &mut Conn,
@@ -35,6 +38,32 @@ pub(super) async fn case_ids(
     council: &CouncilCode,
 ) -> Result<Vec<CaseId>, StoreError> {
     Ok(on!(conn, load(cases::table.filter(cases::council.eq(council.as_str())).select(cases::id)))?)
+}
+
+/// The same as [`lost_list`]; `None` if another case has the reference of this one with padding, which the unique index allows.
+/// Every new case needs both, so they share a statement.
+pub(super) async fn lost_list_unless_used(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    case: &Case,
+) -> Result<Option<Vec<(String, Protections)>>, StoreError> {
+    let lost =
+        lost_protections::table.filter(lost_protections::council.eq(council.as_str())).select((
+            false.into_sql::<Bool>(),
+            lost_protections::digest,
+            lost_protections::protections,
+        ));
+    let others = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(spelled_like!(cases::reference, &case.reference, &case.reference))
+        .filter(cases::id.ne(case.id))
+        .select((true.into_sql::<Bool>(), cases::reference, cases::details));
+    let rows: Vec<(bool, String, Document)> = on!(conn, load(lost.union_all(others)))?;
+    let lines = rows.into_iter().map(|(is_case, digest, line)| match is_case {
+        true => Ok(None),
+        false => Ok(Some((digest, serde_json::from_value(line.0)?))),
+    });
+    lines.collect()
 }
 
 /// Each with the digest of a reference.

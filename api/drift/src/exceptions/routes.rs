@@ -7,6 +7,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
 use permanence_core::evaluation::Severity;
+use permanence_core::identifier::spellings;
 use permanence_core::{Answer, Certainty, Finding};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -271,8 +272,8 @@ async fn list_checkpoints(
 fn filter(query: &ListExceptions, mut named: Filters<'_>) -> Reply<ExceptionFilter> {
     let filter = ExceptionFilter {
         case_id: query.case_id.map(Into::into),
-        social_worker: query.social_worker.clone(),
-        team: query.team.clone(),
+        social_worker: spellings(&query.social_worker),
+        team: spellings(&query.team),
         reported: query.reported,
         ran_out: (query.ran_out_from, query.ran_out_to),
         codes: named.any_codes("code", &query.code),

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::spellings;
 use permanence_core::weekly::{Rank, Window};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
@@ -102,8 +103,8 @@ async fn list_overdue_children(
     let question = WeeklyQuestion {
         window: Window { as_of, weeks: query.weeks.unwrap_or(Window::WEEKS) },
         since: query.since.or(as_of.checked_sub_days(A_WEEK).filter(|_| compares)),
-        social_worker: query.social_worker.clone(),
-        team: query.team.clone(),
+        social_worker: spellings(&query.social_worker),
+        team: spellings(&query.team),
     };
     let mut lists = weekly(&context, question).await?;
     lists.is_complete = !has_open(&context, who.limits().omitted.clone()).await?;

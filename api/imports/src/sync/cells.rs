@@ -1,34 +1,29 @@
 //! Reads the values of a sync with the code that reads the cells of a file, because both come from the same database.
 
 use chrono::NaiveDate;
-use permanence_returns::plain::{Dates, NoDay, cell, cell_code};
+use permanence_cases::care_events::kinds::read_values;
+use permanence_core::identifier::bare;
+use permanence_returns::plain::{Dates, NoDay, cell};
 use permanence_service::case_people;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
-/// The members of an event's details that have a code of the return.
-const CODES: [&str; 9] = [
-    "start",
-    "legalStatus",
-    "placement",
-    "provider",
-    "end",
-    "placementChange",
-    "need",
-    "participation",
-    "reversalReason",
-];
+use super::record::DETAILS;
 
 /// Gives the fields of a child or an event the types of the schema, where a file could have their values.
 pub(super) fn read_fields(part: &mut Value) {
     let Value::Object(members) = part else { return };
     members.retain(|name, value| {
+        // The padding of a fixed-width column does not count towards the length of a code.
+        if let Some(details) = value.as_object_mut().filter(|_| name == DETAILS) {
+            read_values(details);
+        }
         read_fields(value);
         if value.is_u64() && is_id(name) {
             *value = value.to_string().into();
         }
         let Some(text) = value.as_str() else { return true };
         if !name.ends_with("On") && name != "dateOfBirth" {
-            return !text.trim().is_empty();
+            return !bare(text).is_empty();
         }
         let text = cell(text);
         match Dates::UNKNOWN_ORDER.day(&text) {
@@ -36,16 +31,6 @@ pub(super) fn read_fields(part: &mut Value) {
             Err(cause) => return cause != NoDay::Placeholder && !text.is_empty(),
         }
         true
-    });
-}
-
-/// Removes what surrounds each code, and the codes that are only placeholders.
-pub(super) fn read_codes(details: &mut Map<String, Value>) {
-    details.retain(|name, value| {
-        if let Some(text) = value.as_str().filter(|_| CODES.contains(&name.as_str())) {
-            *value = cell_code(text).into();
-        }
-        *value != ""
     });
 }
 

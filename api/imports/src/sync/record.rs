@@ -76,7 +76,11 @@ impl Sent {
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SentChild {
+    /// The id as it is read, and as a new case gets it.
     pub(crate) id: String,
+    /// The id with its padding, by which the system knows the result.
+    pub(crate) sent_id: String,
+    /// As they were sent.
     pub(crate) former_ids: Vec<String>,
     /// Empty if it could not be read.
     pub(crate) reference: String,

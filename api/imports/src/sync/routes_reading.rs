@@ -5,6 +5,7 @@ use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::kinds::{CareEventKind, faults};
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_cases::care_events::views_details::members;
+use permanence_core::identifier::{self, owned_id};
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::{PartReader, Partial, Reply};
 use permanence_returns::report::Action;
@@ -22,6 +23,7 @@ use super::routes::{CareEventSync, CaseSync, CasesSync};
 const MAX_CHILDREN: usize = 500;
 const MAX_EVENTS: usize = 2000;
 const MAX_ID: usize = 200;
+const REQUIRED: &str = "This field is required.";
 /// A day before this year is a typing error.
 const FIRST_YEAR: i32 = 1950;
 
@@ -47,7 +49,8 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
         let (case, errors) = without_errors::<CaseSync>(&of_case, case, &place)?;
         let issues = errors.iter().map(|it| SyncIssue::refusal(&it.code, member(it), &it.message));
         let Some(mut case) = case else {
-            children.push(SentChild { id, refusals: issues.collect(), ..SentChild::default() });
+            let (sent_id, id, refusals) = (id.clone(), owned_id(id), issues.collect());
+            children.push(SentChild { id, sent_id, refusals, ..SentChild::default() });
             continue;
         };
         unread.extend(issues.map(|it| it.with(Action::ValueNotUsed)));
@@ -55,7 +58,8 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
         for (index, mut event) in events.into_iter().enumerate() {
             cells::read_fields(&mut event);
             let is_open = event.get(ENDED).is_none_or(Value::is_null);
-            let (id, kind) = (id_of(&event), event.get("kind").and_then(Value::as_str));
+            let (id, kind) =
+                (id_of(&event).map(owned_id), event.get("kind").and_then(Value::as_str));
             let kind = kind.and_then(CareEventKind::parse).map_or("careEvents", |it| it.as_str());
             let (event, errors) =
                 without_errors(&of_event, event, &format!("{place}/careEvents/{index}"))?;
@@ -80,19 +84,19 @@ fn stand_in(case: &mut Value) -> (Vec<SyncIssue>, bool) {
     let Value::Object(members) = case else { return (Vec::new(), false) };
     let has_reference = members.get("reference").is_some_and(|it| !it.is_null());
     let mut issues = Vec::new();
-    let mut missing = |member: &str, message: &str| {
-        issues
-            .push(SyncIssue::refusal("missing_member", member, message).with(Action::ValueNotUsed));
-    };
     if !has_reference {
         members.insert("reference".to_owned(), "-".into());
-        missing("reference", "This field is required.");
+        issues.push(missing("reference", REQUIRED));
     }
     if !members.get("careEvents").is_some_and(Value::is_array) {
         members.insert("careEvents".to_owned(), Value::Array(Vec::new()));
-        missing(&format!("careEvents.{ALL}"), "The list of care events is required.");
+        issues.push(missing(&format!("careEvents.{ALL}"), "The list of care events is required."));
     }
     (issues, has_reference)
+}
+
+fn missing(member: &str, message: &str) -> SyncIssue {
+    SyncIssue::refusal("missing_member", member, message).with(Action::ValueNotUsed)
 }
 
 /// Empties a list. One that is too long stays, and is an error of what holds it.
@@ -156,10 +160,10 @@ fn of_member(kind: &str, id: Option<&str>, error: &FieldError, is_used: bool) ->
 fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
     let (mut events, mut lacks_open_episode) = (Vec::<(String, NewCareEvent)>::new(), false);
     for CareEventSync { id, kind, started_on, ended_on, details } in case.care_events {
+        let id = owned_id(id);
         let started_on = started_on.filter(|day| day.year() >= FIRST_YEAR);
         let mut details = members(&details.unwrap_or_default())?;
         kind.drop_unset(&mut details);
-        cells::read_codes(&mut details);
         let ended_on = ended_on.and_then(cells::day);
         let mut new = NewCareEvent { kind, started_on, ended_on, details, source: None };
         let mut is_used = true;
@@ -206,6 +210,8 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
             _ => {}
         }
     }
+    let reference = identifier::bare(&case.reference);
+    unread.extend(reference.is_empty().then(|| missing("reference", REQUIRED)));
     let text = |text: Option<String>| text.filter(|it| !it.trim().is_empty());
     let people = [
         case.team_manager,
@@ -220,17 +226,18 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
     };
     Ok(SentChild {
         people: case_people::COLUMNS.into_iter().zip(people).filter_map(named).collect(),
-        id: case.id,
+        id: owned_id(&case.id),
+        sent_id: case.id,
         former_ids: case.former_ids.unwrap_or_default(),
-        reference: case.reference,
+        reference: identifier::reference(reference).to_owned(),
         given_name: text(case.given_name),
         family_name: text(case.family_name),
         date_of_birth: case.date_of_birth.and_then(cells::day),
         restricted: case.restricted,
-        sex: text(case.sex),
+        sex: text(case.sex).map(owned_id),
         social_worker: case.social_worker.as_deref().and_then(cells::id),
         team: case.team.as_deref().and_then(cells::id),
-        service: text(case.service),
+        service: text(case.service).map(owned_id),
         events,
         unread,
         lacks_open_episode,

@@ -135,16 +135,15 @@ async fn write(
     let restricted: Vec<CaseId> =
         children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id).collect();
     let (mut all, mut ids, mut current) = (Changes::default(), Vec::new(), Vec::new());
-    for (child, given) in children.iter_mut().zip(&sent.children) {
-        let Some(child) = child else { continue };
+    for child in children.iter_mut().flatten() {
         let changes = std::mem::take(&mut child.changes);
         all.new_cases.extend(changes.new_cases);
         all.changed_cases.extend(changes.changed_cases);
         all.new_events.extend(changes.new_events);
         all.changed_events.extend(changes.changed_events);
         all.history.extend(changes.history);
-        current.extend(child.is_current.then(|| given.id.clone()));
-        let key = ExternalRef { system: sent.system.clone(), id: given.id.clone() };
+        current.extend(child.is_current.then(|| child.id.clone()));
+        let key = ExternalRef { system: sent.system.clone(), id: child.id.clone() };
         ids.extend(child.result.case_id.filter(|_| child.is_new_id).map(|case| (case, key)));
     }
     let (council, caller, system) = (caller.council.clone(), caller.clone(), sent.system.clone());

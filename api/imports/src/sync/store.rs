@@ -1,6 +1,4 @@
-//! Finds cases by their ids in another system, and notes the day of a sync.
-
-use std::collections::HashMap;
+//! Notes the day of a sync.
 
 use chrono::NaiveDate;
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _};
@@ -8,24 +6,7 @@ use permanence_core::CouncilCode;
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::{CaseId, ImportId};
 use permanence_store::schema::{external_refs, imports};
-use permanence_store::{Conn, StoreError, Tx, load, on};
-
-/// The cases that have these ids, by id.
-pub(crate) async fn case_ids_by_external_ids(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    system: &str,
-    ids: &[String],
-) -> Result<HashMap<String, CaseId>, StoreError> {
-    let of_cases = external_refs::table
-        .filter(external_refs::council.eq(council.as_str()))
-        .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
-        .filter(external_refs::system.eq(system))
-        .filter(external_refs::external_id.eq_any(ids))
-        .select((external_refs::external_id, external_refs::record_id));
-    let rows: Vec<(String, CaseId)> = load!(conn, of_cases)?;
-    Ok(rows.into_iter().collect())
-}
+use permanence_store::{StoreError, Tx, on};
 
 /// Moves the day of these cases in a system forward. Returns whether any has moved.
 pub(super) async fn sync_renew_in_txn(

@@ -83,7 +83,7 @@ impl SyncResults {
         let not_used = u32::try_from(results.iter().zip(&sent.children).filter(is_unused).count())
             .unwrap_or(u32::MAX);
         let results = sent.children.iter().zip(results).map(|(child, result)| SyncResult {
-            id: child.id.clone(),
+            id: child.sent_id.clone(),
             status: result.status,
             case_id: (result.case_id.map(Uuid::from))
                 .filter(|_| !(sent.dry_run && result.status == SyncStatus::Created)),

@@ -12,7 +12,7 @@ use permanence_cases::imported::details_of;
 use permanence_cases::merged::{duplicates, merged_into};
 use permanence_cases::record::Case;
 use permanence_cases::store::{case_list_by_index_keys, index_key};
-use permanence_core::CouncilCode;
+use permanence_core::{CouncilCode, identifier};
 use permanence_returns::report::Rule;
 use permanence_returns::{Child, Reader, reference_key};
 use permanence_service::Services;
@@ -20,7 +20,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use super::stored::{Stored, next_cases, stored_of};
-use crate::report::{Line, several_cases};
+use crate::report::{Line, padded_twin, several_cases};
 
 /// Finds the cases of one import.
 #[derive(Clone)]
@@ -31,6 +31,10 @@ pub(super) struct Matcher<'a> {
     renamed: HashMap<String, String>,
     /// The references of cases, by the key of the child's other id in an SSD extract.
     other_ids: HashMap<String, String>,
+    /// The references that an earlier release stored with padding, by their keys.
+    padded: HashMap<String, Vec<String>>,
+    /// The references that several cases have, apart from padding.
+    shared: HashSet<String>,
     /// The reference and date of birth of each case before the import.
     pub(super) known: Arc<[(String, Option<NaiveDate>)]>,
     /// Cases that a child of this import belongs to.
@@ -75,8 +79,13 @@ impl<'a> Matcher<'a> {
                 }
             }
         }
+        let references = || known.iter().map(|(reference, _)| reference);
+        let padded = references().filter(|it| identifier::reference(it) != *it).cloned();
+        let padded = padded.into_group_map_by(|it| reference_key(it));
+        let shared = references().map(|it| identifier::reference(it)).duplicates();
+        let shared = shared.map(str::to_owned).collect();
         let (known, seen) = (known.into(), HashSet::new());
-        Ok(Self { services, council, renamed, other_ids, known, seen })
+        Ok(Self { services, council, renamed, other_ids, padded, shared, known, seen })
     }
 
     /// Matches children. Those who are refused get issues in `lines`.
@@ -111,6 +120,11 @@ impl<'a> Matcher<'a> {
                     lines.extend(
                         reader.check_births(&mut child, &identity.births).into_iter().map(about),
                     );
+                    if child.opens_case
+                        && self.shared.contains(identifier::reference(&case.reference))
+                    {
+                        lines.push(padded_twin(&child.reference).about(case.id));
+                    }
                     self.seen.insert(case.id);
                     let mut stored = records.remove(&case.id).unwrap_or_default();
                     let mut others = duplicates(&case).into_iter().flat_map(|it| it.references);
@@ -121,7 +135,7 @@ impl<'a> Matcher<'a> {
                     continue;
                 };
                 // A header can have another child whose reference is spelled differently.
-                let is_apart = case.reference != child.reference
+                let is_apart = !identifier::is_same_reference(&case.reference, &child.reference)
                     && child.history.date_of_birth.is_some()
                     && (is_other || !is_former);
                 if !is_apart {
@@ -178,11 +192,13 @@ impl<'a> Matcher<'a> {
         };
         let references: Vec<_> = references.into_iter().map(with_others).collect();
         let all = references.iter().flat_map(|(own, others)| others.iter().flatten().chain([own]));
+        let padded = |it: &String| self.padded.get(&reference_key(it)).into_iter().flatten();
+        let all = all.flat_map(|it| padded(it).chain([it]));
         let keys: Vec<String> = all.map(|it| index_key(it)).sorted_unstable().dedup().collect();
         async move |conn: &mut Conn| {
             let cases = case_list_by_index_keys(conn, &council, &keys).await?;
             let ids = cases.iter().map(|case| case.id).collect();
-            let alike = cases.into_iter().into_group_map_by(|case| index_key(&case.reference));
+            let alike = cases.into_iter().into_group_map_by(|case| reference_key(&case.reference));
             let mut found = Vec::with_capacity(references.len());
             for (own, [current, other]) in &references {
                 let by_reference = match (choose(own, &alike), current) {
@@ -221,15 +237,11 @@ pub(super) fn preferred(
 }
 
 fn choose(reference: &str, alike: &HashMap<String, Vec<Case>>) -> Found {
-    let alike = alike.get(&index_key(reference)).map(Vec::as_slice).unwrap_or_default();
-    if let Some(exact) = alike.iter().find(|case| case.reference == reference) {
-        return Found::Case(Box::new(exact.clone()));
-    }
-    let key = reference_key(reference);
-    let mut same = alike.iter().filter(|case| reference_key(&case.reference) == key);
-    match (same.next(), same.next()) {
-        (Some(case), None) => Found::Case(Box::new(case.clone())),
-        (Some(_), Some(_)) => Found::Several,
-        (None, _) => Found::None,
+    let alike = alike.get(&reference_key(reference)).map(Vec::as_slice).unwrap_or_default();
+    let same = alike.iter().filter(|it| identifier::is_same_reference(&it.reference, reference));
+    match (identifier::closest(reference, same, |it| &it.reference), alike) {
+        (Some(case), _) | (None, [case]) => Found::Case(Box::new(case.clone())),
+        (None, []) => Found::None,
+        (None, _) => Found::Several,
     }
 }

@@ -1,6 +1,7 @@
 //! Attendance at sittings. Permission: `panel.manage`.
 
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::values::{code, optional_code};
@@ -116,7 +117,7 @@ impl AttendanceRecord {
                 role: code(&at("role"), &one.role)?,
                 capacity: one.capacity,
                 mode: optional_code(&at("mode"), one.mode.as_ref())?,
-                person_ref: one.person_ref,
+                person_ref: one.person_ref.map(owned_id),
                 member_id: one.member_id.map(Into::into),
                 substitute_for: optional_code(&at("substituteFor"), one.substitute_for.as_ref())?,
                 grade: one.grade,
@@ -128,7 +129,7 @@ impl AttendanceRecord {
         let apologies = self.apologies.into_iter().enumerate().map(|(index, one)| {
             Ok(stored::Apology {
                 role: code(&format!("/apologies/{index}/role"), &one.role)?,
-                person_ref: one.person_ref,
+                person_ref: one.person_ref.map(owned_id),
                 reason: one.reason,
             })
         });

@@ -11,7 +11,9 @@ use permanence_core::{Answer, Code};
 use permanence_service::access::sealed::is_sealed;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
-use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
+use permanence_service::external::record::{
+    ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
+};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
@@ -145,7 +147,7 @@ async fn plan(
     known_code(policy, "roles", "/requestedBy", &new.requested_by)?;
     read_sent("/facts", &new.facts, policy.dictionary())?;
     let mut details = json!({});
-    set_refs(&mut details, new.external_refs);
+    set_refs(&mut details, read_refs(&new.external_refs, &[]));
     let mut booking = Booking {
         id: BookingId::generate(),
         case_id: new.case_id,

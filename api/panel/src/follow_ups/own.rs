@@ -7,7 +7,9 @@ use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_WORKER};
 use permanence_service::codes::known_code;
-use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
+use permanence_service::external::record::{
+    ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
+};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use permanence_store::StoreError;
@@ -127,7 +129,7 @@ pub async fn create(
             refuse_closed_in_txn(unit.tx, unit.council, id).await?;
         }
         let mut action = new.into_follow_up(case.as_ref(), unit.now)?;
-        set_refs(&mut action.details, refs);
+        set_refs(&mut action.details, read_refs(&refs, &[]));
         let of = (ReferredKind::Action, action.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &refs_in(&action.details)).await?;
         follow_up_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&action)).await?;

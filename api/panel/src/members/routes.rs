@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_core::Finding;
+use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
@@ -226,7 +227,7 @@ async fn appoint_member(
         panel: optional_code("/panel", body.panel.as_ref())?,
         role: code("/role", &body.role)?,
         name: body.name,
-        person_ref: body.person_ref,
+        person_ref: body.person_ref.map(owned_id),
         substitute_for: optional_code("/substituteFor", body.substitute_for.as_ref())?,
         from_on: body.from_on,
         to_on: body.to_on,
@@ -277,7 +278,7 @@ async fn update_member(
     let body = body.read(stored).await?;
     let change = MemberChange {
         name: kept("/name", body.name)?,
-        person_ref: body.person_ref.into_change(),
+        person_ref: body.person_ref.into_change().map(|it| it.map(owned_id)),
         from_on: kept("/fromOn", body.from_on)?,
         to_on: body.to_on.into_change(),
         note: body.note.into_change(),

@@ -7,7 +7,9 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::{Due, Maintained};
 use permanence_core::{Capability, Code};
 use permanence_service::codes::known_code;
-use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in, set_refs};
+use permanence_service::external::record::{
+    ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
+};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{
@@ -149,7 +151,7 @@ pub(super) async fn plan(
     let (reference, link) = (new.reference, new.link);
     let mut details =
         json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
-    set_refs(&mut details, new.external_refs);
+    set_refs(&mut details, read_refs(&new.external_refs, &[]));
     if let Some(members) =
         details.as_object_mut().filter(|_| item.booking.status == BookingStatus::Decided)
     {

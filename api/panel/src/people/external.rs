@@ -8,7 +8,7 @@ use permanence_store::ids::PersonId;
 
 use super::record::Person;
 use super::service::{NewPerson, PersonChanges, create, update};
-use super::store::person_list_known;
+use super::store::person_find_by_reference;
 
 pub use crate::released::put_person as put;
 
@@ -51,10 +51,10 @@ async fn existing(
     if let Some(id) = find(&context.services, &context.caller, ReferredKind::Person, key).await? {
         return Ok(Some(id));
     }
-    let Some(reference) = reference.cloned() else { return Ok(None) };
+    let Some(reference) = reference else { return Ok(None) };
     let council = &context.caller.council;
-    let read = async |conn: &mut Conn| person_list_known(conn, council, &[], &[reference]).await;
-    let Some(person) = context.services.store.read(read).await?.pop() else { return Ok(None) };
+    let read = async |conn: &mut Conn| person_find_by_reference(conn, council, reference).await;
+    let Some(person) = context.services.store.read(read).await? else { return Ok(None) };
     if person.external_refs.iter().any(|other| other.system == key.system) {
         return Err(ServiceError::conflict_at(
             "/reference",

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, naming_duplicate, once};
@@ -259,7 +260,7 @@ async fn list_people(
     let filter = PersonFilter {
         reference: query.reference.clone(),
         kind: query.kind.clone(),
-        team: query.team.clone(),
+        team: spellings(&query.team),
         active_on: (!query.include_left).then(|| context.services.today()),
     };
     let (found, next) = service::list(&context, filter, after, query.limit).await?;

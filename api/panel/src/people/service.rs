@@ -4,8 +4,9 @@ use chrono::NaiveDate;
 use permanence_cases::record::with_others;
 use permanence_cases::store::folded;
 use permanence_core::Code;
+use permanence_core::identifier::owned_id;
 use permanence_service::codes::known_code;
-use permanence_service::external::record::{ExternalRef, ReferredKind, distinct};
+use permanence_service::external::record::{ExternalRef, ReferredKind, distinct, read_refs};
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
@@ -13,7 +14,7 @@ use permanence_service::{
 use permanence_store::ids::{AnyId, PersonId};
 
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
-use super::store::{person_get, person_list, person_list_known};
+use super::store::{person_find_by_reference, person_get, person_list};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewPerson {
@@ -72,11 +73,11 @@ pub async fn create(
     let checked = check_roles(context, &new.roles);
     let person = Person {
         id: PersonId::generate(),
-        reference: new.reference,
+        reference: new.reference.map(owned_id),
         name: new.name,
         kind: new.kind,
         roles: new.roles,
-        team: new.team,
+        team: new.team.map(owned_id),
         email: new.email,
         phone: new.phone,
         note: new.note,
@@ -84,7 +85,7 @@ pub async fn create(
         version: 1,
         created_at: work.now,
         updated_at: work.now,
-        external_refs: distinct(new.external_refs),
+        external_refs: read_refs(&new.external_refs, &[]),
         daily_summary: false,
     };
     work.create(once, async move |unit| {
@@ -125,13 +126,11 @@ pub(crate) async fn find(
     named: Named,
     pointer: &str,
 ) -> Result<Person, ServiceError> {
-    let (ids, references) = match named {
-        Named::Id(id) => (vec![id], Vec::new()),
-        Named::Reference(reference) => (Vec::new(), vec![reference]),
-    };
-    let found = context
-        .read(async |conn, council| person_list_known(conn, council, &ids, &references).await);
-    found.await?.pop().ok_or_else(|| {
+    let found = context.read(async |conn, council| match &named {
+        Named::Id(id) => person_get(conn, council, *id).await,
+        Named::Reference(reference) => person_find_by_reference(conn, council, reference).await,
+    });
+    found.await?.ok_or_else(|| {
         ServiceError::invalid(pointer, "not_found", "There is no such person. Create one first.")
     })
 }
@@ -172,7 +171,17 @@ pub async fn update(
     let work = context.work();
     work.write(async move |unit| {
         let before = current(person_get(unit.tx, unit.council, id).await?, &admits)?;
-        let person = changes.applied_to(before.clone());
+        let is_repeated = changes.reference.as_ref() == Some(&before.reference);
+        let mut person = changes.applied_to(before.clone());
+        // An earlier release may have stored the reference with padding, and a second record without.
+        if let Some(read) = person.reference.as_ref().filter(|_| is_repeated)
+            && person.reference != before.reference
+            && person_find_by_reference(unit.tx, unit.council, read)
+                .await?
+                .is_some_and(|it| it.id != id)
+        {
+            person.reference.clone_from(&before.reference);
+        }
         if person == before {
             return Ok(before);
         }
@@ -195,14 +204,16 @@ impl PersonChanges {
     fn applied_to(self, person: Person) -> Person {
         let refs = match (self.external_refs, self.external_key) {
             (sent, Some(key)) => with_others(person.external_refs, sent.unwrap_or_default(), key),
-            (sent, None) => sent.unwrap_or(person.external_refs),
+            (sent, None) => {
+                read_refs(sent.as_ref().unwrap_or(&person.external_refs), &person.external_refs)
+            }
         };
         Person {
             external_refs: distinct(refs),
-            reference: self.reference.unwrap_or(person.reference),
+            reference: self.reference.map_or(person.reference, |it| it.map(owned_id)),
             name: self.name.unwrap_or(person.name),
             roles: self.roles.unwrap_or(person.roles),
-            team: self.team.unwrap_or(person.team),
+            team: self.team.map_or(person.team, |it| it.map(owned_id)),
             email: self.email.unwrap_or(person.email),
             phone: self.phone.unwrap_or(person.phone),
             note: self.note.unwrap_or(person.note),

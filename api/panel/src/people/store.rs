@@ -5,10 +5,12 @@
 use diesel::prelude::*;
 use permanence_cases::store::folded;
 use permanence_core::CouncilCode;
+use permanence_core::identifier;
+use permanence_service::spelled_like;
 use permanence_store::ids::PersonId;
 use permanence_store::keyset::after;
 use permanence_store::schema::people;
-use permanence_store::{Conn, Filters as _, StoreError, code_fields, load, row};
+use permanence_store::{ALL_ROWS, Conn, Filters as _, StoreError, code_fields, load, row};
 
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
 
@@ -47,6 +49,17 @@ pub async fn person_list_known(
     )
 }
 
+/// The person who has this reference, with any padding.
+pub(crate) async fn person_find_by_reference(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    reference: &str,
+) -> Result<Option<Person>, StoreError> {
+    let filter = PersonFilter { reference: Some(reference.to_owned()), ..PersonFilter::default() };
+    let alike = person_list(conn, council, &filter, None, ALL_ROWS).await?;
+    Ok(identifier::closest(reference, alike, |it| it.reference.as_deref().unwrap_or_default()))
+}
+
 pub async fn person_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -64,7 +77,9 @@ pub async fn person_list(
             .select(Person::as_select())
             .limit(limit)
             .into_boxed::<Db>()
-            .filter_some(filter.reference.as_ref(), |it| dsl::reference.eq(it))
+            .filter_some(filter.reference.as_ref(), |it| {
+                spelled_like!(dsl::reference.assume_not_null(), it, identifier::id(it))
+            })
             .filter_if(!kind.is_empty(), dsl::kind.eq_any(&kind))
             .filter_if(!filter.team.is_empty(), dsl::team.eq_any(&filter.team))
             .filter_some(filter.active_on, |day| dsl::left_on.is_null().or(dsl::left_on.ge(day)))

@@ -2,6 +2,7 @@
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
 use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
@@ -84,7 +85,8 @@ async fn get_next_free_sitting(
     let panel = named.panel("panel", query.panel.as_ref());
     named.check()?;
     let request_type = kind.ok_or_else(|| Problem::internal("a valid code was not read"))?;
-    let wanted = Wanted { request_type, service: query.service.clone(), panel, from };
+    let wanted =
+        Wanted { request_type, service: query.service.as_ref().map(owned_id), panel, from };
     if wanted.panels(context.policy(from)?).next().is_none() {
         return Err(not_heard(heard_by(context.policy(from)?, &wanted.request_type)));
     }

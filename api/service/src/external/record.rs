@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use itertools::Itertools as _;
 use permanence_core::case::{EXTERNAL_REFS, external_refs_in};
+use permanence_core::identifier;
 use regex::Regex;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Value, json};
@@ -32,6 +33,25 @@ pub struct ExternalRef {
     #[schema(min_length = 1, max_length = 200, example = "4711")]
     #[validate(length(min = 1, max = 200))]
     pub id: String,
+}
+
+impl ExternalRef {
+    /// Whether both are one id, apart from padding.
+    #[must_use]
+    pub fn is_same(&self, other: &Self) -> bool {
+        self.system == other.system && identifier::is_same_id(&self.id, &other.id)
+    }
+
+    /// An id from a request, as it is stored. If the record has it already, that spelling stays, because the keys of its care
+    /// events contain it.
+    #[must_use]
+    pub fn read(&self, stored: &[Self]) -> Self {
+        let alike = stored.iter().filter(|it| it.is_same(self));
+        identifier::closest(&self.id, alike, |it| &it.id).cloned().unwrap_or_else(|| Self {
+            system: self.system.clone(),
+            id: identifier::owned_id(&self.id),
+        })
+    }
 }
 
 impl Serialize for ExternalRef {
@@ -82,6 +102,12 @@ pub fn set_refs(details: &mut Value, refs: Vec<ExternalRef>) {
             false => members.insert(EXTERNAL_REFS.to_owned(), json!(distinct(refs))),
         };
     }
+}
+
+/// The ids from a request, each as [`ExternalRef::read`] gives it, without repetitions.
+#[must_use]
+pub fn read_refs(sent: &[ExternalRef], stored: &[ExternalRef]) -> Vec<ExternalRef> {
+    sent.iter().map(|it| it.read(stored)).unique().collect()
 }
 
 /// The ids without repetitions, in their order.

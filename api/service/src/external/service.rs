@@ -7,8 +7,8 @@ use permanence_store::{Conn, StoreError, Tx};
 
 use super::record::{ABSENT, ExternalRef, ReferredKind};
 use super::store::{
-    external_ref_create_in_txn, external_ref_find, external_ref_release_in_txn,
-    external_ref_set_day_in_txn, external_ref_take_all_in_txn,
+    external_ref_create_in_txn, external_ref_create_unused_in_txn, external_ref_find,
+    external_ref_release_in_txn, external_ref_set_day_in_txn, external_ref_take_all_in_txn,
 };
 use crate::{Admits, Caller, Creation, Idempotent, ServiceError, Services};
 
@@ -55,8 +55,9 @@ pub async fn claim_together_in_txn(
     for (record, _) in records {
         taken.extend(external_ref_take_all_in_txn(tx, &caller.council, (kind, *record)).await?);
     }
+    let had = |key: &ExternalRef| taken.iter().any(|it| it.0 == key.system && it.1 == key.id);
     for (record, refs) in records {
-        give(tx, caller, (kind, *record), refs).await?;
+        give(tx, caller, (kind, *record), refs, had).await?;
     }
     for (system, id, day) in taken {
         if let Some(day) = day {
@@ -66,25 +67,30 @@ pub async fn claim_together_in_txn(
     Ok(())
 }
 
+/// `had` are the ids that the records had before. These stay, also if another record has one with other padding.
 async fn give(
     tx: &mut Tx,
     caller: &Caller,
     of: (ReferredKind, AnyId),
     refs: &[ExternalRef],
+    had: impl Fn(&ExternalRef) -> bool,
 ) -> Result<(), ServiceError> {
     for (index, key) in refs.iter().enumerate() {
         if of.0 == ReferredKind::Paper {
             external_ref_release_in_txn(tx, &caller.council, of.0, key).await?;
         }
-        let made = external_ref_create_in_txn(tx, &caller.council, of, key).await;
-        made.map_err(|error| match error {
-            StoreError::Duplicate(_) => ServiceError::conflict_at(
+        let created = match had(key) {
+            true => external_ref_create_in_txn(tx, &caller.council, of, key).await.map(|()| true),
+            false => external_ref_create_unused_in_txn(tx, &caller.council, of, key).await,
+        };
+        if matches!(created, Ok(false) | Err(StoreError::Duplicate(_))) {
+            return Err(ServiceError::conflict_at(
                 format!("/externalRefs/{index}"),
                 "already_used",
                 "Another record has this id of the other system.",
-            ),
-            other => other.into(),
-        })?;
+            ));
+        }
+        created?;
     }
     Ok(())
 }

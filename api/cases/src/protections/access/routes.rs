@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::{admits, created, once};
 use permanence_http::values::Reason;
@@ -125,6 +126,7 @@ async fn set_case_restriction(
     body: Json<CaseRestrictionSet>,
 ) -> Reply<Tagged<CaseRestriction>> {
     let CaseRestrictionSet { restricted, people, reason } = body.0;
+    let people = people.map(|all| all.into_iter().map(owned_id).collect());
     let (caller, id, admits) = (who.caller(), path.case_id.into(), admits(version));
     let set = service::set(who.services(), &caller, id, admits, restricted, people, reason).await?;
     Ok(shown(&set, &readers(who.services(), &caller, &set.case).await?))
@@ -146,7 +148,7 @@ async fn grant_case_access(
 ) -> Reply<Created<CaseAccessView>> {
     let caller = who.caller();
     let CaseAccessGrant { person, reason, until_at, excluded } = body.0;
-    let new = NewAccess { person, reason, until_at, excluded };
+    let new = NewAccess { person: owned_id(person), reason, until_at, excluded };
     let answer = answer(&caller.council);
     let once = once(&key, &caller, answer.clone());
     let made = service::grant(who.services(), &caller, path.case_id.into(), new, once).await?;
@@ -166,7 +168,7 @@ async fn list_case_access(
     let caller = who.caller();
     let filter = AccessFilter {
         case_id: query.case_id.map(Into::into),
-        person: query.person.clone(),
+        person: query.person.as_ref().map(owned_id),
         emergency: query.emergency,
         excluded: Some(query.excluded),
         hidden: caller.scope.hidden.clone(),

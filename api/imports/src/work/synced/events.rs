@@ -12,6 +12,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_core::care::Teller;
+use permanence_core::identifier;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
@@ -101,7 +102,10 @@ fn is_twin(event: &CareEvent, new: &NewCareEvent, system: &str) -> bool {
     (is_own || event.source_key.is_none())
         && sent.withdrawn_on.is_none()
         && (event.kind.as_str(), sent.started_on) == (new.kind.as_str(), new.started_on)
-        && ["person", "assessment"].iter().all(|it| sent.details.get(it) == new.details.get(*it))
+        && ["person", "assessment"].iter().all(|it| {
+            let [one, other] = [sent.details.get(it), new.details.get(*it)].map(|it| it?.as_str());
+            one.map(identifier::id) == other
+        })
 }
 
 /// An event without the members that only a user has given it.
@@ -179,8 +183,10 @@ fn draft(
 ) -> EventDraft {
     let system = child.system.as_str();
     let mut refs = same.map(CareEvent::external_refs).unwrap_or_default();
+    let own = ExternalRef { system: system.to_owned(), id: id.to_owned() }.read(&refs);
+    let id = own.id.clone();
     refs.retain(|other| other.system != system);
-    refs.insert(0, ExternalRef { system: system.to_owned(), id: id.to_owned() });
+    refs.insert(0, own);
     let (kind, mut details) = (new.kind.as_str(), new.details.clone());
     add_refs(&mut details, &refs);
     EventDraft {

@@ -7,17 +7,19 @@ use itertools::Itertools as _;
 use permanence_cases::care_events::store::care_event_list_with_withdrawn;
 use permanence_cases::imported::{SYNCED, Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
-use permanence_cases::record::Case;
+use permanence_cases::record::{Case, merged_into};
 use permanence_cases::store::{
     CaseFilter, CasePage, CaseSort, case_find_by_reference, case_is_visible, case_list,
-    case_list_by_ids,
+    case_list_by_ids, case_list_by_reference,
 };
 use permanence_cases::store_synced::sync_days;
 use permanence_core::care::Teller;
+use permanence_core::identifier::{self, is_same_reference};
 use permanence_returns::report::Rule;
 use permanence_returns::{Child, reference_key};
 use permanence_service::access::store::excluded_case_ids;
-use permanence_service::external::record::ExternalRef;
+use permanence_service::external::record::{ExternalRef, ReferredKind};
+use permanence_service::external::store::external_ref_list;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::CaseId;
@@ -28,7 +30,6 @@ use super::events::EPISODE;
 use super::members::REFERENCE;
 use crate::report::several_cases;
 use crate::sync::record::{Sent, SentChild, SyncIssue};
-use crate::sync::store::case_ids_by_external_ids;
 use crate::work::matching::{self, Matched, Matcher};
 use crate::work::stored::stored_of;
 
@@ -49,13 +50,15 @@ pub(super) struct Found {
 
 /// The ids that a case has in a system. It has several if users have merged records that the system keeps apart.
 pub(super) struct Ids {
-    /// The id under which the child is sent.
+    /// The id under which the child is sent, as it is stored. An earlier release may have stored it with padding.
     pub(super) own: ExternalRef,
     pub(super) others: Vec<ExternalRef>,
     /// Those that `own` replaces now.
     pub(super) former: Vec<ExternalRef>,
     /// Whether the members of the case follow this id.
     pub(super) is_first: bool,
+    /// Whether the caller can see another case with the child's id or reference, apart from padding.
+    pub(super) has_twin: bool,
 }
 
 /// Loads the records of each child, in the order of the request.
@@ -65,24 +68,17 @@ pub(super) async fn find(
     sent: &Sent,
 ) -> Result<Vec<Found>, ServiceError> {
     let (system, confirm, now) = (sent.system.clone(), sent.confirm, services.now());
-    let ids_of = |child: &SentChild| [std::slice::from_ref(&child.id), &child.former_ids].concat();
-    let own_ids: Vec<Vec<String>> = sent.children.iter().map(ids_of).collect();
     let mut found: Vec<Found> = sent.children.iter().map(|it| unmatched(&system, it)).collect();
     let own_system = system.clone();
     let linked = services.work(caller).list(async move |conn, caller| {
-        let ids =
-            case_ids_by_external_ids(conn, &caller.council, &own_system, &own_ids.concat()).await?;
-        let wanted: Vec<CaseId> = ids.values().copied().collect();
-        let cases = case_list_by_ids(conn, &caller.council, &wanted).await?;
-        let cases: HashMap<CaseId, Case> = cases.into_iter().map(|it| (it.id, it)).collect();
-        let case_of =
-            |own: &Vec<String>| own.iter().find_map(|id| cases.get(ids.get(id)?).cloned());
-        Ok::<Vec<_>, StoreError>(own_ids.iter().map(case_of).collect())
+        by_ids(conn, caller, &own_system, &mut found).await.map(|()| found)
     });
-    for (child, case) in found.iter_mut().zip(linked.await?) {
+    let mut found = linked.await?;
+    for child in &mut found {
+        let case = &child.matched.case;
         child.is_new_id =
             case.as_ref().is_none_or(|it| !it.external_refs().contains(&child.ids.own));
-        match &case {
+        match case {
             _ if !child.matched.child.reference.is_empty() || !child.refusals.is_empty() => {}
             Some(case) => child.matched.child.reference.clone_from(&case.reference),
             None => {
@@ -90,7 +86,6 @@ pub(super) async fn find(
                 child.refusals.push(SyncIssue::refusal("missing_member", REFERENCE, message));
             }
         }
-        child.matched.case = case;
     }
     by_reference(services, caller, sent, &mut found).await?;
     let doubles: Vec<_> = sent.children.iter().map(like).collect();
@@ -106,6 +101,12 @@ pub(super) async fn find(
                     CasePage { sort: CaseSort::Created, descending: false, after: None, limit: 1 };
                 let same = case_list(conn, &caller.council, &caller.scope, &filter, page).await?;
                 child.has_double = !same.is_empty();
+            }
+            if let Some(case) = &child.matched.case
+                && identifier::reference(&case.reference) != case.reference
+            {
+                let alike = case_list_by_reference(conn, &caller.council, &case.reference).await?;
+                child.ids.has_twin |= has_other(conn, caller, case, &alike).await?;
             }
             // An error in the request itself shows nothing of the case.
             child.is_hidden &= child.refusals.is_empty();
@@ -128,6 +129,55 @@ pub(super) async fn find(
     let mut found = loaded.await?;
     refuse_repeats(&mut found, &sent.children);
     Ok(found)
+}
+
+/// Finds the case of each child by its id or a former one, and gives these ids their stored spelling.
+async fn by_ids(
+    conn: &mut Conn,
+    caller: &Caller,
+    system: &str,
+    found: &mut [Found],
+) -> Result<(), StoreError> {
+    let sent = found.iter().flat_map(|it| [&it.ids.own].into_iter().chain(&it.ids.former));
+    let sent: Vec<String> = sent.map(|it| it.id.clone()).collect();
+    let rows =
+        external_ref_list(conn, &caller.council, (ReferredKind::Case, system), &sent).await?;
+    let wanted: Vec<CaseId> = rows.iter().map(|(_, id)| CaseId::from(*id.as_uuid())).collect();
+    let cases = case_list_by_ids(conn, &caller.council, &wanted).await?;
+    let cases: HashMap<_, Case> = cases.into_iter().map(|it| (it.id.untyped(), it)).collect();
+    let stored = rows.into_iter().filter_map(|(id, case)| Some((id, cases.get(&case)?)));
+    let stored = stored.into_group_map_by(|(id, _)| identifier::owned_id(id));
+    let alike = |id: &str| stored.get(identifier::id(id)).map(Vec::as_slice).unwrap_or_default();
+    for Found { ids, matched, .. } in found {
+        for key in [&mut ids.own].into_iter().chain(&mut ids.former) {
+            let known = identifier::closest(&key.id, alike(&key.id), |it| &it.0);
+            key.id = known.map_or_else(|| identifier::owned_id(&key.id), |it| it.0.clone());
+            matched.case = matched.case.take().or_else(|| known.map(|it| it.1.clone()));
+        }
+        if let (Some(case), all @ [_, _, ..]) = (&matched.case, alike(&ids.own.id)) {
+            let all: Vec<Case> = all.iter().map(|it| it.1.clone()).collect();
+            ids.has_twin = has_other(conn, caller, case, &all).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether the caller can see another of these cases.
+async fn has_other(
+    conn: &mut Conn,
+    caller: &Caller,
+    case: &Case,
+    alike: &[Case],
+) -> Result<bool, StoreError> {
+    for other in alike {
+        if other.id != case.id
+            && merged_into(other).is_none()
+            && case_is_visible(conn, &caller.council, &caller.scope, other).await?
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// The filter for the cases with a child's names and date of birth, if all are sent.
@@ -153,7 +203,13 @@ fn unmatched(system: &str, given: &SentChild) -> Found {
     let matched = Matched { child, ..Matched::default() };
     let id = |id: &String| ExternalRef { system: system.to_owned(), id: id.clone() };
     let (former, refusals) = (given.former_ids.iter().map(id).collect(), given.refusals.clone());
-    let ids = Ids { own: id(&given.id), others: Vec::new(), former, is_first: true };
+    let ids = Ids {
+        own: id(&given.sent_id),
+        others: Vec::new(),
+        former,
+        is_first: true,
+        has_twin: false,
+    };
     Found {
         matched,
         last: Synced::default(),
@@ -191,7 +247,7 @@ async fn by_reference(
                 let is_other = (sent.confirm && identity.conflicts_with(&child.identity))
                     || case.external_refs().iter().any(|it| it.system == sent.system);
                 // Another child can have a former reference, or one that is spelled differently.
-                if case.reference == child.reference || !is_other {
+                if is_same_reference(&case.reference, &child.reference) || !is_other {
                     found.matched.case = Some(*case);
                 }
             }
@@ -305,7 +361,7 @@ async fn refusal(
         && (found.is_new_id || !confirm)
     {
         let message = match found.is_new_id {
-            true if case.reference == child.reference => Rule::ChildOther.text(),
+            true if is_same_reference(&case.reference, &child.reference) => Rule::ChildOther.text(),
             true => {
                 "A case with a similar or former reference has another date of birth. Correct one of the dates, or send the child again with `confirm` to create a second case."
             }
@@ -340,8 +396,14 @@ fn reference_used(_other: Case) -> SyncIssue {
 
 /// Refuses all entries that have the same id or reference, because nothing shows which of them is right.
 fn refuse_repeats(found: &mut [Found], children: &[SentChild]) {
-    let keys: Vec<_> =
-        children.iter().map(|it| [("id", &it.id), (REFERENCE, &it.reference)]).collect();
+    // Two cases of an earlier release that differ only in padding are still two children.
+    let keys = found.iter().zip(children).map(|(found, given)| {
+        let stored = found.matched.case.as_ref().map(|it| &it.reference);
+        let stored =
+            stored.filter(|it| !found.is_new_id && is_same_reference(it, &given.reference));
+        [("id", found.ids.own.id.clone()), (REFERENCE, stored.unwrap_or(&given.reference).clone())]
+    });
+    let keys: Vec<_> = keys.collect();
     let counts = keys.iter().flatten().counts();
     for (found, keys) in found.iter_mut().zip(&keys) {
         if let Some((member, _)) =

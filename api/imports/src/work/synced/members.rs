@@ -2,13 +2,14 @@
 
 use permanence_cases::imported::SYNCED;
 use permanence_cases::last_sent::Values;
+use permanence_core::identifier::is_same_reference;
 use permanence_returns::reference_key;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::case_people;
 
 use super::{Loss, Syncing};
 use crate::edits::{is_kept, overrides};
-use crate::report::redacted;
+use crate::report::{padded_twin, redacted};
 
 pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
@@ -17,6 +18,7 @@ impl Syncing<'_, '_> {
     /// Returns what the system has sent, for the next sync.
     pub(super) fn members(&mut self, last: &Values, is_in_care: bool) -> Values {
         let (given, mut case, mut sent) = (self.given, self.update.case.clone(), Values::new());
+        self.issues.extend(self.ids.has_twin.then(|| padded_twin("").into()));
         if given.reference.is_empty() {
             sent.extend(last.get(REFERENCE).map(|it| (REFERENCE.to_owned(), it.clone())));
         } else if reference_key(&case.reference) == reference_key(&given.reference) {
@@ -87,7 +89,12 @@ impl Syncing<'_, '_> {
             update.changes.lines.push(redacted(&self.given.reference, name, Action::ValueNotUsed));
         }
         let before = last.get(name).and_then(Option::as_ref);
-        let new = if is_unread || is_held { before } else { new.as_ref() };
+        // An earlier release noted some values with their padding. Without it they are not new, and must not undo an edit.
+        let is_repeated = ["reference", "sex", "service"].contains(&name)
+            && stored.as_ref() != before
+            && before.zip(new.as_ref()).is_some_and(|(old, new)| is_same_reference(old, new))
+            && stored != new;
+        let new = if is_unread || is_held || is_repeated { before } else { new.as_ref() };
         if new.is_some() || (last.contains_key(name) && SYNCED.contains(&name)) {
             sent.insert(name.to_owned(), new.cloned());
         }

@@ -40,6 +40,8 @@ use crate::sync::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncSta
 
 /// A child with its changes.
 pub(crate) struct Compared {
+    /// The system's id of the child, as it is stored.
+    pub(crate) id: String,
     pub(crate) result: ChildResult,
     pub(crate) changes: Changes,
     /// The case that the issues are about, even if the child is refused.
@@ -121,6 +123,7 @@ fn child(
         let result = ChildResult::without_change(SyncStatus::Refused, refusals);
         let case_id = matched.case.map(|it| it.id);
         return Ok(Compared {
+            id: ids.own.id.clone(),
             result,
             changes,
             case_id,
@@ -174,6 +177,7 @@ fn child(
     let result = ChildResult { status, case_id, counts: changes.counts, issues };
     let is_current = taken_back.is_none() && age::is_whole(given);
     Ok(Compared {
+        id: ids.own.id.clone(),
         result,
         changes,
         case_id,

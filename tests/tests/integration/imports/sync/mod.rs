@@ -13,6 +13,7 @@ mod guards;
 mod histories;
 mod merges;
 mod nights;
+mod padding;
 mod pilot;
 mod quiet;
 mod values;
