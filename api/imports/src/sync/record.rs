@@ -76,8 +76,6 @@ impl Sent {
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SentChild {
-    /// The id as it is read, and as a new case gets it.
-    pub(crate) id: String,
     /// The id with its padding, by which the system knows the result.
     pub(crate) sent_id: String,
     /// As they were sent.

@@ -49,8 +49,11 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
         let (case, errors) = without_errors::<CaseSync>(&of_case, case, &place)?;
         let issues = errors.iter().map(|it| SyncIssue::refusal(&it.code, member(it), &it.message));
         let Some(mut case) = case else {
-            let (sent_id, id, refusals) = (id.clone(), owned_id(id), issues.collect());
-            children.push(SentChild { id, sent_id, refusals, ..SentChild::default() });
+            children.push(SentChild {
+                sent_id: id,
+                refusals: issues.collect(),
+                ..SentChild::default()
+            });
             continue;
         };
         unread.extend(issues.map(|it| it.with(Action::ValueNotUsed)));
@@ -226,7 +229,6 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
     };
     Ok(SentChild {
         people: case_people::COLUMNS.into_iter().zip(people).filter_map(named).collect(),
-        id: owned_id(&case.id),
         sent_id: case.id,
         former_ids: case.former_ids.unwrap_or_default(),
         reference: identifier::reference(reference).to_owned(),
