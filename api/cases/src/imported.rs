@@ -128,9 +128,9 @@ pub struct Synced {
     /// Whether files or another system have gone on without it.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_stopped: bool,
-    /// Whether what it last sent was not used in full. A sync of other children's changes then does not renew this child.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_behind: bool,
+    /// The day of the next review that it has sent ahead. A sync of other children's changes does not show whether that was held.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub review_booked_on: Option<NaiveDate>,
 }
 
 impl Imported {

@@ -1,7 +1,7 @@
 //! What a child's current sources have left out or stopped sending.
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::{ADULT_AGE, Involvement, Teller};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use serde_json::Value;
@@ -14,9 +14,28 @@ use crate::syncs::{Unsent, is_quiet};
 
 const LEGAL_STATUS: &str = "legal_status";
 
+/// From this age the place of a short break matters for no duty.
+const UNREGISTERED_FROM_AGE: u32 = 16;
+
 impl Sheet<'_> {
-    /// Which of the legal status and the placement of a child in care are unknown. The law has duties that depend on each.
-    pub fn gaps_in_episode(&self) -> Vec<&'static str> {
+    /// Which of the child's legal status and placement are unknown, although a duty of the law depends on it.
+    pub fn gaps_in_episode(&self, involvement: Involvement) -> Vec<&'static str> {
+        let age = self.child.case.date_of_birth.and_then(|born| self.as_of.years_since(born));
+        let lacks = |name: &str| self.value(name).is_none_or(Value::is_null);
+        match involvement {
+            Involvement::InCare if age < Some(ADULT_AGE) => self.gaps_in_care(),
+            Involvement::ShortBreaks
+                if age < Some(UNREGISTERED_FROM_AGE)
+                    && lacks(fact::SHORT_BREAK_PLACEMENT_TYPE)
+                    && lacks(fact::PLACEMENT_TYPE) =>
+            {
+                vec![fact::PLACEMENT_TYPE]
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn gaps_in_care(&self) -> Vec<&'static str> {
         let present = self.timeline.in_care().and_then(|time| time.episodes.last());
         let is_unknown = |name: &str, is_in_episode: bool| {
             // Another source may fill the gap, but not with what it knew before the episode began.

@@ -29,13 +29,16 @@ impl Sheet<'_> {
         let has_every_plan = (complete.is_kept_here() && complete.delivered_to.is_none())
             || self.settled.get(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| !it.by.is_import());
         members.insert(camel(fact::PLANS_COMPLETE), json!(has_every_plan));
-        // The council's setting replaces this day.
+        // The council's setting replaces this day. It stays if files take over from a sync.
         let steps_from = match complete.episodes.source {
-            Source::Files => return,
-            Source::Sync => self.child.first_stored_on(),
             Source::Staff => complete.delivered_to,
+            Source::Files if self.child.synced_on().is_none() => return,
+            Source::Sync | Source::Files => self.child.first_stored_on(),
         };
         members.insert(camel(fact::STEPS_UNKNOWN_UNTIL), json!(steps_from));
+        if complete.episodes.source == Source::Files {
+            return;
+        }
         // A plan stays a plan, so only "no plan" goes out of date.
         let has_no_plan = self.value(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| *it == false);
         let plans_to = complete.plans.filter(|_| has_no_plan).and_then(|it| it.to);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_cases::syncs::{Syncs, Unsent};
-use permanence_core::care::{ADULT_AGE, CareState, Involvement, Timeline};
+use permanence_core::care::{CareState, Involvement, Timeline};
 use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::{Policy, Step};
@@ -218,12 +218,10 @@ pub(crate) fn questions(
     let care = sheet.care_with(&facts, today);
     let doubts = sheet.doubts(care).into_iter();
     let mut of_records: Vec<Reason> = doubts.filter_map(|it| question(it, &situation)).collect();
-    let is_child = situation.age(window.as_of) < Some(ADULT_AGE);
-    if is_child && Involvement::of(&facts, window.as_of) == Involvement::InCare {
-        let gaps = sheet.gaps_in_episode().into_iter();
-        of_records.extend(gaps.filter_map(|name| gap_in_episode(name, &situation)));
-    }
-    let is_involved = care.may_be_in_care() || care == CareState::ShortBreaks;
+    let involvement = Involvement::of(&facts, window.as_of);
+    let gaps = sheet.gaps_in_episode(involvement).into_iter();
+    of_records.extend(gaps.filter_map(|name| gap_in_episode(name, &situation)));
+    let is_involved = matches!(involvement, Involvement::InCare | Involvement::ShortBreaks);
     let edition = policy.rulebook.edition.id.clone();
     let now = Asked { edition, ..council.ask(window.as_of, facts) };
     let mut ahead = now.clone();
@@ -238,7 +236,7 @@ pub(crate) fn questions(
         all_known_to: sheet.all_known_to(),
         care,
         of_records,
-        remedies: Remedies::of(&sheet),
+        remedies: Remedies::of(&sheet, care),
         unsent: sheet.unsent(window.as_of.min(today)).filter(|_| is_involved),
         is_listed: was_open(&child.case, window.as_of) || care.doubt().is_some(),
         timeline: sheet.timeline,

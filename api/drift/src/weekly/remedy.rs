@@ -5,6 +5,7 @@ use itertools::Itertools as _;
 use permanence_cases::facts::complete::{Completeness, Current, Source};
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::Finding;
+use permanence_core::care::{CareState, Doubt};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::weekly::Reason;
@@ -18,12 +19,17 @@ pub(super) struct Remedies {
     complete: Completeness,
     /// Whether no record says that the first episode is the start of care.
     lacks_start: bool,
+    /// Whether the episodes end in a doubt, so that newer files would show no more.
+    ends_in_doubt: bool,
 }
 
 impl Remedies {
-    pub(super) fn of(sheet: &Sheet<'_>) -> Self {
+    pub(super) fn of(sheet: &Sheet<'_>, care: CareState) -> Self {
+        use Doubt::{EndDoesNotFit, EndWithoutReason, NextEpisodeMissing};
+        let ends_in_doubt =
+            matches!(care.doubt(), Some(EndDoesNotFit | EndWithoutReason | NextEpisodeMissing));
         let lacks_start = sheet.timeline.in_care().is_some_and(|time| time.may_be_earlier);
-        Self { complete: sheet.complete, lacks_start }
+        Self { complete: sheet.complete, lacks_start, ends_in_doubt }
     }
 
     /// The next step for a finding that cannot be known; `None` if it names no missing fact.
@@ -59,6 +65,9 @@ impl Remedies {
             (fact::RECORDS_KNOWN_TO, Source::Sync) => {
                 let ends_with_plans = !is_synced(plans) && plans.and_then(|it| it.to) == known_to;
                 if ends_with_plans || is_synced(reviews) { SYNC_PLANS } else { SYNC_REVIEWS }
+            }
+            (fact::RECORDS_KNOWN_TO, _) if self.ends_in_doubt => {
+                "Correct the end of the last episode in the case system, and import the files again."
             }
             (fact::RECORDS_KNOWN_TO, _) => "Import newer files.",
             (

@@ -10,4 +10,5 @@ mod routes_reading;
 mod run;
 mod service;
 pub(crate) mod store;
+mod unchanged;
 mod views;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
-use permanence_cases::care_events::history::EPISODE;
+use permanence_cases::care_events::history::{EPISODE, REVIEW};
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_returns::report::{Action, Rule, Severity};
@@ -48,6 +48,8 @@ pub(crate) struct Sent {
     pub(crate) complete_kinds: BTreeSet<String>,
     /// Whether the system's other children are unchanged.
     pub(crate) changes_only: bool,
+    /// Whether the database was restored since the system last sent a child, so that changes may be lost.
+    pub(crate) follows_recovery: bool,
     pub(crate) children: Vec<SentChild>,
 }
 
@@ -58,19 +60,23 @@ impl Sent {
         let has_plan =
             |child: &&SentChild| child.events.iter().any(|(_, it)| it.kind.as_str() == plan);
         let with_plan = self.children.iter().filter(has_plan).count();
+        let mut warnings = Vec::new();
         if self.children.is_empty() {
-            let message =
-                "The request has no children, so it does not count as a sync. Check your query.";
-            vec![SyncIssue::warning("no_children", "cases", message)]
-        } else if with_plan > 0 && !self.complete_kinds.contains(plan) {
+            let message = "The request has no children, so it does not count as a sync. If you expected some, check your query.";
+            warnings.push(SyncIssue::warning("no_children", "cases", message));
+        }
+        if with_plan > 0 && !self.complete_kinds.contains(plan) {
             let message = format!(
                 "`completeKinds` lacks `permanence_plan`, so a child without a plan is under missing data, and is never overdue. Add it if your system has every plan. Children without a plan in this request: {}.",
                 self.children.len() - with_plan
             );
-            vec![SyncIssue::warning("plans_not_declared", "completeKinds", &message)]
-        } else {
-            Vec::new()
+            warnings.push(SyncIssue::warning("plans_not_declared", "completeKinds", &message));
         }
+        if self.changes_only && self.follows_recovery {
+            let message = "The database was restored, so earlier changes may be lost. Send all children once, without `changesOnly`.";
+            warnings.push(SyncIssue::warning("full_sync_needed", "changesOnly", message));
+        }
+        warnings
     }
 }
 
@@ -82,6 +88,8 @@ pub(crate) struct SentChild {
     pub(crate) former_ids: Vec<String>,
     /// Empty if it could not be read.
     pub(crate) reference: String,
+    /// The reference of a child who could not be read. It only tells whose change is lost.
+    pub(crate) unusable_reference: Option<String>,
     pub(crate) given_name: Option<String>,
     pub(crate) family_name: Option<String>,
     pub(crate) date_of_birth: Option<NaiveDate>,
@@ -148,6 +156,12 @@ impl SentChild {
         let latest = episodes.max_by_key(|(_, it)| it.started_on);
         let id = latest.map_or("", |(id, _)| id);
         self.lacks_open_episode || self.unread_in(EPISODE, id).any(|it| [ENDED, ALL].contains(&it))
+    }
+
+    /// The day of the first review that is still to come.
+    pub(crate) fn review_booked_on(&self, today: NaiveDate) -> Option<NaiveDate> {
+        let reviews = self.events.iter().filter(|(_, it)| it.kind.as_str() == REVIEW);
+        reviews.filter_map(|(_, it)| it.started_on).filter(|on| *on > today).min()
     }
 
     /// Whether an event that may be of this kind was left out.

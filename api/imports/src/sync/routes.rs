@@ -61,7 +61,7 @@ pub struct CasesSync {
     /// they are. Default: today, but then the loss of a whole time in care waits for `confirm`.
     #[schema(example = json!(null))]
     pub extracted_on: Option<NaiveDate>,
-    /// Whether you send only the children who have changed. The others that you have sent before then count as up to date.
+    /// Whether you send only the children who have changed. Those who were up to date after your last request then stay so.
     #[serde(default)]
     #[schema(example = false)]
     pub changes_only: bool,
@@ -189,7 +189,10 @@ async fn sync_cases(
         children.iter_mut().for_each(|child| child.leave_out(&who.principal().subject));
     }
     let complete_kinds = complete_kinds.unwrap_or_else(|| vec![CareEventKind::Review]);
+    let follows_recovery =
+        service::follows_recovery(who.services(), &who.caller(), &system).await?;
     let sent = Arc::new(Sent {
+        follows_recovery,
         system,
         extracted_on,
         day: extracted_on.unwrap_or(today),

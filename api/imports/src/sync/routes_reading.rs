@@ -46,11 +46,13 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
         let (place, events) =
             (format!("/cases/{index}"), take_list(&mut case, "careEvents", MAX_EVENTS));
         let id = id_of(&case).unwrap_or_else(|| place.clone());
+        let reference = case.get("reference").and_then(Value::as_str).map(str::to_owned);
         let (case, errors) = without_errors::<CaseSync>(&of_case, case, &place)?;
         let issues = errors.iter().map(|it| SyncIssue::refusal(&it.code, member(it), &it.message));
         let Some(mut case) = case else {
             children.push(SentChild {
                 sent_id: id,
+                unusable_reference: reference,
                 refusals: issues.collect(),
                 ..SentChild::default()
             });

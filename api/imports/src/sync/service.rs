@@ -3,14 +3,11 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::{DateTime, Utc};
 use permanence_cases::care_events::history::EPISODE;
-use permanence_cases::imported::details_of;
 use permanence_cases::protections::access::service::RESTRICT;
 use permanence_cases::protections::service::logged;
 use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
-use permanence_cases::store_synced::open_sync_days;
-use permanence_core::CouncilCode;
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
@@ -22,7 +19,8 @@ use serde_json::json;
 
 use super::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 use super::run::import_of;
-use super::store::{sync_note_in_txn, sync_renew_in_txn};
+use super::store::{has_recovery_since_sync, sync_note_in_txn};
+use super::unchanged::Unchanged;
 use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
@@ -47,6 +45,18 @@ pub(super) async fn name_users(
     Ok(())
 }
 
+/// Whether the database was restored since the system last sent a child.
+pub(super) async fn follows_recovery(
+    services: &Services,
+    caller: &Caller,
+    system: &str,
+) -> Result<bool, ServiceError> {
+    let read = services
+        .store
+        .read(async |conn| has_recovery_since_sync(conn, &caller.council, system).await);
+    Ok(read.await?)
+}
+
 /// Returns the result for each child, in the order of the request.
 ///
 /// # Errors
@@ -60,7 +70,7 @@ pub(super) async fn sync(
     while results.iter().any(Option::is_none) {
         let waiting = results.iter().zip(&sent.children).filter(|(result, _)| result.is_none());
         let children = waiting.map(|(_, child)| child.clone()).collect();
-        let rest = Arc::new(Sent { children, ..Sent::clone(sent) });
+        let rest = Arc::new(Sent { children, follows_recovery: false, ..Sent::clone(sent) });
         let later = once_for_each_case(services, caller, &rest).await?;
         results.iter_mut().filter(|it| it.is_none()).zip(later).for_each(|(it, new)| *it = new);
     }
@@ -130,7 +140,8 @@ async fn write(
     if sent.dry_run {
         return Ok(());
     }
-    let (now, day, changes_only) = (services.now(), sent.day, sent.changes_only);
+    let (now, day, follows_recovery) = (services.now(), sent.day, sent.follows_recovery);
+    let unchanged = sent.changes_only.then(|| Unchanged::of(sent, children));
     let (import, issues) = import_of(children, sent, caller, now);
     let restricted: Vec<CaseId> =
         children.iter().flatten().filter(|it| it.restricts).filter_map(|it| it.case_id).collect();
@@ -157,10 +168,13 @@ async fn write(
         restrict_in_txn(tx, &caller, &restricted, now).await?;
         import_create_in_txn(tx, &council, &import).await?;
         import_issues_add_in_txn(tx, &council, import.id, issues).await?;
+        let mut has_moved = follows_recovery && !current.is_empty();
+        if let Some(unchanged) = &unchanged {
+            has_moved |= unchanged.renew_in_txn(tx, &caller, now).await?;
+        }
+        has_moved |= sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await?;
         // Findings depend on the day, and their caches follow the audit log.
-        let has_moved = sync_note_in_txn(tx, &council, (import.id, &system), &current, day).await?;
-        let renews = changes_only && !current.is_empty();
-        if (renews && renew_unchanged_in_txn(tx, &council, &system, day).await?) || has_moved {
+        if has_moved {
             let subject = Subject { kind: SYNC_DAY.name, ..import.subject() };
             caller.record_as(tx, now, subject, &json!({ "system": system, "on": day }), None)?;
         }
@@ -170,27 +184,6 @@ async fn write(
         Some(council) => logged(services, &council, written).await,
         None => written.await,
     }
-}
-
-/// Gives the day of a sync of changes to the system's other open cases, unless a change of theirs was not used or files have
-/// taken over. Returns whether the day of any has moved.
-async fn renew_unchanged_in_txn(
-    tx: &mut Tx,
-    council: &CouncilCode,
-    system: &str,
-    day: NaiveDate,
-) -> Result<bool, ServiceError> {
-    let mut days = open_sync_days(tx, council).await?;
-    days.retain(|_, own| own.get(system).is_some_and(|last| *last < day));
-    if days.is_empty() {
-        return Ok(false);
-    }
-    let mut unchanged = Vec::new();
-    for case in case_list_by_ids(tx, council, &Vec::from_iter(days.into_keys())).await? {
-        let last = details_of(&case)?.imported.synced.remove(system);
-        unchanged.extend(last.filter(|it| !it.is_behind && !it.has_stopped).map(|_| case.id));
-    }
-    Ok(sync_renew_in_txn(tx, council, system, &unchanged, day).await?)
 }
 
 /// Restricts cases. The log names the usual operation, so that followers of the feed hide their copies.

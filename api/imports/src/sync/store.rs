@@ -1,28 +1,61 @@
 //! Notes the day of a sync.
 
 use chrono::NaiveDate;
-use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _};
+use diesel::{
+    BoolExpressionMethods as _, ExpressionMethods as _, NullableExpressionMethods as _,
+    QueryDsl as _,
+};
 use permanence_core::CouncilCode;
+use permanence_service::audit::kinds::{RECOVERY, SYNC_DAY};
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::{CaseId, ImportId};
-use permanence_store::schema::{external_refs, imports};
-use permanence_store::{StoreError, Tx, on};
+use permanence_store::schema::{audit_events, external_refs, imports};
+use permanence_store::{Conn, StoreError, Tx, on};
 
-/// Moves the day of these cases in a system forward. Returns whether any has moved.
-pub(super) async fn sync_renew_in_txn(
+/// Whether the audit log has a recovery after the last request of the system that moved a child's day.
+pub(super) async fn has_recovery_since_sync(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    system: &str,
+) -> Result<bool, StoreError> {
+    let of_kind = |kind: &'static str| {
+        audit_events::table
+            .filter(audit_events::council.eq(council.as_str()))
+            .filter(audit_events::subject_kind.eq(kind))
+            // Must match the condition of the index.
+            .filter(audit_events::document.is_not_null())
+            .filter(audit_events::subject_id.is_not_null())
+    };
+    let last = diesel::dsl::max(audit_events::seq);
+    let recovered: Option<i64> = on!(conn, get_result(of_kind(RECOVERY.name).select(last)))?;
+    let Some(recovered) = recovered else { return Ok(false) };
+    let requests = imports::table
+        .filter(imports::council.eq(council.as_str()))
+        .filter(imports::system.eq(system))
+        .select(imports::id.nullable());
+    let of_system = || of_kind(SYNC_DAY.name).filter(audit_events::subject_id.eq_any(requests));
+    let synced: Option<i64> = on!(conn, get_result(of_system().select(last)))?;
+    Ok(synced.is_some_and(|synced| synced < recovered))
+}
+
+/// Sets the day of these cases in a system. Returns whether any has moved.
+pub(super) async fn sync_day_set_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     system: &str,
     cases: &[CaseId],
     day: NaiveDate,
 ) -> Result<bool, StoreError> {
-    let behind = external_refs::table
+    if cases.is_empty() {
+        return Ok(false);
+    }
+    let others = external_refs::table
         .filter(external_refs::council.eq(council.as_str()))
         .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
         .filter(external_refs::system.eq(system))
         .filter(external_refs::record_id.eq_any(cases))
-        .filter(external_refs::synced_on.lt(day));
-    Ok(on!(tx, execute(diesel::update(behind).set(external_refs::synced_on.eq(day))))? > 0)
+        .filter(external_refs::synced_on.ne(day));
+    Ok(on!(tx, execute(diesel::update(others).set(external_refs::synced_on.eq(day))))? > 0)
 }
 
 /// Marks an import as the sync of the cases with these ids. Returns whether the day of any has moved.

@@ -101,14 +101,15 @@ async fn create_once_in_txn(
 
 fn draft(system: &str, state: &SyncState, today: NaiveDate) -> Option<Draft> {
     let fault = match state.has_stopped {
-        true => format!("has sent no children since {}", long_date(state.last_day)),
+        true => format!("had sent no children since {}", long_date(state.last_day)),
         false => format!(
-            "has not sent {} of its {} open cases for {QUIET_AFTER} days",
+            "had not sent {} of its {} open cases for {QUIET_AFTER} days",
             state.left_out, state.cases
         ),
     };
     let description = format!(
-        "The sync from {system} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If you no longer use this sync, complete this task."
+        "On {}, the sync from {system} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If you no longer use this sync, complete this task.",
+        long_date(today)
     );
     let draft = Draft::own(RESTORE_SYNC, PANEL_ADMINISTRATOR, today)?;
     let mut draft = draft.with(|details| details.description = Some(Some(description)));

@@ -50,6 +50,8 @@ pub(crate) struct Compared {
     pub(crate) worker: Option<String>,
     /// Whether the history is that of today.
     pub(crate) is_current: bool,
+    /// Whether a change may not have been used. An older extract has none.
+    pub(crate) is_lost: bool,
     /// What the child had, and whether it is lost.
     pub(crate) losses: BTreeMap<Loss, bool>,
     /// Whether the case gets the system's id now.
@@ -108,18 +110,9 @@ fn child(
     let (mut changes, mut losses, mut issues) =
         (Changes::default(), BTreeMap::new(), given.unread.clone());
     let worker = matched.case.as_ref().and_then(|it| it.social_worker.clone());
-    let is_lost = !refusals.is_empty();
+    let is_refused = !refusals.is_empty();
     refusals.extend(age::refusal(sent, &last, &matched.stored.sync_days));
     if !refusals.is_empty() {
-        // The system will not send this change again. An older extract has none.
-        if sent.changes_only && is_lost && last.has_episodes {
-            changes.of_case(context, &matched, None, |update| {
-                let mut details = details_of(&update.case)?;
-                details.imported.synced.entry(sent.system.clone()).or_default().is_behind = true;
-                details.write(&mut update.case.details);
-                Ok(())
-            })?;
-        }
         let result = ChildResult::without_change(SyncStatus::Refused, refusals);
         let case_id = matched.case.map(|it| it.id);
         return Ok(Compared {
@@ -129,6 +122,7 @@ fn child(
             case_id,
             worker,
             is_current: false,
+            is_lost: is_refused,
             losses,
             is_new_id: false,
             is_hidden,
@@ -146,8 +140,8 @@ fn child(
         let before = update.case.clone();
         if taken_back.is_some() {
             let mut details = details_of(&before)?;
-            let synced = details.imported.synced.entry(sent.system.clone()).or_default();
-            (synced.takes_back_care, synced.is_behind) = (taken_back, true);
+            details.imported.synced.entry(sent.system.clone()).or_default().takes_back_care =
+                taken_back;
             details.write(&mut update.case.details);
             return Ok(());
         }
@@ -183,6 +177,7 @@ fn child(
         case_id,
         worker,
         is_current,
+        is_lost: !is_current,
         losses,
         is_new_id: is_new_id && taken_back.is_none(),
         is_hidden,
@@ -285,6 +280,10 @@ impl Syncing<'_, '_> {
         let unread = self.given.unread.iter().filter_map(|it| it.member.clone()).collect();
         let restricts = self.given.restricted.unwrap_or(last.restricts);
         let changed_on = (!self.update.records.is_empty()).then_some(self.sent.day);
+        // In a full sync, a review that is only booked must not change a case.
+        let booked_on = self.given.review_booked_on(self.update.context.today).filter(|on| {
+            self.sent.changes_only || self.update.is_new || last.review_booked_on == Some(*on)
+        });
         let synced = Synced {
             partly_used_on: changed_on
                 .or(last.partly_used_on)
@@ -294,7 +293,7 @@ impl Syncing<'_, '_> {
             complete_kinds,
             unread,
             restricts,
-            is_behind: is_in_doubt || (self.sent.changes_only && !age::is_whole(self.given)),
+            review_booked_on: booked_on,
             ..Synced::default()
         };
         let people = case_people::stored(&case.details);

@@ -170,3 +170,13 @@ async fn a_one_off_step_that_was_due_earlier_is_counted_and_is_no_finding() {
         pilot.by(Role::HeadOfService).all("/exceptions?clause=SOM-TRACKER-01").await.is_empty()
     );
 }
+
+#[tokio::test]
+async fn an_earlier_step_stays_unchecked_while_files_go_on_for_a_paused_sync() {
+    let pilot = Pilot::on(&TestDatabase::sqlite(), "dudley", "2026-09-07", &[]).await;
+    pilot.sync(&november()[..1]).await;
+    let before = pilot.codes("overdue", "COURT").await;
+    pilot.move_to("2026-09-11");
+    pilot.list_8(&september()[..1]).await;
+    assert_eq!(pilot.codes("overdue", "COURT").await, before);
+}

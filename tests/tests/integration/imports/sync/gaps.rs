@@ -210,3 +210,18 @@ async fn a_missed_review_of_short_breaks_is_overdue_by_sync_as_by_hand() {
         );
     }
 }
+
+#[tokio::test]
+async fn a_short_break_without_its_placement_is_missing_data() {
+    let pilot = Pilot::derby("2026-10-19").await;
+    pilot.deliver(Way::Return, &with("CH-1", &[stay("2026-09-01", "S V4 -")])).await;
+    assert_says(pilot.reason("missing_data", "CH-1", "placement_unknown").await, "`PLACE`");
+}
+
+#[tokio::test]
+async fn a_row_after_a_doubtful_end_asks_for_that_end_and_not_for_newer_files() {
+    let pilot = Pilot::derby("2026-10-19").await;
+    let events = [ended(stay("2026-05-06", "S C2 U6"), "2026-07-01", "E17"), held("2026-06-02")];
+    pilot.deliver(Way::Return, &with("CH-1", &events)).await;
+    assert_says(pilot.reason("missing_data", "CH-1", SECOND_REVIEW).await, "Correct the end");
+}

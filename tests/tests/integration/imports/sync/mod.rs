@@ -1,6 +1,7 @@
 //! A case system keeps the children's histories right with one repeatable call.
 
 mod after_files;
+mod changes_only;
 mod closures;
 mod corrections;
 mod days;

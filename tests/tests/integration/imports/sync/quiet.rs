@@ -1,14 +1,14 @@
 //! A sync that leaves a child out raises a question, and one that stops or leaves out many raises one task.
 
-use super::pilot::{ALL_KINDS, Pilot, held, plan, stay, with};
+use super::pilot::{Pilot, held, plan, stay, with};
 use super::*;
 use crate::on_both_databases;
 
-const NOT_SENT: &str = "not_in_sync";
-const SECOND_REVIEW: &str = "statutory_second_review_overdue";
+pub(super) const NOT_SENT: &str = "not_in_sync";
+pub(super) const SECOND_REVIEW: &str = "statutory_second_review_overdue";
 
 /// Eight children whose second review is due by 20 October.
-fn children() -> Vec<Value> {
+pub(super) fn children() -> Vec<Value> {
     let events =
         [stay("2026-07-01", "S C2 U6"), held("2026-07-20"), plan("2026-07-20", "return_home")];
     (0..8).map(|number| with(&format!("CH-{number}"), &events)).collect()
@@ -67,35 +67,6 @@ on_both_databases!(
         pilot.sync(&all[2..]).await;
         assert!(tasks(&pilot).await.is_empty());
         assert_eq!(pilot.summary().await["questions"], 2);
-    }
-
-    async fn a_sync_of_changes_keeps_the_other_children_up_to_date(database: &TestDatabase) {
-        let (pilot, all) = (Pilot::on(database, "derby", "2026-10-01", &[]).await, children());
-        let changes = async |cases: &[Value]| {
-            pilot
-                .post(json!({ "cases": cases, "completeKinds": ALL_KINDS, "changesOnly": true }))
-                .await
-        };
-        pilot.sync(&all).await;
-        // Two changes cannot be used, and the system does not send them again.
-        let (mut unreadable, mut refused) = (all[1].clone(), all[2].clone());
-        unreadable["careEvents"][0]["endedOn"] = "soon".into();
-        refused["reference"] = "CH-3".into();
-        pilot.move_to("2026-10-02");
-        assert_eq!(changes(&[unreadable, refused]).await["notUsed"], 2);
-        pilot.move_to("2026-11-02");
-        changes(&all[7..]).await;
-
-        assert_eq!(
-            pilot.reason("overdue", "CH-0", SECOND_REVIEW).await.unwrap()["knownTo"],
-            "2026-11-02"
-        );
-        assert_eq!(pilot.summary().await["questions"], 2);
-        for behind in ["CH-1", "CH-2"] {
-            assert!(pilot.reason("questions", behind, NOT_SENT).await.is_some(), "{behind}");
-        }
-        changes(&all[1..3]).await;
-        assert_eq!(pilot.summary().await["questions"], 0);
     }
 );
 

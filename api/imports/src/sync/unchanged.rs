@@ -1,0 +1,119 @@
+//! What a sync of changes says about the children that it does not have.
+//!
+//! A child who has the system's latest day is up to date, and gets the day of this request. A child who has once fallen behind
+//! stays behind until they are sent, because the system will not repeat the change that is missing.
+
+use std::collections::HashSet;
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::imported::details_of;
+use permanence_cases::record::Case;
+use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
+use permanence_cases::store_synced::open_sync_days;
+use permanence_core::identifier::is_same_reference;
+use permanence_service::{Caller, ServiceError};
+use permanence_store::Tx;
+use permanence_store::ids::CaseId;
+
+use super::record::Sent;
+use super::store::sync_day_set_in_txn;
+use crate::work::synced::Compared;
+
+pub(super) struct Unchanged {
+    system: String,
+    day: NaiveDate,
+    /// A request without a usable child looks like a failed query, and renews no one.
+    has_used_child: bool,
+    follows_recovery: bool,
+    /// The cases whose change was not used, and the references of such children who were matched to no case.
+    lost: HashSet<CaseId>,
+    lost_references: Vec<String>,
+}
+
+impl Unchanged {
+    pub(super) fn of(sent: &Sent, children: &[Option<Compared>]) -> Self {
+        let (mut lost, mut lost_references) = (HashSet::new(), Vec::new());
+        for (child, given) in children.iter().zip(&sent.children) {
+            match child.as_ref().filter(|it| it.is_lost).map(|it| it.case_id) {
+                Some(Some(case)) => drop(lost.insert(case)),
+                Some(None) => lost_references
+                    .push(given.unusable_reference.as_ref().unwrap_or(&given.reference).clone()),
+                None => {}
+            }
+        }
+        Self {
+            system: sent.system.clone(),
+            day: sent.day,
+            has_used_child: children.iter().flatten().any(|it| it.is_current),
+            follows_recovery: sent.follows_recovery,
+            lost,
+            lost_references,
+        }
+    }
+
+    /// Call it before the children of the request get their day. Returns whether the day of any case has moved.
+    pub(super) async fn renew_in_txn(
+        &self,
+        tx: &mut Tx,
+        caller: &Caller,
+        now: DateTime<Utc>,
+    ) -> Result<bool, ServiceError> {
+        let (council, system) = (&caller.council, self.system.as_str());
+        let days = open_sync_days(tx, council).await?;
+        let Some(&last) = days.values().filter_map(|own| own.get(system)).max() else {
+            return Ok(false);
+        };
+        let loses_all = self.follows_recovery && self.has_used_child;
+        let renews = self.has_used_child && last < self.day;
+        if !(renews || loses_all) && self.lost.is_empty() && self.lost_references.is_empty() {
+            return Ok(false);
+        }
+        let current = days.iter().filter(|(_, own)| own.get(system) == Some(&last));
+        let current: Vec<CaseId> = current.map(|(case, _)| *case).collect();
+        let (mut behind, mut renewed) = (Vec::new(), Vec::new());
+        for case in case_list_by_ids(tx, council, &current).await? {
+            let is_named = |reference: &String| is_same_reference(reference, &case.reference);
+            if loses_all
+                || self.lost.contains(&case.id)
+                || self.lost_references.iter().any(is_named)
+            {
+                behind.push(case.id);
+            } else if renews {
+                let has_successor =
+                    days.get(&case.id).is_some_and(|own| own.values().any(|day| *day > last));
+                let id = case.id;
+                renewed.extend(
+                    self.resume_in_txn(tx, caller, case, (has_successor, now)).await?.then_some(id),
+                );
+            }
+        }
+        let before = last.pred_opt().unwrap_or(last);
+        let has_lost = sync_day_set_in_txn(tx, council, system, &behind, before).await?;
+        Ok(sync_day_set_in_txn(tx, council, system, &renewed, self.day).await? || has_lost)
+    }
+
+    /// Takes a case back from the files that went on during some days without a change. Returns whether the case is up to date.
+    async fn resume_in_txn(
+        &self,
+        tx: &mut Tx,
+        caller: &Caller,
+        mut case: Case,
+        (has_successor, now): (bool, DateTime<Utc>),
+    ) -> Result<bool, ServiceError> {
+        let mut details = details_of(&case)?;
+        let Some(last) = details.imported.synced.get_mut(&self.system) else { return Ok(false) };
+        if last.review_booked_on.is_some_and(|on| on <= self.day)
+            || (last.has_stopped && has_successor)
+        {
+            return Ok(false);
+        }
+        if std::mem::take(&mut last.has_stopped) {
+            details.write(&mut case.details);
+            case.updated_at = now;
+            let case =
+                case_update_in_txn(tx, &caller.council, case).await?.ok_or(ServiceError::Stale)?;
+            caller.record(tx, now, &case, Some("The sync has resumed.".to_owned()))?;
+        }
+        Ok(true)
+    }
+}
