@@ -100,6 +100,11 @@ const CORRECTED: &[(&str, &str)] = &[
     ("law", "Life(A, Enters); Damage(A); Life(A, GoesHome); Life(A, Enters); Damage(A)"),
     ("law", "Use(A, Sync); Life(A, Enters); Life(A, Review); Life(A, CareOrder); Damage(A)"),
     ("law", "Use(A, Files); Life(A, Enters); Life(A, Review); Life(A, CareOrder); Damage(A)"),
+    // A request ends with its time in care, also if the closure of the case took it off the agenda.
+    (
+        "east-riding",
+        "Use(C, Sync); Life(C, Enters); Book(C); Life(C, GoesHome); Wait(200); Life(C, Enters)",
+    ),
     // Another child's sitting moves the next panel.
     ("derby", "Life(A, Enters); Life(B, Enters); Book(A); Life(B, Plan(Fostering))"),
     // Short breaks end at 18 without a question.

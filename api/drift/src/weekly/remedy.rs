@@ -89,7 +89,7 @@ impl Remedies {
             (fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION, source) => {
                 match source {
                     Source::Files if plans.is_none() => {
-                        "Import Annex A list 8 with its permanence plans, or record the plan."
+                        "Import Annex A list 8 with this child's permanence plan, or record the plan."
                     }
                     Source::Sync if !is_synced(plans) => SYNC_PLANS,
                     _ => "Record the plan with its day and its option.",

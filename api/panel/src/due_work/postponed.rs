@@ -23,7 +23,7 @@ use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::of_cases::{by_case, distinct};
 
 use super::store::sitting_panels;
-use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, recommendation_of};
+use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, CASE_CLOSED, recommendation_of};
 use crate::bookings::store::booking_list_of_cases;
 use crate::decisions::record::REVIEW;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
@@ -253,8 +253,13 @@ impl Request<'_> {
     fn lasts(&self, timeline: &Timeline) -> bool {
         let scope =
             self.policy.dictionary().scope(Scoped::Requests, self.booking.request_type.as_str());
-        let has_left = self.booking.status_reason.as_deref() == Some(CARE_ENDED)
-            && timeline.in_care().is_none_or(|it| it.started_on > self.booking.booked_on);
+        let is_back = timeline.in_care().map(|it| it.started_on > self.booking.booked_on);
+        let has_left = match self.booking.status_reason.as_deref() {
+            Some(CARE_ENDED) => is_back != Some(false),
+            // A source closes the case of a child who has left care.
+            Some(CASE_CLOSED) => is_back == Some(true),
+            _ => false,
+        };
         !has_left
             && self
                 .diary
