@@ -17,6 +17,7 @@ const MEMBERS: [&str; 6] =
     ["reference", "givenName", "familyName", "dateOfBirth", "socialWorker", "team"];
 const TOO_CLOSE: &str = "Two reviews are at most a week apart.";
 const OUTSIDE_CARE: &str = "A review is dated outside every time in care,";
+const AFTER_END: &str = "A statutory review is recorded after the child left care.";
 
 struct CaseSystem {
     random: Random,
@@ -115,7 +116,7 @@ impl CaseSystem {
         assert!(ended.stderr.is_empty(), "{}", String::from_utf8_lossy(&ended.stderr));
         let (mut warnings, mut rest) = (Vec::new(), String::new());
         for line in String::from_utf8(ended.stdout).unwrap().split_inclusive('\n') {
-            match [TOO_CLOSE, OUTSIDE_CARE].into_iter().find(|it| line.contains(it)) {
+            match [TOO_CLOSE, OUTSIDE_CARE, AFTER_END].into_iter().find(|it| line.contains(it)) {
                 Some(text) => warnings.push((line.split(' ').next().unwrap().to_owned(), text)),
                 None => rest += line,
             }
@@ -129,26 +130,39 @@ impl CaseSystem {
     async fn expected_warnings(&self, app: &TestApp) -> Vec<(String, &'static str)> {
         let mut expected = Vec::new();
         for child in &self.children {
-            let sent = child["careEvents"].as_array().unwrap().iter().cloned();
-            let (episodes, mut reviews): (Vec<_>, _) = sent.partition(|it| it["kind"] == "episode");
-            if !episodes.last().unwrap()["endedOn"].is_null() {
-                continue;
-            }
+            let (episodes, mut reviews) = episodes_and_reviews(child);
             if self.edited.contains(&id(child)) {
                 let case = id(&case_of(app, child).await);
                 let head = app.client("east-riding", Role::HeadOfService);
                 reviews = head.all(&format!("/cases/{case}/care-events?kind=review")).await;
                 reviews.retain(|it| it["withdrawnOn"].is_null());
             }
-            expected.extend(warnings_for(&episodes, &reviews).map(|text| (id(child), text)));
+            if episodes.last().unwrap()["endedOn"].is_null() {
+                expected.extend(warnings_for(&episodes, &reviews).map(|text| (id(child), text)));
+            } else if has_review_after_end(&episodes, &reviews) {
+                expected.push((id(child), AFTER_END));
+            }
         }
         expected
     }
 }
 
+fn episodes_and_reviews(child: &Value) -> (Vec<Value>, Vec<Value>) {
+    child["careEvents"].as_array().unwrap().iter().cloned().partition(|it| it["kind"] == "episode")
+}
+
+fn date(value: &Value) -> Option<NaiveDate> {
+    value.as_str().map(|it| it.parse().unwrap())
+}
+
+/// A review over 14 days after the end of care puts that end in doubt, and the case stays open.
+fn has_review_after_end(episodes: &[Value], reviews: &[Value]) -> bool {
+    let limit = date(&episodes.last().unwrap()["endedOn"]).map(|end| end + Days::new(14));
+    limit.is_some() && reviews.iter().any(|it| date(&it["startedOn"]) > limit)
+}
+
 /// The warnings for a child in care. Close reviews matter only in the present time in care.
 fn warnings_for(episodes: &[Value], reviews: &[Value]) -> impl Iterator<Item = &'static str> {
-    let date = |value: &Value| value.as_str().map(|it| it.parse::<NaiveDate>().unwrap());
     let start = |event: &Value| date(&event["startedOn"]).unwrap();
     let days: Vec<NaiveDate> = reviews.iter().map(start).collect();
     let admitted_on = start(episodes.iter().rfind(|it| it["details"]["start"] == "S").unwrap());
@@ -231,14 +245,16 @@ async fn take_the_values_of_the_source(app: &TestApp) -> usize {
 }
 
 async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value) {
-    let mut in_care = 0;
+    let mut open = 0;
     for child in &system.children {
         let case = case_of(app, child).await;
         assert_eq!(MEMBERS.map(|it| &case[it]), MEMBERS.map(|it| &child[it]), "{case}");
         let sent = child["careEvents"].as_array().unwrap();
-        let left_on = &sent.iter().rfind(|event| event["kind"] == "episode").unwrap()["endedOn"];
-        assert_eq!(&case["closedOn"], left_on, "{child}");
-        in_care += usize::from(left_on.is_null());
+        let (episodes, reviews) = episodes_and_reviews(child);
+        let left_on = date(&episodes.last().unwrap()["endedOn"])
+            .filter(|_| !has_review_after_end(&episodes, &reviews));
+        assert_eq!(date(&case["closedOn"]), left_on, "{child}");
+        open += usize::from(left_on.is_none());
         let stored =
             read(app, &format!("/cases/{}/care-events?limit=200", case["id"].as_str().unwrap()))
                 .await;
@@ -258,7 +274,7 @@ async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value) {
     }
     assert_eq!(
         read(app, "/cases?status=open&limit=200").await["items"].as_array().unwrap().len(),
-        in_care
+        open
     );
     for (id, worker) in &system.workers {
         assert_eq!(
@@ -341,7 +357,7 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
             );
         }
     }
-    assert_eq!(system.warned, BTreeSet::from([TOO_CLOSE, OUTSIDE_CARE]));
+    assert_eq!(system.warned, BTreeSet::from([TOO_CLOSE, OUTSIDE_CARE, AFTER_END]));
     assert!(take_the_values_of_the_source(&app).await > 20);
     assert_agreement(&app, &system, &written()).await;
 
