@@ -9,7 +9,9 @@ mod model;
 mod run;
 #[cfg(test)]
 mod tests;
+mod trace;
 
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::{Instant, UNIX_EPOCH};
 
@@ -48,6 +50,9 @@ struct Options {
     /// Goes on after a fault, and does not shorten its steps.
     #[arg(long)]
     keep_going: bool,
+    /// Checks nothing, and writes the tasks, mail and offers after each step to a file in this folder.
+    #[arg(long, value_name = "FOLDER")]
+    trace: Option<PathBuf>,
 }
 
 impl Options {
@@ -59,6 +64,11 @@ impl Options {
             is_strict: self.strict,
             keeps_going: self.keep_going,
         };
+        if let Some(folder) = &self.trace {
+            let file = folder.join(format!("{}-{}.txt", name.replace(' ', "-"), council.code));
+            let written = std::fs::write(&file, simulation.trace(steps));
+            return written.inspect_err(|cause| println!("{}: {cause}", file.display())).is_ok();
+        }
         let played = simulation.play(steps, Checks::EveryStep);
         let result = if played.faults.is_empty() { "ok" } else { "FAILED" };
         println!("{name}, {}: {result} after {} steps", council.code, played.steps);

@@ -42,14 +42,7 @@ impl Played {
 
 impl Simulation {
     pub fn play(&self, steps: &[Step], checks: Checks) -> Played {
-        let runtime =
-            tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-        runtime.block_on(async {
-            let database =
-                if self.on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
-            let mut driver = Driver::start(self.council, database, self.is_strict)
-                .await
-                .expect("the server starts");
+        self.with_driver(async |mut driver| {
             let mut copies = Copies::start(self.council).await.expect("the second server starts");
             let mut played = Played::default();
             for step in steps {
@@ -68,6 +61,21 @@ impl Simulation {
                 }
             }
             played
+        })
+    }
+
+    pub fn trace(&self, steps: &[Step]) -> String {
+        self.with_driver(async |mut driver| crate::trace::of(&mut driver, steps).await)
+    }
+
+    fn with_driver<T>(&self, run: impl AsyncFnOnce(Driver) -> T) -> T {
+        let runtime =
+            tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+        runtime.block_on(async {
+            let database =
+                if self.on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
+            let driver = Driver::start(self.council, database, self.is_strict).await;
+            run(driver.expect("the server starts")).await
         })
     }
 
