@@ -32,6 +32,7 @@ pub mod rulebook;
 pub mod scope;
 pub mod statute;
 pub mod story;
+pub mod tasks;
 pub mod unused;
 pub mod vocabulary;
 pub mod weekly;

@@ -278,7 +278,7 @@ impl Services {
 }
 
 /// The caller recorded in the audit trail for jobs.
-pub const JOBS_ACTOR: &str = "system:jobs";
+pub const JOBS_ACTOR: &str = permanence_core::tasks::SERVER;
 
 impl Caller {
     /// The server itself, when it does due work.

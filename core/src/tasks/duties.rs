@@ -1,0 +1,163 @@
+//! An action for each period of each of the council's duties. A record that shows the duty as done completes the action, which
+//! opens again when that record goes.
+
+use chrono::NaiveDate;
+use serde_json::json;
+
+use super::{Cause, Closer, Plan, SERVER, Task, Verdict, Wanted};
+use crate::calendar::Period;
+use crate::contract::record::RecordKind;
+use crate::ids::Ids;
+use crate::panel::{FollowUpKind, FollowUpState};
+use crate::rulebook::{Duty, Policy, Recorded};
+
+/// The members of an action's details with its period.
+pub(super) const PERIOD_FROM: &str = "periodFrom";
+const PERIOD_TO: &str = "periodTo";
+
+/// The most periods of one duty that get an action at once, such as after a long pause.
+const MAX_AT_ONCE: usize = 4;
+
+/// What the council's records say about one duty.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Records<'a> {
+    /// The policy that has the duty.
+    pub policy: &'a Policy,
+    /// The duty.
+    pub duty: &'a Duty,
+    /// The day up to which actions are created.
+    pub as_of: NaiveDate,
+    /// The days for which a record shows the duty as done, in order. Only a sitting can be ahead.
+    pub done_on: Vec<NaiveDate>,
+    /// The day from which the council has the duty; `None` while it has not.
+    pub start: Option<NaiveDate>,
+    /// The day on which the present rules came into service.
+    pub activated_on: Option<NaiveDate>,
+    /// Periods that ended before this day get no action: it is too late to do their duties.
+    pub since: NaiveDate,
+}
+
+/// The entries of the rulebook that name records which show a duty as done.
+pub fn completing<'a>(policy: &'a Policy, duty: &'a Duty) -> impl Iterator<Item = &'a Recorded> {
+    policy.rulebook.recorded.iter().filter(move |entry| entry.completes.contains(&duty.code))
+}
+
+/// A tracker entry has only its latest content and section, so the actions of such a duty have to keep its history.
+pub fn is_of_trackers(policy: &Policy, duty: &Duty) -> bool {
+    completing(policy, duty).any(|entry| entry.from != RecordKind::Form)
+}
+
+/// Whether an action shows that its duty was done, whatever the other records say.
+pub fn shows_done<I: Ids>(policy: &Policy, duty: &Duty, action: &Task<I>) -> bool {
+    action.status == FollowUpState::Completed
+        && (action.closer() == Some(Closer::User) || is_of_trackers(policy, duty))
+}
+
+impl<'a> Records<'a> {
+    /// A duty that has not begun, and has never been done.
+    pub const fn new(policy: &'a Policy, duty: &'a Duty, as_of: NaiveDate) -> Self {
+        Self {
+            policy,
+            duty,
+            as_of,
+            done_on: Vec::new(),
+            start: None,
+            activated_on: None,
+            since: as_of,
+        }
+    }
+
+    /// Brings a plan with the actions of this duty into agreement with the records.
+    pub fn follow<I: Ids>(&self, plan: &mut Plan<I>, today: NaiveDate) {
+        plan.judge(|action, _| self.verdict(action, today));
+        plan.want(&self.wanted(plan.tasks()), |_| None);
+        plan.judge(|action, _| self.verdict(action, today));
+    }
+
+    fn verdict<I: Ids>(&self, action: &Task<I>, today: NaiveDate) -> Option<Verdict<I>> {
+        let Cause::Period(from) = *action.cause() else { return None };
+        match self.done_in(Period { from, to: action.due_key }) {
+            Some(on) => Some(Verdict::Complete { on: on.min(today), by: SERVER.to_owned() }),
+            None => (action.status == FollowUpState::Completed
+                && !shows_done(self.policy, self.duty, action)
+                && action.due_key >= self.since)
+                .then_some(Verdict::Reopen),
+        }
+    }
+
+    fn done_in(&self, period: Period) -> Option<NaiveDate> {
+        let counts =
+            |on: &NaiveDate| *on >= period.from && (self.duty.from_last || *on <= period.to);
+        self.done_on.iter().copied().find(counts)
+    }
+
+    fn wanted<I: Ids>(&self, actions: &[Task<I>]) -> Vec<Wanted<I>> {
+        let Some(start) = self.start.filter(|start| *start <= self.as_of) else {
+            return Vec::new();
+        };
+        // An upgrade or a reload can add a duty, which no one could record before.
+        let begun = actions.iter().filter_map(|it| match it.cause() {
+            Cause::Period(from) => Some(*from),
+            _ => None,
+        });
+        let known = self.activated_on.map_or(start, |on| begun.fold(on, Ord::min).max(start));
+        let mut periods = match (self.duty.from_last, actions.iter().any(Task::is_open)) {
+            (false, _) => self.of_calendar(known.max(self.since)),
+            (true, false) => Vec::from_iter(self.after_last(start, known, actions)),
+            (true, true) => Vec::new(),
+        };
+        periods.retain(|it| self.done_in(*it).is_none() || is_of_trackers(self.policy, self.duty));
+        periods.into_iter().map(|period| self.action(period)).collect()
+    }
+
+    /// The latest periods of the calendar from a day on, oldest first.
+    fn of_calendar(&self, first: NaiveDate) -> Vec<Period> {
+        let before = |period: &Period| self.duty.period_of(period.from.pred_opt()?);
+        let all = std::iter::successors(self.duty.period_of(self.as_of), before);
+        let mut periods: Vec<Period> =
+            all.take_while(|it| it.to >= first).take(MAX_AT_ONCE).collect();
+        periods.reverse();
+        periods
+    }
+
+    /// The period that follows the last day on which the duty was done.
+    fn after_last<I: Ids>(
+        &self,
+        start: NaiveDate,
+        known: NaiveDate,
+        closed: &[Task<I>],
+    ) -> Option<Period> {
+        let duty = self.duty;
+        let done = closed.iter().filter(|it| shows_done(self.policy, duty, it));
+        let days = self.done_on.iter().copied().chain(done.filter_map(|it| it.completed_on));
+        let (mut from, counted_from) = match days.max() {
+            Some(last) if last >= start => (last.succ_opt()?, last),
+            _ => (known, known),
+        };
+        let mut to = duty.every.from(counted_from)?;
+        // An action that was cancelled, or done on its first day, must not end the series.
+        while closed.iter().any(|action| action.due_key == to) {
+            if closed.iter().any(|it| it.due_key == to && it.status == FollowUpState::Cancelled) {
+                (from, to) = (to.succ_opt()?, duty.every.from(to)?);
+            } else {
+                to = to.succ_opt()?;
+            }
+        }
+        Period::new(from, to)
+    }
+
+    fn action<I: Ids>(&self, period: Period) -> Wanted<I> {
+        let duty = self.duty;
+        let action = Wanted {
+            responsible_role: Some(duty.responsible.clone()),
+            due_on: Some(period.to),
+            clauses: duty.clauses.clone(),
+            ..Wanted::new(FollowUpKind::Action, duty.code.clone())
+        };
+        let mut action = action.with(|it| it.description = Some(Some(duty.next_step.clone())));
+        action.details.insert(PERIOD_FROM.to_owned(), json!(period.from));
+        action.details.insert(PERIOD_TO.to_owned(), json!(period.to));
+        action
+    }
+}

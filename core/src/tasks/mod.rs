@@ -1,0 +1,17 @@
+//! Decides which tasks there should be, without IO.
+//!
+//! Each kind of task is a function from records to the tasks that are [`Wanted`]. A [`Plan`] compares these with the stored
+//! tasks, and returns the difference for the server to write.
+
+mod cause;
+pub mod duties;
+pub mod of_booking;
+pub mod of_task;
+mod plan;
+mod task;
+mod wanted;
+
+pub use cause::{Cause, SUBJECT};
+pub use plan::{Changes, NO_LONGER_NEEDED, Plan, Verdict};
+pub use task::{Closer, NO_DAY, SERVER, Task};
+pub use wanted::{A_WEEK, Returns, Wanted};

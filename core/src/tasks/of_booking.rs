@@ -1,0 +1,43 @@
+//! The tasks and notices that the policy requires because a booking is on a sitting.
+
+use super::{Cause, Plan, Task, Verdict, Wanted};
+use crate::ids::Ids;
+use crate::panel::{Booking, FollowUpKind, Notice};
+
+/// The notices that are due for a booking.
+pub fn notices<I: Ids>(
+    booking: &Booking<I>,
+    due: impl IntoIterator<Item = Notice>,
+) -> Vec<Wanted<I>> {
+    let wanted = |notice: Notice| Wanted {
+        responsible_role: notice.to,
+        due_on: notice.due_on,
+        clauses: notice.clauses,
+        details: notice.details,
+        ..Wanted::new(FollowUpKind::Notice, notice.code).of_booking(booking)
+    };
+    due.into_iter().map(wanted).collect()
+}
+
+/// Cancels the notices about a booking on a sitting that it leaves, or whose day changes.
+pub fn leave_sitting<I: Ids>(plan: &mut Plan<I>, booking: &Booking<I>, because: &str) {
+    plan.judge(|task, _| {
+        let is_about_place = task.kind == FollowUpKind::Notice
+            && task.decision_id.is_none()
+            && (task.booking_id, task.sitting_id) == (Some(booking.id), Some(booking.sitting_id));
+        is_about_place.then(|| Verdict::cancel(because))
+    });
+}
+
+/// Replaces the tasks to which the policy has given a date with those that it asks for at the booking's present place.
+pub fn follow_place<I: Ids>(plan: &mut Plan<I>, mut asked: Vec<Wanted<I>>, because: &str) {
+    asked.retain(|it| it.due_on.is_some());
+    plan.want(&asked, |task| is_dated_by_policy(task).then(|| Verdict::cancel(because)));
+}
+
+fn is_dated_by_policy<I: Ids>(task: &Task<I>) -> bool {
+    *task.cause() == Cause::Booking
+        && task.kind != FollowUpKind::Notice
+        && task.due_on.is_some()
+        && task.details().due_set_by.is_none()
+}

@@ -1,0 +1,183 @@
+//! A task that the records call for, and the rule on whether it comes back after it was closed.
+
+use chrono::{DateTime, Days, NaiveDate, Utc};
+use serde_json::{Map, Value};
+
+use super::{Cause, Closer, NO_DAY, Task};
+use crate::code::{ClauseId, Code};
+use crate::ids::Ids;
+use crate::panel::{Booking, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState, SITTING_OVER};
+
+/// The time for each of the server's own steps.
+pub const A_WEEK: Days = Days::new(7);
+
+/// Whether a task comes back if it is closed while its cause lasts.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Returns {
+    /// Closing it is the last word.
+    #[default]
+    Never,
+    /// Closing it removes its cause, so it is wanted again only for a new one.
+    AtOnce,
+    /// A week after it was closed.
+    AfterAWeek,
+    /// A week after a completion, but not after a cancellation: no other operation can decline the step.
+    UnlessCancelled,
+}
+
+/// A task that the records call for. The fields without a comment are those of [`FollowUp`].
+#[derive(Debug, Clone, PartialEq)]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "`FollowUp` explains them")]
+pub struct Wanted<I: Ids> {
+    pub kind: FollowUpKind,
+    pub code: Code,
+    pub case_id: Option<I::Case>,
+    pub booking_id: Option<I::Booking>,
+    pub sitting_id: Option<I::Sitting>,
+    pub decision_id: Option<I::Decision>,
+    pub responsible_role: Option<Code>,
+    pub assignee_id: Option<I::Person>,
+    pub due_on: Option<NaiveDate>,
+    pub clauses: Vec<ClauseId>,
+    pub details: Map<String, Value>,
+    /// The day of its [`Cause::Condition`].
+    pub occasion_on: Option<NaiveDate>,
+    /// Whether it comes back.
+    pub returns: Returns,
+    /// Who closes it because its cause has ended. If it is wanted again, the cause is back, so that closing does not count.
+    pub ended_by: Option<Closer>,
+    /// A task that was closed before this day was for an earlier cause.
+    pub since: Option<NaiveDate>,
+    /// Whether an open task takes these details.
+    pub updates_details: bool,
+    /// Whether an open task takes this due date. One that is counted from today must not, or the task would never be overdue.
+    pub updates_due_date: bool,
+}
+
+impl<I: Ids> Wanted<I> {
+    /// A task of the council without a role or a date, which never comes back.
+    pub fn new(kind: FollowUpKind, code: Code) -> Self {
+        Self {
+            kind,
+            code,
+            case_id: None,
+            booking_id: None,
+            sitting_id: None,
+            decision_id: None,
+            responsible_role: None,
+            assignee_id: None,
+            due_on: None,
+            clauses: Vec::new(),
+            details: Map::new(),
+            occasion_on: None,
+            returns: Returns::Never,
+            ended_by: None,
+            since: None,
+            updates_details: false,
+            updates_due_date: false,
+        }
+    }
+
+    /// The same for a booking on its present sitting.
+    #[must_use]
+    pub fn of_booking(self, booking: &Booking<I>) -> Self {
+        Self {
+            case_id: Some(booking.case_id),
+            booking_id: Some(booking.id),
+            sitting_id: Some(booking.sitting_id),
+            ..self
+        }
+    }
+
+    /// The same for the records to which another task belongs.
+    #[must_use]
+    pub fn beside(self, task: &FollowUp<I>) -> Self {
+        let FollowUp { case_id, booking_id, sitting_id, decision_id, .. } = *task;
+        Self { case_id, booking_id, sitting_id, decision_id, ..self }
+    }
+
+    /// The same with another answer to whether it comes back.
+    #[must_use]
+    pub fn returning(self, returns: Returns) -> Self {
+        Self { returns, ..self }
+    }
+
+    /// Adds the members that `set` gives a value to its details.
+    #[must_use]
+    pub fn with(mut self, set: impl FnOnce(&mut FollowUpDetails<I>)) -> Self {
+        self.details.extend(FollowUpDetails::members(set));
+        self
+    }
+
+    /// A new, open task.
+    pub fn into_task(self, id: I::FollowUp, now: DateTime<Utc>) -> Task<I> {
+        let occasion_on = self.occasion_on;
+        let this = self.with(|details| details.occasion_on = occasion_on);
+        Task::from(FollowUp {
+            id,
+            kind: this.kind,
+            code: this.code,
+            case_id: this.case_id,
+            booking_id: this.booking_id,
+            sitting_id: this.sitting_id,
+            decision_id: this.decision_id,
+            responsible_role: this.responsible_role,
+            due_on: this.due_on,
+            due_key: this.due_on.unwrap_or(NO_DAY),
+            assignee_id: this.assignee_id,
+            remind_on: None,
+            completed_on: None,
+            completed_by: None,
+            status: FollowUpState::Open,
+            clauses: this.clauses,
+            details: Value::Object(this.details),
+            note: None,
+            version: 1,
+            created_at: now,
+            updated_at: now,
+        })
+    }
+
+    /// The due date of a new task, given the closed ones for the same work; `None` if there is to be no new task today.
+    pub(super) fn due_after<'a>(
+        &self,
+        closed: impl Iterator<Item = &'a Task<I>> + Clone,
+        today: NaiveDate,
+    ) -> Option<Option<NaiveDate>>
+    where
+        I: 'a,
+    {
+        let mut counting = closed.filter(|task| self.counts(task));
+        let Some(closed_on) = counting.clone().map(Task::changed_on).max() else {
+            return Some(self.due_on);
+        };
+        let is_final = match self.returns {
+            Returns::AtOnce => return Some(self.due_on),
+            Returns::Never => true,
+            Returns::AfterAWeek => false,
+            Returns::UnlessCancelled => counting.any(|it| it.status == FollowUpState::Cancelled),
+        };
+        let back_on = closed_on.checked_add_days(A_WEEK).filter(|on| !is_final && *on <= today)?;
+        // A deadline of the policy stays.
+        let in_a_week = back_on.checked_add_days(A_WEEK).filter(|_| !self.updates_due_date);
+        Some(self.due_on.max(in_a_week))
+    }
+
+    /// Whether a closed task has dealt with the present cause.
+    fn counts(&self, task: &Task<I>) -> bool {
+        // The server cancels a task whose cause is gone, and a notice that would come too late.
+        let has_lapsed = matches!(task.cause(), Cause::Task(_))
+            || task.details().cancelled_because.as_deref() == Some(SITTING_OVER);
+        // Work that was done after the occasion counts, so the correction of a date does not repeat it.
+        let is_for_occasion = self.occasion_on.is_none_or(|on| {
+            *task.cause() == Cause::Condition(on)
+                || (self.booking_id.is_none() && task.completed_on > Some(on))
+        });
+        (has_lapsed || !task.is_dropped())
+            && task.closer() != self.ended_by
+            && Some(task.changed_on()) >= self.since
+            && is_for_occasion
+    }
+}
