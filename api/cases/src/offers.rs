@@ -14,7 +14,7 @@ use permanence_service::rights::{Right, Rights, Role, reach};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
 use permanence_store::Conn;
 
-use crate::posts::{THE_CHAIR, chairs_of, held_by_others, holders, records_for_others};
+use crate::posts::{THE_CHAIR, chairs_of, held_by_others, records_for_others, roles_in_post};
 use crate::record::Case;
 use crate::store_posts::posts_of_person;
 
@@ -89,7 +89,7 @@ pub(crate) async fn decides_urgently(
 
 /// Adds the posts that the rulebook gives to the holders of these.
 fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<&'a str> {
-    let holds = |post: &&str| holders(policy, post).any(|role| own.contains(role));
+    let holds = |post: &&str| roles_in_post(policy, post).any(|role| own.contains(role));
     let held: Vec<&str> = held_by_others(policy).filter(holds).collect();
     own.extend(held);
     if chairs_of(policy, None).map(Code::as_str).chain(THE_CHAIR).any(|it| own.contains(it)) {

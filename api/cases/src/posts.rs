@@ -30,7 +30,7 @@ pub fn held_by_others(policy: &Policy) -> impl Iterator<Item = &str> {
 }
 
 /// The roles that hold a post, beginning with that of the same name.
-pub fn holders<'a>(policy: &'a Policy, post: &'a str) -> impl Iterator<Item = &'a str> {
+pub fn roles_in_post<'a>(policy: &'a Policy, post: &'a str) -> impl Iterator<Item = &'a str> {
     let stated = policy.rulebook.holders.get(post).into_iter().flatten().map(Code::as_str);
     let usual = OF_EVERY_COUNCIL.into_iter().filter(move |(own, _)| *own == post);
     std::iter::once(post).chain(stated).chain(usual.map(|(_, role)| -> &'a str { role.as_str() }))

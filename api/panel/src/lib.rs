@@ -18,6 +18,7 @@ pub mod mail;
 pub mod members;
 pub mod minutes;
 pub mod offers;
+pub(crate) mod panel_file;
 pub mod papers;
 pub mod people;
 pub mod posts;

@@ -9,7 +9,7 @@ use permanence_panel::decisions::record::Decision;
 use permanence_panel::decisions::store::{decision_create_in_txn, decision_update_in_txn};
 use permanence_panel::decisions::withdrawal::Withdrawal;
 use permanence_panel::follow_ups::record::{FollowUp, FollowUpState};
-use permanence_panel::follow_ups::store::{follow_up_create_in_txn, follow_up_update_in_txn};
+use permanence_panel::follow_ups::store::{follow_up_update_in_txn, task_create_in_txn};
 use permanence_panel::people::record::Person;
 use permanence_panel::people::store::{person_create_in_txn, person_update_in_txn};
 use permanence_service::external::record::ReferredKind;
@@ -61,7 +61,7 @@ impl Record {
                 decision_update_in_txn(tx, council, decision).await?.is_some()
             }
             Self::Action(new) if new.version == 1 => {
-                follow_up_create_in_txn(tx, council, &[new]).await.map(|()| true)?
+                task_create_in_txn(tx, council, &[new]).await.map(|()| true)?
             }
             Self::Action(action) => {
                 let action = FollowUp { version: action.version - 1, ..action };

@@ -60,7 +60,10 @@ pub(super) async fn update_tasks(
         if ids.is_empty() {
             return Ok(Default::default());
         }
-        let all = Progress::load_all(conn, council, &ids).await?;
+        let file = crate::panel_file::record::PanelFile::of_sittings(ids.clone())
+            .load(conn, council, [crate::panel_file::record::Part::Minutes])
+            .await?;
+        let all: Vec<Progress> = ids.iter().map(|id| Progress::in_file(&file, *id)).collect();
         let (places, requests) = (
             sitting_panels(conn, council, &ids).await?,
             requests_of_sittings(conn, council, &ids).await?,
@@ -242,13 +245,15 @@ impl Changes {
             .tasks
             .iter()
             .filter(|it| Step::of(it).is_some() && it.status == FollowUpState::Open);
-        changes.outdated =
-            open.filter(|it| known.is_none_or(|known| known.id != it.id)).cloned().collect();
+        changes.outdated = open
+            .filter(|it| known.is_none_or(|known| known.id != it.id))
+            .map(|it| (**it).clone())
+            .collect();
         match (known, wanted) {
             (Some(known), Some((_, draft))) if known.status == FollowUpState::Open => {
-                let mut task = known.clone();
+                let mut task = (**known).clone();
                 task.add_details(draft.details);
-                changes.changed = (task != *known).then_some(task);
+                changes.changed = (task != **known).then_some(task);
             }
             (None, Some((_, draft))) => changes.new = Some(draft),
             _ => {}

@@ -17,7 +17,7 @@ mod syncs;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_service::{Caller, CouncilContext, ServiceError, Work};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
@@ -25,6 +25,7 @@ use permanence_store::of_cases::distinct;
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::BookingFilter;
+use crate::follow_ups::engine::own_work;
 use crate::follow_ups::record::FollowUpFilter;
 
 pub(crate) use bookings::settled_item;
@@ -167,10 +168,4 @@ pub(crate) async fn settled_item_with_notices(
         return Ok((item, judgement));
     }
     Ok((Item::load(context, &context.caller.scope, id).await?, None))
-}
-
-/// Runs a transaction of the server itself, for the request of this context.
-fn own_work(context: &CouncilContext) -> Work {
-    let request_id = context.caller.request_id.clone();
-    context.services.work(&Caller { request_id, ..Caller::of_jobs(&context.caller.council) })
 }

@@ -20,8 +20,8 @@ use crate::follow_ups::service::{Origin, notice_about};
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
 use crate::follow_ups::store::{
-    follow_up_create_in_txn, follow_up_list_of_booking, follow_up_list_of_kinds,
-    follow_up_list_to_remind,
+    follow_up_list_of_booking, follow_up_list_of_kinds, follow_up_list_to_remind,
+    task_create_in_txn,
 };
 use crate::follow_ups::store_job_runs::{job_run_claim_in_txn, job_runs_claimed};
 
@@ -177,7 +177,7 @@ async fn notify_once(
         }
         let mut notice = draft.into_follow_up(Origin::from(&late), unit.now);
         notice.assignee_id = late.assignee_id;
-        follow_up_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&notice)).await?;
+        task_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&notice)).await?;
         unit.audit(&notice, None)?;
         Ok(true)
     })

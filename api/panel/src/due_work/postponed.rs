@@ -16,18 +16,14 @@ use permanence_core::weekly::long_date;
 use permanence_core::{Code, Effect, Finding};
 use permanence_service::calendar::SittingDays;
 use permanence_service::codes::{label, postpones};
-use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, SittingId};
-use permanence_store::of_cases::{by_case, distinct};
 
-use super::store::sitting_panels;
 use crate::bookings::record::{Booking, BookingStatus, CARE_ENDED, CASE_CLOSED, recommendation_of};
-use crate::bookings::store::booking_list_of_cases;
 use crate::decisions::record::REVIEW;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
-use crate::follow_ups::store::follow_up_list_of_cases;
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Task};
+use crate::panel_file::record::{PanelFile, Part};
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
@@ -38,7 +34,6 @@ const WITHOUT_SITTING: Days = Days::new(84);
 pub type OverdueRequests = HashMap<CaseId, Vec<Finding>>;
 
 /// The panel and the day of some sittings, and all later days of the panels.
-#[derive(Default)]
 pub(super) struct Diary {
     pub(super) sittings: HashMap<SittingId, (String, NaiveDate)>,
     pub(super) days: SittingDays,
@@ -48,7 +43,7 @@ pub(super) struct Diary {
 pub(super) struct Request<'a> {
     pub(super) booking: &'a Booking,
     pub(super) bookings: &'a [Booking],
-    pub(super) tasks: &'a [FollowUp],
+    pub(super) tasks: &'a [Task],
     pub(super) child: Option<&'a Child>,
     pub(super) diary: &'a Diary,
     pub(super) policy: &'a Policy,
@@ -82,34 +77,22 @@ async fn findings(
     as_of: NaiveDate,
 ) -> Result<OverdueRequests, ServiceError> {
     let (policy, mut found) = (context.policy(as_of)?, OverdueRequests::new());
-    let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
-    let read = context
-        .work()
-        .list(async move |conn, it| booking_list_of_cases(conn, &it.council, &ids).await);
-    let mut bookings = by_case(read.await?.into_iter().map(|it| (it.case_id, it)));
-    bookings.retain(|_, all| all.iter().any(|it| is_undecided(policy, it)));
-    let diary = Diary::without_days(context, bookings.values().flatten()).await?;
-    if diary.sittings.values().all(|(_, held_on)| *held_on >= as_of) {
+    let file = PanelFile::of_cases(children.iter().map(|it| it.case.id));
+    let file = file.read(context, [Part::Bookings]).await?;
+    let waits = |it: &&Child| file.bookings(it.case.id).iter().any(|it| is_undecided(policy, it));
+    let children: Vec<&Child> = children.iter().filter(waits).collect();
+    let ids = || children.iter().map(|it| it.case.id);
+    let file = file.only_cases(ids()).read(context, [Part::Sittings]).await?;
+    if file.sittings.values().all(|it| it.held_on >= as_of) {
         return Ok(found);
     }
-    let diary = diary.with_days(context).await?;
-    let ids: Vec<CaseId> = bookings.keys().copied().collect();
-    let read = context
-        .work()
-        .list(async move |conn, it| follow_up_list_of_cases(conn, &it.council, &ids).await);
-    let mut tasks = by_case(read.await?.into_iter().filter_map(|it| Some((it.case_id?, it))));
-    for (child, bookings) in children.iter().filter_map(|it| Some((it, bookings.get(&it.case.id)?)))
-    {
-        let tasks = tasks.remove(&child.case.id).unwrap_or_default();
+    let diary = Diary::load(context, &file, ids()).await?;
+    let file = file.read(context, [Part::Tasks]).await?;
+    for child in children {
+        let (bookings, tasks) = (file.bookings(child.case.id), file.tasks(child.case.id));
         for booking in bookings.iter().filter(|it| is_undecided(policy, it)) {
-            let request = Request {
-                booking,
-                bookings,
-                tasks: &tasks,
-                child: Some(child),
-                diary: &diary,
-                policy,
-            };
+            let request =
+                Request { booking, bookings, tasks, child: Some(child), diary: &diary, policy };
             if let Some(finding) = request.finding(as_of)
                 && request.lasts(&child.timeline(policy.dictionary(), as_of)?.closed())
             {
@@ -141,33 +124,20 @@ pub(super) fn brings_back(policy: &Policy, task: &FollowUp) -> bool {
 }
 
 impl Diary {
+    /// For the bookings of these cases, whose sittings the file has.
     pub(super) async fn load(
         context: &CouncilContext,
-        bookings: impl Iterator<Item = &Booking>,
+        file: &PanelFile,
+        cases: impl Iterator<Item = CaseId>,
     ) -> Result<Self, ServiceError> {
-        Self::without_days(context, bookings).await?.with_days(context).await
-    }
-
-    async fn without_days(
-        context: &CouncilContext,
-        bookings: impl Iterator<Item = &Booking>,
-    ) -> Result<Self, ServiceError> {
-        let ids = distinct(bookings.map(|it| it.sitting_id));
-        if ids.is_empty() {
-            return Ok(Self::default());
+        let booked = cases.flat_map(|id| file.bookings(id));
+        let known = booked.filter_map(|it| file.sittings.get(&it.sitting_id));
+        let sittings = known.map(|it| (it.id, (it.panel.to_string(), it.held_on))).collect();
+        let mut diary = Self { sittings, days: SittingDays::default() };
+        if let Some(first) = diary.sittings.values().map(|(_, held_on)| *held_on).min() {
+            diary.days = SittingDays::since(context, first).await?;
         }
-        let sittings = context
-            .work()
-            .list(async move |conn, it| sitting_panels(conn, &it.council, &ids).await)
-            .await?;
-        Ok(Self { sittings, ..Self::default() })
-    }
-
-    async fn with_days(mut self, context: &CouncilContext) -> Result<Self, ServiceError> {
-        if let Some(first) = self.sittings.values().map(|(_, held_on)| *held_on).min() {
-            self.days = SittingDays::since(context, first).await?;
-        }
-        Ok(self)
+        Ok(diary)
     }
 
     fn held_on(&self, booking: &Booking) -> Option<NaiveDate> {
@@ -215,12 +185,12 @@ impl Request<'_> {
             }
             _ => None,
         });
-        decided.chain(declined.map(|it| local_day(it.updated_at))).min()
+        decided.chain(declined.map(|it| it.changed_on())).min()
     }
 
     /// The day on which the panel wants to see the case again, or else by which the last action of its decision is due.
     pub(super) fn review_on(&self) -> Option<NaiveDate> {
-        let is_awaited = |it: &&FollowUp| {
+        let is_awaited = |it: &&Task| {
             it.code == *REVIEW
                 || (it.status != FollowUpState::Cancelled
                     && !brings_back(self.policy, it)
@@ -242,10 +212,10 @@ impl Request<'_> {
     }
 
     /// The tasks from the booking's present sitting, without those that the server has cancelled.
-    pub(super) fn own_tasks(&self) -> impl Iterator<Item = &FollowUp> {
+    pub(super) fn own_tasks(&self) -> impl Iterator<Item = &Task> {
         self.tasks.iter().filter(|it| {
             (it.booking_id, it.sitting_id) == (Some(self.booking.id), Some(self.booking.sitting_id))
-                && (it.status != FollowUpState::Cancelled || it.details().cancelled_by.is_some())
+                && !it.is_dropped()
         })
     }
 

@@ -7,13 +7,11 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
-use permanence_core::panel::DecisionDetails;
-use permanence_service::records::RecordIds;
-use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
-use permanence_store::schema::{bookings, cases, decisions, follow_ups, sittings};
+use permanence_store::schema::{bookings, cases, follow_ups, sittings};
 use permanence_store::{
-    CaseScope, Conn, Document, Filters as _, Prepared, StoreError, load, of_cases, within_scope,
+    CaseScope, Conn, Filters as _, Prepared, StoreError, load, of_cases, within_scope,
 };
 
 use crate::bookings::record::BookingFilter;
@@ -23,12 +21,6 @@ use crate::sittings::record::SittingStatus;
 
 /// The day and the status of a sitting.
 pub(crate) type SittingDay = (NaiveDate, SittingStatus);
-
-/// The panel that made a recommendation, and the day on which its decision maker received it.
-pub(super) struct Recommended {
-    pub(super) panel: String,
-    pub(super) received_on: Option<NaiveDate>,
-}
 
 /// The ids of all cases of the council.
 pub(super) async fn case_ids(
@@ -133,38 +125,6 @@ pub(super) async fn requests_of_sittings(
         .filter(bookings::council.eq(council.as_str()))
         .filter(bookings::sitting_id.eq_any(ids));
     load!(conn, booked.select((bookings::sitting_id, bookings::request_type, bookings::status)))
-}
-
-/// The dates of the decisions on these cases that are not withdrawn.
-pub(super) async fn decision_days(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: &[CaseId],
-) -> Result<HashMap<DecisionId, NaiveDate>, StoreError> {
-    let in_force = decisions::table.filter(decisions::withdrawn_on.is_null());
-    let days = in_force.select((decisions::id, decisions::decided_on));
-    Ok(of_cases!(conn, council, cases, decisions, days).into_iter().collect())
-}
-
-/// The recommendations on these cases.
-pub(super) async fn recommendations(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: &[CaseId],
-) -> Result<HashMap<DecisionId, Recommended>, StoreError> {
-    let of_decision = sittings::council
-        .eq(decisions::council)
-        .and(sittings::id.nullable().eq(decisions::sitting_id));
-    let recommended = decisions::table
-        .inner_join(sittings::table.on(of_decision))
-        .filter(decisions::recommends.eq(true))
-        .select((decisions::id, sittings::panel, decisions::details));
-    let rows = of_cases!(conn, council, cases, decisions, recommended);
-    let read = |(id, panel, details): (DecisionId, String, Document)| {
-        let details: DecisionDetails<RecordIds> = details.read().unwrap_or_default();
-        (id, Recommended { panel, received_on: details.minutes_received_on })
-    };
-    Ok(rows.into_iter().map(read).collect())
 }
 
 /// Whether the case of a booking is closed, or a record that is as new as the booking may end the child's care. With parameters,

@@ -11,12 +11,11 @@ use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
 
 use super::cancellation::cancel_overdue_in_txn;
-use super::completion::complete_by_record;
 use super::judgement::{Known, insert, is_approved, known, load};
 use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin, create_in_txn};
-use crate::posts::chair::for_chair;
+use crate::posts::service::for_chair;
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
 ///
@@ -106,7 +105,7 @@ impl Approval {
         self.minutes.set_details(|details| details.approved_by_chair_on = Some(on));
         // The due work completes the minutes on a child.
         if self.minutes.case_id.is_none() && self.minutes.status == FollowUpState::Open {
-            complete_by_record(&mut self.minutes, RecordKind::MinutesApproval, on);
+            self.minutes.complete_by_record(RecordKind::MinutesApproval, on);
             cancel_overdue_in_txn(unit, &self.minutes).await?;
         }
         let minutes = unit.update(self.minutes, None).await?;

@@ -8,9 +8,9 @@ use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::codes::known_code;
-use permanence_service::{Admits, CouncilContext, JOBS_ACTOR, ServiceError, Unit, current};
+use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, Value};
 
 use super::cancellation::cancel_overdue_in_txn;
 use super::distribution::Sending;
@@ -207,16 +207,6 @@ async fn complete(
     .await
 }
 
-/// Marks a follow-up as completed by a record of this kind and date.
-pub(crate) fn complete_by_record(follow_up: &mut FollowUp, kind: RecordKind, on: NaiveDate) {
-    let name = json!(kind).as_str().unwrap_or_default().replace('_', " ");
-    follow_up.status = FollowUpState::Completed;
-    follow_up.completed_on = Some(on);
-    follow_up.completed_by = Some(JOBS_ACTOR.to_owned());
-    follow_up.note = Some(format!("Completed by the {name} of {}.", on.format("%-d %B %Y")));
-    follow_up.set_details(|details| details.completed_by_record = Some(kind));
-}
-
 /// Completes a task by a record if it is open, and cancels the notices about it.
 pub(crate) async fn complete_by_record_in_txn(
     unit: &mut Unit<'_>,
@@ -227,7 +217,7 @@ pub(crate) async fn complete_by_record_in_txn(
     if task.status != FollowUpState::Open {
         return Ok(());
     }
-    complete_by_record(&mut task, kind, on);
+    task.complete_by_record(kind, on);
     let task = unit.update(task, None).await?;
     cancel_overdue_in_txn(unit, &task).await
 }

@@ -14,11 +14,11 @@ use serde_json::Value;
 
 use super::completion::complete_by_record_in_txn;
 use super::distribution::{recipients, roles_in};
-use super::record::{Disclosure, FollowUp, FollowUpKind, FollowUpState, ON_MINUTES, joined};
+use super::record::{Disclosure, FollowUp, FollowUpKind, FollowUpState, ON_MINUTES, Task, joined};
 use super::service::visible;
-use super::store::follow_up_list_of_sittings;
 use crate::minutes::record::{MinutesStatus, Revision};
-use crate::minutes::store::{minutes_get, revisions_of_sittings};
+use crate::minutes::store::minutes_get;
+use crate::panel_file::record::{PanelFile, Part};
 
 /// The detail of a sitting's task with the revision that it is about. Without it, that is the first.
 pub(crate) const REVISION: &str = "revision";
@@ -38,7 +38,7 @@ pub(crate) enum Step {
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct Progress {
     pub(crate) revisions: Vec<Revision>,
-    pub(crate) tasks: Vec<FollowUp>,
+    pub(crate) tasks: Vec<Task>,
 }
 
 impl Step {
@@ -67,26 +67,13 @@ impl Progress {
         council: &CouncilCode,
         id: SittingId,
     ) -> Result<Self, StoreError> {
-        Ok(Self::load_all(conn, council, &[id]).await?.pop().unwrap_or_default())
+        let file = PanelFile::of_sittings([id]).load(conn, council, [Part::Minutes]).await?;
+        Ok(Self::in_file(&file, id))
     }
 
-    /// One for each sitting, in the same order.
-    pub(crate) async fn load_all(
-        conn: &mut Conn,
-        council: &CouncilCode,
-        ids: &[SittingId],
-    ) -> Result<Vec<Self>, StoreError> {
-        let mut revisions = revisions_of_sittings(conn, council, ids).await?;
-        let mut tasks = follow_up_list_of_sittings(conn, council, ids, &ON_MINUTES).await?;
-        tasks.retain(|it| {
-            it.status != FollowUpState::Cancelled || it.details().cancelled_by.is_some()
-        });
-        tasks.sort_by_key(|it| it.id);
-        let of = |id: &SittingId| Self {
-            revisions: revisions.extract_if(.., |it| it.sitting_id == *id).collect(),
-            tasks: tasks.extract_if(.., |it| it.sitting_id == Some(*id)).collect(),
-        };
-        Ok(ids.iter().map(of).collect())
+    pub(crate) fn in_file(file: &PanelFile, id: SittingId) -> Self {
+        let tasks = file.on_minutes(id).iter().filter(|it| !it.is_dropped());
+        Self { revisions: file.revisions(id).to_vec(), tasks: tasks.cloned().collect() }
     }
 
     /// The next step, if the sitting needs minutes. Those that are kept in another system have only the first.
@@ -108,19 +95,19 @@ impl Progress {
     }
 
     /// The sitting's latest task for a step of the latest revision.
-    pub(crate) fn task(&self, step: Step) -> Option<&FollowUp> {
+    pub(crate) fn task(&self, step: Step) -> Option<&Task> {
         self.tasks
             .iter()
             .rfind(|it| Step::of(it) == Some(step) && revision_of(it) == self.revision())
     }
 
     /// The tasks of the single decisions for a step.
-    pub(crate) fn of_children(&self, step: Step) -> impl Iterator<Item = &FollowUp> + Clone {
+    pub(crate) fn of_children(&self, step: Step) -> impl Iterator<Item = &Task> + Clone {
         self.tasks.iter().filter(move |it| it.case_id.is_some() && it.kind == step.kind())
     }
 
-    pub(crate) fn open(&self, step: Step) -> impl Iterator<Item = &FollowUp> + Clone {
-        self.of_children(step).filter(|it| it.status == FollowUpState::Open)
+    pub(crate) fn open(&self, step: Step) -> impl Iterator<Item = &Task> + Clone {
+        self.of_children(step).filter(|it| it.is_open())
     }
 
     /// The day on which the chair got the latest revision. One that the chair has approved counts as sent.
@@ -164,7 +151,8 @@ impl Progress {
 
     /// Those of them who have an earlier one. Others need not get the correction, because they may have had it by mistake.
     pub(crate) fn missing_again(&self) -> Vec<Code> {
-        let required: Vec<Code> = self.of_children(Step::Distribute).flat_map(recipients).collect();
+        let required: Vec<Code> =
+            self.of_children(Step::Distribute).flat_map(|it| recipients(it)).collect();
         let mut roles = self.earlier_recipients();
         roles.retain(|role| {
             required.contains(role)
@@ -235,6 +223,8 @@ pub(super) async fn pass_to_minutes_in_txn(
     Ok(Some(unit.update(minutes, None).await?.version))
 }
 
-fn sent_to<'a>(tasks: impl Iterator<Item = &'a FollowUp>) -> Vec<Code> {
-    tasks.fold(Vec::new(), |all, it| joined(all, &it.details().sent_to.unwrap_or_default()))
+fn sent_to<'a>(tasks: impl Iterator<Item = &'a Task>) -> Vec<Code> {
+    tasks.fold(Vec::new(), |all, it| {
+        joined(all, it.details().sent_to.as_deref().unwrap_or_default())
+    })
 }

@@ -2,11 +2,11 @@
 
 pub mod approval;
 pub(crate) mod cancellation;
-mod chairs;
 pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;
 pub mod distribution;
+pub(crate) mod engine;
 pub(crate) mod for_post;
 pub(crate) mod household;
 pub(crate) mod judgement;
@@ -22,6 +22,7 @@ pub mod routes_management;
 pub mod routes_notices;
 pub mod service;
 pub(crate) mod siblings;
+pub(crate) mod staff;
 pub(crate) mod stand_ins;
 pub mod store;
 pub(crate) mod store_job_runs;

@@ -18,7 +18,7 @@ use serde_json::Map;
 
 use super::record::{FollowUp, FollowUpKind};
 use super::service::{Draft, Origin};
-use super::store::follow_up_create_in_txn;
+use super::store::task_create_in_txn;
 use crate::people::record::Person;
 
 /// The member of an imported action's details with the values of its row. Views leave it out.
@@ -132,7 +132,7 @@ pub async fn create(
         set_refs(&mut action.details, read_refs(&refs, &[]));
         let of = (ReferredKind::Action, action.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &refs_in(&action.details)).await?;
-        follow_up_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&action)).await?;
+        task_create_in_txn(unit.tx, unit.council, std::slice::from_ref(&action)).await?;
         unit.audit(&action, None)?;
         Ok(CreatedAction { action, case })
     })

@@ -6,23 +6,23 @@ use permanence_core::Code;
 use permanence_core::contract::code::task::{APPROVE_MINUTES, GIVE_ACCESS};
 use permanence_core::contract::code::{MINUTES, SOCIAL_WORKER};
 pub use permanence_core::panel::{FollowUpKind, FollowUpState};
+pub(crate) use permanence_core::tasks::of_task::{OVERDUE, REMINDER};
 use permanence_service::records::RecordIds;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, PersonId, SittingId};
 use serde::{Deserialize, Serialize};
 
 pub use permanence_service::records::FollowUp;
 
+pub(crate) type Task = permanence_core::tasks::Task<RecordIds>;
+pub(crate) type Cause = permanence_core::tasks::Cause<RecordIds>;
+pub(crate) type Wanted = permanence_core::tasks::Wanted<RecordIds>;
+pub(crate) type Verdict = permanence_core::tasks::Verdict<RecordIds>;
+pub(crate) type Plan = permanence_core::tasks::Plan<RecordIds>;
 pub(crate) type FollowUpDetails = permanence_core::panel::FollowUpDetails<RecordIds>;
 
 /// The kinds of follow-up that a person has to do, and that can be overdue.
 pub(crate) const TASKS: [FollowUpKind; 4] =
     [FollowUpKind::Action, FollowUpKind::Letter, FollowUpKind::Record, FollowUpKind::Distribution];
-
-/// The code of the notices that a follow-up is overdue, and the name of their claims.
-pub(crate) const OVERDUE: &str = "overdue";
-
-/// The same for a reminder on a date that a user has set.
-pub(crate) const REMINDER: &str = "follow_up_reminder";
 
 /// Code of the notice about an escalated follow-up.
 pub(crate) const ESCALATED: &str = "escalated";

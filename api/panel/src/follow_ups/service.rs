@@ -1,8 +1,10 @@
 //! Follow-ups: required actions, letters, records and distribution, with responsible roles and due dates, and notices.
 
 use chrono::NaiveDate;
+use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
 use permanence_core::panel::Notice;
+use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
 use permanence_service::access::sealed::unsealed;
 use permanence_service::pages::{one_more, page};
@@ -11,12 +13,10 @@ use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use serde_json::{Map, Value, json};
 
-use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, FollowUpState};
+use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, Wanted};
 use super::siblings::once;
 use super::stand_ins::{MinutesOf, minutes_once};
-use super::store::{
-    NO_DAY, follow_up_create_in_txn, follow_up_get, follow_up_get_within, follow_up_list,
-};
+use super::store::{follow_up_get, follow_up_get_within, follow_up_list, task_create_in_txn};
 use crate::bookings::record::Booking;
 use crate::due_work::{About, Extent, catch_up, catch_up_within};
 
@@ -38,6 +38,12 @@ impl From<&FollowUp> for Origin {
             sitting_id: one.sitting_id,
             decision_id: one.decision_id,
         }
+    }
+}
+
+impl From<&Case> for Origin {
+    fn from(case: &Case) -> Self {
+        Self { case_id: Some(case.id), ..Self::default() }
     }
 }
 
@@ -79,6 +85,18 @@ impl Draft {
         })
     }
 
+    /// Names the operation that does the work, if completing the task is not enough.
+    #[must_use]
+    pub(crate) fn done_by(self, operation: &str) -> Self {
+        self.with(|details| details.operation = Some(operation.to_owned()))
+    }
+
+    /// Says what is to be done.
+    #[must_use]
+    pub(crate) fn saying(self, description: impl Into<String>) -> Self {
+        self.with(|details| details.description = Some(Some(description.into())))
+    }
+
     /// Adds the members that `set` gives a value to its details.
     #[must_use]
     pub(crate) fn with(mut self, set: impl FnOnce(&mut FollowUpDetails)) -> Self {
@@ -88,29 +106,25 @@ impl Draft {
 
     #[must_use]
     pub fn into_follow_up(self, origin: Origin, now: chrono::DateTime<chrono::Utc>) -> FollowUp {
-        FollowUp {
-            id: FollowUpId::generate(),
-            kind: self.kind,
-            code: self.code,
-            case_id: origin.case_id,
-            booking_id: origin.booking_id,
-            sitting_id: origin.sitting_id,
-            decision_id: origin.decision_id,
-            responsible_role: self.responsible_role,
-            due_on: self.due_on,
-            due_key: self.due_on.unwrap_or(NO_DAY),
-            assignee_id: None,
-            remind_on: None,
-            completed_on: None,
-            completed_by: None,
-            status: FollowUpState::Open,
-            clauses: self.clauses,
-            details: Value::Object(self.details),
-            note: None,
-            version: 1,
-            created_at: now,
-            updated_at: now,
-        }
+        self.wanted(origin).into_task(FollowUpId::generate(), now).into_row()
+    }
+
+    /// As a task that never comes back.
+    pub(crate) fn wanted(self, origin: Origin) -> Wanted {
+        let mut it = Wanted::new(self.kind, self.code);
+        (it.case_id, it.booking_id) = (origin.case_id, origin.booking_id);
+        (it.sitting_id, it.decision_id) = (origin.sitting_id, origin.decision_id);
+        (it.responsible_role, it.due_on) = (self.responsible_role, self.due_on);
+        (it.clauses, it.details) = (self.clauses, self.details);
+        it
+    }
+
+    /// As a task that lasts as long as a state of the child's records, which began on this day. A date of the policy follows the facts.
+    pub(crate) fn since(self, on: NaiveDate, origin: Origin, returns: Returns) -> Wanted {
+        let mut it = self.wanted(origin).returning(returns);
+        (it.occasion_on, it.updates_details) = (Some(on), returns != Returns::Never);
+        it.updates_due_date = !it.clauses.is_empty();
+        it
     }
 }
 
@@ -121,7 +135,7 @@ pub(crate) async fn create_in_txn(
     drafts: Vec<Draft>,
 ) -> Result<Vec<FollowUp>, ServiceError> {
     let new: Vec<_> = drafts.into_iter().map(|one| one.into_follow_up(origin, unit.now)).collect();
-    follow_up_create_in_txn(unit.tx, unit.council, &new).await?;
+    task_create_in_txn(unit.tx, unit.council, &new).await?;
     for one in &new {
         unit.audit(one, None)?;
     }

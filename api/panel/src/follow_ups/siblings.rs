@@ -13,7 +13,6 @@ use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
 use super::cancellation::cancel_overdue_in_txn;
-use super::completion::complete_by_record;
 use super::household::{Household, household};
 use super::record::{FollowUp, FollowUpState};
 use super::service::Draft;
@@ -157,7 +156,7 @@ pub(crate) async fn complete_twin_in_txn(
     on: NaiveDate,
     sent_to: Option<Vec<Code>>,
 ) -> Result<(), ServiceError> {
-    complete_by_record(&mut twin, RecordKind::FollowUp, on);
+    twin.complete_by_record(RecordKind::FollowUp, on);
     twin.completed_by = Some(unit.caller.actor.id.clone());
     twin.note = Some("Completed together with the same task for a brother or sister.".to_owned());
     twin.set_details(|details| details.sent_to = sent_to);

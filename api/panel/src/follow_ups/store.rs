@@ -20,11 +20,9 @@ use super::record::{
     ABOUT_TASKS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState, TASKS,
 };
 
-/// Replaces a missing due date when sorting.
-pub const NO_DAY: NaiveDate = match NaiveDate::from_ymd_opt(9999, 12, 31) {
-    Some(day) => day,
-    None => NaiveDate::MAX,
-};
+pub use permanence_core::tasks::NO_DAY;
+
+pub use crate::released::follow_up_create_in_txn;
 
 row! {
     FollowUpRow(FollowUp) in follow_ups {
@@ -80,7 +78,7 @@ pub(crate) async fn follow_up_list_of_sittings(
     Ok(FollowUpRow::records(rows))
 }
 
-pub async fn follow_up_create_in_txn(
+pub async fn task_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     follow_ups: &[FollowUp],

@@ -24,7 +24,7 @@ use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::record::FollowUpKind;
 use crate::follow_ups::service::Draft;
 use crate::people::names::{Names, attendee_names};
-use crate::sittings::chair::chair_of;
+use crate::posts::chair::chair_of;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct People {
@@ -53,7 +53,7 @@ impl People {
             let item = item.with_siblings(context, policy).await?.unwrap_or(item);
             let names = attendee_names(context, &item.attendance).await?;
             let there: Vec<&Attendance> = item.attended().collect();
-            let chair = chair_of(&item.sitting, &item.booking, &there, &names);
+            let chair = chair_of(policy, (&item.sitting, &item.booking), &there, &names);
             if let Some((post, name)) = chair {
                 (people.chair_post, people.chair) = (Some(post), name);
             }

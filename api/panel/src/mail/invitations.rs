@@ -73,7 +73,7 @@ pub(super) fn changes<'a>(state: &'a State<'_>, memory: &Memory) -> Vec<News<'a>
         let ([entry, items], members, guests) =
             (abouts(day), state.members(day), guests(state, day));
         let from = day.sitting.held_on.checked_sub_days(NOTICE_FOR_MEMBERS);
-        for to in &state.records.people {
+        for to in &state.people {
             let last = |about: &str| to.id.and_then(|id| memory.last_offer(about, id));
             let sent = last(&entry).filter(|last| !last.cancelled).map(|last| &last.seat);
             // Earlier versions remembered the items only with the entry.
@@ -143,8 +143,7 @@ fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
         };
         let mut roles: Vec<(&str, bool)> =
             usual.iter().filter(is_of_case).map(|role| (*role, true)).collect();
-        for one in state.records.follow_ups.iter().filter(|it| it.case_id == Some(booking.case_id))
-        {
+        for one in state.file.tasks(booking.case_id) {
             if let Some(is_due) = invites(one, day, booking) {
                 roles.extend(roles_of(one).into_iter().map(|role| (role, is_due)));
             }

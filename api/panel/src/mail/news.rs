@@ -11,6 +11,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, FollowUpId};
+use permanence_store::of_cases::distinct;
 
 use super::invitations::Offer;
 use super::recipients::{Place, Recipient};
@@ -95,10 +96,10 @@ impl<'a> News<'a> {
 /// All that matters today, also what has been sent.
 pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     let mut all = Vec::new();
-    for one in &state.records.to_send {
+    for one in &state.to_send {
         all.extend(of_follow_up(state, one).unwrap_or_default());
     }
-    for day in &state.records.days {
+    for day in &state.days {
         match &day.minutes {
             Some((minutes, progress)) => all.extend(of_minutes(state, day, minutes, progress)),
             None if day.takes_place() => {
@@ -139,9 +140,9 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
     } else if due_on > state.today {
         return None;
     } else if let Some(id) = details.follow_up_id {
-        let task = state.records.follow_ups.iter().find(|task| task.id == id)?;
+        let task = state.chased(id)?;
         // Assignment can change after the notice was created.
-        let assignee = if one.code == *OVERDUE || one.code == *REMINDER { task } else { one };
+        let assignee = if one.code == *OVERDUE || one.code == *REMINDER { &**task } else { one };
         // A holder of such a post whom the case does not name could not open the task.
         if roles_of(one).iter().any(|role| needs_naming(role) && !state.names(place, role)) {
             people.clear();
@@ -182,7 +183,7 @@ fn in_charge<'a>(
     let is_assignee = |it: &&Recipient| {
         it.id.is_some() && it.id == one.assignee_id && state.may_know(it, place.case)
     };
-    match state.records.people.iter().find(is_assignee) {
+    match state.people.iter().find(is_assignee) {
         Some(person) => vec![person],
         None if in_role.is_empty() => state.in_role(PANEL_ADMINISTRATOR, place),
         None => in_role,
@@ -291,7 +292,9 @@ fn of_returns<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<News<'a>> {
             && one.is_about_removal()
     };
     let mut all = Vec::new();
-    for one in state.records.follow_ups.iter().filter(was_sent) {
+    let cases = distinct(day.bookings.iter().map(|it| it.case_id));
+    let of_cases = cases.into_iter().flat_map(|id| state.file.tasks(id)).map(|it| &**it);
+    for one in of_cases.filter(was_sent) {
         let Some(booking) = day.booking(one.booking_id).filter(|it| it.is_listed()) else {
             continue;
         };
@@ -316,7 +319,8 @@ fn of_minutes<'a>(
     // The message is what sends a draft to the chair, unless a user has taken it back.
     let completes = progress
         .task(Step::Write)
-        .filter(|it| it.status == FollowUpState::Open && it.details().reopened_on.is_none());
+        .filter(|it| it.status == FollowUpState::Open && it.details().reopened_on.is_none())
+        .map(|it| &**it);
     let sent_to: Vec<&str> = minutes.details.sent_to.iter().map(|role| role.as_str()).collect();
     let (name, topic, roles) = match minutes.status {
         _ if changed_on.checked_add_days(FRESH) < Some(state.today) => return Vec::new(),

@@ -1,45 +1,31 @@
-//! Loads the records from which messages follow.
-
-use std::collections::{BTreeSet, HashMap};
+//! Chooses the sittings and the notices from which messages follow.
 
 use chrono::{DateTime, Days, NaiveDate, NaiveDateTime, Utc};
-use permanence_cases::record::Case;
-use permanence_cases::store::case_list_by_ids;
 use permanence_core::calendar::london;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::access::claims::Claim;
-use permanence_service::access::readers::Guards;
-use permanence_service::access::store_claims::{AsOf, claims_on_cases};
-use permanence_service::access::store_readers::guards;
-use permanence_service::case_people::{self, CasePerson};
+use permanence_service::access::store_claims::AsOf;
+use permanence_service::case_people;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{BookingId, CaseId, SittingId};
+use permanence_store::ids::{BookingId, CaseId, FollowUpId, SittingId};
+use permanence_store::of_cases::distinct;
 use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::news::INVITE_TO_PANEL;
 use super::recipients::Recipient;
 use crate::attendance::record::Attendance;
-use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::record::Booking;
-use crate::bookings::store::booking_list_of_sitting;
 use crate::follow_ups::minutes_steps::Progress;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
-use crate::follow_ups::store::{follow_up_get, follow_up_list, follow_up_list_of_cases};
-use crate::members::record::{MemberFilter, PanelMember};
-use crate::members::store::panel_member_list;
+use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
+use crate::follow_ups::store::{follow_up_get, follow_up_list};
 use crate::minutes::record::Minutes;
-use crate::minutes::store::minutes_list_of_sitting;
-use crate::people::record::PersonFilter;
-use crate::people::store::person_list;
+use crate::minutes::store::minutes_get;
+use crate::panel_file::record::{PanelFile, Part};
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
 
 /// There are no messages about the minutes of older sittings.
 const LOOK_BACK: Days = Days::new(90);
-
-/// Number of cases in one query.
-const PAGE: usize = 500;
 
 /// A sitting with its records.
 pub(super) struct Day {
@@ -55,8 +41,12 @@ pub(super) struct Day {
 impl Day {
     /// Whether an entry of the attendance list takes part in the item of a booking.
     pub(super) fn hears(&self, entry: &Attendance, booking: &Booking) -> bool {
-        let there = Attendance::of_item(&self.attendance, &booking.item_among(&self.bookings));
-        there.iter().any(|it| it.id == entry.id)
+        self.at(booking).iter().any(|it| it.id == entry.id)
+    }
+
+    /// Those who attend the item of a booking.
+    pub(super) fn at(&self, booking: &Booking) -> Vec<&Attendance> {
+        Attendance::of_item(&self.attendance, &booking.item_among(&self.bookings))
     }
 
     pub(super) fn takes_place(&self) -> bool {
@@ -76,22 +66,15 @@ pub(super) struct State<'a> {
     pub(super) context: &'a CouncilContext,
     pub(super) policy: &'a Policy,
     pub(super) today: NaiveDate,
-    pub(super) records: Records,
-}
-
-pub(super) struct Records {
+    /// It has the tasks only of the cases on upcoming sittings.
+    pub(super) file: PanelFile,
     pub(super) days: Vec<Day>,
     /// The open notices, and the open actions that a message carries out.
-    pub(super) to_send: Vec<FollowUp>,
-    /// All follow-ups of the cases on upcoming sittings, and the tasks that notices are about.
-    pub(super) follow_ups: Vec<FollowUp>,
-    pub(super) cases: HashMap<CaseId, Case>,
-    pub(super) terms: Vec<PanelMember>,
+    pub(super) to_send: Vec<Task>,
+    /// The tasks that those notices are about.
+    pub(super) chased: Vec<Task>,
     /// Without those who have left.
     pub(super) people: Vec<Recipient>,
-    pub(super) guards: Guards,
-    /// The posts on cases that hold today.
-    pub(super) claims: Vec<Claim>,
 }
 
 impl<'a> State<'a> {
@@ -99,17 +82,28 @@ impl<'a> State<'a> {
         let work = context.work();
         let (now, today) = (work.now, london::local(work.now).date());
         let as_of = context.services.access_as_of();
-        let records =
-            work.list(async move |conn, caller| read(conn, &caller.council, now, as_of).await);
-        Ok(Self { context, records: records.await?, policy: context.policy(today)?, today })
+        let read = work.list(async move |conn, caller| {
+            let (to_send, chased) = notices(conn, &caller.council).await?;
+            let (file, days) = days(conn, &caller.council, london::local(now)).await?;
+            let about = (days.as_slice(), to_send.as_slice());
+            let file = with_cases(conn, &caller.council, file, about, (now, as_of)).await?;
+            Ok::<_, StoreError>((file, days, to_send, chased))
+        });
+        let (file, days, to_send, chased) = read.await?;
+        let (people, policy) = (Recipient::all(&file, &days, today), context.policy(today)?);
+        Ok(Self { context, policy, today, file, days, to_send, chased, people })
+    }
+
+    pub(super) fn chased(&self, id: FollowUpId) -> Option<&Task> {
+        self.chased.iter().find(|task| task.id == id)
     }
 
     pub(super) fn upcoming(&self) -> impl Iterator<Item = &Day> {
-        self.records.days.iter().filter(|day| day.is_upcoming)
+        self.days.iter().filter(|day| day.is_upcoming)
     }
 
     pub(super) fn day(&self, id: Option<SittingId>) -> Option<&Day> {
-        self.records.days.iter().find(|day| Some(day.sitting.id) == id)
+        self.days.iter().find(|day| Some(day.sitting.id) == id)
     }
 
     /// Whether the policy has its own notice with this code.
@@ -119,48 +113,23 @@ impl<'a> State<'a> {
     }
 }
 
-async fn read(
+/// What is to be sent, and the tasks that it is about.
+async fn notices(
     conn: &mut Conn,
     council: &CouncilCode,
-    now: DateTime<Utc>,
-    as_of: AsOf,
-) -> Result<Records, StoreError> {
-    let local = london::local(now);
-    let days = days(conn, council, local).await?;
+) -> Result<(Vec<Task>, Vec<Task>), StoreError> {
     let open = FollowUpFilter { status: vec![FollowUpStanding::Open], ..FollowUpFilter::default() };
     let invitations =
         FollowUpFilter { code: Code::new(INVITE_TO_PANEL).into_iter().collect(), ..open.clone() };
-    let (all, mut to_send) = (CaseScope::all(), Vec::new());
+    let (all, mut to_send, mut chased) = (CaseScope::all(), Vec::<Task>::new(), Vec::new());
     for (kind, filter) in [(FollowUpKind::Notice, open), (FollowUpKind::Action, invitations)] {
-        to_send.extend(follow_up_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?);
-    }
-    let cases_of = |day: &Day| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
-    let booked = distinct(days.iter().filter(|day| day.is_upcoming).flat_map(cases_of));
-    let mut follow_ups = Vec::new();
-    for page in booked.chunks(PAGE) {
-        follow_ups.extend(follow_up_list_of_cases(conn, council, page).await?);
+        let found = follow_up_list(conn, council, &all, kind, &filter, (None, ALL_ROWS)).await?;
+        to_send.extend(found.into_iter().map(Task::from));
     }
     for id in distinct(to_send.iter().filter_map(|notice| notice.details().follow_up_id)) {
-        follow_ups.extend(follow_up_get(conn, council, id).await?);
+        chased.extend(follow_up_get(conn, council, id).await?.map(Task::from));
     }
-    let ids = days.iter().flat_map(cases_of).chain(to_send.iter().filter_map(|it| it.case_id));
-    let mut cases = HashMap::new();
-    for page in distinct(ids).chunks(PAGE) {
-        let found = case_list_by_ids(conn, council, page).await?;
-        cases.extend(found.into_iter().map(|case| (case.id, case)));
-    }
-    let guards = guards(conn, council, &distinct(cases.keys().copied()), now).await?;
-    let terms = panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS).await?;
-    let known = person_list(conn, council, &PersonFilter::default(), None, ALL_ROWS).await?;
-    let attending = days.iter().flat_map(|day| &day.attendance).map(|it| &it.person_ref);
-    let of_cases: Vec<CasePerson> = cases.values().flat_map(case_people::of).collect();
-    let named = attending.flatten().chain(of_cases.iter().filter_map(CasePerson::staff));
-    let people = Recipient::all(&known, &terms, named, local.date());
-    let naming =
-        distinct(cases.values().filter(|it| case_people::search_key(it).is_some()).map(|it| it.id));
-    let mut claims = claims_on_cases(conn, council, &naming, as_of).await?;
-    claims.retain(|it| it.sitting_id.is_none() && it.holds_on(as_of.today));
-    Ok(Records { days, to_send, follow_ups, cases, terms, people, guards, claims })
+    Ok((to_send, chased))
 }
 
 /// The upcoming sittings, and the recent ones with minutes.
@@ -168,32 +137,56 @@ async fn days(
     conn: &mut Conn,
     council: &CouncilCode,
     now: NaiveDateTime,
-) -> Result<Vec<Day>, StoreError> {
-    let from = now.date().checked_sub_days(LOOK_BACK);
-    let filter = SittingFilter { from, ..SittingFilter::default() };
-    let page = SittingPage { descending: false, after: None, limit: ALL_ROWS };
-    let mut days = Vec::new();
-    for sitting in sitting_list(conn, council, &filter, page).await? {
-        let id = sitting.id;
+) -> Result<(PanelFile, Vec<Day>), StoreError> {
+    let is_upcoming = |sitting: &Sitting| {
         let has_begun = match sitting.starts_at {
             Some(time) => sitting.held_on.and_time(time) <= now,
             None => sitting.held_on < now.date(),
         };
-        let is_upcoming = !has_begun && sitting.status != SittingStatus::Held;
-        let mut minutes = None;
-        if !is_upcoming {
-            let Some(latest) = minutes_list_of_sitting(conn, council, id).await?.pop() else {
-                continue;
-            };
-            minutes = Some((latest, Progress::load(conn, council, id).await?));
+        !has_begun && sitting.status != SittingStatus::Held
+    };
+    let from = now.date().checked_sub_days(LOOK_BACK);
+    let filter = SittingFilter { from, ..SittingFilter::default() };
+    let page = SittingPage { descending: false, after: None, limit: ALL_ROWS };
+    let mut sittings = sitting_list(conn, council, &filter, page).await?;
+    let past =
+        PanelFile::of_sittings(sittings.iter().filter(|it| !is_upcoming(it)).map(|it| it.id));
+    let file = past.load(conn, council, [Part::Minutes]).await?;
+    sittings.retain(|it| is_upcoming(it) || !file.revisions(it.id).is_empty());
+    let file = file.for_sittings(sittings.iter().map(|it| it.id));
+    let file = file.load(conn, council, [Part::Agendas, Part::Attendance]).await?;
+    let mut days = Vec::new();
+    for sitting in sittings {
+        let (id, mut minutes) = (sitting.id, None);
+        if let Some(latest) = file.revisions(id).last() {
+            minutes = minutes_get(conn, council, latest.id).await?;
         }
-        let bookings = booking_list_of_sitting(conn, council, id).await?;
-        let attendance = attendance_list_of_sitting(conn, council, id).await?;
-        days.push(Day { sitting, is_upcoming, bookings, attendance, minutes });
+        days.push(Day {
+            is_upcoming: is_upcoming(&sitting),
+            bookings: file.agenda(id).to_vec(),
+            attendance: file.attendance(id).to_vec(),
+            minutes: minutes.map(|it| (it, Progress::in_file(&file, id))),
+            sitting,
+        });
     }
-    Ok(days)
+    Ok((file, days))
 }
 
-fn distinct<T: Ord>(all: impl Iterator<Item = T>) -> Vec<T> {
-    all.collect::<BTreeSet<T>>().into_iter().collect()
+/// Adds the cases of these sittings and notices, and all people.
+async fn with_cases(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    file: PanelFile,
+    (days, to_send): (&[Day], &[Task]),
+    (now, as_of): (DateTime<Utc>, AsOf),
+) -> Result<PanelFile, StoreError> {
+    let cases_of = |day: &Day| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
+    let file = file.for_cases(days.iter().filter(|day| day.is_upcoming).flat_map(cases_of));
+    let file = file.load(conn, council, [Part::Tasks]).await?;
+    let all = days.iter().flat_map(cases_of).chain(to_send.iter().filter_map(|it| it.case_id));
+    let parts = [Part::Cases, Part::Guards(now), Part::Terms, Part::People];
+    let file = file.for_cases(all).load(conn, council, parts).await?;
+    let naming = file.cases.values().filter(|it| case_people::search_key(it).is_some());
+    let naming: Vec<CaseId> = naming.map(|it| it.id).collect();
+    file.for_cases(naming).load(conn, council, [Part::Claims(as_of)]).await
 }

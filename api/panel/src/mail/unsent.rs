@@ -26,8 +26,12 @@ const ROLE: &str = "hiddenFrom";
 pub(super) async fn settle(state: &State<'_>) -> Result<(), ServiceError> {
     for day in state.upcoming() {
         for booking in &day.bookings {
-            let all =
-                state.records.follow_ups.iter().filter(|it| it.booking_id == Some(booking.id));
+            let all = state
+                .file
+                .tasks(booking.case_id)
+                .iter()
+                .map(|it| &**it)
+                .filter(|it| it.booking_id == Some(booking.id));
             let notices = all.clone().filter(|one| waits(one));
             let place = Place::of(day, booking);
             let roles = notices.clone().flat_map(roles_of).chain([SOCIAL_WORKER]);
@@ -85,9 +89,9 @@ fn covers(one: &FollowUp, role: &str) -> bool {
 async fn create(state: &State<'_>, booking: &Booking, role: &str) -> Result<(), ServiceError> {
     let place = Place { case: Some(booking.case_id), ..Place::default() };
     let sees = |it: &&Recipient| it.id.is_some() && state.may_know(it, place.case);
-    let is_restricted = state.records.cases.get(&booking.case_id).is_some_and(|it| it.restricted);
+    let is_restricted = state.file.cases.get(&booking.case_id).is_some_and(|it| it.restricted);
     let assignee = match is_restricted && state.in_role(PANEL_ADMINISTRATOR, place).is_empty() {
-        true => state.records.people.iter().find(sees).and_then(|person| person.id),
+        true => state.people.iter().find(sees).and_then(|person| person.id),
         false => None,
     };
     let Some(draft) = Draft::own(CASE_HIDDEN, PANEL_ADMINISTRATOR, state.today) else {

@@ -25,8 +25,8 @@ use crate::decisions::store::decision_get;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::people::names::Names;
+use crate::posts::chair::chair_of;
 use crate::posts::record::OnBehalf;
-use crate::sittings::chair::chair_of;
 use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
 
@@ -139,7 +139,7 @@ fn item(
 ) -> MinutesItem {
     let booking = &heard.booking;
     let there = Attendance::of_item(&attended.attendance, &heard.item);
-    let chair = chair_of(&attended.sitting, booking, &there, &attended.names);
+    let chair = chair_of(policy, (&attended.sitting, booking), &there, &attended.names);
     let chair =
         chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
     let minuted = |one: Made| made(policy, one, chair.as_ref());

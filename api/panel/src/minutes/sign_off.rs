@@ -27,7 +27,7 @@ use crate::follow_ups::record::{
     Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::people::names::Names;
-use crate::posts::chair::for_chair;
+use crate::posts::service::for_chair;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 

@@ -260,7 +260,9 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
     }
     let (posts, chair, mut tried) =
         (keeping_posts(context, item).await?, item.chairing(), Vec::new());
-    for post in chair.iter().map(Code::as_str).chain([PANEL_CHAIR]).chain(posts.all()) {
+    let own = posts.all();
+    let own = own.iter().map(String::as_str);
+    for post in chair.iter().map(Code::as_str).chain([PANEL_CHAIR]).chain(own) {
         let (Ok(requested_by), Ok(decided_by)) = (Code::new(TEAM_MANAGER), Code::new(post)) else {
             continue;
         };

@@ -13,6 +13,7 @@ use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sittings;
 use crate::bookings::record::{Booking, recommendation_of};
 use crate::bookings::store::booking_list_of_sittings;
+use crate::posts::chair::Chair;
 use crate::posts::service::{Appointments, Posts};
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_list_by_ids;
@@ -60,7 +61,7 @@ impl Hearings {
     pub(super) fn chairs(&self, context: &CouncilContext, id: Option<SittingId>) -> Check {
         let Some(mut posts) = self.posts(context, context.services.today()) else { return Ok(()) };
         if let Some((sitting, attendance)) = self.sittings.iter().find(|it| Some(it.0.id) == id) {
-            posts = posts.sitting(sitting, attendance);
+            posts = posts.with_chair(|policy| Chair::of_sitting(policy, sitting, attendance));
         }
         posts.require(context, PANEL_CHAIR, None)
     }
@@ -84,7 +85,11 @@ impl Hearings {
                 self.sittings.iter().find(|it| it.0.id == booking.sitting_id)?;
             let there = Attendance::of_item(attendance, &booking.item_among(&all));
             let posts = self.posts(context, day_of_decision(context, sitting, booking))?;
-            Some((booking.clone(), sitting, posts.hearing_booking(sitting, booking, &there)))
+            Some((
+                booking.clone(),
+                sitting,
+                posts.with_chair(|it| Chair::of_item(it, sitting, booking, &there)),
+            ))
         };
         Ok(all.iter().filter(|it| wanted.contains(&it.id)).filter_map(heard).collect())
     }

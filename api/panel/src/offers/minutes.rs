@@ -8,8 +8,8 @@ use super::{Check, Checks};
 use crate::follow_ups::record::{FollowUpKind, FollowUpState};
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::minutes::sign_off::{of_sitting, refuse_early_sending};
-use crate::posts::chair::for_chair;
 use crate::posts::service::Posts;
+use crate::posts::service::for_chair;
 
 /// A sitting has at most one draft and one revision in force, so this also serves the list of its revisions.
 pub(crate) async fn checks(context: &CouncilContext, minutes: &Minutes) -> Checks {

@@ -1,36 +1,130 @@
-//! Who can approve minutes: the chair of any session of their sitting.
+//! Who chairs an item or a sitting, according to its plan and its attendance list.
 
-use chrono::NaiveDate;
+use std::collections::HashMap;
+
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
-use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::SittingId;
+use permanence_core::rulebook::Policy;
+use permanence_store::ids::{AttendanceId, BookingId, SittingId};
 
-use super::record::OnBehalf;
-use super::service::Posts;
-use crate::attendance::store::attendance_list_of_sitting;
-use crate::sittings::store::sitting_get;
+use crate::attendance::record::{Attendance, Capacity};
+use crate::bookings::record::Booking;
+use crate::panel_file::record::PanelFile;
+use crate::sittings::record::{Sitting, chair_role};
 
-/// The note on an approval that the chair did not record themselves. Strict mode refuses one that would have a warning.
-pub(crate) async fn for_chair(
-    context: &CouncilContext,
-    sitting: Option<SittingId>,
-    on: NaiveDate,
-    is_declared: bool,
-) -> Result<Option<OnBehalf>, ServiceError> {
-    let mut posts = Posts::of(context, on).await?;
-    if let Some(id) = sitting {
-        let read = context.read(async |conn, council| {
-            let sitting = sitting_get(conn, council, id).await?;
-            Ok((sitting, attendance_list_of_sitting(conn, council, id).await?))
-        });
-        let (sitting, attendance) = read.await?;
-        posts = posts.sitting(&sitting.ok_or(ServiceError::NotFound)?, &attendance);
+/// The default is for a question that is about no sitting.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Chair {
+    pub(crate) panel: Option<Code>,
+    /// The post that chairs.
+    pub(crate) post: Option<Code>,
+    /// The references of those whom the attendance list has in the chair.
+    pub(crate) named: Vec<String>,
+    /// Whether the list names every chair, so that no one else can be one.
+    is_known: bool,
+}
+
+impl Chair {
+    /// For any sitting of a panel that this post chairs.
+    pub(crate) fn of_panel(panel: Option<Code>, post: Option<Code>) -> Self {
+        Self { panel, post, ..Self::default() }
     }
-    let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
-        true => Some(posts.declared(&post)),
-        false => posts.on_behalf(&post, None),
-    });
-    OnBehalf::check(context, note.as_slice(), "")?;
-    Ok(note)
+
+    /// For the item of a booking that these people attend.
+    pub(crate) fn of_item(
+        policy: &Policy,
+        sitting: &Sitting,
+        booking: &Booking,
+        there: &[&Attendance],
+    ) -> Self {
+        let session = booking.session.as_ref();
+        let named = references(&in_chair(policy, sitting, session, there));
+        let (panel, post) = (Some(sitting.panel.clone()), chair_role(sitting, session));
+        Self { panel, post, is_known: !named.is_empty(), named }
+    }
+
+    /// For a sitting as a whole, for which the chair of any session speaks.
+    pub(crate) fn of_sitting(policy: &Policy, sitting: &Sitting, list: &[Attendance]) -> Self {
+        let there: Vec<&Attendance> = list.iter().filter(|it| !it.is_absent()).collect();
+        let sessions = sitting.sessions.iter().map(|it| Some(&it.session));
+        let each: Vec<Vec<String>> = sessions
+            .chain(sitting.sessions.is_empty().then_some(None))
+            .map(|session| references(&in_chair(policy, sitting, session, &there)))
+            .collect();
+        Self {
+            panel: Some(sitting.panel.clone()),
+            post: sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1),
+            is_known: each.iter().all(|it| !it.is_empty()),
+            named: each.concat(),
+        }
+    }
+
+    /// For a booking on a sitting of the file, or without one for the sitting.
+    pub(crate) fn in_file(
+        policy: &Policy,
+        file: &PanelFile,
+        sitting: Option<SittingId>,
+        booking: Option<BookingId>,
+    ) -> Self {
+        let Some(sitting) = sitting.and_then(|id| file.sittings.get(&id)) else {
+            return Self::default();
+        };
+        let list = file.attendance(sitting.id);
+        match file.item(sitting.id, booking) {
+            Some(booking) => {
+                let item = booking.item_among(file.agenda(sitting.id));
+                Self::of_item(policy, sitting, booking, &Attendance::of_item(list, &item))
+            }
+            None => Self::of_sitting(policy, sitting, list),
+        }
+    }
+
+    pub(super) fn is_other_than(&self, person: &String) -> bool {
+        self.is_known && !self.named.contains(person)
+    }
+}
+
+/// The post and the name of the chair of an item, for documents. There is no name if the list has several people in that post.
+pub(crate) fn chair_of(
+    policy: &Policy,
+    (sitting, booking): (&Sitting, &Booking),
+    there: &[&Attendance],
+    names: &HashMap<AttendanceId, String>,
+) -> Option<(Code, Option<String>)> {
+    let session = booking.session.as_ref();
+    let (general, own): (Vec<&Attendance>, Vec<&Attendance>) =
+        in_chair(policy, sitting, session, there)
+            .into_iter()
+            .partition(|it| sits_as(it, PANEL_CHAIR));
+    match (own.as_slice(), general.as_slice()) {
+        ([one], _) | ([], [one]) => Some((one.role.clone(), names.get(&one.id).cloned())),
+        _ => chair_role(sitting, session).map(|role| (role, None)),
+    }
+}
+
+/// Unless the list says which post chaired, it is the first of the panel's chairs who is there.
+fn in_chair<'a>(
+    policy: &Policy,
+    sitting: &Sitting,
+    session: Option<&Code>,
+    there: &[&'a Attendance],
+) -> Vec<&'a Attendance> {
+    let panel = policy.panel(Some(sitting.panel.as_str()));
+    let others = panel.filter(|_| sitting.chaired_by(session).is_none()).map(|it| &it.chair);
+    let planned = chair_role(sitting, session);
+    let mut posts = planned.iter().chain(others.into_iter().flatten()).map(Code::as_str);
+    let post = posts.find(|post| there.iter().any(|it| sits_as(it, post)));
+    let chairs =
+        |it: &&Attendance| post.into_iter().chain([PANEL_CHAIR]).any(|post| sits_as(it, post));
+    there.iter().copied().filter(chairs).collect()
+}
+
+fn sits_as(entry: &Attendance, post: &str) -> bool {
+    matches!(entry.capacity, Capacity::Member | Capacity::Substitute)
+        && (entry.role == *post || entry.substitute_for.as_ref().is_some_and(|it| *it == *post))
+}
+
+/// Empty if an entry names nobody, because that could be any chair.
+fn references(entries: &[&Attendance]) -> Vec<String> {
+    entries.iter().map(|it| it.person_ref.clone()).collect::<Option<_>>().unwrap_or_default()
 }

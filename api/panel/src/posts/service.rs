@@ -4,25 +4,22 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_cases::posts::{chairs_of, held_by_others, holders, records_for_others};
+use permanence_cases::posts::records_for_others;
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
-use permanence_service::case_people::staff_in_role;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::SittingId;
 
+use super::chair::Chair;
+use super::holders::{Candidate, Setting, holders};
 use super::record::OnBehalf;
-use crate::attendance::record::{Attendance, Capacity};
+use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
-use crate::bookings::record::Booking;
-use crate::members::record::PanelMember;
-use crate::members::store::panel_member_list_of_person;
-use crate::people::record::Person;
-use crate::people::store::person_list_known;
-use crate::sittings::record::{Sitting, chair_role};
+use crate::panel_file::record::{PanelFile, Part};
 
 pub(crate) use permanence_cases::posts::THE_CHAIR;
 
@@ -30,40 +27,27 @@ pub(crate) use permanence_cases::posts::THE_CHAIR;
 #[derive(Debug, Clone)]
 pub struct Posts<'a> {
     policy: &'a Policy,
-    /// The roles of the token and of the person's record, and the other appointments whose term includes the day.
-    roles: BTreeSet<String>,
-    /// The appointments as a chair, each with its panel. They give no post at the sittings of another panel.
-    chairs: Vec<(Code, Code)>,
-    teams: Vec<String>,
-    /// The panel of the sitting in question.
-    panel: Option<Code>,
-    /// The post that chairs, if the question is about one sitting.
-    chairing: Option<Code>,
-    /// Whether the attendance list names another person in the chair.
-    is_chair_taken: bool,
+    me: Candidate,
+    chair: Chair,
     recorder: Recorder,
     records_for_others: bool,
-    is_system: bool,
     is_strict: bool,
     on: NaiveDate,
 }
 
-/// The caller's own record and their terms on panels, from which their posts on any day follow.
+/// The caller with their own record and their terms on panels, from which their posts on any day follow.
 #[derive(Debug, Clone)]
-pub struct Appointments {
-    person: Option<Person>,
-    terms: Vec<PanelMember>,
-}
+pub struct Appointments(Candidate);
 
 impl Appointments {
     pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
-        let me = &context.caller.actor.id;
-        let read = context.read(async |conn, council| {
-            let person =
-                person_list_known(conn, council, &[], std::slice::from_ref(me)).await?.pop();
-            Ok(Self { person, terms: panel_member_list_of_person(conn, council, me).await? })
-        });
-        read.await
+        let me = [Part::Person(context.caller.actor.id.clone())];
+        let read = context.read(async |conn, it| PanelFile::default().load(conn, it, me).await);
+        Ok(Self::in_file(context, &read.await?))
+    }
+
+    pub(crate) fn in_file(context: &CouncilContext, file: &PanelFile) -> Self {
+        Self(Candidate::calling(file, &context.caller))
     }
 }
 
@@ -80,46 +64,22 @@ impl<'a> Posts<'a> {
 
     pub fn new(
         context: &'a CouncilContext,
-        Appointments { person, terms }: &Appointments,
+        Appointments(me): &Appointments,
         on: NaiveDate,
     ) -> Result<Self, ServiceError> {
-        let caller = &context.caller;
-        let me = &caller.actor.id;
-        let of_token = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
-        let mut roles: BTreeSet<String> = of_token.map(|role| role.as_str().to_owned()).collect();
-        let mut teams = caller.scope.teams.clone();
-        let mut chairs = Vec::new();
-        // A system writes the records of people, so it could give itself any post.
-        let is_system = caller.rights.has_role(Role::IntegrationClient);
-        if !is_system {
-            if let Some(person) = person.as_ref().filter(|person| !person.has_left(on)) {
-                roles.extend(person.roles.iter().map(Code::to_string));
-                teams.extend(person.team.clone());
-            }
-            for term in terms.iter().filter(|term| term.includes(on)) {
-                if term.role.as_str().split('_').any(|word| word == "chair") {
-                    chairs.push((term.role.clone(), term.panel.clone()));
-                } else {
-                    roles.insert(term.role.to_string());
-                }
-            }
-        }
-        let name = person
-            .as_ref()
-            .map(|person| person.name.clone())
-            .or_else(|| Some(terms.last()?.name.clone()));
+        let actor = &context.caller.actor;
+        let name = me.record.as_ref().map(|it| &it.name).or(me.terms.last().map(|it| &it.name));
         Ok(Self {
             policy: context.policy(on)?,
-            roles,
-            chairs,
-            teams,
-            panel: None,
-            chairing: None,
-            is_chair_taken: false,
-            is_system,
+            recorder: Recorder {
+                id: actor.id.clone(),
+                role: actor.role.clone(),
+                name: name.cloned(),
+            },
+            me: me.clone(),
+            chair: Chair::default(),
             is_strict: context.services.is_strict(),
             on,
-            recorder: Recorder { id: me.clone(), role: caller.actor.role.clone(), name },
             records_for_others: records_for_others(context.caller.rights),
         })
     }
@@ -127,34 +87,22 @@ impl<'a> Posts<'a> {
     /// The posts at a sitting that this post chairs.
     #[must_use]
     pub fn chaired_by(self, chairing: Option<Code>) -> Self {
-        Self { chairing, ..self }
+        Self { chair: Chair::of_panel(self.chair.panel, chairing), ..self }
     }
 
     /// The posts at the sittings of one panel.
     pub(crate) fn on_panel(self, panel: &Code) -> Self {
-        Self { panel: Some(panel.clone()), ..self }
+        Self { chair: Chair::of_panel(Some(panel.clone()), self.chair.post), ..self }
     }
 
     /// The posts for an item, with its chair as the attendance list has it.
     pub(crate) fn hearing(self, item: &Item) -> Self {
-        self.hearing_booking(&item.sitting, &item.booking, &item.attended().collect::<Vec<_>>())
+        let there: Vec<&Attendance> = item.attended().collect();
+        self.with_chair(|policy| Chair::of_item(policy, &item.sitting, &item.booking, &there))
     }
 
-    /// The same from the parts of an item.
-    pub(crate) fn hearing_booking(
-        self,
-        sitting: &Sitting,
-        booking: &Booking,
-        there: &[&Attendance],
-    ) -> Self {
-        let session = booking.session.as_ref();
-        let is_chair_taken = self.names_another(sitting, session, there);
-        Self {
-            panel: Some(sitting.panel.clone()),
-            chairing: chair_role(sitting, session),
-            is_chair_taken,
-            ..self
-        }
+    pub(crate) fn with_chair(self, chair: impl FnOnce(&Policy) -> Chair) -> Self {
+        Self { chair: chair(self.policy), ..self }
     }
 
     /// In strict mode, refuses a caller who may not act for a post.
@@ -168,63 +116,10 @@ impl<'a> Posts<'a> {
         OnBehalf::check(context, note.as_slice(), "")
     }
 
-    /// The posts for a sitting as a whole, for which the chair of any session speaks.
-    pub(crate) fn sitting(self, sitting: &Sitting, attendance: &[Attendance]) -> Self {
-        let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
-        let is_taken = |session: Option<&Code>| self.names_another(sitting, session, &there);
-        let is_chair_taken = match sitting.sessions.is_empty() {
-            true => is_taken(None),
-            false => sitting.sessions.iter().all(|it| is_taken(Some(&it.session))),
-        };
-        let chairing = sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1);
-        Self { panel: Some(sitting.panel.clone()), chairing, is_chair_taken, ..self }
-    }
-
-    /// Whether another person is in the chair. An entry that names nobody could be the caller.
-    fn names_another(
-        &self,
-        sitting: &Sitting,
-        session: Option<&Code>,
-        there: &[&Attendance],
-    ) -> bool {
-        let sits_as = |entry: &Attendance, post: &str| {
-            matches!(entry.capacity, Capacity::Member | Capacity::Substitute)
-                && (entry.role.as_str() == post
-                    || entry.substitute_for.as_ref().is_some_and(|it| it.as_str() == post))
-        };
-        // Unless the list says which post chaired, it is the first of the panel's chairs who is there.
-        let panel = self.policy.panel(Some(sitting.panel.as_str()));
-        let panel = panel.filter(|_| sitting.chaired_by(session).is_none());
-        let mut posts: Vec<Code> = chair_role(sitting, session).into_iter().collect();
-        posts.extend(panel.into_iter().flat_map(|panel| panel.chair.iter().cloned()));
-        let post = posts.iter().find(|post| there.iter().any(|it| sits_as(it, post.as_str())));
-        let mut chairs: Vec<&Attendance> = there.to_vec();
-        chairs.retain(|it| {
-            sits_as(it, PANEL_CHAIR) || post.is_some_and(|post| sits_as(it, post.as_str()))
-        });
-        !chairs.is_empty()
-            && chairs
-                .iter()
-                .all(|it| it.person_ref.as_ref().is_some_and(|id| *id != self.recorder.id))
-    }
-
     /// Whether the caller holds a post: for this child, if the case names them in it, or the post is its worker's or manager's.
     #[must_use]
     pub fn holds(&self, post: &str, case: Option<&Case>) -> bool {
-        if self.is_chair_taken {
-            return !THE_CHAIR.contains(&post) && self.holds_itself(post, case);
-        }
-        let is_a_chair = || THE_CHAIR.iter().any(|name| self.holds_itself(name, case));
-        if !THE_CHAIR.contains(&post) {
-            let chairs = self.chairing.as_ref().is_some_and(|chair| chair.as_str() == post);
-            return self.holds_itself(post, case) || (chairs && is_a_chair());
-        }
-        let chairs = |chair: &Code| self.holds_itself(chair.as_str(), case);
-        is_a_chair()
-            || match &self.chairing {
-                Some(chair) => chairs(chair),
-                None => chairs_of(self.policy, self.panel.as_ref()).any(chairs),
-            }
+        holders(post, self.setting(case), [&self.me]).may_act()
     }
 
     /// The note for a record that names a post; `None` if the caller holds it.
@@ -245,15 +140,12 @@ impl<'a> Posts<'a> {
 
     /// Every post that the caller holds for some child.
     #[must_use]
-    pub fn all(&self) -> BTreeSet<&str> {
-        let held = held_by_others(self.policy).filter(|post| self.holds_itself(post, None));
-        self.roles.iter().map(String::as_str).chain(self.chairs_here()).chain(held).collect()
+    pub fn all(&self) -> BTreeSet<String> {
+        self.me.posts(self.setting(None))
     }
 
-    fn chairs_here(&self) -> impl Iterator<Item = &str> {
-        let all = self.chairs.iter();
-        let here = all.filter(|(_, panel)| self.panel.as_ref().is_none_or(|own| own == panel));
-        here.map(|(role, _)| role.as_str())
+    fn setting<'b>(&'b self, case: Option<&'b Case>) -> Setting<'b> {
+        Setting { policy: self.policy, on: self.on, case, claims: &[], chair: &self.chair }
     }
 
     fn note(&self, post: &Code, permitted: bool) -> OnBehalf {
@@ -264,24 +156,36 @@ impl<'a> Posts<'a> {
             names_worker: false,
         }
     }
+}
 
-    fn holds_itself(&self, post: &str, case: Option<&Case>) -> bool {
-        holders(self.policy, post).any(|role| self.has(role, case))
-    }
+/// Checks that the caller may approve the minutes of a sitting, as [`may_approve`] does.
+pub(crate) async fn for_chair(
+    context: &CouncilContext,
+    sitting: Option<SittingId>,
+    on: NaiveDate,
+    is_declared: bool,
+) -> Result<Option<OnBehalf>, ServiceError> {
+    let parts = [Part::Person(context.caller.actor.id.clone()), Part::Sittings, Part::Attendance];
+    let file = PanelFile::of_sittings(sitting);
+    let file = context.read(async |conn, council| file.load(conn, council, parts).await).await?;
+    may_approve(context, &file, (sitting, on), is_declared)
+}
 
-    fn has(&self, role: &str, case: Option<&Case>) -> bool {
-        let worker = case.and_then(|case| case.social_worker.as_ref());
-        let team = case.and_then(|case| case.team.as_ref());
-        let named = case.map(|case| staff_in_role(case, role, self.on)).unwrap_or_default();
-        match (Role::parse(role), worker, team) {
-            _ if named.contains(&self.recorder.id) && !self.is_system => true,
-            (Some(Role::SocialWorker), Some(worker), _) => *worker == self.recorder.id,
-            (Some(Role::TeamManager), _, Some(team)) => {
-                self.roles.contains(role) && self.teams.contains(team)
-            }
-            _ => self.roles.contains(role) || self.chairs_here().any(|own| own == role),
-        }
-    }
+/// The note on an approval that the chair did not record themselves. Strict mode refuses one that would have a warning.
+pub(crate) fn may_approve(
+    context: &CouncilContext,
+    file: &PanelFile,
+    (sitting, on): (Option<SittingId>, NaiveDate),
+    is_declared: bool,
+) -> Result<Option<OnBehalf>, ServiceError> {
+    let posts = Posts::new(context, &Appointments::in_file(context, file), on)?;
+    let posts = posts.with_chair(|policy| Chair::in_file(policy, file, sitting, None));
+    let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
+        true => Some(posts.declared(&post)),
+        false => posts.on_behalf(&post, None),
+    });
+    OnBehalf::check(context, note.as_slice(), "")?;
+    Ok(note)
 }
 
 /// The role that decided: the one that was sent, or else the caller's only role that can decide.

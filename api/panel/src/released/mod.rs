@@ -7,11 +7,12 @@ pub(crate) mod store;
 
 use chrono::NaiveDate;
 use permanence_core::panel::Apology;
-use permanence_core::{Answer, Code};
+use permanence_core::{Answer, Code, CouncilCode};
 use permanence_pages::Document;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId, LegalAdviceId};
+use permanence_store::{StoreError, Tx};
 
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
@@ -19,6 +20,7 @@ use crate::bookings::lists::{DatedBooking, Listed, list_dated};
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::decisions::record::Decision;
 use crate::follow_ups::record::FollowUp;
+use crate::follow_ups::store::task_create_in_txn;
 use crate::legal_advice::record::LegalAdvice;
 use crate::legal_advice::service::list_with_case;
 use crate::letters::service::page_with_case;
@@ -126,4 +128,13 @@ pub async fn letter_page(
     id: FollowUpId,
 ) -> Result<Document, ServiceError> {
     Ok(page_with_case(context, id).await?.1)
+}
+
+/// Inserts follow-ups without audit events.
+pub async fn follow_up_create_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    follow_ups: &[FollowUp],
+) -> Result<(), StoreError> {
+    task_create_in_txn(tx, council, follow_ups).await
 }

@@ -1,7 +1,6 @@
 //! Sittings: the meetings of a panel.
 
 pub(crate) mod calendar;
-pub(crate) mod chair;
 pub mod changes;
 pub mod creation;
 pub mod deadlines;

@@ -1,41 +1,31 @@
-//! Brings the follow-ups of children into agreement with their records.
+//! Brings the tasks of children into agreement with their records: loads a page of files, asks the policy, plans each child's
+//! tasks without IO, and writes the difference.
 //!
-//! Each step looks at the records as they are, and not at what changed. So corrections, withdrawals and imports need no code
+//! A plan follows from the records as they are, and not from what changed. So corrections, withdrawals and imports need no code
 //! of their own, and the result does not depend on the order of requests.
 
-mod access;
-mod caused;
+mod answers;
 mod completion;
 mod file;
-mod occasions;
-mod oversight;
-mod papers;
-mod sealing;
+mod kinds;
+mod lapses;
+mod page;
 mod verdict;
-mod waiting;
 
-use std::sync::Arc;
-
-use caused::Returns;
-use file::{File, Shared};
+use answers::Answers;
+use file::ChildFile;
+use kinds::KINDS;
+use page::Page;
 use permanence_cases::retention::sealing::seal;
-use permanence_cases::store::case_lock_in_txn;
-use permanence_core::care::Timeline;
-use permanence_core::contract::code::task::ALLOCATE_WORKER;
-use permanence_core::contract::record::RecordKind;
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
-use verdict::Records;
 
 use super::memory::PerCase;
-use super::own_work;
 use super::store::case_ids;
-use crate::follow_ups::owner::Staff;
-use crate::follow_ups::record::{ABOUT_ACCESS, FollowUp};
-use crate::follow_ups::siblings::complete_twins_in_txn;
-use crate::follow_ups::store::{follow_up_create_in_txn, follow_up_list_of_cases};
+use crate::follow_ups::engine::{self, Lock, own_work};
+use crate::follow_ups::record::Plan;
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
@@ -94,18 +84,12 @@ async fn update_page(
     context: &CouncilContext,
     ids: &[CaseId],
 ) -> Result<Vec<(CaseId, bool)>, ServiceError> {
-    let (files, shared, guards) = file::load(context, ids.to_vec()).await?;
-    let staff = match guards.is_empty() {
-        true => None,
-        false => Some(Arc::new(
-            Staff::load(context, Some((guards.keys().copied().collect(), guards))).await?,
-        )),
-    };
-    let mut changed = Vec::new();
-    for mut file in files {
+    let (page, mut changed) = (Page::load(context, ids).await?, Vec::new());
+    for mut file in page.files() {
+        let id = file.case.id;
         if file.unsealed.take_if(|it| it.is_automatic).is_some() {
-            changed.push((file.case.id, true));
-            match seal(&context.services, &context.caller, &file.case).await {
+            changed.push((id, true));
+            match seal(&context.services, &context.caller, file.case).await {
                 // The case has changed. The next request looks again.
                 Err(ServiceError::Stale | ServiceError::Busy(_) | ServiceError::ConflictAt(_)) => {
                     continue;
@@ -113,113 +97,40 @@ async fn update_page(
                 other => other?,
             }
         }
-        let mut tasks = match planned(context, &file, &shared).await {
-            Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
-                tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the tasks of a child were left out: their facts cannot be read");
-                file.follow_ups.clone()
-            }
-            other => other?,
-        };
-        let mut access = oversight::wanted(context, &tasks, &file, staff.as_ref()).await?;
-        access.extend(access::wanted(context, &tasks, &file, staff.as_ref()).await?);
-        caused::create(&mut tasks, &access, context.services.now());
-        caused::cancel_others(
-            tasks.iter_mut().filter(|it| ABOUT_ACCESS.contains(&it.code.as_str())),
-            &access,
-            &file,
-        );
-        if tasks == file.follow_ups {
-            // A person's first sign-in can end such a task, and changes no record.
-            changed.extend(
-                access
-                    .iter()
-                    .any(|it| it.returns == Returns::AfterAWeek)
-                    .then_some((file.case.id, false)),
-            );
-            continue;
+        file.answers = Box::pin(Answers::ask(context, &file)).await?;
+        let mut plan = engine::plan(file.stored.iter().cloned(), context.services.now());
+        let depends_on_users = decide(&file, &mut plan);
+        let changes = plan.changes();
+        if !changes.is_empty() || depends_on_users {
+            changed.push((id, !changes.is_empty()));
         }
-        changed.push((file.case.id, true));
-        match store(context, file.case.id, file.follow_ups, tasks).await {
-            // Another request is doing the same, or has changed a follow-up. The next one looks again.
-            Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
-            Err(other) => return Err(other),
-        }
+        engine::settle(own_work(context), Lock::Case(id), changes).await?;
     }
     Ok(changed)
 }
 
-/// The follow-ups of a child as they should be: the stored ones in their order, then the new ones.
-async fn planned(
-    context: &CouncilContext,
-    file: &File,
-    shared: &Shared,
-) -> Result<Vec<FollowUp>, ServiceError> {
-    let (policy, now) = (context.policy(shared.today)?, context.services.now());
-    let mut tasks = file.follow_ups.clone();
-    let sheet = file.child.as_ref().map(|child| child.open_work(policy.dictionary(), shared.today));
-    let (sheet, none) = (sheet.transpose()?, Timeline::default());
-    let records =
-        Records { timeline: sheet.as_ref().map_or(&none, |it| &it.timeline), file, shared, policy };
-    // A record that completes a task often ends its span or removes its cause too, so completion comes before cancellation.
-    completion::follow_records(&mut tasks, file, shared, policy);
-    let mut wanted = occasions::wanted(context, file, sheet.as_ref(), shared.today).await?;
-    records.follow(&mut tasks, &wanted);
-    wanted.retain(|it| {
-        !tasks.iter().any(|task| occasions::is_required_by_panel(task, &it.draft, it.on))
-    });
-    wanted.extend(sealing::wanted(file));
-    caused::create(&mut tasks, &wanted, now);
-    completion::follow_records(&mut tasks, file, shared, policy);
-    let mut waiting = waiting::wanted(&tasks, file, shared, policy);
-    waiting.retain(|it| records.lasts(it) && !records.has_ended_booking(it));
-    waiting.extend(papers::wanted(context, file, shared).await?);
-    caused::create(&mut tasks, &waiting, now);
-    records.follow(&mut tasks, &wanted);
-    wanted.extend(waiting);
-    let is_allocation = |it: &&mut FollowUp| it.code == *ALLOCATE_WORKER;
-    let others = tasks
-        .iter_mut()
-        .filter(|it| !ABOUT_ACCESS.contains(&it.code.as_str()) && !is_allocation(it));
-    caused::cancel_others(others, &wanted, file);
-    // This one depends on which of the others stay open.
-    let allocation =
-        Vec::from_iter(waiting::allocation(&tasks, file, shared).filter(|it| records.lasts(it)));
-    caused::create(&mut tasks, &allocation, now);
-    caused::cancel_others(tasks.iter_mut().filter(is_allocation), &allocation, file);
-    waiting::cancel_outdated_notices(&mut tasks, file, shared);
-    Ok(tasks)
-}
-
-/// Stores the difference, unless the follow-ups have changed since they were read.
-async fn store(
-    context: &CouncilContext,
-    case: CaseId,
-    seen: Vec<FollowUp>,
-    mut tasks: Vec<FollowUp>,
-) -> Result<(), ServiceError> {
-    let new = tasks.split_off(seen.len());
-    let work = own_work(context);
-    work.write(async move |unit| {
-        case_lock_in_txn(unit.tx, unit.council, case).await?;
-        if follow_up_list_of_cases(unit.tx, unit.council, &[case]).await? != seen {
-            return Err(ServiceError::Stale);
-        }
-        for (task, before) in tasks.into_iter().zip(&seen) {
-            if task != *before {
-                let task = unit.update(task, None).await?;
-                // A letter for both has completed each child's own action already.
-                if before.completed_on.is_none()
-                    && task.details().completed_by_record != Some(RecordKind::FollowUp)
-                {
-                    complete_twins_in_txn(unit, &task).await?;
-                }
+/// Plans one kind after the other, because a kind can depend on the open tasks of those before it. Returns whether a task is
+/// wanted that a person's first sign-in can end, which changes no record.
+fn decide(file: &ChildFile<'_>, plan: &mut Plan) -> bool {
+    let follow_records = |plan: &mut Plan| {
+        // A record that completes a task often ends its span or removes its cause too, so completion comes first.
+        completion::follow(file, plan);
+        plan.judge(|task, _| verdict::of(file, task));
+    };
+    let (has_facts, mut depends_on_users) = (file.answers.has_facts, false);
+    if has_facts {
+        follow_records(plan);
+    }
+    for kind in KINDS.iter().filter(|it| has_facts || it.is_about_access()) {
+        let (wanted, before) = ((kind.wanted)(file, plan.tasks()), plan.tasks().len());
+        plan.want(&wanted, |task| kind.owns(task).then(|| verdict::without_cause(file, task)));
+        depends_on_users |= wanted.iter().any(kinds::depends_on_users);
+        if has_facts {
+            if plan.tasks().len() > before || wanted.iter().any(|it| it.updates_due_date) {
+                follow_records(plan);
             }
+            lapses::follow(file, plan);
         }
-        follow_up_create_in_txn(unit.tx, unit.council, &new).await?;
-        for task in &new {
-            unit.audit(task, None)?;
-        }
-        Ok(())
-    })
-    .await
+    }
+    depends_on_users
 }

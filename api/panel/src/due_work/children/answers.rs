@@ -1,0 +1,213 @@
+//! Asks the council's policy all that a child's tasks depend on, so that the kinds of task need no IO.
+
+use chrono::{Days, NaiveDate};
+use permanence_cases::facts::sheet::Sheet;
+use permanence_cases::facts::stated::Stated;
+use permanence_cases::merged::entered_at;
+use permanence_core::care::Timeline;
+use permanence_core::evaluation::FollowUp as Asked;
+use permanence_core::mechanism::{Due, Mechanism};
+use permanence_core::rulebook::{Creates, Policy, Rule, Step};
+use permanence_core::tasks::Returns;
+use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
+use permanence_core::{Capability, Code, Effect};
+use permanence_service::fact_sheet::local_day;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
+use permanence_store::ids::BookingId;
+
+use super::LOG_TARGET;
+use super::file::ChildFile;
+use crate::bookings::item::Item;
+use crate::due_work::postponed::overdue_requests;
+use crate::follow_ups::record::Wanted;
+use crate::follow_ups::service::{Draft, Origin};
+use crate::sittings::record::SittingStatus;
+
+/// Without `steps_tracked_from`, an occasion is history if it was longer than this before the case was entered.
+pub(super) const HISTORY: Days = Days::new(60);
+
+#[derive(Default)]
+pub(super) struct Answers {
+    /// False if the child's facts cannot be read. Only the tasks about access are then planned.
+    pub(super) has_facts: bool,
+    pub(super) timeline: Timeline,
+    /// What the rules with an occasion ask for.
+    pub(super) occasions: Vec<Wanted>,
+    pub(super) papers: Vec<MissingPapers>,
+    /// Asked only for a restricted case.
+    pub(super) is_overdue: bool,
+}
+
+/// The papers that a booking on a coming sitting lacks.
+pub(super) struct MissingPapers {
+    pub(super) booking_id: BookingId,
+    pub(super) documents: Vec<Code>,
+    pub(super) due_on: Option<NaiveDate>,
+}
+
+impl Answers {
+    pub(super) async fn ask(
+        context: &CouncilContext,
+        file: &ChildFile<'_>,
+    ) -> Result<Self, ServiceError> {
+        let mut answers = match Self::from_facts(context, file).await {
+            Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => {
+                tracing::warn!(target: LOG_TARGET, council = %context.caller.council, "the tasks of a child were left out: their facts cannot be read");
+                Self::default()
+            }
+            other => other?,
+        };
+        if file.case.restricted {
+            answers.is_overdue = match is_overdue(context, file).await {
+                // The child cannot be checked, which also needs a second person.
+                Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => file.is_open(),
+                other => other?,
+            };
+        }
+        Ok(answers)
+    }
+
+    async fn from_facts(
+        context: &CouncilContext,
+        file: &ChildFile<'_>,
+    ) -> Result<Self, ServiceError> {
+        let sheet = file.child.map(|child| child.open_work(file.policy.dictionary(), file.today));
+        let sheet = sheet.transpose()?;
+        Ok(Self {
+            has_facts: true,
+            occasions: occasions(context, file, sheet.as_ref()).await?,
+            papers: missing_papers(context, file).await?,
+            timeline: sheet.map(|it| it.timeline).unwrap_or_default(),
+            is_overdue: false,
+        })
+    }
+}
+
+pub(super) fn rules_with_occasion(policy: &Policy) -> impl Iterator<Item = (&Rule, &Creates)> {
+    let rules = policy.rulebook.rules.iter();
+    let stated = rules.filter_map(|rule| Some((rule, rule.creates.as_ref()?)));
+    stated.filter(|(_, creates)| creates.occasion.is_some())
+}
+
+/// Asks the rules whose occasion has come for this child.
+async fn occasions(
+    context: &CouncilContext,
+    file: &ChildFile<'_>,
+    sheet: Option<&Sheet<'_>>,
+) -> Result<Vec<Wanted>, ServiceError> {
+    let (policy, today) = (file.policy, file.today);
+    let can_apply = file.is_open() && rules_with_occasion(policy).next().is_some();
+    let Some((child, sheet)) = file.child.zip(sheet).filter(|_| can_apply) else {
+        return Ok(Vec::new());
+    };
+    let asked = context.council.ask(today, sheet.facts());
+    let facts = &asked.question.facts;
+    let entered_on = local_day(entered_at(file.case));
+    let from = facts.date(Step::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
+    let start = facts.date(Step::TRACKED_FROM).unwrap_or(entered_on);
+    let mut found: Vec<(Draft, NaiveDate)> = Vec::new();
+    let mut without_history = None;
+    if child.stated.iter().any(Stated::is_history) {
+        let mut child = child.clone();
+        child.stated.retain(|record| !record.is_history());
+        without_history =
+            Some(context.council.ask(today, child.open_work(policy.dictionary(), today)?.facts()));
+    }
+    for (rule, creates) in rules_with_occasion(policy) {
+        // A decision that is history can show that an occasion is old, but is never an occasion itself.
+        let days = std::iter::once(&asked).chain(&without_history).map(|asked| {
+            let name = creates.occasion.as_ref()?;
+            policy.with_derived([rule], &asked.question).facts.date(name.as_str())
+        });
+        let on = days.min().flatten();
+        let is_current = |on: &NaiveDate| Some(*on) >= from || is_due_from(rule, *on, start);
+        let (Some(on), Some(clause)) = (on.filter(is_current), rule.clauses.first()) else {
+            continue;
+        };
+        let answer = context.council.evaluate_clause(clause, asked.clone()).await?;
+        let is_action = |one: &Asked| {
+            let mut findings = answer.findings.iter();
+            findings.any(|it| it.effect == Effect::CreateAction && it.code == one.code)
+                && (rule.rule.coded().is_some() || rule.can_create(&one.code))
+        };
+        let is_own = |one: &&Asked| {
+            one.kind == creates.kind
+                && creates.code.as_ref().map_or_else(|| is_action(one), |code| one.code == *code)
+        };
+        for one in answer.follow_ups.iter().filter(is_own) {
+            let mut draft = Draft::from(one);
+            draft.clauses.clone_from(&rule.clauses);
+            match found.iter_mut().find(|(it, _)| (it.kind, &it.code) == (draft.kind, &draft.code))
+            {
+                Some((known, since)) => {
+                    *since = on.max(*since);
+                    known.add(draft);
+                }
+                None => found.push((draft, on)),
+            }
+        }
+    }
+    let origin = Origin::from(file.case);
+    Ok(found.into_iter().map(|(draft, on)| draft.since(on, origin, Returns::Never)).collect())
+}
+
+/// Whether every action of a rule is due on or after `start`, however long ago its occasion was.
+fn is_due_from(rule: &Rule, occasion: NaiveDate, start: NaiveDate) -> bool {
+    let Mechanism::CreateActions(created) = &rule.rule else { return false };
+    let name = rule.creates.as_ref().and_then(|creates| creates.occasion.as_ref());
+    created.actions.iter().all(|action| {
+        matches!(&action.due, Some(Due::After { fact, offset })
+            if Some(fact) == name && offset.from(occasion) >= Some(start))
+    })
+}
+
+async fn missing_papers(
+    context: &CouncilContext,
+    file: &ChildFile<'_>,
+) -> Result<Vec<MissingPapers>, ServiceError> {
+    let mut all = Vec::new();
+    for booking in file.bookings.iter().filter(|it| it.is_active() && file.is_open()) {
+        let sitting = file.panel.sittings.get(&booking.sitting_id);
+        if !sitting
+            .is_some_and(|it| it.held_on >= file.today && it.status == SittingStatus::Scheduled)
+        {
+            continue;
+        }
+        let item = match Box::pin(Item::load(context, &CaseScope::all(), booking.id)).await {
+            Err(ServiceError::NotFound) => continue,
+            other => other?,
+        };
+        let said = Box::pin(item.judge(context, file.today)).await?;
+        if let Some(documents) = said.missing_papers.filter(|it| !it.is_empty()) {
+            all.push(MissingPapers {
+                booking_id: booking.id,
+                documents,
+                due_on: said.papers_due_on,
+            });
+        }
+    }
+    Ok(all)
+}
+
+/// Whether the weekly list has the child as overdue. A closed case that is in doubt counts too, because its worker may have closed it.
+async fn is_overdue(context: &CouncilContext, file: &ChildFile<'_>) -> Result<bool, ServiceError> {
+    let (today, Some(child)) = (file.today, file.child) else { return Ok(false) };
+    let sheet = child.open_work(file.policy.dictionary(), today)?;
+    if !file.is_open() {
+        return Ok(sheet.care(today).doubt().is_some());
+    }
+    let (facts, _) = sheet.facts_and_rejected();
+    let situation = Situation::of(&facts);
+    let mut findings = context.ask(Capability::Exceptions, today, facts).await?.findings;
+    findings.extend(
+        Box::pin(overdue_requests(context, std::slice::from_ref(child), today))
+            .await?
+            .into_values()
+            .flatten(),
+    );
+    let outlook = Outlook { situation, findings, ahead: Vec::new() };
+    Ok(!Assessment::with_reports(&outlook, Window { as_of: today, weeks: 0 }, |_| None)
+        .overdue
+        .is_empty())
+}

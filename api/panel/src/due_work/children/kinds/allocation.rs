@@ -1,0 +1,34 @@
+//! A child without a social worker needs one for their tasks. Until then the administrator has these.
+
+use permanence_core::contract::code::task::{ALLOCATE_WORKER, SUBMIT_PAPERS};
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER};
+use permanence_core::tasks::{A_WEEK, Returns};
+use permanence_service::fact_sheet::local_day;
+
+use super::{ChildFile, Kind};
+use crate::follow_ups::own::is_own;
+use crate::follow_ups::record::{FollowUpKind, Task, Wanted, is_for_worker};
+use crate::follow_ups::service::{Draft, Origin};
+
+pub(super) const KIND: Kind =
+    Kind { codes: &[ALLOCATE_WORKER], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
+
+fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
+    let case = file.case;
+    let has_left = file.worker().is_some_and(|person| person.has_left(file.today));
+    let waits = |one: &Task| {
+        one.is_open()
+            && one.kind != FollowUpKind::Notice
+            && (one.assignee_id.is_none() || is_own(one))
+            && is_for_worker(one)
+            && one.code != *SUBMIT_PAPERS
+    };
+    if !file.is_open() || (case.social_worker.is_some() && !has_left) || !tasks.iter().any(waits) {
+        return None;
+    }
+    // A team manager sees only the cases of their teams.
+    let role = if case.team.is_some() { TEAM_MANAGER } else { PANEL_ADMINISTRATOR };
+    let draft = Draft::own(ALLOCATE_WORKER, role, file.today.checked_add_days(A_WEEK)?)?;
+    let on = local_day(case.updated_at);
+    Some(draft.done_by("updateCase").since(on, Origin::from(case), Returns::AfterAWeek))
+}

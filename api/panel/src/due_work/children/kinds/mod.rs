@@ -1,0 +1,53 @@
+//! The kinds of task that follow from a child's records. Each is a pure function from the child's file to the tasks that are
+//! wanted. `CONTRIBUTING.md` says how to add one.
+
+mod access;
+mod allocation;
+mod next_step;
+mod occasions;
+mod oversight;
+mod papers;
+mod recall;
+mod sealing;
+
+use permanence_core::tasks::Returns;
+
+use super::file::ChildFile;
+use crate::follow_ups::record::{ABOUT_ACCESS, Cause, Task, Wanted};
+
+/// A kind sees the tasks as those before it have left them. The kinds about access look at all open tasks, so they stay last.
+pub(super) const KINDS: &[Kind] = &[
+    occasions::KIND,
+    sealing::KIND,
+    recall::KIND,
+    next_step::KIND,
+    papers::KIND,
+    allocation::KIND,
+    oversight::KIND,
+    access::KIND,
+];
+
+pub(super) struct Kind {
+    /// The codes of its tasks; none for those that the policy chooses. An open task with one of them is cancelled once it is not wanted.
+    codes: &'static [&'static str],
+    pub(super) wanted: fn(&ChildFile<'_>, &[Task]) -> Vec<Wanted>,
+}
+
+impl Kind {
+    pub(super) fn owns(&self, task: &Task) -> bool {
+        // A rule can use a code of the server.
+        let is_of_rule = task.booking_id.is_none() && !task.clauses.is_empty();
+        let has = |kind: &Self| !is_of_rule && kind.codes.contains(&task.code.as_str());
+        matches!(task.cause(), Cause::Condition(_))
+            && if self.codes.is_empty() { !KINDS.iter().any(has) } else { has(self) }
+    }
+
+    pub(super) fn is_about_access(&self) -> bool {
+        self.codes.iter().any(|code| ABOUT_ACCESS.contains(code))
+    }
+}
+
+/// Whether a task depends on the roles in which people have worked.
+pub(super) fn depends_on_users(wanted: &Wanted) -> bool {
+    ABOUT_ACCESS.contains(&wanted.code.as_str()) && wanted.returns == Returns::AfterAWeek
+}

@@ -1,0 +1,146 @@
+//! Chooses the parts of the panel's file that some children need, and adds their facts.
+
+use std::collections::HashMap;
+
+use chrono::NaiveDate;
+use permanence_cases::child::{Child, children_load};
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_cases::retention::sealing::{Unsealed, unsealed};
+use permanence_core::contract::tasks::is_due_at_sitting;
+use permanence_core::rulebook::Policy;
+use permanence_service::rights::Role;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::StoreError;
+use permanence_store::ids::CaseId;
+use permanence_store::of_cases::distinct;
+
+use super::answers::{Answers, rules_with_occasion};
+use super::file::ChildFile;
+use super::verdict::follows_timeline;
+use crate::bookings::record::BookingStatus;
+use crate::decisions::record::REVIEW;
+use crate::due_work::postponed::{Diary, is_postponed};
+use crate::follow_ups::record::Task;
+use crate::panel_file::record::{PanelFile, Part};
+use crate::people::store_users::roles_used;
+
+/// The records of those of some children who can have a task.
+pub(super) struct Page<'a> {
+    today: NaiveDate,
+    policy: &'a Policy,
+    panel: PanelFile,
+    children: HashMap<CaseId, Child>,
+    unsealed: HashMap<CaseId, Unsealed>,
+    diary: Diary,
+    roles_used: HashMap<String, Vec<Role>>,
+}
+
+impl<'a> Page<'a> {
+    pub(super) async fn load(
+        context: &'a CouncilContext,
+        ids: &[CaseId],
+    ) -> Result<Self, ServiceError> {
+        let (today, now) = (context.services.today(), context.services.now());
+        let (policy, file) = (context.policy(today)?, PanelFile::of_cases(ids.iter().copied()));
+        let settings = context.services.retention(&context.caller.council);
+        let first = context.work().list(async move |conn, caller| {
+            let parts = [Part::Bookings, Part::Tasks, Part::Cases, Part::Guards(now)];
+            let file = file.load(conn, &caller.council, parts).await?;
+            let cases: Vec<Case> = file.cases.values().cloned().collect();
+            let unsealed = unsealed(conn, &caller.council, &cases, settings, today).await?;
+            Ok::<_, StoreError>((file, unsealed))
+        });
+        let (mut panel, unsealed) = first.await?;
+        let has_occasions = rules_with_occasion(policy).next().is_some();
+        let mut ids: Vec<CaseId> = panel.cases.keys().copied().collect();
+        ids.retain(|id| {
+            let is_special = unsealed.contains_key(id) || panel.guards.contains_key(id);
+            has_occasions || is_special || has_records(&panel, *id)
+        });
+        panel.cases.retain(|id, _| ids.binary_search(id).is_ok());
+
+        let recommends = policy.rulebook.panels.iter().any(|panel| panel.recommends.is_some());
+        let mut parts = vec![Part::Sittings, Part::Decisions];
+        parts.extend(recommends.then_some(Part::Recommendations));
+        parts.push(if panel.guards.is_empty() { Part::Assignees } else { Part::People });
+        let claims = Part::Claims(context.services.access_as_of());
+        let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, has_occasions);
+        let needed: Vec<Case> = panel.cases.values().filter(needs_facts).cloned().collect();
+        let second = context.work().list(async move |conn, caller| {
+            let council = &caller.council;
+            let mut panel = panel.for_cases(ids).load(conn, council, parts).await?;
+            let guarded: Vec<CaseId> = panel.guards.keys().copied().collect();
+            if !guarded.is_empty() {
+                panel = panel.for_cases(guarded).load(conn, council, [claims, Part::Terms]).await?;
+            }
+            let (mut used, mut children) = (HashMap::new(), Vec::new());
+            for person in readers(&panel) {
+                let roles = roles_used(conn, council, &person).await?;
+                used.insert(person, roles);
+            }
+            if !needed.is_empty() {
+                children = children_load(conn, council, needed).await?;
+            }
+            Ok::<_, StoreError>((panel, used, children))
+        });
+        let (panel, roles_used, children) = second.await?;
+        let children = children.into_iter().map(|child| (child.case.id, child)).collect();
+        let waiting = panel.cases.keys().copied().filter(|id| waits(policy, &panel, *id));
+        let diary = Diary::load(context, &panel, waiting).await?;
+        Ok(Self { today, policy, panel, children, unsealed, diary, roles_used })
+    }
+
+    pub(super) fn files(&self) -> impl Iterator<Item = ChildFile<'_>> {
+        self.panel.cases.values().map(|case| ChildFile {
+            today: self.today,
+            policy: self.policy,
+            case,
+            bookings: self.panel.bookings(case.id),
+            stored: self.panel.tasks(case.id),
+            child: self.children.get(&case.id),
+            unsealed: self.unsealed.get(&case.id).copied(),
+            panel: &self.panel,
+            diary: &self.diary,
+            roles_used: &self.roles_used,
+            answers: Answers::default(),
+        })
+    }
+}
+
+fn has_records(panel: &PanelFile, id: CaseId) -> bool {
+    !panel.bookings(id).is_empty() || !panel.tasks(id).is_empty()
+}
+
+/// Those who can read a guarded case that is open, or can have an open task.
+fn readers(panel: &PanelFile) -> Vec<String> {
+    let can_have_work =
+        |case: &&Case| case.status == CaseStatus::Open || has_records(panel, case.id);
+    let guards =
+        panel.cases.values().filter(can_have_work).filter_map(|it| panel.guards.get(&it.id));
+    distinct(guards.flat_map(|it| it.readers()).cloned())
+}
+
+fn needs_facts(policy: &Policy, panel: &PanelFile, case: &Case, has_occasions: bool) -> bool {
+    let follows_records = |task: &Task| {
+        let mut entries = policy.rulebook.recorded.iter();
+        let is_named = entries.any(|entry| entry.completes.contains(&task.code));
+        follows_timeline(task) || (is_named && (task.is_open() || task.is_completed_by_record()))
+    };
+    case.restricted
+        || panel.tasks(case.id).iter().any(follows_records)
+        || (case.status == CaseStatus::Open
+            && (has_occasions || has_open_request(policy, panel, case.id)))
+}
+
+fn has_open_request(policy: &Policy, panel: &PanelFile, id: CaseId) -> bool {
+    let mut all = panel.bookings(id).iter();
+    all.any(|it| it.status == BookingStatus::Deferred || is_postponed(policy, it))
+}
+
+/// Whether a child has work that waits for a sitting.
+fn waits(policy: &Policy, panel: &PanelFile, id: CaseId) -> bool {
+    let is_for_sitting = |it: &Task| {
+        it.is_open() && (it.code == *REVIEW || is_due_at_sitting(policy, &it.code, &it.clauses))
+    };
+    has_open_request(policy, panel, id) || panel.tasks(id).iter().any(is_for_sitting)
+}

@@ -1,0 +1,96 @@
+//! What the records say about the people who could do a task: whether they are at work, have an account and see its case.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_service::access::readers::{Access, Ways};
+use permanence_service::case_people::needs_naming;
+use permanence_service::rights::{Right, Role, reach};
+use permanence_store::ids::PersonId;
+
+use super::record::FollowUp;
+use crate::panel_file::record::PanelFile;
+use crate::people::record::PersonKind;
+use crate::posts::holders::Candidate;
+
+/// What the audit log shows about users. It is read only for a caller whose tasks can depend on it.
+#[derive(Debug, Default)]
+pub(crate) struct Accounts {
+    /// Those in the chair of a sitting who work in a role that can do a chair's tasks.
+    pub(super) chairs: BTreeSet<String>,
+    /// The recorded people and the social workers who have never worked here.
+    pub(super) missing: BTreeSet<String>,
+    /// All recorded people.
+    pub(super) people: Vec<Candidate>,
+}
+
+/// The file needs the staff, their terms, and the guards and claims of the cases.
+#[derive(Clone, Copy)]
+pub(crate) struct Staff<'a> {
+    pub(crate) file: &'a PanelFile,
+    pub(crate) accounts: &'a Accounts,
+    pub(crate) today: NaiveDate,
+}
+
+impl Staff<'_> {
+    /// Whether the records show that a person can no longer open a case. Only their token has their roles for certain.
+    pub(super) fn has_lost(&self, id: PersonId, case: &Case) -> bool {
+        let person = self.file.people.iter().find(|it| it.id == id);
+        let Some((person, reference)) = person.and_then(|it| Some((it, it.reference.as_ref()?)))
+        else {
+            return false;
+        };
+        let roles = || person.roles.iter().filter_map(|it| Role::parse(it.as_str()));
+        // Their token may have the team that their record lacks.
+        let has_team = case.team.is_some() && (person.team.is_none() || person.team == case.team);
+        let mut reaches = roles().map(|it| reach(it, Right::PanelRead));
+        let is_covered = reaches.any(|it| it.council || (it.teams && has_team));
+        let needs_claim =
+            roles().next().is_some() || person.roles.iter().any(|it| needs_naming(it.as_str()));
+        let claims = self.file.claims(case.id);
+        let own = claims.iter().filter(|it| it.person == *reference);
+        let has_claim = own.map(|it| it.holds_on(self.today)).max();
+        !self.is_admitted(reference, Some(case))
+            || (!is_covered && !claims.is_empty() && has_claim.map_or(needs_claim, |holds| !holds))
+    }
+
+    /// Whether a person is known to be at work and to see a case. A social worker needs no record.
+    pub(super) fn can_work(&self, person: &str, case: Option<&Case>) -> bool {
+        let is_at_work = match self.file.person(person) {
+            Some(it) => it.kind == PersonKind::Staff && !it.has_left(self.today),
+            None => case.is_some_and(|it| it.social_worker.as_deref() == Some(person)),
+        };
+        is_at_work && self.is_admitted(person, case)
+    }
+
+    /// An independent chair is not staff, and needs no record.
+    pub(super) fn is_available(&self, chair: &str, case: Option<&Case>) -> bool {
+        self.file.person(chair).is_none_or(|it| !it.has_left(self.today))
+            && self.is_admitted(chair, case)
+    }
+
+    pub(super) fn can_chair(&self, person: &str, case: Option<&Case>) -> bool {
+        self.accounts.chairs.contains(person) && self.is_available(person, case)
+    }
+
+    /// Whether a person has signed in, or their record gives them a role with which they can.
+    pub(super) fn is_user(&self, person: &str) -> bool {
+        let roles = self.file.person(person).into_iter().flat_map(|it| &it.roles);
+        let mut roles = roles.filter_map(|it| Role::parse(it.as_str()));
+        !self.accounts.missing.contains(person)
+            || roles.any(|it| !reach(it, Right::PanelRead).is_none())
+    }
+
+    /// Whether a task is among the records up to an adoption that a person may not read.
+    pub(crate) fn is_sealed_for(&self, person: &str, task: &FollowUp) -> bool {
+        let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
+        let access = guard.map(|it| it.access(person, Ways::LASTING));
+        matches!(access, Some(Access::Without(it)) if it.covers(task.id.untyped()))
+    }
+
+    fn is_admitted(&self, person: &str, case: Option<&Case>) -> bool {
+        let guard = case.and_then(|it| self.file.guards.get(&it.id));
+        guard.is_none_or(|it| it.admits(person, Ways::LASTING))
+    }
+}

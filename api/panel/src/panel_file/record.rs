@@ -1,0 +1,155 @@
+//! What a file contains.
+
+use std::collections::{BTreeMap, HashMap};
+
+use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::record::Case;
+use permanence_service::access::claims::Claim;
+use permanence_service::access::readers::Guards;
+use permanence_service::access::store_claims::AsOf;
+use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use permanence_store::of_cases::distinct;
+
+use crate::attendance::record::Attendance;
+use crate::bookings::record::Booking;
+use crate::follow_ups::record::Task;
+use crate::members::record::PanelMember;
+use crate::minutes::record::Revision;
+use crate::people::record::Person;
+use crate::sittings::record::Sitting;
+
+/// Records that take one query for any number of cases or sittings. A reader names the parts that it needs.
+#[derive(Debug, Clone)]
+pub(crate) enum Part {
+    Cases,
+    /// The bookings of the cases.
+    Bookings,
+    /// The tasks of the cases.
+    Tasks,
+    /// The days of the cases' decisions that are not withdrawn.
+    Decisions,
+    /// The recommendations on the cases.
+    Recommendations,
+    /// Who may see the cases at this time.
+    Guards(DateTime<Utc>),
+    /// The same for all cases of the council.
+    AllGuards(DateTime<Utc>),
+    /// The posts and seats that give access to the cases.
+    Claims(AsOf),
+    /// The sittings, and those of the bookings and tasks that are loaded.
+    Sittings,
+    /// The bookings of the sittings.
+    Agendas,
+    Attendance,
+    /// The revisions of the sittings' minutes, and all tasks on them.
+    Minutes,
+    /// The assignees of the loaded tasks, and the social workers of the loaded cases.
+    Assignees,
+    /// All people but carers.
+    Staff,
+    People,
+    /// The appointments to all panels.
+    Terms,
+    /// The record and the appointments of the person with this reference.
+    Person(String),
+}
+
+/// The parts that were loaded. Each list is oldest first.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct PanelFile {
+    pub(super) case_ids: Vec<CaseId>,
+    pub(super) sitting_ids: Vec<SittingId>,
+    pub(crate) cases: BTreeMap<CaseId, Case>,
+    pub(super) bookings: HashMap<CaseId, Vec<Booking>>,
+    pub(super) tasks: HashMap<CaseId, Vec<Task>>,
+    pub(crate) decided_on: HashMap<DecisionId, NaiveDate>,
+    pub(crate) recommendations: HashMap<DecisionId, Recommended>,
+    pub(crate) guards: Guards,
+    pub(super) claims: HashMap<CaseId, Vec<Claim>>,
+    pub(crate) sittings: BTreeMap<SittingId, Sitting>,
+    pub(super) agendas: HashMap<SittingId, Vec<Booking>>,
+    pub(super) attendance: HashMap<SittingId, Vec<Attendance>>,
+    pub(super) revisions: HashMap<SittingId, Vec<Revision>>,
+    pub(super) on_minutes: HashMap<SittingId, Vec<Task>>,
+    pub(crate) people: Vec<Person>,
+    pub(crate) terms: Vec<PanelMember>,
+}
+
+/// The panel that made a recommendation, and the day on which its decision maker received it.
+#[derive(Debug, Clone)]
+pub(crate) struct Recommended {
+    pub(crate) panel: String,
+    pub(crate) received_on: Option<NaiveDate>,
+}
+
+impl PanelFile {
+    pub(crate) fn of_cases(ids: impl IntoIterator<Item = CaseId>) -> Self {
+        Self::default().for_cases(ids)
+    }
+
+    pub(crate) fn of_sittings(ids: impl IntoIterator<Item = SittingId>) -> Self {
+        Self::default().for_sittings(ids)
+    }
+
+    /// Sets the cases for which further parts are loaded.
+    pub(crate) fn for_cases(self, ids: impl IntoIterator<Item = CaseId>) -> Self {
+        Self { case_ids: distinct(ids), ..self }
+    }
+
+    /// The same, and forgets the bookings of other cases, so that their sittings are not loaded.
+    pub(crate) fn only_cases(self, ids: impl IntoIterator<Item = CaseId>) -> Self {
+        let mut file = self.for_cases(ids);
+        file.bookings.retain(|id, _| file.case_ids.binary_search(id).is_ok());
+        file
+    }
+
+    /// Sets the sittings for which further parts are loaded.
+    pub(crate) fn for_sittings(self, ids: impl IntoIterator<Item = SittingId>) -> Self {
+        Self { sitting_ids: distinct(ids), ..self }
+    }
+
+    pub(crate) fn bookings(&self, case: CaseId) -> &[Booking] {
+        of(&self.bookings, case)
+    }
+
+    pub(crate) fn tasks(&self, case: CaseId) -> &[Task] {
+        of(&self.tasks, case)
+    }
+
+    pub(crate) fn claims(&self, case: CaseId) -> &[Claim] {
+        of(&self.claims, case)
+    }
+
+    pub(crate) fn agenda(&self, sitting: SittingId) -> &[Booking] {
+        of(&self.agendas, sitting)
+    }
+
+    pub(crate) fn attendance(&self, sitting: SittingId) -> &[Attendance] {
+        of(&self.attendance, sitting)
+    }
+
+    pub(crate) fn revisions(&self, sitting: SittingId) -> &[Revision] {
+        of(&self.revisions, sitting)
+    }
+
+    pub(crate) fn on_minutes(&self, sitting: SittingId) -> &[Task] {
+        of(&self.on_minutes, sitting)
+    }
+
+    /// A booking on the agenda of a sitting.
+    pub(crate) fn item(&self, sitting: SittingId, id: Option<BookingId>) -> Option<&Booking> {
+        self.agenda(sitting).iter().find(|it| Some(it.id) == id)
+    }
+
+    pub(crate) fn held_on(&self, sitting: SittingId) -> Option<NaiveDate> {
+        self.sittings.get(&sitting).map(|it| it.held_on)
+    }
+
+    pub(crate) fn person(&self, reference: &str) -> Option<&Person> {
+        self.people.iter().find(|person| person.reference.as_deref() == Some(reference))
+    }
+}
+
+fn of<K: Eq + std::hash::Hash, T>(all: &HashMap<K, Vec<T>>, key: K) -> &[T] {
+    all.get(&key).map_or(&[], Vec::as_slice)
+}

@@ -1,0 +1,174 @@
+//! Loads the parts of a file.
+
+use std::collections::HashMap;
+use std::slice::from_ref;
+
+use chrono::NaiveDate;
+use diesel::prelude::*;
+use itertools::Itertools as _;
+use permanence_cases::store::case_list_by_ids;
+use permanence_core::CouncilCode;
+use permanence_core::panel::DecisionDetails;
+use permanence_service::access::readers::all_guards;
+use permanence_service::access::store_claims::claims_on_cases;
+use permanence_service::access::store_readers::guards;
+use permanence_service::records::RecordIds;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::{CaseId, DecisionId};
+use permanence_store::of_cases::{CASES, distinct};
+use permanence_store::schema::{decisions, sittings};
+use permanence_store::{ALL_ROWS, Conn, Document, StoreError, of_cases};
+
+use super::record::{PanelFile, Part, Recommended};
+use crate::attendance::store::attendance_list_of_sittings;
+use crate::bookings::store::{booking_list_of_cases, booking_list_of_sittings};
+use crate::follow_ups::record::{ON_MINUTES, Task};
+use crate::follow_ups::store::{follow_up_list_of_cases, follow_up_list_of_sittings};
+use crate::members::record::MemberFilter;
+use crate::members::store::{panel_member_list, panel_member_list_of_person};
+use crate::minutes::store::revisions_of_sittings;
+use crate::people::record::{PersonFilter, PersonKind};
+use crate::people::store::{person_list, person_list_known};
+use crate::sittings::store::sitting_list_by_ids;
+
+impl PanelFile {
+    /// As [`Self::load`], on a connection for longer reads.
+    pub(crate) async fn read(
+        self,
+        context: &CouncilContext,
+        parts: impl IntoIterator<Item = Part>,
+    ) -> Result<Self, ServiceError> {
+        let parts: Vec<Part> = parts.into_iter().collect();
+        if parts.is_empty() {
+            return Ok(self);
+        }
+        context.work().list(async move |conn, it| self.load(conn, &it.council, parts).await).await
+    }
+
+    /// Adds the parts in their order. Without a case or a sitting, their parts need no statement.
+    pub(crate) async fn load(
+        mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        parts: impl IntoIterator<Item = Part>,
+    ) -> Result<Self, StoreError> {
+        for part in parts {
+            Box::pin(self.add(conn, council, part)).await?;
+        }
+        Ok(self)
+    }
+
+    async fn add(
+        &mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        part: Part,
+    ) -> Result<(), StoreError> {
+        let (cases, days) = (self.case_ids.as_slice(), self.sitting_ids.as_slice());
+        match part {
+            Part::Cases => {
+                for some in cases.chunks(CASES) {
+                    let found = case_list_by_ids(conn, council, some).await?;
+                    self.cases.extend(found.into_iter().map(|it| (it.id, it)));
+                }
+            }
+            Part::Bookings => {
+                let all = booking_list_of_cases(conn, council, cases).await?;
+                self.bookings = all.into_iter().into_group_map_by(|it| it.case_id);
+            }
+            Part::Tasks => {
+                let all = follow_up_list_of_cases(conn, council, cases).await?.into_iter();
+                self.tasks = all.filter_map(|it| Some((it.case_id?, it.into()))).into_group_map();
+            }
+            Part::Decisions => self.decided_on = decision_days(conn, council, cases).await?,
+            Part::Recommendations => {
+                self.recommendations = recommendations(conn, council, cases).await?;
+            }
+            Part::Guards(now) => self.guards = guards(conn, council, cases, now).await?,
+            Part::AllGuards(now) => self.guards = all_guards(conn, council, now).await?,
+            Part::Claims(as_of) => {
+                let all = claims_on_cases(conn, council, cases, as_of).await?;
+                self.claims = all.into_iter().into_group_map_by(|it| it.case_id);
+            }
+            Part::Sittings => {
+                let booked = self.bookings.values().flatten().map(|it| it.sitting_id);
+                let named = self.tasks.values().flatten().filter_map(|it| it.sitting_id);
+                let mut ids = distinct(days.iter().copied().chain(booked).chain(named));
+                ids.retain(|id| !self.sittings.contains_key(id));
+                for some in ids.chunks(CASES) {
+                    let found = sitting_list_by_ids(conn, council, some).await?;
+                    self.sittings.extend(found.into_iter().map(|it| (it.id, it)));
+                }
+            }
+            Part::Agendas | Part::Attendance | Part::Minutes if days.is_empty() => {}
+            Part::Agendas => {
+                let all = booking_list_of_sittings(conn, council, days).await?;
+                let all = all.into_iter().sorted_by_key(|it| it.id);
+                self.agendas = all.into_group_map_by(|it| it.sitting_id);
+            }
+            Part::Attendance => {
+                let all = attendance_list_of_sittings(conn, council, days).await?;
+                let all = all.into_iter().sorted_by_key(|it| it.id);
+                self.attendance = all.into_group_map_by(|it| it.sitting_id);
+            }
+            Part::Minutes => {
+                let all = revisions_of_sittings(conn, council, days).await?;
+                self.revisions = all.into_iter().into_group_map_by(|it| it.sitting_id);
+                let all = follow_up_list_of_sittings(conn, council, days, &ON_MINUTES).await?;
+                let all = all.into_iter().sorted_by_key(|it| it.id).map(Task::from);
+                self.on_minutes = all.filter_map(|it| Some((it.sitting_id?, it))).into_group_map();
+            }
+            Part::Assignees => {
+                let ids = distinct(self.tasks.values().flatten().filter_map(|it| it.assignee_id));
+                let own = cases.iter().filter_map(|id| self.cases.get(id)?.social_worker.clone());
+                self.people = person_list_known(conn, council, &ids, &distinct(own)).await?;
+            }
+            Part::Staff | Part::People => {
+                let mut filter = PersonFilter::default();
+                if matches!(part, Part::Staff) {
+                    filter.kind = vec![PersonKind::Staff, PersonKind::Other];
+                }
+                self.people = person_list(conn, council, &filter, None, ALL_ROWS).await?;
+            }
+            Part::Terms => {
+                let all = MemberFilter::default();
+                self.terms = panel_member_list(conn, council, &all, None, ALL_ROWS).await?;
+            }
+            Part::Person(reference) => {
+                self.people = person_list_known(conn, council, &[], from_ref(&reference)).await?;
+                self.terms = panel_member_list_of_person(conn, council, &reference).await?;
+            }
+        }
+        Ok(())
+    }
+}
+
+async fn decision_days(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<DecisionId, NaiveDate>, StoreError> {
+    let in_force = decisions::table.filter(decisions::withdrawn_on.is_null());
+    let days = in_force.select((decisions::id, decisions::decided_on));
+    Ok(of_cases!(conn, council, cases, decisions, days).into_iter().collect())
+}
+
+async fn recommendations(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[CaseId],
+) -> Result<HashMap<DecisionId, Recommended>, StoreError> {
+    let of_decision = sittings::council
+        .eq(decisions::council)
+        .and(sittings::id.nullable().eq(decisions::sitting_id));
+    let recommended = decisions::table
+        .inner_join(sittings::table.on(of_decision))
+        .filter(decisions::recommends.eq(true))
+        .select((decisions::id, sittings::panel, decisions::details));
+    let rows = of_cases!(conn, council, cases, decisions, recommended);
+    let read = |(id, panel, details): (DecisionId, String, Document)| {
+        let details: DecisionDetails<RecordIds> = details.read().unwrap_or_default();
+        (id, Recommended { panel, received_on: details.minutes_received_on })
+    };
+    Ok(rows.into_iter().map(read).collect())
+}

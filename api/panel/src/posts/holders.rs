@@ -1,0 +1,221 @@
+//! Who holds a post for a case, a sitting and a day. Permissions, tasks, mail and documents all ask here.
+
+use std::collections::BTreeSet;
+
+use chrono::NaiveDate;
+use permanence_cases::posts::{THE_CHAIR, chairs_of, held_by_others, roles_in_post};
+use permanence_cases::record::Case;
+use permanence_core::Code;
+use permanence_core::rulebook::Policy;
+use permanence_service::Caller;
+use permanence_service::access::claims::Claim;
+use permanence_service::case_people::staff_in_role;
+use permanence_service::rights::Role;
+
+use super::chair::Chair;
+use crate::members::record::PanelMember;
+use crate::panel_file::record::PanelFile;
+use crate::people::record::Person;
+
+/// A person with all that can give them a post.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Candidate {
+    pub(crate) reference: String,
+    pub(crate) record: Option<Person>,
+    pub(crate) terms: Vec<PanelMember>,
+    /// The roles and the teams of their token. The server knows these only for the caller.
+    pub(crate) roles: BTreeSet<String>,
+    pub(crate) teams: Vec<String>,
+}
+
+/// What a post is wanted for.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Setting<'a> {
+    pub(crate) policy: &'a Policy,
+    pub(crate) on: NaiveDate,
+    pub(crate) case: Option<&'a Case>,
+    /// The claims on that case, if they were loaded. A post whose claim has ended names no one.
+    pub(crate) claims: &'a [Claim],
+    pub(crate) chair: &'a Chair,
+}
+
+/// The answer for one post.
+pub(crate) struct Holders<'a> {
+    /// Those whom the attendance list has in the chair, or whom the case names in the post. Its work goes to them first.
+    pub(crate) named: Vec<String>,
+    /// The candidates who have the post in any way.
+    pub(crate) found: Vec<Holder<'a>>,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Holder<'a> {
+    pub(crate) person: &'a Candidate,
+    pub(crate) fit: Fit,
+    /// The place of their role among those that can chair, from 0.
+    rank: usize,
+}
+
+/// How well a person who has a post fits the case and the sitting, best first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Fit {
+    Holds,
+    /// The case has no social worker or no team, so any worker or manager may act for it.
+    Vacant,
+    /// Another person is the child's social worker, or is in the chair.
+    Displaced,
+    /// A manager whose team is not known.
+    WithoutTeam,
+}
+
+/// A role by which the post is held, with those whom the case names in it.
+struct Way<'a> {
+    role: &'a str,
+    rank: usize,
+    named: Vec<String>,
+    is_of_chair: bool,
+}
+
+pub(crate) fn holders<'a>(
+    post: &str,
+    at: Setting<'_>,
+    people: impl IntoIterator<Item = &'a Candidate>,
+) -> Holders<'a> {
+    let ways = ways(post, at);
+    let holder = |person: &'a Candidate| {
+        let fits = ways.iter().filter_map(|way| Some((fit(person, way, at)?, way.rank)));
+        fits.min().map(|(fit, rank)| Holder { person, fit, rank })
+    };
+    let named = match THE_CHAIR.contains(&post) && !at.chair.named.is_empty() {
+        true => at.chair.named.clone(),
+        false => ways.iter().flat_map(|way| way.named.clone()).collect(),
+    };
+    Holders { named, found: people.into_iter().filter_map(holder).collect() }
+}
+
+fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
+    let chairing = at.chair.post.as_ref().map(Code::as_str);
+    let is_chair = THE_CHAIR.contains(&post);
+    let mut posts: Vec<&str> = match chairing {
+        _ if !is_chair => vec![post],
+        Some(own) => vec![own],
+        None => chairs_of(at.policy, at.chair.panel.as_ref()).map(Code::as_str).collect(),
+    };
+    // Any chair stands in for the post that is to chair.
+    if is_chair || chairing == Some(post) {
+        posts.extend(THE_CHAIR);
+    }
+    let named = |role: &str| {
+        let mut all = at.case.map(|it| staff_in_role(it, role, at.on)).unwrap_or_default();
+        all.retain(|person| {
+            let own = at.claims.iter().filter(|it| it.person == *person && it.sitting_id.is_none());
+            own.map(|it| it.holds_on(at.on)).max() != Some(false)
+        });
+        all
+    };
+    let mut ways = Vec::new();
+    for (rank, post) in posts.into_iter().enumerate() {
+        let is_of_chair = is_chair || rank > 0;
+        let way = |role| Way { role, rank, named: named(role), is_of_chair };
+        ways.extend(roles_in_post(at.policy, post).map(way));
+    }
+    ways
+}
+
+fn fit(person: &Candidate, way: &Way<'_>, at: Setting<'_>) -> Option<Fit> {
+    let (me, role) = (&person.reference, Role::parse(way.role));
+    let is_named = match role {
+        Some(Role::SocialWorker) => at.case.is_some_and(|it| it.social_worker.as_ref() == Some(me)),
+        _ => false,
+    } || (way.named.contains(me) && !person.is_system());
+    let fit = match (role, at.case) {
+        _ if is_named => Fit::Holds,
+        _ if !person.roles_on(at.on, at.chair.panel.as_ref()).any(|it| it == way.role) => {
+            return None;
+        }
+        (Some(Role::SocialWorker), Some(case)) if case.social_worker.is_some() => Fit::Displaced,
+        (Some(Role::SocialWorker), Some(_)) => Fit::Vacant,
+        (Some(Role::TeamManager), Some(case)) => match &case.team {
+            None => Fit::Vacant,
+            Some(team) if person.teams_on(at.on).any(|it| it == team) => Fit::Holds,
+            Some(_) if person.teams_on(at.on).next().is_none() => Fit::WithoutTeam,
+            Some(_) => return None,
+        },
+        _ => Fit::Holds,
+    };
+    Some(if way.is_of_chair && at.chair.is_other_than(me) { fit.max(Fit::Displaced) } else { fit })
+}
+
+impl<'a> Holders<'a> {
+    /// Whether one of the candidates may act for the post.
+    pub(crate) fn may_act(&self) -> bool {
+        self.found.iter().any(|it| it.fit <= Fit::Vacant)
+    }
+
+    /// Those who get the post's work if no named person can. The post that is to chair comes before other chairs.
+    pub(crate) fn next(&self) -> impl Iterator<Item = &'a Candidate> + '_ {
+        let known = || self.found.iter().filter(|it| matches!(it.fit, Fit::Holds | Fit::Displaced));
+        let first = known().map(|it| it.rank).min();
+        known().filter(move |it| Some(it.rank) == first).map(|it| it.person)
+    }
+}
+
+impl Candidate {
+    /// A person as the file has them.
+    pub(crate) fn in_file(file: &PanelFile, reference: &str) -> Self {
+        let terms = file.terms.iter().filter(|it| it.person_ref.as_deref() == Some(reference));
+        Self {
+            reference: reference.to_owned(),
+            record: file.person(reference).cloned(),
+            terms: terms.cloned().collect(),
+            ..Self::default()
+        }
+    }
+
+    /// The caller as the file and their token have them.
+    pub(crate) fn calling(file: &PanelFile, caller: &Caller) -> Self {
+        let roles = Role::ALL.iter().filter(|role| caller.rights.has_role(**role));
+        Self { teams: caller.scope.teams.clone(), ..Self::in_file(file, &caller.actor.id) }
+            .working_as(roles.copied())
+    }
+
+    /// The same person with these roles in their token.
+    pub(crate) fn working_as(self, roles: impl IntoIterator<Item = Role>) -> Self {
+        Self { roles: roles.into_iter().map(|it| it.as_str().to_owned()).collect(), ..self }
+    }
+
+    /// Every post that they hold for some child.
+    pub(crate) fn posts(&self, at: Setting<'_>) -> BTreeSet<String> {
+        let own: BTreeSet<&str> = self.roles_on(at.on, at.chair.panel.as_ref()).collect();
+        let holds = |post: &&str| roles_in_post(at.policy, post).any(|it| own.contains(it));
+        held_by_others(at.policy).filter(holds).chain(own.clone()).map(str::to_owned).collect()
+    }
+
+    /// A system writes the records of people, so it could give itself any post.
+    fn is_system(&self) -> bool {
+        self.roles.contains(Role::IntegrationClient.as_str())
+    }
+
+    fn at_work(&self, on: NaiveDate) -> Option<&Person> {
+        self.record.as_ref().filter(|it| !it.has_left(on) && !self.is_system())
+    }
+
+    /// An appointment as a chair gives no post at the sittings of another panel.
+    fn roles_on<'a>(
+        &'a self,
+        on: NaiveDate,
+        panel: Option<&'a Code>,
+    ) -> impl Iterator<Item = &'a str> {
+        let counts = move |term: &&PanelMember| {
+            let is_chair = term.role.as_str().split('_').any(|word| word == "chair");
+            term.includes(on) && !(is_chair && panel.is_some_and(|it| *it != term.panel))
+        };
+        let appointed = self.terms.iter().filter(|_| !self.is_system()).filter(counts);
+        let recorded = self.at_work(on).into_iter().flat_map(|it| &it.roles);
+        let codes = recorded.chain(appointed.map(|it| &it.role)).map(Code::as_str);
+        self.roles.iter().map(String::as_str).chain(codes)
+    }
+
+    fn teams_on(&self, on: NaiveDate) -> impl Iterator<Item = &String> {
+        self.teams.iter().chain(self.at_work(on).and_then(|it| it.team.as_ref()))
+    }
+}
