@@ -8,26 +8,25 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::tasks::{has_time_limit, is_met_with_chair};
 use permanence_core::contract::{Output, fact};
 use permanence_core::rulebook::Policy;
+use permanence_core::tasks::{NO_LONGER_NEEDED, Returns};
 use permanence_core::{Capability, Code};
 use permanence_service::fact_sheet::{FactSheet, local_day};
-use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
-use permanence_store::of_cases::distinct;
 use serde_json::{Map, json};
 
-use super::own_work;
-use super::store::{requests_of_sittings, sitting_panels, sittings_with_open_minutes};
-use crate::bookings::record::BookingStatus;
-use crate::follow_ups::cancellation::{cancel_in_txn, cancel_overdue_in_txn};
-use crate::follow_ups::completion::complete_by_record_in_txn;
+use super::store::sittings_with_open_minutes;
+use crate::bookings::record::{Booking, BookingStatus};
 use crate::follow_ups::distribution::recipients;
+use crate::follow_ups::engine::{self, Lock, own_work};
 use crate::follow_ups::minutes_steps::{Progress, REVISION, Step, UNTIL_APPROVAL, revision_of};
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, joined};
-use crate::follow_ups::service::{Draft, Origin, create_in_txn};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, Plan, Verdict, joined};
+use crate::follow_ups::service::{Draft, Origin};
 use crate::minutes::record::MinutesStatus;
-use crate::sittings::record::{SittingFilter, SittingPage, SittingStatus};
-use crate::sittings::store::{sitting_list, sitting_lock_in_txn};
+use crate::panel_file::record::{PanelFile, Part};
+use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
+use crate::sittings::store::sitting_list;
 
 /// Number of the latest sittings that are looked at, beside those with an open task. The work must not grow with the years.
 const SITTINGS: i64 = 50;
@@ -51,58 +50,65 @@ pub(super) async fn update_tasks(
             (&caller.council, SittingPage { descending: true, after: None, limit: SITTINGS });
         let past: Vec<SittingId> =
             sitting_list(conn, council, &filter, page).await?.iter().map(|it| it.id).collect();
-        let ids = match only {
-            Some(id) => vec![id],
-            None => distinct(
-                sittings_with_open_minutes(conn, council).await?.into_iter().chain(past.clone()),
-            ),
-        };
+        let mut ids = Vec::from_iter(only);
         if ids.is_empty() {
-            return Ok(Default::default());
+            ids = [sittings_with_open_minutes(conn, council).await?, past.clone()].concat();
         }
-        let file = crate::panel_file::record::PanelFile::of_sittings(ids.clone())
-            .load(conn, council, [crate::panel_file::record::Part::Minutes])
-            .await?;
-        let all: Vec<Progress> = ids.iter().map(|id| Progress::in_file(&file, *id)).collect();
-        let (places, requests) = (
-            sitting_panels(conn, council, &ids).await?,
-            requests_of_sittings(conn, council, &ids).await?,
-        );
-        Ok::<_, StoreError>((ids.into_iter().zip(all).collect::<Vec<_>>(), past, places, requests))
+        let parts = [Part::Minutes, Part::Sittings];
+        Ok::<_, StoreError>((PanelFile::of_sittings(ids).load(conn, council, parts).await?, past))
     });
-    let (all, past, places, requests) = read.await?;
-    for (id, progress) in all {
-        let Some((panel, held_on)) = places.get(&id) else { continue };
-        let mut wanted = None;
-        if let Some(step) = progress.next() {
-            let mut required = of_children(&progress, Step::Write);
-            if required.is_none()
-                && ((past.contains(&id) && *held_on < today)
-                    || !progress.tasks.is_empty()
-                    || !progress.revisions.is_empty())
-            {
-                let own = requests
-                    .iter()
-                    .filter(|(of, ..)| *of == id)
-                    .map(|(_, request, status)| (request.as_str(), status.as_str()));
-                required = without_decision(context, (panel, *held_on), own.collect()).await?;
-            }
-            wanted =
-                draft(context.policy(*held_on)?, &progress, step, required).map(|it| (step, it));
-        }
-        let changes = Changes::to(&progress, wanted);
-        if changes.outdated.is_empty() && changes.new.is_none() && changes.changed.is_none() {
-            continue;
-        }
-        match own_work(context)
-            .write(async move |unit| changes.store_in_txn(unit, id, progress).await)
-            .await
-        {
-            Ok(()) | Err(ServiceError::Stale | ServiceError::Busy(_)) => {}
-            Err(other) => return Err(other),
-        }
+    let (file, past) = read.await?;
+    // No decision requires minutes of these, so the policy is asked about their items.
+    let is_in_question = |sitting: &&Sitting| {
+        let progress = Progress::in_file(&file, sitting.id);
+        let is_over = past.contains(&sitting.id) && sitting.held_on < today;
+        progress.next().is_some()
+            && progress.of_children(Step::Write).next().is_none()
+            && (is_over || progress != Progress::default())
+            && context.policy(sitting.held_on).is_ok_and(has_minutes)
+    };
+    let asked: Vec<SittingId> =
+        file.sittings.values().filter(is_in_question).map(|it| it.id).collect();
+    let agendas = (!asked.is_empty()).then_some(Part::Agendas);
+    let file = file.for_sittings(asked.clone()).read(context, agendas).await?;
+    for (id, sitting) in &file.sittings {
+        let progress = Progress::in_file(&file, *id);
+        let required = match asked.contains(id) {
+            true => without_decision(context, sitting, file.agenda(*id)).await?,
+            false => of_children(&progress, Step::Write),
+        };
+        let own = progress.tasks.iter().filter(|it| Step::of(it).is_some()).cloned();
+        let mut plan = engine::plan(own, context.services.now());
+        decide(context.policy(sitting.held_on)?, (*id, &progress), required, &mut plan);
+        engine::settle(own_work(context), Lock::Minutes(*id, progress), plan.changes()).await?;
     }
     Ok(())
+}
+
+/// Wants the task for the next step, and ends the others.
+fn decide(
+    policy: &Policy,
+    (id, progress): (SittingId, &Progress),
+    required: Option<Draft>,
+    plan: &mut Plan,
+) {
+    let wanted = progress.next().and_then(|step| {
+        let origin = Origin { sitting_id: Some(id), ..Origin::default() };
+        // A user can cancel only the chair's task, and can complete only the others.
+        let returns = if step == Step::Approve { Returns::Never } else { Returns::AtOnce };
+        let mut task = draft(policy, progress, step, required)?.wanted(origin).returning(returns);
+        task.updates_details = true;
+        Some(task)
+    });
+    plan.want(wanted.as_slice(), |task| match done(progress, task) {
+        Some((kind, on)) => Some(Verdict::DoneBy(kind, on)),
+        None => Some(Verdict::cancel(NO_LONGER_NEEDED)),
+    });
+}
+
+fn has_minutes(policy: &Policy) -> bool {
+    let mut rules = policy.rulebook.rules.iter();
+    Code::new(MINUTES).is_ok_and(|code| rules.any(|rule| rule.can_create(&code)))
 }
 
 /// What the decisions of a sitting require of a step, as one task.
@@ -119,32 +125,23 @@ fn of_children(progress: &Progress, step: Step) -> Option<Draft> {
     })
 }
 
-/// Asks the policy whether the items without a decision need minutes, or a sitting without any item. `items` are the type of
-/// request and the status of each booking.
+/// Asks the policy whether the items without a decision need minutes, or a sitting without any item.
 async fn without_decision(
     context: &CouncilContext,
-    (panel, held_on): (&str, NaiveDate),
-    mut items: Vec<(&str, &str)>,
+    sitting: &Sitting,
+    agenda: &[Booking],
 ) -> Result<Option<Draft>, ServiceError> {
-    let rules = &context.policy(held_on)?.rulebook.rules;
-    if !Code::new(MINUTES).is_ok_and(|code| rules.iter().any(|rule| rule.can_create(&code))) {
-        return Ok(None);
-    }
-    items.retain(|(_, status)| {
-        ![BookingStatus::Withdrawn.as_str(), BookingStatus::RemovedFromList.as_str()]
-            .contains(status)
-    });
-    let undecided = items.iter().filter(|(_, status)| *status != BookingStatus::Decided.as_str());
-    for request in undecided
-        .map(|(request, _)| Code::new(*request).ok())
-        .chain(items.is_empty().then_some(None))
-        .unique()
-    {
+    use BookingStatus::{Decided, RemovedFromList, Withdrawn};
+    let mut items = agenda.iter().filter(|it| ![Withdrawn, RemovedFromList].contains(&it.status));
+    let undecided =
+        items.clone().filter(|it| it.status != Decided).map(|it| Some(&it.request_type));
+    let held_on = sitting.held_on;
+    for request in undecided.chain(items.next().is_none().then_some(None)).unique() {
         let mut sheet = FactSheet::default();
         sheet
-            .code(fact::PANEL, Code::new(panel).ok().as_ref())
+            .code(fact::PANEL, Some(&sitting.panel))
             .day(fact::PANEL_DATE, Some(held_on))
-            .code(fact::REQUEST_TYPE, request.as_ref());
+            .code(fact::REQUEST_TYPE, request);
         let answer = context.ask(Capability::FollowUp, held_on, sheet.into_facts()).await?;
         let mut asked = answer.follow_ups.iter().map(Draft::from);
         if let Some(draft) = asked.find(|it| it.kind == FollowUpKind::Record && it.code == *MINUTES)
@@ -192,7 +189,7 @@ fn draft(
                 }
             }
             (
-                draft.with(|it| it.operation = Some("approveSittingMinutes".to_owned())),
+                draft.done_by("approveSittingMinutes"),
                 "Read the draft of the minutes, and approve it.",
             )
         }
@@ -223,73 +220,7 @@ fn draft(
     draft.details.extend(
         latest.filter(|_| step != Step::Write).map(|it| ("minutesId".to_owned(), json!(it.id))),
     );
-    Some(draft.with(|it| it.description = Some(Some(description.to_owned()))))
-}
-
-/// The difference between a sitting's tasks and the one that it should have.
-#[derive(Clone, Default)]
-struct Changes {
-    outdated: Vec<FollowUp>,
-    changed: Option<FollowUp>,
-    new: Option<Draft>,
-}
-
-impl Changes {
-    fn to(progress: &Progress, wanted: Option<(Step, Draft)>) -> Self {
-        let mut changes = Self::default();
-        let known = wanted
-            .as_ref()
-            .and_then(|(step, _)| progress.task(*step))
-            .filter(|it| it.status != FollowUpState::Completed);
-        let open = progress
-            .tasks
-            .iter()
-            .filter(|it| Step::of(it).is_some() && it.status == FollowUpState::Open);
-        changes.outdated = open
-            .filter(|it| known.is_none_or(|known| known.id != it.id))
-            .map(|it| (**it).clone())
-            .collect();
-        match (known, wanted) {
-            (Some(known), Some((_, draft))) if known.status == FollowUpState::Open => {
-                let mut task = (**known).clone();
-                task.add_details(draft.details);
-                changes.changed = (task != **known).then_some(task);
-            }
-            (None, Some((_, draft))) => changes.new = Some(draft),
-            _ => {}
-        }
-        changes
-    }
-
-    async fn store_in_txn(
-        self,
-        unit: &mut Unit<'_>,
-        id: SittingId,
-        seen: Progress,
-    ) -> Result<(), ServiceError> {
-        sitting_lock_in_txn(unit.tx, unit.council, id).await?;
-        if Progress::load(unit.tx, unit.council, id).await? != seen {
-            return Err(ServiceError::Stale);
-        }
-        for task in self.outdated {
-            if let Some((kind, on)) = done(&seen, &task) {
-                complete_by_record_in_txn(unit, task, kind, on).await?;
-            } else {
-                cancel_overdue_in_txn(unit, &task).await?;
-                cancel_in_txn(unit, [task], "no_longer_needed").await?;
-            }
-        }
-        if let Some(task) = self.changed {
-            unit.update(task, None).await?;
-        }
-        create_in_txn(
-            unit,
-            Origin { sitting_id: Some(id), ..Origin::default() },
-            self.new.into_iter().collect(),
-        )
-        .await
-        .map(drop)
-    }
+    Some(draft.saying(description))
 }
 
 /// The kind and the day of the record by which the step of a task was taken.

@@ -87,20 +87,6 @@ pub(crate) async fn sitting_days(
     Ok(rows.into_iter().filter_map(read).collect())
 }
 
-/// The panel and the day of these sittings.
-pub(super) async fn sitting_panels(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    ids: &[SittingId],
-) -> Result<HashMap<SittingId, (String, NaiveDate)>, StoreError> {
-    let panels = sittings::table
-        .filter(sittings::council.eq(council.as_str()))
-        .filter(sittings::id.eq_any(ids))
-        .select((sittings::id, (sittings::panel, sittings::held_on)));
-    let rows: Vec<(SittingId, (String, NaiveDate))> = load!(conn, panels)?;
-    Ok(rows.into_iter().collect())
-}
-
 /// The sittings that have an open task on minutes.
 pub(super) async fn sittings_with_open_minutes(
     conn: &mut Conn,
@@ -113,18 +99,6 @@ pub(super) async fn sittings_with_open_minutes(
         .filter(follow_ups::code.eq_any(ON_MINUTES))
         .filter(follow_ups::sitting_id.is_not_null());
     load!(conn, open.select(follow_ups::sitting_id.assume_not_null()).distinct())
-}
-
-/// The sitting, the type of request and the status of the bookings on these sittings.
-pub(super) async fn requests_of_sittings(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    ids: &[SittingId],
-) -> Result<Vec<(SittingId, String, String)>, StoreError> {
-    let booked = bookings::table
-        .filter(bookings::council.eq(council.as_str()))
-        .filter(bookings::sitting_id.eq_any(ids));
-    load!(conn, booked.select((bookings::sitting_id, bookings::request_type, bookings::status)))
 }
 
 /// Whether the case of a booking is closed, or a record that is as new as the booking may end the child's care. With parameters,
