@@ -11,12 +11,15 @@ use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
 use permanence_store::schema::{bookings, cases, follow_ups, sittings};
 use permanence_store::{
-    CaseScope, Conn, Filters as _, Prepared, StoreError, load, of_cases, within_scope,
+    CaseScope, Conn, Filters as _, Prepared, Row as _, StoreError, load, of_cases, within_scope,
 };
 
 use crate::bookings::record::BookingFilter;
 use crate::bookings::store::is_active;
-use crate::follow_ups::record::{FollowUpKind, FollowUpState, ON_MINUTES, TASKS};
+use crate::follow_ups::record::{
+    FollowUp, FollowUpKind, FollowUpState, ON_MINUTES, OVERDUE, REMINDER, TASKS, Wanted,
+};
+use crate::follow_ups::store::FollowUpRow;
 use crate::sittings::record::SittingStatus;
 
 /// The day and the status of a sitting.
@@ -85,6 +88,23 @@ pub(crate) async fn sitting_days(
         Some((id, (on, SittingStatus::from_code(&status)?)))
     };
     Ok(rows.into_iter().filter_map(read).collect())
+}
+
+/// The stored notices among which these wanted ones would be: those with the same code, case and due date.
+pub(super) async fn notices_about(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    wanted: &[Wanted],
+) -> Result<Vec<FollowUp>, StoreError> {
+    let cases = distinct(wanted.iter().filter_map(|it| it.case_id));
+    let days = distinct(wanted.iter().filter_map(|it| it.due_on));
+    let notices = follow_ups::table
+        .filter(follow_ups::council.eq(council.as_str()))
+        .filter(follow_ups::kind.eq(FollowUpKind::Notice.as_str()))
+        .filter(follow_ups::due_key.eq_any(&days))
+        .filter(follow_ups::code.eq_any([OVERDUE, REMINDER]))
+        .filter(follow_ups::case_id.eq_any(&cases).or(follow_ups::case_id.is_null()));
+    load!(conn, notices.select(FollowUpRow::as_select())).map(FollowUpRow::records)
 }
 
 /// The sittings that have an open task on minutes.

@@ -37,11 +37,6 @@ enum Change {
     Reopen(FollowUp),
 }
 
-/// Whether a follow-up is the action of a duty.
-pub(crate) fn is_duty(one: &FollowUp) -> bool {
-    one.case_id.is_none() && one.details.get(PERIOD_FROM).is_some()
-}
-
 /// Brings the actions of the council's duties up to a day.
 pub(crate) async fn settle(context: &CouncilContext, as_of: NaiveDate) -> Result<(), ServiceError> {
     let policy = context.policy(as_of)?;
