@@ -3,15 +3,16 @@
 use chrono::NaiveDate;
 use permanence_cases::facts::store_stated::tracker_record_list;
 use permanence_core::contract::record::{DATE, Record, RecordKind, day};
-use permanence_core::rulebook::{Duty, Policy, Recorded};
+use permanence_core::rulebook::{Duty, Policy};
+use permanence_core::tasks::duties::{completing, is_of_trackers, shows_done};
 use permanence_core::{Code, CouncilCode, FactName};
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{CouncilContext, JOBS_ACTOR, ServiceError};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{ALL_ROWS, Conn, StoreError};
 use serde_json::{Map, Value, json};
 
 use super::store::{activation_day, duty_action_list, first_record_day};
-use crate::follow_ups::record::{FollowUp, FollowUpState};
+use crate::follow_ups::record::Task;
 use crate::forms::record::{FormFilter, FormSubmission, FormsAbout};
 use crate::forms::store::form_submission_list;
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
@@ -27,7 +28,7 @@ pub(super) struct Evidence {
     pub(super) began_on: Option<NaiveDate>,
     /// The day on which its present rules came into service.
     pub(super) activated_on: Option<NaiveDate>,
-    pub(super) actions: Vec<FollowUp>,
+    pub(super) actions: Vec<Task>,
     sittings: Vec<Sitting>,
     records: Vec<Record>,
     today: NaiveDate,
@@ -77,17 +78,6 @@ pub async fn council_forms(
     }
 }
 
-/// Whether an action shows that its duty was done, whatever the other records say.
-pub(super) fn shows_done(policy: &Policy, duty: &Duty, action: &FollowUp) -> bool {
-    let by_hand = action.completed_by.as_deref() != Some(JOBS_ACTOR);
-    action.status == FollowUpState::Completed && (by_hand || is_of_trackers(policy, duty))
-}
-
-/// A tracker entry has only its latest content and section, so the actions of such a duty have to keep its history.
-pub(super) fn is_of_trackers(policy: &Policy, duty: &Duty) -> bool {
-    completing(policy, duty).any(|entry| entry.from != RecordKind::Form)
-}
-
 impl Evidence {
     /// Reads only the kinds of record that the duties of a policy name.
     pub(super) async fn load(
@@ -122,12 +112,13 @@ impl Evidence {
             let began_on = first_record_day(conn, council).await?;
             let activated_on = activation_day(conn, council).await?;
             let actions = duty_action_list(conn, council, &codes, since).await?;
+            let actions = actions.into_iter().map(Task::from).collect();
             Ok::<_, StoreError>(Self { began_on, activated_on, actions, sittings, records, today })
         })
         .await
     }
 
-    pub(super) fn actions_of(&self, duty: &Duty) -> impl Iterator<Item = &FollowUp> {
+    pub(super) fn actions_of(&self, duty: &Duty) -> impl Iterator<Item = &Task> {
         self.actions.iter().filter(move |action| action.code == duty.code)
     }
 
@@ -161,8 +152,4 @@ impl Evidence {
 fn form_record(form: FormSubmission) -> Record {
     let record = Record::new(RecordKind::Form, local_day(form.created_at));
     record.with("form", &form.form).with_content(form.content)
-}
-
-fn completing<'a>(policy: &'a Policy, duty: &'a Duty) -> impl Iterator<Item = &'a Recorded> {
-    policy.rulebook.recorded.iter().filter(move |entry| entry.completes.contains(&duty.code))
 }
