@@ -12,8 +12,8 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use permanence_store::keyset::after;
 use permanence_store::schema::follow_ups;
 use permanence_store::{
-    CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, among, load, on, page_by_id, row,
-    within_scope,
+    ALL_ROWS, CaseScope, Conn, Filters as _, Row as _, StoreError, Tx, among, load, on, page_by_id,
+    row, within_scope,
 };
 
 use super::record::{
@@ -192,6 +192,17 @@ pub(crate) async fn follow_up_list_of_kinds(
             .filter_some(page.0, |(day, id)| after((dsl::due_key, dsl::id), (day, id)))
     })?;
     Ok(FollowUpRow::records(rows))
+}
+
+/// All actions of the council with this code.
+pub(crate) async fn actions_with_code(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    code: &str,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let code = Code::new(code).into_iter().collect();
+    let (filter, all) = (FollowUpFilter { code, ..FollowUpFilter::default() }, CaseScope::all());
+    follow_up_list(conn, council, &all, FollowUpKind::Action, &filter, (None, ALL_ROWS)).await
 }
 
 /// Lists open follow-ups whose reminder is due, to which the case, booking, sitting and decision of a filter apply.
