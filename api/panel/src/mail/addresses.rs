@@ -1,21 +1,18 @@
 //! The administrator's task to add or correct an address: one for each person, however many messages wait.
 
-use chrono::{Days, NaiveDate};
-use permanence_core::Code;
+use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
-use permanence_service::fact_sheet::local_day;
+use permanence_core::tasks::{A_WEEK, Closer, NO_LONGER_NEEDED, Returns, SERVER};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::{Value, json};
 
-use super::ignoring_collision;
 use super::recipients::Recipient;
 use super::state::State;
-use super::unsent::cancel_unneeded;
-use crate::follow_ups::completion::Completion;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpState};
-use crate::follow_ups::service::{Draft, Origin, create_in_txn};
-use crate::follow_ups::store::follow_up_list;
+use crate::follow_ups::engine::{self, Lock};
+use crate::follow_ups::record::{Cause, FollowUpState, Task, Verdict, Wanted};
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::actions_with_code;
 
 /// Code of the task.
 pub const CORRECT_ADDRESS: &str = "correct_email_address";
@@ -24,89 +21,71 @@ pub const CORRECT_ADDRESS: &str = "correct_email_address";
 const RECIPIENT: &str = "recipient";
 const REFUSED: &str = "refusedAddress";
 
-/// A task that a user has closed comes back after this time.
-const A_WEEK: Days = Days::new(7);
-
-/// The open tasks, and those that a user has closed in the last week.
+/// The tasks about addresses.
 pub(super) struct Tasks {
-    all: Vec<FollowUp>,
+    all: Vec<Task>,
     today: NaiveDate,
-}
-
-fn detail<'a>(task: &'a FollowUp, name: &str) -> Option<&'a str> {
-    task.details.get(name).and_then(Value::as_str)
 }
 
 impl Tasks {
     pub(super) async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
-        let code = Code::new(CORRECT_ADDRESS).into_iter().collect();
-        let filter = FollowUpFilter { code, ..FollowUpFilter::default() };
         let list = context.work().list(async move |conn, caller| {
-            let (scope, kind) = (CaseScope::all(), FollowUpKind::Action);
-            follow_up_list(conn, &caller.council, &scope, kind, &filter, (None, ALL_ROWS)).await
+            actions_with_code(conn, &caller.council, CORRECT_ADDRESS).await
         });
-        let (mut all, today) = (list.await?, context.services.today());
-        let server = Some(context.caller.actor.id.as_str());
-        all.retain(|task| {
-            let by_user = match task.status {
-                FollowUpState::Open => return true,
-                FollowUpState::Completed => task.completed_by.as_deref() != server,
-                FollowUpState::Cancelled => task.details().cancelled_by.is_some(),
-            };
-            by_user && local_day(task.updated_at).checked_add_days(A_WEEK) > Some(today)
-        });
-        Ok(Self { all, today })
+        let all = list.await?.into_iter().map(Task::from).collect();
+        Ok(Self { all, today: context.services.today() })
     }
 
-    fn of<'a>(&'a self, to: &'a Recipient) -> impl Iterator<Item = &'a FollowUp> {
-        self.all.iter().filter(|task| detail(task, RECIPIENT) == Some(to.key.as_str()))
-    }
-
-    /// Whether a person has an address that has not been refused. Completing the task asks for another attempt.
+    /// Whether a person has an address that has not been refused. Completing the task asks for another attempt at once, and
+    /// cancelling it after a week.
     pub(super) fn can_reach(&self, to: &Recipient) -> bool {
-        let blocks = |task: &FollowUp| {
-            task.status != FollowUpState::Completed && detail(task, REFUSED) == to.email.as_deref()
+        let is_put_off = |task: &Task| {
+            task.status == FollowUpState::Cancelled
+                && !task.is_dropped()
+                && task.changed_on().checked_add_days(A_WEEK) > Some(self.today)
         };
-        to.email.is_some() && !self.of(to).any(blocks)
+        let blocks = |task: &Task| {
+            person_of(task) == Some(&to.key)
+                && task.details.get(REFUSED).and_then(Value::as_str) == to.email.as_deref()
+                && (task.is_open() || is_put_off(task))
+        };
+        to.email.is_some() && !self.all.iter().any(blocks)
     }
 
-    /// Ends the tasks that are done, and creates those for the people for whom a message waits.
+    /// Wants a task for each person for whom a message waits. It stays until they can be reached, or have left.
     pub(super) async fn settle<'a>(
         &self,
         state: &State<'_>,
         waiting: impl Iterator<Item = &'a Recipient>,
     ) -> Result<(), ServiceError> {
-        let (context, today) = (state.context, self.today);
-        for task in self.all.iter().filter(|task| task.status == FollowUpState::Open) {
-            let key = detail(task, RECIPIENT).map(str::to_owned);
-            let task = task.clone();
-            match state.person(key.as_ref()) {
-                Some(to) if self.can_reach(to) => {
-                    let write = context.work().write(async move |unit| {
-                        Completion::default().store_in_txn(unit, task, today).await
-                    });
-                    ignoring_collision(write.await)?;
-                }
-                Some(_) => {}
-                None => cancel_unneeded(context, task).await?,
-            }
-        }
-        let mut seen: Vec<&Recipient> = Vec::new();
-        for to in waiting {
-            if !seen.contains(&to) && self.of(to).next().is_none() {
-                seen.push(to);
-                self.create(context, to, state.lacks_reference(to)).await?;
-            }
-        }
-        Ok(())
+        let each = waiting.unique_by(|to| &to.key);
+        let wanted: Vec<Wanted> =
+            each.filter_map(|to| self.wanted(to, state.lacks_reference(to))).collect();
+        let mut plan = engine::plan(self.all.iter().cloned(), state.context.services.now());
+        plan.want(&wanted, |task| match state.person(person_of(task)) {
+            Some(to) => self
+                .can_reach(to)
+                .then(|| Verdict::Complete { on: self.today, by: SERVER.to_owned() }),
+            None => Some(Verdict::cancel(NO_LONGER_NEEDED)),
+        });
+        engine::settle(state.context.work(), Lock::Mail, plan.changes()).await.map(drop)
     }
 
-    pub(super) async fn create(
-        &self,
+    /// Wants the task for an address that the mail server has just refused, even if a user has just completed one.
+    pub(super) async fn refuse(
+        self,
         context: &CouncilContext,
         to: &Recipient,
-        lacks_reference: bool,
     ) -> Result<(), ServiceError> {
+        let wanted = self.wanted(to, false).filter(|_| self.can_reach(to));
+        let mut wanted = wanted.map(|it| it.returning(Returns::AtOnce));
+        wanted.iter_mut().for_each(|it| it.updates_details = true);
+        let mut plan = engine::plan(self.all, context.services.now());
+        plan.want(wanted.as_slice(), |_| None);
+        engine::settle(context.work(), Lock::Mail, plan.changes()).await.map(drop)
+    }
+
+    fn wanted(&self, to: &Recipient, lacks_reference: bool) -> Option<Wanted> {
         let name = &to.name;
         let (operation, description) = match (to.id, &to.email) {
             (Some(_), Some(_)) => (
@@ -134,19 +113,20 @@ impl Tasks {
                 ),
             ),
         };
-        let Some(draft) = Draft::own(CORRECT_ADDRESS, PANEL_ADMINISTRATOR, self.today) else {
-            return Ok(());
-        };
-        let mut draft = draft.with(|details| {
-            details.operation = Some(operation.to_owned());
-            details.description = Some(Some(description));
-        });
+        let draft = Draft::own(CORRECT_ADDRESS, PANEL_ADMINISTRATOR, self.today)?;
+        let mut draft = draft.saying(description).done_by(operation);
         let more =
             [(RECIPIENT, json!(to.key)), ("personId", json!(to.id)), (REFUSED, json!(to.email))];
         draft.details.extend(more.map(|(name, value)| (name.to_owned(), value)));
-        let work = context.work();
-        work.write(async move |unit| create_in_txn(unit, Origin::default(), vec![draft]).await)
-            .await
-            .map(drop)
+        let mut task = draft.wanted(Origin::default()).returning(Returns::AfterAWeek);
+        task.ended_by = Some(Closer::Server);
+        Some(task)
+    }
+}
+
+fn person_of(task: &Task) -> Option<&String> {
+    match task.cause() {
+        Cause::Subject(key) => Some(key),
+        _ => None,
     }
 }

@@ -162,8 +162,7 @@ fn digest(of: &str) -> String {
 
 /// Gives the administrator the task to correct an address. Until then the person gets no messages.
 pub async fn refused(context: &CouncilContext, message: &Message) -> Result<(), ServiceError> {
-    let (tasks, to) = (Tasks::load(context).await?, &message.to);
-    if tasks.can_reach(to) { tasks.create(context, to, false).await } else { Ok(()) }
+    Tasks::load(context).await?.refuse(context, &message.to).await
 }
 
 /// Ignores a collision with another request, because the next round looks again.
