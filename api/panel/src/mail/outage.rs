@@ -1,18 +1,18 @@
 //! The administrator's task when the mail server has failed for a day.
 
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
-use permanence_core::Code;
 use permanence_core::contract::code::PANEL_ADMINISTRATOR;
+use permanence_core::tasks::{Returns, SERVER};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{CouncilContext, ServiceError, Unit};
-use permanence_store::{ALL_ROWS, CaseScope, StoreError};
+use permanence_store::StoreError;
 use serde_json::json;
 
 use super::store::{job_run_details, job_runs_delete_in_txn};
-use crate::follow_ups::completion::Completion;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, JobRun};
-use crate::follow_ups::service::{Draft, Origin, create_in_txn};
-use crate::follow_ups::store::{NO_DAY, follow_up_list};
+use crate::follow_ups::engine::{self, Lock};
+use crate::follow_ups::record::{JobRun, Verdict, Wanted};
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::{NO_DAY, actions_with_code};
 use crate::follow_ups::store_job_runs::job_run_claim_in_txn;
 
 /// Code of the task, and name of the run that has the start of an outage until it becomes that task.
@@ -29,17 +29,13 @@ pub async fn settle(
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
         if accepted > 0 && !has_failed {
-            for task in end_wait_in_txn(unit).await? {
-                Completion::default().store_in_txn(unit, task, today).await?;
-            }
-            return Ok(());
+            return end_wait_in_txn(unit, None, today).await;
         }
         let run = job_run_details(unit.tx, unit.council, &[RESTORE_MAIL.to_owned()]).await?.pop();
         if let Some((_, since)) = run {
             let since: DateTime<Utc> = serde_json::from_value(since).map_err(StoreError::from)?;
-            if unit.now - since >= TASK_AFTER && end_wait_in_txn(unit).await?.is_empty() {
-                let drafts = draft(local_day(since), today).into_iter().collect();
-                create_in_txn(unit, Origin::default(), drafts).await?;
+            if unit.now - since >= TASK_AFTER {
+                end_wait_in_txn(unit, wanted(local_day(since), today), today).await?;
             }
         } else if has_failed {
             let run = JobRun {
@@ -58,21 +54,25 @@ pub async fn settle(
     .await
 }
 
-/// Forgets the start of the outage, and returns the open tasks.
-async fn end_wait_in_txn(unit: &mut Unit<'_>) -> Result<Vec<FollowUp>, StoreError> {
+/// Forgets the start of the outage. Without a wanted task, mail works again.
+async fn end_wait_in_txn(
+    unit: &mut Unit<'_>,
+    wanted: Option<Wanted>,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
     job_runs_delete_in_txn(unit.tx, unit.council, RESTORE_MAIL).await?;
-    let (code, status) =
-        (Code::new(RESTORE_MAIL).into_iter().collect(), vec![FollowUpStanding::Open]);
-    let open = FollowUpFilter { code, status, ..FollowUpFilter::default() };
-    let (scope, kind) = (CaseScope::all(), FollowUpKind::Action);
-    follow_up_list(unit.tx, unit.council, &scope, kind, &open, (None, ALL_ROWS)).await
+    let stored = actions_with_code(unit.tx, unit.council, RESTORE_MAIL).await?;
+    let mut plan = engine::plan(stored, unit.now);
+    plan.want(wanted.as_slice(), |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
+    engine::settle_in_txn(unit, Lock::Mail, plan.changes()).await.map(drop)
 }
 
-fn draft(since: NaiveDate, today: NaiveDate) -> Option<Draft> {
+fn wanted(since: NaiveDate, today: NaiveDate) -> Option<Wanted> {
     let description = format!(
         "Emails could not be sent since {}. Ask your IT service to check the mail server. Until it works again, send urgent invitations and notices yourself.",
         since.format("%-d %B %Y")
     );
     let draft = Draft::own(RESTORE_MAIL, PANEL_ADMINISTRATOR, today)?;
-    Some(draft.with(|details| details.description = Some(Some(description))))
+    // Each further day without mail is a new cause.
+    Some(draft.saying(description).wanted(Origin::default()).returning(Returns::AtOnce))
 }
