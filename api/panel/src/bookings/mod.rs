@@ -22,7 +22,6 @@ pub mod service;
 pub(crate) mod siblings;
 pub mod store;
 mod store_items;
-mod tasks;
 pub(crate) mod terms;
 mod unknown_papers;
 pub mod views;

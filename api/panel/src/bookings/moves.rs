@@ -10,6 +10,7 @@ use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel;
 use permanence_core::panel::places::place;
 use permanence_core::rulebook::Policy;
+use permanence_core::tasks::of_booking::{follow_place, leave_sitting};
 use permanence_core::{Answer, Capability};
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
@@ -22,11 +23,11 @@ use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
 use super::service::{Judged, admit, judged, load};
 use super::siblings::note_parting;
-use super::tasks::follow_booking_in_txn;
 use super::terms;
-use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::service::{Origin, create_in_txn};
+use crate::follow_ups::engine::of_booking_in_txn;
+use crate::follow_ups::record::Plan;
+use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
     Place, as_slot_taken, check_place_in_txn, check_return_in_txn, citing_hours, join_in_txn,
@@ -35,6 +36,9 @@ use crate::sittings::places::{
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::sittings::waiting::fill_places_in_txn;
+
+/// Why the tasks of a booking at its earlier place are cancelled.
+const MOVED: &str = "booking_moved";
 
 /// The sitting to which a deferred booking should move.
 pub type Target = panel::Target<RecordIds>;
@@ -199,11 +203,15 @@ async fn move_once(
         join_in_txn(unit, &goal, with).await?;
         check_place_in_txn(unit, &goal, &seen, today).await?;
         let changed = unit.update(goal, Some(reason)).await.map_err(as_slot_taken)?;
-        if before.sitting_id != changed.sitting_id {
-            cancel_notices_in_txn(unit, &before, "booking_moved").await?;
-            create_in_txn(unit, Origin::from(&changed), kept.into_iter().collect()).await?;
-        }
-        follow_booking_in_txn(unit, &changed, asked, "booking_moved").await?;
+        let follow = |plan: &mut Plan| {
+            let wanted = |draft: Draft| draft.wanted(Origin::from(&changed));
+            if before.sitting_id != changed.sitting_id {
+                leave_sitting(plan, &before, MOVED);
+            }
+            plan.add(kept.map(wanted));
+            follow_place(plan, asked.into_iter().map(wanted).collect(), MOVED);
+        };
+        of_booking_in_txn(unit, changed.id, follow).await?;
         if before.status == BookingStatus::Listed {
             fill_places_in_txn(unit, before.sitting_id).await?;
         }
@@ -254,8 +262,11 @@ pub(crate) async fn change(
             let changed = unit.update(booking, Some(why)).await.map_err(as_slot_taken)?;
             if !changed.is_active() {
                 let because = format!("booking_{}", changed.status.as_str());
-                cancel_notices_in_txn(unit, &changed, &because).await?;
-                follow_booking_in_txn(unit, &changed, Vec::new(), &because).await?;
+                let end = |plan: &mut Plan| {
+                    leave_sitting(plan, &changed, &because);
+                    follow_place(plan, Vec::new(), &because);
+                };
+                of_booking_in_txn(unit, changed.id, end).await?;
             }
             if was == BookingStatus::Listed {
                 fill_places_in_txn(unit, seen.sitting_id).await?;
