@@ -115,6 +115,14 @@ impl<I: Ids> Plan<I> {
         }
     }
 
+    /// Whether [`Self::want`] would create this task.
+    pub fn lacks(&self, wanted: &Wanted<I>) -> bool {
+        let new = wanted.clone().into_task((self.new_id)(), self.now);
+        let mut same = self.tasks.iter().filter(|one| one.is_same_as(&new));
+        let today = london::local(self.now).date();
+        wanted.due_after(same.clone(), today).is_some() && !same.any(Task::is_open)
+    }
+
     /// Adds tasks whose cause arises with them, such as those of a new decision.
     pub fn add(&mut self, new: impl IntoIterator<Item = Wanted<I>>) {
         self.tasks.extend(new.into_iter().map(|it| it.into_task((self.new_id)(), self.now)));

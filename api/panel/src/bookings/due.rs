@@ -4,15 +4,15 @@ use chrono::NaiveDate;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::places::overlaps;
 use permanence_core::panel::{Assessment, Due};
+use permanence_core::tasks::of_booking::notices;
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit};
 
 use super::item::Item;
 use super::judgement::Judgement;
 use super::record::{Booking, BookingStatus};
 use super::store::booking_list_of_sitting;
-use crate::follow_ups::cancellation::cancel_in_txn;
-use crate::follow_ups::record::{FollowUp, FollowUpKind};
-use crate::follow_ups::service::{Draft, Origin, create_in_txn};
+use crate::follow_ups::engine::{self, of_booking_in_txn};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, Task, Verdict};
 use crate::follow_ups::store::follow_up_list_of_booking;
 use crate::follow_ups::upgraded::is_upgraded;
 use crate::sittings::waiting::fill_places_in_txn;
@@ -29,7 +29,12 @@ pub(crate) fn due(item: &Item, judgement: &Judgement) -> Due {
         missing_papers: judgement.missing_papers.as_deref(),
         notices: &judgement.notices,
     };
-    let mut due = Due::of(&item.booking, &item.notices, said);
+    let mut due = Due::of(&item.booking, &[], said);
+    if !item.notices.is_empty() {
+        let stored = engine::plan(item.notices.iter().cloned(), item.booking.updated_at);
+        due.notices
+            .retain(|it| notices(&item.booking, [it.clone()]).iter().any(|it| stored.lacks(it)));
+    }
     // An earlier version has dealt with the notices of this sitting, and it is too late for others.
     if said.held_on < said.as_of && item.notices.iter().any(is_upgraded) {
         due.notices.clear();
@@ -86,18 +91,14 @@ pub(crate) async fn carry_out_in_txn(
     let jobs =
         Caller { request_id: unit.caller.request_id.clone(), ..Caller::of_jobs(unit.council) };
     let unit = &mut Unit::new(unit.tx, &jobs, unit.now);
-    // Another request may have done the same in the meantime.
-    let known = follow_up_list_of_booking(unit.tx, unit.council, booking.id).await?;
-    let drafts = due.notices.into_iter().chain(due.removal);
-    let drafts = drafts.filter(|notice| notice.is_new(&known, &booking)).map(Draft::from);
-    let new = create_in_txn(unit, Origin::from(&booking), drafts.collect()).await?;
-    let Some((wanted, status)) = due.list.and_then(|it| Some((it, booking.status.after(it)?)))
-    else {
-        return Ok((booking, new));
-    };
-    if wanted == BookingMove::Restore {
-        let outdated = known.into_iter().filter(FollowUp::is_about_removal);
-        cancel_in_txn(unit, outdated, "papers_in_time").await?;
+    let step = due.list.and_then(|it| Some((it, booking.status.after(it)?)));
+    let is_back = step.is_some_and(|(wanted, _)| wanted == BookingMove::Restore);
+    let wanted = notices(&booking, due.notices.into_iter().chain(due.removal));
+    let outdated =
+        |it: &Task| (is_back && it.is_about_removal()).then(|| Verdict::cancel("papers_in_time"));
+    let new = of_booking_in_txn(unit, booking.id, |plan| plan.want(&wanted, outdated)).await?;
+    let Some((wanted, status)) = step else { return Ok((booking, new)) };
+    if is_back {
         // Another item may have got its slot in the meantime.
         let others = booking_list_of_sitting(unit.tx, unit.council, booking.sitting_id).await?;
         if others.iter().any(|other| overlaps(&booking, other)) {
