@@ -13,10 +13,9 @@ use super::record::Attendance;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use crate::decisions::store_list::decision_list;
-use crate::follow_ups::cancellation::cancel_in_txn;
-use crate::follow_ups::record::FollowUpKind;
-use crate::follow_ups::service::{Draft, Origin, create_in_txn};
-use crate::follow_ups::store::follow_up_list_of_decision;
+use crate::follow_ups::engine::of_decision_in_txn;
+use crate::follow_ups::record::{FollowUpKind, Plan, Verdict};
+use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::record::Sitting;
 
 /// Code of the action to confirm or withdraw a decision that was made without a quorum.
@@ -77,26 +76,17 @@ pub(super) async fn correct_in_txn(
     let Corrected { mut decision, answer, is_void } = one;
     decision.quorum = serde_json::to_value(&answer).map_err(StoreError::from)?;
     let decision = unit.update(decision, why).await?;
-    let known = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
-    let to_confirm = known.into_iter().filter(|one| one.code == *CONFIRM);
-    cancel_in_txn(unit, to_confirm, "attendance_corrected").await?;
-    if !is_void {
-        return Ok(());
-    }
-    let code = |text: &str| Code::new(text).map_err(|_| StoreError::Corrupt("an invalid code"));
-    let draft = Draft {
+    let confirm = Code::new(CONFIRM).ok().filter(|_| is_void).map(|code| Draft {
         kind: FollowUpKind::Action,
-        code: code(CONFIRM)?,
-        responsible_role: Some(code(PANEL_CHAIR)?),
+        code,
+        responsible_role: Code::new(PANEL_CHAIR).ok(),
         due_on: None,
         clauses: Quorum::clauses(&answer),
         details: Map::new(),
+    });
+    let replace = |plan: &mut Plan| {
+        plan.judge(|it, _| (it.code == *CONFIRM).then(|| Verdict::cancel("attendance_corrected")));
+        plan.add(confirm.map(|it| it.wanted(Origin::from(&decision))));
     };
-    let origin = Origin {
-        case_id: Some(decision.case_id),
-        booking_id: decision.booking_id,
-        sitting_id: decision.sitting_id,
-        decision_id: Some(decision.id),
-    };
-    create_in_txn(unit, origin, vec![draft]).await.map(drop)
+    of_decision_in_txn(unit, decision.id, replace).await
 }

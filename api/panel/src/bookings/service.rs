@@ -27,7 +27,8 @@ use super::judgement::Judgement;
 use super::record::{Booking, BookingStatus, StatedCarers};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::service::{Draft, Origin, create_in_txn};
+use crate::follow_ups::engine::add_in_txn;
+use crate::follow_ups::service::{Draft, Origin};
 use crate::papers::record::{Paper, PaperDetails};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
@@ -126,7 +127,7 @@ async fn create_once(
             claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
         }
         carry_over_in_txn(unit, &judged.item).await?;
-        create_in_txn(unit, Origin::from(booking), asked).await?;
+        add_in_txn(unit, Origin::from(booking), asked).await?;
         complete_in_txn(unit, &mut judged.item, due).await?;
         Ok(judged)
     })

@@ -16,7 +16,8 @@ use super::withdrawal::Withdrawal;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, recommendation_of};
-use crate::follow_ups::completion::complete_by_record_in_txn;
+use crate::follow_ups::engine::apply_in_txn;
+use crate::follow_ups::record::Verdict;
 
 /// The item as the awaited decision finds it: on the list, with a recommendation. Any other item stays as it is.
 pub(super) fn as_recommended(mut item: Item) -> Result<Item, ServiceError> {
@@ -58,7 +59,8 @@ pub(super) async fn make_room_in_txn(
     unit.update(first, None).await?;
     reopen(&mut booking, id)?;
     item.booking = unit.update(booking, None).await?;
-    complete_by_record_in_txn(unit, task, RecordKind::Decision, decision.decided_on).await
+    let open = Some(task).filter(|it| it.completed_on.is_none());
+    apply_in_txn(unit, open, Verdict::DoneBy(RecordKind::Decision, decision.decided_on), None).await
 }
 
 async fn load(unit: &mut Unit<'_>, id: DecisionId) -> Result<Decision, ServiceError> {

@@ -15,8 +15,8 @@ use crate::attendance::record::{Attendance, Capacity};
 use crate::attendance::terms::all_terms;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, recommendation_of};
-use crate::follow_ups::completion::complete_by_record_in_txn;
-use crate::follow_ups::store::follow_up_list_of_booking;
+use crate::follow_ups::engine::of_booking_in_txn;
+use crate::follow_ups::record::{Task, Verdict};
 use crate::minutes::record::Minutes;
 use crate::people::names::{Names, attendee_names, is_same_name};
 use crate::sittings::service::get as sitting;
@@ -81,12 +81,11 @@ pub(super) async fn decided_in_txn(
     if made.is_none_or(|made| made.details().minutes_received_on.is_none()) {
         return Ok(());
     }
-    for task in follow_up_list_of_booking(unit.tx, unit.council, booking.id).await? {
-        if task.code == *OBTAIN_DECISION {
-            complete_by_record_in_txn(unit, task, RecordKind::Decision, on).await?;
-        }
-    }
-    Ok(())
+    let done = |it: &Task, _: &[Task]| {
+        (it.is_open() && it.code == *OBTAIN_DECISION)
+            .then_some(Verdict::DoneBy(RecordKind::Decision, on))
+    };
+    of_booking_in_txn(unit, booking.id, |plan| plan.judge(done)).await.map(drop)
 }
 
 /// Whether the person who decides is appointed to the panel, or sat on it; `None` unless the panel only recommends. That

@@ -4,10 +4,9 @@
 //! The case is booked on a sitting as usual. The panel's decision on that booking follows the same rules as any other.
 //! Whichever operation records it, it ratifies or refuses the urgent decision. A decision that only defers the booking leaves the ratification open.
 
-use chrono::NaiveDate;
 use permanence_cases::facts::stated::Stated;
 use permanence_core::contract::code::is_favourable;
-use permanence_core::life_cycle::{DecisionMove, FollowUpMove};
+use permanence_core::life_cycle::DecisionMove;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Code};
 use permanence_service::codes::postpones;
@@ -25,8 +24,9 @@ use super::withdrawal::refuse_for_siblings;
 use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
+use crate::follow_ups::engine::of_decision_in_txn;
+use crate::follow_ups::record::{FollowUpState, Plan, Task, Verdict};
 use crate::follow_ups::service::Draft;
-use crate::follow_ups::store::follow_up_list_of_decision;
 pub use permanence_core::contract::code::RATIFY;
 pub use permanence_core::panel::RatificationState;
 
@@ -191,7 +191,8 @@ pub(super) async fn settle_in_txn(
     }
     Ratification { state, decision_id: Some(panels.id), ..ratification }.note_on(&mut urgent);
     unit.update(urgent, None).await?;
-    move_action(unit, id, FollowUpMove::Complete, Some(panels.decided_on)).await
+    let by = unit.caller.actor.id.clone();
+    move_action(unit, id, Verdict::Complete { on: panels.decided_on, by }).await
 }
 
 /// Opens the ratification of an urgent decision again, because the panel's decision on it was withdrawn.
@@ -211,23 +212,16 @@ pub(crate) async fn await_again_in_txn(
     urgent.ratified_on = None;
     urgent.ratified_by = None;
     let urgent = unit.update(urgent, None).await?;
-    move_action(unit, urgent.id, FollowUpMove::Reopen, None).await
+    move_action(unit, urgent.id, Verdict::Reopen).await
 }
 
-/// Completes the action to ratify a decision, or opens it again, if its status allows that.
+/// Completes the action to ratify a decision, or opens it again. One that was cancelled stays so.
 async fn move_action(
     unit: &mut Unit<'_>,
     urgent: DecisionId,
-    wanted: FollowUpMove,
-    completed_on: Option<NaiveDate>,
+    verdict: Verdict,
 ) -> Result<(), ServiceError> {
-    let all = follow_up_list_of_decision(unit.tx, unit.council, urgent).await?;
-    for mut action in all.into_iter().filter(|one| one.code == *RATIFY) {
-        let Some(status) = action.status.after(wanted) else { continue };
-        action.status = status;
-        action.completed_on = completed_on;
-        action.completed_by = completed_on.map(|_| unit.caller.actor.id.clone());
-        unit.update(action, None).await?;
-    }
-    Ok(())
+    let is_it = |it: &Task| it.code == *RATIFY && it.status != FollowUpState::Cancelled;
+    let follow = |plan: &mut Plan| plan.judge(|it, _| is_it(it).then(|| verdict.clone()));
+    of_decision_in_txn(unit, urgent, follow).await
 }

@@ -30,8 +30,9 @@ use crate::bookings::record::Booking;
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
 use crate::due_work::{About, Extent, catch_up};
+use crate::follow_ups::engine::add_in_txn;
 use crate::follow_ups::record::FollowUp;
-use crate::follow_ups::service::{self as follow_ups, Draft, Origin};
+use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::store::sitting_get;
@@ -250,13 +251,7 @@ pub(super) async fn add_follow_ups_in_txn(
     case: Case,
     drafts: Vec<Draft>,
 ) -> Result<Decided, ServiceError> {
-    let origin = Origin {
-        case_id: Some(decision.case_id),
-        booking_id: decision.booking_id,
-        sitting_id: decision.sitting_id,
-        decision_id: Some(decision.id),
-    };
-    let follow_ups = follow_ups::create_in_txn(unit, origin, drafts).await?;
+    let follow_ups = add_in_txn(unit, Origin::from(&decision), drafts).await?;
     Ok(Decided { decision, follow_ups, case })
 }
 

@@ -27,10 +27,10 @@ use super::service::{Decided, NewDecision, create_in_txn, get, write_in_txn};
 use super::store::decision_get;
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
-use crate::follow_ups::cancellation::cancel_in_txn;
 use crate::follow_ups::corrections::{close_as_in_txn, due_after, is_closed_as, put_right_in_txn};
+use crate::follow_ups::engine;
 use crate::follow_ups::judgement::is_approved;
-use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, Verdict};
 use crate::follow_ups::service::Origin;
 use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::letters::record::ISSUED_DIGEST;
@@ -263,7 +263,9 @@ async fn withdraw_in_txn(
     let mut follow_ups = follow_up_list_of_decision(unit.tx, unit.council, decision.id).await?;
     follow_ups.retain(|it| !kept.contains(it));
     put_right_in_txn(unit, &decision, &follow_ups).await?;
-    cancel_in_txn(unit, follow_ups, DECISION_WITHDRAWN).await?;
+    let mut plan = engine::plan(follow_ups, unit.now);
+    plan.judge(|_, _| [Verdict::cancel(DECISION_WITHDRAWN)]);
+    engine::store_in_txn(unit, plan, None).await?;
     if let Some(id) = decision.booking_id {
         let found = booking_get(unit.tx, unit.council, id).await?;
         let mut booking = found.ok_or(ServiceError::NotFound)?;

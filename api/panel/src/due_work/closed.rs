@@ -17,7 +17,7 @@ use super::store::bookings_that_may_end;
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::item::Item;
 use crate::bookings::record::{BookingFilter, CARE_ENDED, CASE_CLOSED};
-use crate::follow_ups::cancellation::cancel_notices_in_txn;
+use crate::follow_ups::engine::leave_sitting_in_txn;
 use crate::sittings::record::SittingStatus;
 use crate::sittings::waiting::fill_places_in_txn;
 
@@ -84,7 +84,7 @@ pub(super) async fn defer(
         booking.status = booking.after(BookingMove::Defer)?;
         booking.status_reason = Some(reason.to_owned());
         let booking = unit.update(booking, None).await?;
-        cancel_notices_in_txn(unit, &booking, reason).await?;
+        leave_sitting_in_txn(unit, &booking, reason).await?;
         fill_places_in_txn(unit, booking.sitting_id).await
     });
     match written.await {

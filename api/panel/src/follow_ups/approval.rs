@@ -10,11 +10,11 @@ use permanence_core::facts::FactValue;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
 
-use super::cancellation::cancel_overdue_in_txn;
+use super::engine::{add_in_txn, end_notices_in_txn};
 use super::judgement::{Known, insert, is_approved, known, load};
 use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
-use super::service::{Draft, Origin, create_in_txn};
+use super::service::{Draft, Origin};
 use crate::posts::service::for_chair;
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
@@ -106,10 +106,10 @@ impl Approval {
         // The due work completes the minutes on a child.
         if self.minutes.case_id.is_none() && self.minutes.status == FollowUpState::Open {
             self.minutes.complete_by_record(RecordKind::MinutesApproval, on);
-            cancel_overdue_in_txn(unit, &self.minutes).await?;
+            end_notices_in_txn(unit, &self.minutes).await?;
         }
         let minutes = unit.update(self.minutes, None).await?;
-        create_in_txn(unit, Origin::from(&minutes), self.new).await?;
+        add_in_txn(unit, Origin::from(&minutes), self.new).await?;
         Ok(minutes)
     }
 }

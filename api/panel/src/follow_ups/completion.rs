@@ -5,15 +5,14 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
-use permanence_core::contract::record::RecordKind;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_service::codes::known_code;
 use permanence_service::{Admits, CouncilContext, ServiceError, Unit, current};
 use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value};
 
-use super::cancellation::cancel_overdue_in_txn;
 use super::distribution::Sending;
+use super::engine::end_notices_in_txn;
 use super::for_post::check_change;
 use super::judgement::{load, refuse_forbidden};
 use super::minutes_steps::{Step, pass_to_children_in_txn};
@@ -207,21 +206,6 @@ async fn complete(
     .await
 }
 
-/// Completes a task by a record if it is open, and cancels the notices about it.
-pub(crate) async fn complete_by_record_in_txn(
-    unit: &mut Unit<'_>,
-    mut task: FollowUp,
-    kind: RecordKind,
-    on: NaiveDate,
-) -> Result<(), ServiceError> {
-    if task.status != FollowUpState::Open {
-        return Ok(());
-    }
-    task.complete_by_record(kind, on);
-    let task = unit.update(task, None).await?;
-    cancel_overdue_in_txn(unit, &task).await
-}
-
 /// Loads a follow-up of any kind within the caller's scope.
 pub(crate) async fn load_in_txn(
     unit: &mut Unit<'_>,
@@ -277,7 +261,7 @@ pub(crate) async fn store_change_in_txn(
     let follow_up = unit.update(follow_up, why).await?;
     pass_to_children_in_txn(unit, &follow_up).await?;
     if follow_up.status != FollowUpState::Open {
-        cancel_overdue_in_txn(unit, &follow_up).await?;
+        end_notices_in_txn(unit, &follow_up).await?;
         complete_twins_in_txn(unit, &follow_up).await?;
     }
     Ok(follow_up)

@@ -10,10 +10,10 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 use serde_json::json;
 
-use super::completion::complete_by_record_in_txn;
+use super::engine::{add_in_txn, apply_in_txn};
 use super::judgement::is_approved;
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
-use super::service::{Draft, Origin, create_in_txn};
+use super::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
+use super::service::{Draft, Origin};
 use super::store::follow_up_list_of_sittings;
 use crate::decisions::record::Decision;
 use crate::minutes::record::Minutes;
@@ -57,14 +57,14 @@ pub(crate) async fn outdated_in_txn(
     {
         let draft =
             Draft::own(task::CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
-        let draft = draft.map(|it| it.with(|it| it.operation = Some("draftMinutes".to_owned())));
+        let draft = draft.map(|it| it.done_by("draftMinutes"));
         let origin = Origin {
             case_id: Some(item.case_id),
             booking_id: Some(item.booking_id),
             sitting_id: Some(marked.sitting_id),
             decision_id: None,
         };
-        create_in_txn(unit, origin, Vec::from_iter(draft)).await?;
+        add_in_txn(unit, origin, draft).await?;
     }
     Ok(())
 }
@@ -110,18 +110,13 @@ pub(crate) async fn put_right_in_txn(
     };
     if revisions.iter().any(|minutes| minutes.approved_on.is_some() && has_it(minutes)) {
         let draft = own(task::CORRECT_MINUTES);
-        drafts.extend(draft.map(|it| it.with(|it| it.operation = Some("draftMinutes".to_owned()))));
+        drafts.extend(draft.map(|it| it.done_by("draftMinutes")));
     } else if follow_ups.iter().any(is_approved) {
         // These minutes are kept in another system.
         drafts.extend(own(task::CORRECT_MINUTES));
     }
-    let origin = Origin {
-        case_id: Some(decision.case_id),
-        booking_id: decision.booking_id,
-        sitting_id: decision.sitting_id,
-        decision_id: None,
-    };
-    create_in_txn(unit, origin, drafts).await.map(drop)
+    let origin = Origin { decision_id: None, ..Origin::from(decision) };
+    add_in_txn(unit, origin, drafts).await.map(drop)
 }
 
 /// Completes the tasks to correct the minutes of a sitting, when the chair has approved a new revision.
@@ -131,8 +126,7 @@ pub(crate) async fn corrected_in_txn(
 ) -> Result<(), ServiceError> {
     let Some(on) = minutes.approved_on else { return Ok(()) };
     let (sittings, code) = ([minutes.sitting_id], task::CORRECT_MINUTES);
-    for one in follow_up_list_of_sittings(unit.tx, unit.council, &sittings, &[code]).await? {
-        complete_by_record_in_txn(unit, one, RecordKind::MinutesApproval, on).await?;
-    }
-    Ok(())
+    let mut open = follow_up_list_of_sittings(unit.tx, unit.council, &sittings, &[code]).await?;
+    open.retain(|it| it.status == FollowUpState::Open);
+    apply_in_txn(unit, open, Verdict::DoneBy(RecordKind::MinutesApproval, on), None).await
 }

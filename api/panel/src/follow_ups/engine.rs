@@ -8,6 +8,7 @@ use permanence_cases::store::case_lock_in_txn;
 use permanence_core::Code;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::tasks::Closer;
+use permanence_core::tasks::of_booking::leave_sitting;
 use permanence_service::records::RecordIds;
 use permanence_service::{Caller, CouncilContext, ServiceError, Unit, Work};
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
@@ -26,6 +27,7 @@ use super::store::{
     task_create_in_txn,
 };
 use super::store_job_runs::job_run_claim_in_txn;
+use crate::bookings::record::Booking;
 use crate::sittings::store::sitting_lock_in_txn;
 
 pub(crate) type Changes = permanence_core::tasks::Changes<RecordIds>;
@@ -131,6 +133,17 @@ pub(crate) async fn of_booking_in_txn(
     let mut plan = plan(follow_up_list_of_booking(unit.tx, unit.council, id).await?, unit.now);
     decide(&mut plan);
     store_in_txn(unit, plan, None).await
+}
+
+/// Cancels the notices about a booking on a sitting that it leaves.
+pub(crate) async fn leave_sitting_in_txn(
+    unit: &mut Unit<'_>,
+    booking: &Booking,
+    because: &str,
+) -> Result<(), ServiceError> {
+    of_booking_in_txn(unit, booking.id, |plan| leave_sitting(plan, booking, because))
+        .await
+        .map(drop)
 }
 
 /// Plans all tasks of a decision.

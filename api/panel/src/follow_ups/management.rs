@@ -7,16 +7,17 @@ use permanence_core::contract::code::RATIFY;
 use permanence_core::contract::code::task::SUBMIT_PAPERS;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::Escalation;
+use permanence_core::tasks::of_task::notice;
 use permanence_service::codes::known_code;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 
 use super::completion::{apply_move, load_in_txn, store_change_in_txn};
+use super::engine;
 use super::for_post::{check_change, check_closing};
 use super::judgement::load_any;
 use super::own::{assign, at_work, described, is_own};
 use super::record::{ESCALATED, FollowUp, FollowUpKind};
-use super::service::{Origin, create_in_txn, notice_about};
 use super::store::NO_DAY;
 use crate::people::record::Person;
 use crate::people::service::{Named, find};
@@ -193,8 +194,11 @@ pub async fn escalate(
         follow_up.set_details(|details| details.escalations = Some(all));
         let why = Some(reason.clone());
         let follow_up = store_change_in_txn(unit, follow_up, why).await?;
-        let notice = notice_about(&follow_up, code, Some(to), Some(today), Some(reason));
-        create_in_txn(unit, Origin::from(&follow_up), vec![notice]).await?;
+        let mut notice = notice(&follow_up, code, today).with(|it| it.reason = Some(reason));
+        (notice.responsible_role, notice.assignee_id) = (Some(to), None);
+        let mut plan = engine::plan([follow_up.clone()], unit.now);
+        plan.add([notice]);
+        engine::store_in_txn(unit, plan, None).await?;
         Ok(follow_up)
     })
     .await

@@ -12,9 +12,9 @@ use permanence_store::ids::SittingId;
 use permanence_store::{Conn, StoreError};
 use serde_json::Value;
 
-use super::completion::complete_by_record_in_txn;
 use super::distribution::{recipients, roles_in};
-use super::record::{Disclosure, FollowUp, FollowUpKind, FollowUpState, ON_MINUTES, Task, joined};
+use super::engine::apply_in_txn;
+use super::record::{Disclosure, FollowUp, FollowUpKind, ON_MINUTES, Task, Verdict, joined};
 use super::service::visible;
 use crate::minutes::record::{MinutesStatus, Revision};
 use crate::minutes::store::minutes_get;
@@ -180,17 +180,17 @@ pub(super) async fn pass_to_children_in_txn(
     }
     let is_undone = revision_of(task) == 1 && task.details().reopened_on.is_some();
     for id in progress.of_children(Step::Write).map(|it| it.id).collect::<Vec<_>>() {
-        let mut own = match visible(unit.tx, unit.caller, id).await {
+        let own = match visible(unit.tx, unit.caller, id).await {
             Err(ServiceError::NotFound) => continue,
             other => other?,
         };
-        if let Some(on) = task.completed_on {
-            complete_by_record_in_txn(unit, own, RecordKind::FollowUp, on).await?;
-        } else if is_undone && own.details().completed_by_record == Some(RecordKind::FollowUp) {
-            own.forget_completion();
-            own.status = FollowUpState::Open;
-            unit.update(own, None).await?;
-        }
+        let is_passed_on = own.details().completed_by_record == Some(RecordKind::FollowUp);
+        let verdict = match task.completed_on {
+            Some(on) if own.completed_on.is_none() => Verdict::DoneBy(RecordKind::FollowUp, on),
+            None if is_undone && is_passed_on => Verdict::Reopen,
+            _ => continue,
+        };
+        apply_in_txn(unit, [own], verdict, None).await?;
     }
     Ok(())
 }

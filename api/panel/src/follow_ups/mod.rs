@@ -1,7 +1,6 @@
 //! Follow-ups: actions, letters, records, distribution and notices.
 
 pub mod approval;
-pub(crate) mod cancellation;
 pub mod completion;
 pub(crate) mod corrections;
 pub mod creation;

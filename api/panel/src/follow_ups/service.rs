@@ -8,7 +8,7 @@ use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
 use permanence_service::access::sealed::unsealed;
 use permanence_service::pages::{one_more, page};
-use permanence_service::{Caller, CouncilContext, ServiceError, Unit};
+use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use serde_json::{Map, Value, json};
@@ -16,8 +16,9 @@ use serde_json::{Map, Value, json};
 use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, Wanted};
 use super::siblings::once;
 use super::stand_ins::{MinutesOf, minutes_once};
-use super::store::{follow_up_get, follow_up_get_within, follow_up_list, task_create_in_txn};
+use super::store::{follow_up_get, follow_up_get_within, follow_up_list};
 use crate::bookings::record::Booking;
+use crate::decisions::record::Decision;
 use crate::due_work::{About, Extent, catch_up, catch_up_within};
 
 pub use crate::released::standing;
@@ -38,6 +39,13 @@ impl From<&FollowUp> for Origin {
             sitting_id: one.sitting_id,
             decision_id: one.decision_id,
         }
+    }
+}
+
+impl From<&Decision> for Origin {
+    fn from(decision: &Decision) -> Self {
+        let Decision { id, case_id, booking_id, sitting_id, .. } = *decision;
+        Self { case_id: Some(case_id), booking_id, sitting_id, decision_id: Some(id) }
     }
 }
 
@@ -128,20 +136,6 @@ impl Draft {
     }
 }
 
-/// Stores drafts as follow-ups, with their audit events.
-pub(crate) async fn create_in_txn(
-    unit: &mut Unit<'_>,
-    origin: Origin,
-    drafts: Vec<Draft>,
-) -> Result<Vec<FollowUp>, ServiceError> {
-    let new: Vec<_> = drafts.into_iter().map(|one| one.into_follow_up(origin, unit.now)).collect();
-    task_create_in_txn(unit.tx, unit.council, &new).await?;
-    for one in &new {
-        unit.audit(one, None)?;
-    }
-    Ok(new)
-}
-
 /// Lists follow-ups of one kind, earliest due date first. Also returns the cursor of the next page, if there is one.
 ///
 /// The due work is done first.
@@ -221,22 +215,4 @@ pub fn notice(
         other => Map::from_iter([("about".to_owned(), json!(other))]),
     };
     Draft { kind: FollowUpKind::Notice, code, responsible_role: to, due_on, clauses, details }
-}
-
-/// Builds a notice about another follow-up.
-pub(crate) fn notice_about(
-    one: &FollowUp,
-    code: Code,
-    to: Option<Code>,
-    due_on: Option<NaiveDate>,
-    reason: Option<String>,
-) -> Draft {
-    let about = FollowUpDetails::members(|about| {
-        about.follow_up_id = Some(one.id);
-        about.kind = Some(one.kind);
-        about.code = Some(one.code.clone());
-        about.due_on = Some(one.due_on);
-        about.reason = reason;
-    });
-    notice(code, to, due_on, one.clauses.clone(), Value::Object(about))
 }

@@ -12,7 +12,7 @@ use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value};
 
-use super::cancellation::cancel_overdue_in_txn;
+use super::engine::end_notices_in_txn;
 use super::household::{Household, household};
 use super::record::{FollowUp, FollowUpState};
 use super::service::Draft;
@@ -162,5 +162,5 @@ pub(crate) async fn complete_twin_in_txn(
     twin.set_details(|details| details.sent_to = sent_to);
     twin.add_details(Map::from_iter([(WITH_SIBLING.to_owned(), Value::Bool(true))]));
     let twin = unit.update(twin, None).await?;
-    cancel_overdue_in_txn(unit, &twin).await
+    end_notices_in_txn(unit, &twin).await
 }

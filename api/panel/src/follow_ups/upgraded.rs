@@ -8,8 +8,8 @@ use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::audit::audit_councils;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
-use super::cancellation::cancel_in_txn;
-use super::record::{FollowUp, FollowUpKind, FollowUpState};
+use super::engine::apply_in_txn;
+use super::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
 use super::store::{follow_up_list_first_versions, follow_up_update_in_txn};
 use crate::bookings::store::booking_get;
 
@@ -67,7 +67,7 @@ async fn record_in_txn(unit: &mut Unit<'_>, mut notice: FollowUp) -> Result<(), 
     if let Some(id) = notice.booking_id.filter(|_| is_removal)
         && booking_get(unit.tx, unit.council, id).await?.is_some_and(|booking| booking.is_listed())
     {
-        cancel_in_txn(unit, [notice], "back_on_list").await?;
+        apply_in_txn(unit, [notice], Verdict::cancel("back_on_list"), None).await?;
     }
     Ok(())
 }

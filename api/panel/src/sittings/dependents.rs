@@ -10,11 +10,11 @@ use super::record::Sitting;
 use crate::bookings::item::item_load;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::bookings::terms::{edition, keep_deadline};
-use crate::follow_ups::cancellation::cancel_notices_in_txn;
 use crate::follow_ups::creation::asked_for;
-use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
-use crate::follow_ups::service::{Origin, create_in_txn};
-use crate::follow_ups::store::{NO_DAY, follow_up_get, follow_up_list_of_booking};
+use crate::follow_ups::engine::{add_in_txn, apply_in_txn, leave_sitting_in_txn};
+use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, Verdict};
+use crate::follow_ups::service::Origin;
+use crate::follow_ups::store::{follow_up_get, follow_up_list_of_booking};
 
 /// A follow-up with its new due date.
 pub(crate) type DueDay = (FollowUpId, Option<NaiveDate>);
@@ -77,13 +77,8 @@ pub(crate) async fn keep_due_days_in_txn(
 ) -> Result<(), ServiceError> {
     for (id, due_on) in due {
         let found = follow_up_get(unit.tx, unit.council, id).await?.filter(is_open_since_booking);
-        let Some(mut follow_up) = found else { continue };
-        if due_on.is_none() && follow_up.details().due_set_by.is_some() {
-            continue;
-        }
-        follow_up.due_on = due_on;
-        follow_up.due_key = due_on.unwrap_or(NO_DAY);
-        unit.update(follow_up, why.clone()).await?;
+        let moves = |it: &FollowUp| due_on.is_some() || it.details().due_set_by.is_none();
+        apply_in_txn(unit, found.filter(moves), Verdict::DueOn(due_on), why.clone()).await?;
     }
     Ok(())
 }
@@ -99,10 +94,10 @@ pub(crate) async fn follow_date_in_txn(
         if !seen.is_active() {
             continue;
         }
-        cancel_notices_in_txn(unit, &seen, "sitting_moved").await?;
+        leave_sitting_in_txn(unit, &seen, "sitting_moved").await?;
         let (mut booking, policy) = (seen.clone(), edition(context, &seen, after)?);
         let notice = keep_deadline(policy, &mut booking, (before, after), context.services.today());
-        create_in_txn(unit, Origin::from(&booking), notice.into_iter().collect()).await?;
+        add_in_txn(unit, Origin::from(&booking), notice).await?;
         if booking != seen {
             unit.update(booking, None).await?;
         }

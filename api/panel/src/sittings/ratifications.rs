@@ -12,7 +12,10 @@ use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
 use crate::decisions::record::{Decision, Ratification};
 use crate::decisions::store::decision_get;
-use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding};
+use crate::follow_ups::engine::apply_in_txn;
+use crate::follow_ups::record::{
+    FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, Verdict,
+};
 use crate::follow_ups::store::follow_up_list;
 
 /// Sittings of one panel that were created, moved, cancelled or reinstated.
@@ -39,7 +42,7 @@ pub(crate) async fn follow_calendar_in_txn(
     };
     let (kind, all) = (FollowUpKind::Action, CaseScope::all());
     let open = follow_up_list(unit.tx, unit.council, &all, kind, &filter, (None, ALL_ROWS)).await?;
-    for mut action in open {
+    for action in open {
         let Some(id) = action.decision_id else { continue };
         let Some(decision) = decision_get(unit.tx, unit.council, id).await? else { continue };
         if decision.details().panel.is_some_and(|own| own != *panel) {
@@ -65,8 +68,7 @@ pub(crate) async fn follow_calendar_in_txn(
             (old, before) => old == before,
         };
         if follows {
-            (action.due_on, action.due_key) = (Some(due_on), due_on);
-            keep(unit, action, decision, why.clone()).await?;
+            keep(unit, (action, due_on), decision, why.clone()).await?;
         }
     }
     Ok(())
@@ -89,14 +91,14 @@ async fn others_after(
 
 async fn keep(
     unit: &mut Unit<'_>,
-    action: FollowUp,
+    (action, due_on): (FollowUp, NaiveDate),
     mut decision: Decision,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     if let Some(mut ratification) = Ratification::of(&decision) {
-        ratification.due_on = action.due_on;
+        ratification.due_on = Some(due_on);
         ratification.note_on(&mut decision);
         unit.update(decision, why.clone()).await?;
     }
-    unit.update(action, why).await.map(drop)
+    apply_in_txn(unit, [action], Verdict::DueOn(Some(due_on)), why).await
 }

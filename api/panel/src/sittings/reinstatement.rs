@@ -17,7 +17,7 @@ use super::store::sitting_lock_in_txn;
 use super::waiting::fill_places_in_txn;
 use crate::bookings::record::{Booking, BookingFilter, BookingStatus};
 use crate::bookings::store::{booking_list, booking_list_of_sitting};
-use crate::follow_ups::cancellation::cancel_notices_in_txn;
+use crate::follow_ups::engine::leave_sitting_in_txn;
 
 /// Reason for the status of bookings that were deferred with their sitting.
 const CANCELLED: &str = "sitting_cancelled";
@@ -72,7 +72,7 @@ pub(crate) async fn defer_in_txn(
         booking.status = booking.after(BookingMove::Defer)?;
         booking.status_reason = Some(CANCELLED.into());
         let kept = unit.update(booking, why.clone()).await?;
-        cancel_notices_in_txn(unit, &kept, CANCELLED).await?;
+        leave_sitting_in_txn(unit, &kept, CANCELLED).await?;
     }
     Ok(())
 }
