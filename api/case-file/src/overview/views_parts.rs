@@ -135,7 +135,8 @@ async fn panel_part(
     let decisions = async {
         let filter = DecisionFilter { case_id: Some(case.id), ..DecisionFilter::default() };
         let (all, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
-        let offers = DecisionOffers::of_list(context, &context.caller.scope, &all).await?;
+        let offers =
+            DecisionOffers::of_list(context, &context.caller.scope, &all, |_| Some(case)).await?;
         Ok(Some(all.iter().map(|one| DecisionSummary::new(one, Some(case), &offers)).collect()))
     };
     let tasks = async {

@@ -37,11 +37,15 @@ impl InOffice {
         sitting: &Sitting,
         attendance: &[Attendance],
     ) -> Result<Self, ServiceError> {
-        let mut terms: Vec<PanelMember> = Vec::new();
-        if attendance.iter().any(|entry| entry.person_ref.is_some() || entry.member_id().is_some())
-        {
-            terms = all_terms(context).await?;
-        }
+        let terms = if names_people(attendance) { all_terms(context).await? } else { Vec::new() };
+        Ok(Self::among(terms, sitting, attendance))
+    }
+
+    pub(crate) fn among(
+        terms: Vec<PanelMember>,
+        sitting: &Sitting,
+        attendance: &[Attendance],
+    ) -> Self {
         let has_lapsed = |entry: &&Attendance| {
             let own: Vec<&PanelMember> = terms
                 .iter()
@@ -51,11 +55,11 @@ impl InOffice {
         };
         let (lapsed, others): (Vec<&Attendance>, Vec<&Attendance>) =
             attendance.iter().partition(has_lapsed);
-        Ok(Self {
+        Self {
             attendance: others.into_iter().cloned().collect(),
             lapsed: lapsed.into_iter().map(|entry| entry.role.clone()).collect(),
             terms,
-        })
+        }
     }
 
     /// Those who take part in an item. A person who stands down does so in all their roles.
@@ -111,6 +115,11 @@ impl InOffice {
             answer.findings.push(finding);
         }
     }
+}
+
+/// Whether terms of office can matter for a list.
+pub(crate) fn names_people(attendance: &[Attendance]) -> bool {
+    attendance.iter().any(|entry| entry.person_ref.is_some() || entry.member_id().is_some())
 }
 
 /// The appointments to all panels, oldest first.

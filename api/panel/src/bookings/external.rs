@@ -45,7 +45,13 @@ pub(super) async fn put_with(
     let update = async |booking, admits| update(context, key, booking, admits, &new).await;
     let create = async |once| {
         let external_refs = with_ref(new.external_refs.clone(), key.clone());
-        create_with(context, NewBooking { external_refs, ..new.clone() }, with, once).await
+        create_with(
+            context,
+            NewBooking { external_refs, ..new.clone() },
+            (with, async |_| Ok(())),
+            once,
+        )
+        .await
     };
     update_or_create(admits, existing, update, create).await
 }

@@ -84,14 +84,6 @@ impl Item {
         chair_role(&self.sitting, self.booking.session.as_ref())
     }
 
-    /// An entry for the facts that a decision stores. Who came for a sibling is not for this child's file, but a member counts by name.
-    pub(crate) fn for_file(&self, entry: &Attendance) -> Attendance {
-        let is_own = entry.booking_id.is_none_or(|id| id == self.booking.id);
-        let person_ref =
-            entry.person_ref.clone().filter(|_| is_own || entry.capacity == Capacity::Member);
-        Attendance { person_ref, ..entry.clone() }
-    }
-
     /// The people who attended for the item.
     pub fn attended(&self) -> impl Iterator<Item = &Attendance> {
         Attendance::of_item(&self.attendance, &self.booking.item_among(&self.others)).into_iter()
@@ -128,8 +120,9 @@ impl Item {
             sheet.set(fact::CONTENTS, Some(code_list(&contents)));
         }
         if !self.attendance.is_empty() {
-            let present =
-                FactValue::List(self.attended().map(|it| present(&self.for_file(it))).collect());
+            let present = FactValue::List(
+                self.attended().map(|it| present(&for_file(it, booking))).collect(),
+            );
             sheet.set(fact::PRESENT, Some(present.clone())).set(fact::ATTENDED, Some(present));
             sheet.code(fact::CHAIR, self.chaired_by().as_ref());
         }
@@ -162,6 +155,14 @@ impl Item {
                 ]))
             })
     }
+}
+
+/// An entry for the facts that a decision stores. Who came for a sibling is not for this child's file, but a member counts by name.
+pub(crate) fn for_file(entry: &Attendance, booking: &Booking) -> Attendance {
+    let is_own = entry.booking_id.is_none_or(|id| id == booking.id);
+    let person_ref =
+        entry.person_ref.clone().filter(|_| is_own || entry.capacity == Capacity::Member);
+    Attendance { person_ref, ..entry.clone() }
 }
 
 fn document(paper: &Paper, policy: &Policy) -> FactValue {

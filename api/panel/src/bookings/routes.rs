@@ -1,6 +1,8 @@
 //! Bookings of cases on sittings. Permissions: `panel.read` and `panel.book`; `panel.decide` to defer a booking and
 //! `panel.manage` to move it. All within the caller's scope.
 
+use std::sync::{Arc, OnceLock};
+
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Role, scope};
@@ -22,7 +24,7 @@ use super::service::NewBooking;
 use super::views::BookingView;
 use super::views_summary::BookingSummary;
 use super::{adjournment, lists, moves, service};
-use crate::offers::bookings::{BookingOffers, before_creation};
+use crate::offers::bookings::{BookingOffers, checks_of_new};
 use crate::people::names::Names;
 use crate::sittings::places::Place;
 
@@ -218,8 +220,15 @@ async fn create_booking(
 ) -> Reply<Created<BookingView>> {
     let context = who.context()?;
     let (with, new) = (body.0.sent_with()?, new_booking(&context.caller, body.0)?);
-    let create = async |once| service::create_with(&context, new, &with, once).await;
-    BookingView::created_by(&context, &key, before_creation(&context), create).await
+    let checks = Arc::new(OnceLock::new());
+    let check = async |item| {
+        let found = checks_of_new(&context, item).await?;
+        // A second attempt for a lost slot is on the same sitting.
+        checks.get_or_init(|| found);
+        Ok(())
+    };
+    let create = async |once| service::create_with(&context, new, (&with, check), once).await;
+    BookingView::created_by(&context, &key, Arc::clone(&checks), create).await
 }
 
 pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {

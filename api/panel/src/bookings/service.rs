@@ -86,28 +86,28 @@ pub async fn create(
     new: NewBooking,
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
-    create_with(context, new, &SentWith::default(), once).await
+    create_with(context, new, (&SentWith::default(), async |_| Ok(())), once).await
 }
 
 /// The same, with what else the request says.
 pub(super) async fn create_with(
     context: &CouncilContext,
     new: NewBooking,
-    with: &SentWith,
+    (with, if_late): (&SentWith, impl AsyncFn(Item) -> Result<(), ServiceError>),
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     if with.same_carers == Some(true) && new.place.with.is_none() {
         let message = "`sameCarers` needs the booking of the brother or sister.";
         return Err(ServiceError::invalid("/withBookingId", "required", message));
     }
-    let attempt = async || create_once(context, new.clone(), with, once.clone()).await;
+    let attempt = async || create_once(context, new.clone(), (with, &if_late), once.clone()).await;
     retry_lost_place(&new.place, attempt).await
 }
 
 async fn create_once(
     context: &CouncilContext,
     new: NewBooking,
-    with: &SentWith,
+    (with, if_late): (&SentWith, &impl AsyncFn(Item) -> Result<(), ServiceError>),
     once: Idempotent<Judged>,
 ) -> Result<Creation<Judged>, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
@@ -115,6 +115,14 @@ async fn create_once(
     // slot has been taken since.
     let sibling = new.place.with;
     let planned = plan(context, new, with, work.now).await;
+    if let Ok((Judged { item, .. }, due, _)) = &planned
+        && (item.sitting.held_on <= today || due.removes())
+    {
+        let mut item = item.clone();
+        item.booking.status =
+            due.list.and_then(|it| item.booking.status.after(it)).unwrap_or(item.booking.status);
+        Box::pin(if_late(item)).await?;
+    }
     work.create(once, async move |unit| {
         let (mut judged, due, asked) = planned?;
         let booking = &judged.item.booking;

@@ -20,11 +20,10 @@ use super::moves::Target;
 use super::service::Judged;
 use super::views_checklist::{ChecklistEntryView, paper_forms};
 use super::views_summary::{BookingSummary, operations};
-use crate::decisions::judgement::lacks_quorum;
-use crate::decisions::outcomes::outcomes_of;
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
-use crate::offers::bookings::{checks, fit_to_caller};
+use crate::offers::bookings::checks;
+use crate::offers::forms::outcomes_for_caller;
 use crate::offers::tasks::TaskOffers;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
@@ -174,11 +173,11 @@ impl From<&Judged> for BookingView {
 }
 
 impl BookingView {
-    /// Creates a booking, or adds something to one, once for each idempotency key.
+    /// Creates a booking, or adds something to one, once for each idempotency key. `checks` must be set before the transaction.
     pub(crate) async fn created_by(
         context: &CouncilContext,
         key: &Idempotency,
-        checks: Checks,
+        checks: Arc<OnceLock<Checks>>,
         create: impl AsyncFnOnce(Idempotent<Judged>) -> Result<Creation<Judged>, ServiceError>,
     ) -> Reply<Created<Self>> {
         // With a key the response is written twice.
@@ -190,7 +189,8 @@ impl BookingView {
                 context.caller.council, judged.item.booking.id
             );
             let forms = forms.get_or_init(|| paper_forms(context, judged)).clone()?;
-            let mut view = Self::from(judged).with(forms, checks.clone());
+            let mut view =
+                Self::from(judged).with(forms, checks.get().cloned().unwrap_or_default());
             if !view.notices.is_empty() {
                 view = view.with_notices(&judged.item, &TaskOffers::unread(context));
             }
@@ -209,15 +209,10 @@ impl BookingView {
         context: &CouncilContext,
         judged: &Judged,
     ) -> Reply<Tagged<Self>> {
-        let mut outcomes = outcomes_of(context, &judged.item)?;
-        if lacks_quorum(context, &judged.item).await? {
-            outcomes.retain(|it| it.postpones);
-        }
-        let offered_outcomes =
-            Some(Box::pin(fit_to_caller(context, &judged.item, &mut outcomes)).await?);
+        let (outcomes, offered) = Box::pin(outcomes_for_caller(context, &judged.item)).await?;
         let view = Self {
             outcomes: Some(outcomes),
-            offered_outcomes,
+            offered_outcomes: Some(offered),
             ..Self::checked(context, judged).await?
         };
         Ok(Tagged::computed(view, judged.item.booking.version))

@@ -154,7 +154,7 @@ async fn submit_papers(
 async fn submit(context: &CouncilContext, key: &Idempotency, paper: BookingPaper) -> Reply<()> {
     let (booking, new) = (paper.booking_id.into(), new_paper(paper)?);
     let submit = async |once| papers::submit(context, booking, new, once).await;
-    BookingView::created_by(context, key, Vec::new(), submit).await.map(drop)
+    BookingView::created_by(context, key, Default::default(), submit).await.map(drop)
 }
 
 pub(crate) fn new_paper(paper: BookingPaper) -> Reply<DatedPaper> {

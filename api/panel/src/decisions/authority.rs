@@ -3,39 +3,91 @@
 use permanence_cases::posts::chairs_of;
 use permanence_cases::record::Case;
 use permanence_core::code::camel;
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::contract::fact;
 use permanence_core::{Code, Effect, Finding};
+use permanence_service::access::claims::SEAT_LASTS;
+use permanence_service::access::covers;
+use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::CaseScope;
+use permanence_store::ids::{BookingId, SittingId};
 use serde_json::{Value, json};
 
+use super::hearing::Hearing;
 use super::history::is_history;
 use super::record::Decision;
+use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::record::NOT_HELD;
-use crate::posts::service::{Appointments, Posts, THE_CHAIR};
+use crate::posts::service::{Posts, THE_CHAIR};
 
-/// The caller's appointments, if a decision needs them.
+/// The records that say whether the caller may change some decisions.
 #[derive(Default)]
-pub(crate) struct Authority(Option<Appointments>);
+pub(crate) struct Authority(PanelFile);
 
 impl Authority {
-    /// For the offers of these decisions. Only strict mode takes one back.
-    pub(crate) async fn for_offers(
+    /// For these decisions, each with whether the caller can open its case.
+    pub(crate) async fn load<'a>(
         context: &CouncilContext,
-        all: &[Decision],
+        all: impl Iterator<Item = (&'a Decision, bool)>,
     ) -> Result<Self, ServiceError> {
-        Self::load(context, if context.services.is_strict() { all } else { &[] }).await
+        let (mut needs_posts, mut sittings) = (false, Vec::new());
+        for (decision, is_readable) in all {
+            if context.services.is_strict() {
+                needs_posts |= !needs_no_post(context, decision);
+            } else if !is_readable && !is_recent_own(context, decision) {
+                sittings.extend(decision.booking_id.and(decision.sitting_id));
+            }
+        }
+        if needs_posts {
+            return Self::of_caller(context).await;
+        }
+        Hearing::file_of_sittings(context, sittings, true).await.map(Self)
     }
 
-    async fn load(context: &CouncilContext, all: &[Decision]) -> Result<Self, ServiceError> {
-        if all.iter().all(|it| needs_no_post(context, it)) {
-            return Ok(Self::default());
+    async fn of_caller(context: &CouncilContext) -> Result<Self, ServiceError> {
+        PanelFile::default().fetch(context, Part::of_caller(&context.caller)).await.map(Self)
+    }
+
+    /// Checks that the caller may withdraw or correct a decision.
+    pub(crate) fn may_change(
+        &self,
+        context: &CouncilContext,
+        decision: &Decision,
+        case: Option<&Case>,
+        is_readable: bool,
+    ) -> Result<(), ServiceError> {
+        self.refuse_stranger(context, decision, is_readable)?;
+        self.check(context, decision, case)
+    }
+
+    /// The person who recorded a decision can put it right for as long as a seat would last, because an attendance list need not name
+    /// its chair. Without strict mode so can any chair, unless the list names another.
+    pub(crate) fn refuse_stranger(
+        &self,
+        context: &CouncilContext,
+        decision: &Decision,
+        is_readable: bool,
+    ) -> Result<(), ServiceError> {
+        let has_chaired = |place: (BookingId, SittingId)| {
+            let hearing = Hearing::in_file(&self.0, place);
+            let posts = hearing.and_then(|it| it.posts(context, decision.decided_on).ok());
+            posts.is_some_and(|it| it.holds(PANEL_CHAIR, None))
+        };
+        let place = decision.booking_id.zip(decision.sitting_id);
+        if is_readable
+            || is_recent_own(context, decision)
+            || (!context.services.is_strict() && place.is_none_or(has_chaired))
+        {
+            return Ok(());
         }
-        Ok(Self(Some(Appointments::load(context).await?)))
+        let message = "You cannot open this child's case, so you cannot change a decision on it. Ask the head of service to withdraw it, and then record the right one.";
+        Err(ServiceError::invalid("", NOT_HELD, message))
     }
 
     /// In strict mode, refuses the change of another post's decision.
-    pub(crate) fn check(
+    fn check(
         &self,
         context: &CouncilContext,
         decision: &Decision,
@@ -56,7 +108,6 @@ impl Authority {
         if needs_no_post(context, decision) {
             return true;
         }
-        let Some(appointments) = &self.0 else { return false };
         let (post, details) = (post_of(decision), decision.details());
         let asked = decision.facts.get(fact::PANEL).and_then(Value::as_str);
         let panel = details.panel.or_else(|| Code::new(asked?).ok());
@@ -71,7 +122,7 @@ impl Authority {
         // The post that chaired speaks for the panel, but a chair does not gain that post.
         let chairing = details.chair.flatten().filter(|_| THE_CHAIR.contains(&post.as_str()));
         [decision.decided_on, context.services.today()].into_iter().any(|on| {
-            let Ok(mut posts) = Posts::new(context, appointments, on) else { return false };
+            let Ok(mut posts) = Posts::in_file(context, &self.0, on) else { return false };
             if let Some(panel) = &panel {
                 posts = posts.on_panel(panel);
             }
@@ -86,7 +137,10 @@ pub(super) async fn note_change(
     decision: &mut Decision,
     case: &Case,
 ) -> Result<(), ServiceError> {
-    let authority = Authority::load(context, std::slice::from_ref(decision)).await?;
+    if needs_no_post(context, decision) {
+        return Ok(());
+    }
+    let authority = Authority::of_caller(context).await?;
     authority.check(context, decision, Some(case))?;
     if !authority.covers(context, decision, Some(case))
         && let (Value::Array(findings), Ok(code)) = (&mut decision.findings, Code::new(NOT_HELD))
@@ -105,6 +159,17 @@ fn needs_no_post(context: &CouncilContext, decision: &Decision) -> bool {
     !caller.rights.has(Right::PanelDecide)
         || (is_history(decision) && caller.rights.has(Right::ImportsRead))
         || decision.details().recorded_by.is_some_and(|it| it.id == caller.actor.id)
+}
+
+fn is_recent_own(context: &CouncilContext, decision: &Decision) -> bool {
+    let last = local_day(decision.created_at).checked_add_days(SEAT_LASTS);
+    decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id)
+        && last >= Some(context.services.today())
+}
+
+/// Whether a case is among those that the caller can open.
+pub(crate) fn is_readable(readable: &CaseScope, case: Option<&Case>) -> bool {
+    case.is_some_and(|it| covers(readable, it.id, it.social_worker.as_ref(), it.team.as_ref()))
 }
 
 /// The post that had the last word.

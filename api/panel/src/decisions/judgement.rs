@@ -18,13 +18,13 @@ use serde_json::json;
 use sha2::{Digest as _, Sha256};
 
 use super::decision_maker::{decides_later, is_member};
+use super::hearing::Hearing;
 use super::outcomes::refuse_unknown;
 use super::preparation::prepare;
 use super::ratification::{RatificationState, note_ratified};
 use super::record::Decision;
 use super::recorder::deciding_post;
 use super::service::NewDecision;
-use crate::attendance::terms::InOffice;
 use crate::bookings::item::Item;
 use crate::duties::findings::clauses_reading;
 use crate::follow_ups::service::Draft;
@@ -68,11 +68,10 @@ pub(crate) async fn judge_item(
     }
     item.booking.after(BookingMove::Decide)?;
     let policy = context.policy(decided_on)?;
-    let quorum = quorum(context, &item, decided_on).await?.answer;
-    // Without a quorum the panel can still defer an item.
-    if !postpones(policy, &new.outcome) {
-        refuse_without_quorum(&quorum)?;
-    }
+    let file = Hearing::file_of(context, &item, false).await?;
+    let hearing = Hearing::of(&item, &file);
+    let quorum = hearing.quorum(context, decided_on).await?.answer;
+    hearing.may_decide(context, &quorum, decided_on, postpones(policy, &new.outcome))?;
     let (mut judged, mut new) =
         (judge(context, policy, &item, new, decided_on).await?, new.clone());
     // A policy that asks who decided gets the caller's post.
@@ -158,37 +157,6 @@ pub(crate) fn not_ahead(decided_on: NaiveDate, today: NaiveDate) -> Result<(), S
     }
     let message = "The date of the decision must not be in the future.";
     Err(ServiceError::invalid("/decidedOn", "in_the_future", message))
-}
-
-pub(crate) async fn quorum(
-    context: &CouncilContext,
-    item: &Item,
-    as_of: NaiveDate,
-) -> Result<Judged, ServiceError> {
-    let in_office = InOffice::of(context, &item.sitting, &item.attendance).await?;
-    let there = in_office.hearing(&item.booking.item_among(&item.others));
-    let there: Vec<_> = there.into_iter().map(|entry| item.for_file(entry)).collect();
-    let there: Vec<_> = there.iter().collect();
-    let session = item.booking.session.as_ref();
-    let mut facts = in_office.facts(context.policy(as_of)?, &item.sitting, session, &there);
-    facts.code(fact::REQUEST_TYPE, Some(&item.booking.request_type));
-    let mut judged = ask(context, Capability::Quorum, as_of, facts.into_facts()).await?;
-    in_office.explain(&mut judged.answer);
-    Ok(judged)
-}
-
-/// Whether the attendance list shows that the panel can only postpone an item.
-pub(crate) async fn lacks_quorum(
-    context: &CouncilContext,
-    item: &Item,
-) -> Result<bool, ServiceError> {
-    if !item.booking.is_listed()
-        || item.attendance.is_empty()
-        || item.sitting.held_on > context.services.today()
-    {
-        return Ok(false);
-    }
-    Ok(!Quorum::of(&quorum(context, item, item.sitting.held_on).await?.answer).allows_decisions())
 }
 
 /// Rejects the decision unless the panel is quorate, or the policy has no quorum.

@@ -3,6 +3,7 @@
 pub(crate) mod authority;
 mod awaited;
 pub(crate) mod decision_maker;
+pub(crate) mod hearing;
 pub mod history;
 pub mod judgement;
 pub(crate) mod outcomes;

@@ -17,7 +17,8 @@ use serde_json::Value;
 
 use super::awaited::as_recommended;
 use crate::bookings::item::Item;
-use crate::bookings::record::{BookingStatus, recommendation_of};
+use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
+use crate::sittings::record::Sitting;
 
 pub(super) const UNKNOWN_OUTCOME: &str = "unknown_outcome";
 
@@ -32,16 +33,42 @@ pub(crate) fn outcomes_of(
     if item.booking.status.after(BookingMove::Decide).is_none() {
         return Ok(Vec::new());
     }
-    let decided_on = item.sitting.held_on;
-    let policy = context.policy(decided_on)?;
-    let mut sheet = item.facts(policy, decided_on)?;
-    sheet.code(fact::FORUM, Some(&item.sitting.panel)).day(fact::DECIDED_ON, Some(decided_on));
+    let (sitting, booking) = (&item.sitting, &item.booking);
+    let sheet = item.facts(context.policy(sitting.held_on)?, sitting.held_on)?;
+    with_facts(context, (sitting, booking), sheet, item.awaited.is_some())
+}
+
+/// The outcomes that the request allows for some child.
+pub(crate) fn outcomes_of_request(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    booking: &Booking,
+) -> Result<Vec<AllowedOutcome>, ServiceError> {
+    let mut sheet = FactSheet::default();
+    sheet
+        .code(fact::PANEL, Some(&sitting.panel))
+        .code(fact::REQUEST_TYPE, Some(&booking.request_type));
+    let mut outcomes = with_facts(context, (sitting, booking), sheet, false)?;
+    // The child's facts would show the recommendation.
+    let is_recommended = recommendation_of(booking).is_some();
+    outcomes.iter_mut().for_each(|it| it.recommendation_first &= !is_recommended);
+    Ok(outcomes)
+}
+
+fn with_facts(
+    context: &CouncilContext,
+    (sitting, booking): (&Sitting, &Booking),
+    mut sheet: FactSheet,
+    is_awaited: bool,
+) -> Result<Vec<AllowedOutcome>, ServiceError> {
+    let (decided_on, policy) = (sitting.held_on, context.policy(sitting.held_on)?);
+    sheet.code(fact::FORUM, Some(&sitting.panel)).day(fact::DECIDED_ON, Some(decided_on));
     let question = context.council.ask(decided_on, sheet.into_facts()).question;
     let mut outcomes = allowed(policy, &question);
-    if item.awaited.is_some() {
+    if is_awaited {
         outcomes.retain(|outcome| !only_recommends(policy, &question, &outcome.code));
     }
-    if recommendation_of(&item.booking).is_some() {
+    if recommendation_of(booking).is_some() {
         offer_to_ratifiers(&mut outcomes);
     }
     if !context.caller.rights.has(Right::PanelDecide) {

@@ -6,7 +6,8 @@ use permanence_service::{Admits, CouncilContext, Creation, Idempotent, ServiceEr
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId};
 
-use super::judgement::{check, not_before_sitting, quorum, refuse_without_quorum};
+use super::hearing::Hearing;
+use super::judgement::{check, not_before_sitting};
 use super::outcomes::{UNKNOWN_OUTCOME, instead_of, outcomes_of};
 use super::preparation::decision;
 use super::record::{Decision, DecisionKind};
@@ -65,8 +66,10 @@ async fn plan(
     not_before_sitting(on, item.sitting.held_on, today)?;
     check(context, new, on)?;
     takes_recommendation(&item.booking)?;
-    let judged = quorum(context, &item, on).await?;
-    refuse_without_quorum(&judged.answer)?;
+    let file = Hearing::file_of(context, &item, false).await?;
+    let hearing = Hearing::of(&item, &file);
+    let judged = hearing.quorum(context, on).await?;
+    hearing.may_decide(context, &judged.answer, on, false)?;
     let kind = DecisionKind::Recommendation;
     let by = "panel".to_owned();
     let mut made = decision(context, item.booking.case_id, kind, new, on, by, &judged);

@@ -26,7 +26,7 @@ use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberVi
 use super::views_note::CaseNoteView;
 use crate::bookings::routes::BookingPath;
 use crate::follow_ups::creation::NewAction;
-use crate::offers::decisions::{DecisionOffers, Origin, before_recording};
+use crate::offers::decisions::{DecisionOffers, Origin};
 use crate::people::names::Names;
 
 pub fn configure(routes: &mut Routes) {
@@ -181,12 +181,12 @@ pub(super) async fn record_once(
     record: impl AsyncFnOnce(Idempotent<Decided>) -> Result<Creation<Decided>, ServiceError>,
 ) -> Reply<Created<DecisionView>> {
     let (council, today) = (context.caller.council.clone(), context.services.today());
-    let offers = Arc::new(Box::pin(before_recording(context, origin)).await?);
+    let offers = Arc::new(Box::pin(DecisionOffers::of_new(context, origin)).await?);
     let answer = move |decided: &Decided| {
         let location = format!("/v1/councils/{council}/decisions/{}", decided.decision.id);
-        let (checks, tasks) = &*offers;
+        let (own, tasks) = &*offers;
         let mut view = DecisionView::new(decided, today, tasks);
-        view.operations.require(checks.clone());
+        view.operations.require(own.checks(&decided.decision, Some(&decided.case)));
         Ok(Created::new(view, location, decided.decision.version))
     };
     created(record(once(key, &context.caller, answer.clone())).await?, answer)
@@ -240,7 +240,7 @@ async fn list_decisions(
     let (found, next) = service::list(&context, filter, descending, after, query.limit).await?;
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
     let readable = who.scope_of(Right::CasesRead);
-    let offers = DecisionOffers::of_list(&context, &readable, &found).await?;
+    let offers = DecisionOffers::of_list(&context, &readable, &found, |id| names.case(id)).await?;
     let view = |one: &Decision| DecisionSummary::new(one, names.case(one.case_id), &offers);
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }

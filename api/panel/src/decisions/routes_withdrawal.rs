@@ -9,6 +9,7 @@ use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 use permanence_store::ids::DecisionId;
 
+use super::authority::{Authority, is_readable};
 use super::record::Decision;
 use super::routes::{DecisionPath, DecisionRecord, record_once};
 use super::service::get;
@@ -99,7 +100,10 @@ async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<Deci
         let detail = "Without the permission panel.decide you can change only a decision that you recorded, until its minutes are approved or a letter is issued. Ask the chair.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
     }
-    withdrawal::refuse_stranger(&context, &decided.decision, &who.scope_of(Right::CasesRead))
-        .await?;
+    if !is_readable(&who.scope_of(Right::CasesRead), Some(&decided.case)) {
+        let authority =
+            Authority::load(&context, std::iter::once((&decided.decision, false))).await?;
+        authority.refuse_stranger(&context, &decided.decision, false)?;
+    }
     Ok(decided.decision)
 }

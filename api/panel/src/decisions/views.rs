@@ -22,7 +22,7 @@ use super::views_status::{RatificationStatus, RatificationView, WithdrawalView};
 use super::withdrawal::{correctable, is_own_slip, withdrawable};
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
-use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW, checks};
+use crate::offers::decisions::{CORRECT, DecisionOffers, RATIFY, WITHDRAW};
 use crate::offers::tasks::TaskOffers;
 use crate::posts::views::{OnBehalfView, RecorderView};
 use crate::views::QuorumState;
@@ -109,7 +109,7 @@ pub struct JudgedBy {
 }
 
 /// A decision in a list.
-#[dto(from(decision: &Decision, case: Option<&Case>, offers: &DecisionOffers<'_>))]
+#[dto(from(decision: &Decision, case: Option<&Case>, offers: &DecisionOffers))]
 pub struct DecisionSummary {
     /// Unique id.
     pub id: Uuid,
@@ -299,7 +299,8 @@ impl DecisionView {
             TaskOffers::of_list(context, &decided.follow_ups, |_| Some(&decided.case)).await?;
         let mut view = Self::new(decided, context.services.today(), &tasks);
         if context.caller.rights.has(Right::PanelDecide) || is_own_slip(context, decided).await? {
-            let further = Box::pin(checks(context, readable, decided)).await?;
+            let offers = Box::pin(DecisionOffers::of_one(context, readable, decided)).await?;
+            let further = offers.checks(&decided.decision, Some(&decided.case));
             view.operations =
                 operations(&decided.decision, Right::PanelRecord, further).on(Some(&decided.case));
         }

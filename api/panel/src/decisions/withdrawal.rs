@@ -3,16 +3,14 @@
 
 use permanence_cases::record::Case;
 use permanence_cases::store::case_get;
-use permanence_core::contract::code::{MINUTES, PANEL_CHAIR};
+use permanence_core::contract::code::MINUTES;
 use permanence_core::life_cycle::{BookingMove, DecisionMove};
-use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
 use permanence_service::rights::Right;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
-use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, DecisionId};
 
 use super::authority::note_change;
@@ -36,7 +34,6 @@ use crate::follow_ups::store::follow_up_list_of_decision;
 use crate::letters::record::ISSUED_DIGEST;
 use crate::minutes::record::MinutesItem;
 use crate::minutes::store::minutes_list_of_sitting;
-use crate::posts::service::Posts;
 use crate::sittings::store::sitting_lock_in_txn;
 
 pub use crate::released::corrects;
@@ -185,43 +182,6 @@ pub(super) async fn is_own_slip(
     Ok(!revisions
         .iter()
         .any(|it| it.approved_on.is_some() && it.content.items.iter().any(is_minuted)))
-}
-
-/// Rejects the change of a decision on a case outside `readable`. The person who recorded it can put it right for as long as a seat
-/// would last, because an attendance list need not name its chair. Without strict mode so can any chair, unless the list names another.
-pub(crate) async fn refuse_stranger(
-    context: &CouncilContext,
-    decision: &Decision,
-    readable: &CaseScope,
-) -> Result<(), ServiceError> {
-    let case = context
-        .read(async |conn, council| case_get(conn, council, readable, decision.case_id).await);
-    let check = may_change(context, decision, case.await?.is_some());
-    if check.is_err() && !context.services.is_strict() {
-        let Some(id) = decision.booking_id else { return Ok(()) };
-        let posts = Posts::of(context, decision.decided_on).await?;
-        if posts.hearing(&load(context, id).await?).holds(PANEL_CHAIR, None) {
-            return Ok(());
-        }
-    }
-    check
-}
-
-pub(crate) fn may_change(
-    context: &CouncilContext,
-    decision: &Decision,
-    is_readable: bool,
-) -> Result<(), ServiceError> {
-    let is_own = || {
-        decision.details().recorded_by.is_some_and(|it| it.id == context.caller.actor.id)
-            && local_day(decision.created_at).checked_add_days(SEAT_LASTS)
-                >= Some(context.services.today())
-    };
-    if is_readable || is_own() {
-        return Ok(());
-    }
-    let message = "You cannot open this child's case, so you cannot change a decision on it. Ask the head of service to withdraw it, and then record the right one.";
-    Err(ServiceError::invalid("", "post_not_held", message))
 }
 
 /// Rejects a decision for several children where it replaces or ratifies that on one.

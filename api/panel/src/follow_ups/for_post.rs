@@ -12,7 +12,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use super::completion::Completion;
 use super::owner::Owner;
 use super::record::{ABOUT_ACCESS, FollowUp, FollowUpKind};
-use crate::people::names::Names;
+use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 
@@ -28,14 +28,14 @@ impl Completion {
         task: &FollowUp,
     ) -> Result<Self, ServiceError> {
         let on = self.on.unwrap_or_else(|| context.services.today());
-        let case = check_closing(context, task, on).await?;
+        let (case, file) = closing(context, task, on, task.responsible_role.is_some()).await?;
         let Some(post) = &task.responsible_role else { return Ok(self) };
-        let (me, posts) = (&context.caller.actor.id, Posts::of(context, on).await?);
+        let (me, posts) = (&context.caller.actor.id, Posts::in_file(context, &file, on)?);
         let assigned_to = task.details().assigned_to.flatten();
         let is_assigned = assigned_to.is_some_and(|post| posts.holds(post.as_str(), case.as_ref()))
             || (task.assignee_id.is_some()
                 && !is_signature(task)
-                && Names::load(context, [], [], [me.clone()]).await?.id_of(me) == task.assignee_id);
+                && file.person(me).map(|it| it.id) == task.assignee_id);
         if !is_assigned {
             let note = posts.on_behalf(post, case.as_ref());
             self.details.extend(OnBehalf::as_members(note.as_slice()));
@@ -57,7 +57,7 @@ pub(super) async fn check_change(
     context: &CouncilContext,
     task: &FollowUp,
 ) -> Result<Option<Case>, ServiceError> {
-    check(context, task, may_change).await
+    check(context, task, |case, is_own| may_change(context, task, case, is_own)).await
 }
 
 /// The same for completing or cancelling it on a day.
@@ -65,26 +65,36 @@ pub(super) async fn check_closing(
     context: &CouncilContext,
     task: &FollowUp,
     on: NaiveDate,
-) -> Result<Option<Case>, ServiceError> {
-    let case = check(context, task, may_close).await?;
-    if let Some(post) = signing_post(task) {
-        Posts::of(context, on).await?.require(context, post.as_str(), case.as_ref())?;
-    }
-    Ok(case)
+) -> Result<(), ServiceError> {
+    closing(context, task, on, signing_post(task).is_some()).await.map(drop)
+}
+
+/// Returns the case, and with `for_posts` a file with the caller's posts.
+async fn closing(
+    context: &CouncilContext,
+    task: &FollowUp,
+    on: NaiveDate,
+    for_posts: bool,
+) -> Result<(Option<Case>, PanelFile), ServiceError> {
+    let parts = Part::of_caller(&context.caller).into_iter().filter(|_| for_posts);
+    let file = PanelFile::default().fetch(context, parts).await?;
+    let case =
+        check(context, task, |case, is_own| may_close(context, (&file, on), task, case, is_own));
+    Ok((case.await?, file))
 }
 
 /// Loads the case for a rule, and the owner of the task only if the rule refuses others.
 async fn check(
     context: &CouncilContext,
     task: &FollowUp,
-    rule: impl Fn(&CouncilContext, &FollowUp, Option<&Case>, bool) -> Result<(), ServiceError>,
+    rule: impl Fn(Option<&Case>, bool) -> Result<(), ServiceError>,
 ) -> Result<Option<Case>, ServiceError> {
     let case = match task.case_id {
         Some(id) => Some(case(&context.services, &context.caller, id).await?),
         None => None,
     };
-    if rule(context, task, case.as_ref(), false).is_err() {
-        rule(context, task, case.as_ref(), Owner::is_of(context, task, case.as_ref()).await?)?;
+    if rule(case.as_ref(), false).is_err() {
+        rule(case.as_ref(), Owner::is_of(context, task, case.as_ref()).await?)?;
     }
     Ok(case)
 }
@@ -107,8 +117,10 @@ pub(crate) fn may_change(
     Ok(())
 }
 
+/// For a signature in strict mode, the file needs the caller's posts.
 pub(crate) fn may_close(
     context: &CouncilContext,
+    (file, on): (&PanelFile, NaiveDate),
     task: &FollowUp,
     case: Option<&Case>,
     is_own: bool,
@@ -116,14 +128,13 @@ pub(crate) fn may_close(
     may_change(context, task, case, is_own)?;
     let rights = context.caller.rights;
     // The case system passes on what people did there.
-    match right_for_work(task) {
-        Some(right)
-            if !is_own && !rights.has(right) && !rights.has_role(Role::IntegrationClient) =>
-        {
-            Err(lacks(right))
-        }
-        _ => Ok(()),
+    let needed =
+        right_for_work(task).filter(|_| !is_own && !rights.has_role(Role::IntegrationClient));
+    if let Some(right) = needed.filter(|it| !rights.has(*it)) {
+        return Err(lacks(right));
     }
+    let Some(post) = signing_post(task) else { return Ok(()) };
+    Posts::in_file(context, file, on)?.require(context, post.as_str(), case)
 }
 
 /// The post whose signature a task stands for.

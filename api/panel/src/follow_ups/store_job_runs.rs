@@ -3,12 +3,11 @@
 //! Table `job_runs`. The claim and the effect are in one transaction; a concurrent process waits for it and then finds the
 //! subject claimed.
 
-use chrono::NaiveDate;
-use diesel::{ExpressionMethods as _, QueryDsl as _};
+use diesel::ExpressionMethods as _;
 use permanence_core::CouncilCode;
 use permanence_store::ids::JobRunId;
 use permanence_store::schema::job_runs;
-use permanence_store::{Conn, Document, Moment, StoreError, Tx, load, on};
+use permanence_store::{Document, Moment, StoreError, Tx, on};
 
 use super::record::JobRun;
 
@@ -34,24 +33,4 @@ pub async fn job_run_claim_in_txn(
         execute(diesel::insert_into(job_runs::table).values(row).on_conflict_do_nothing())
     )?;
     Ok(made == 1)
-}
-
-/// Returns the runs of a job that are already claimed, by subject and due date.
-pub async fn job_runs_claimed(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    job: &str,
-    subjects: &[String],
-) -> Result<Vec<(String, NaiveDate)>, StoreError> {
-    if subjects.is_empty() {
-        return Ok(Vec::new());
-    }
-    load!(
-        conn,
-        job_runs::table
-            .filter(job_runs::council.eq(council.as_str()))
-            .filter(job_runs::job.eq(job))
-            .filter(job_runs::subject.eq_any(subjects))
-            .select((job_runs::subject, job_runs::due_on))
-    )
 }

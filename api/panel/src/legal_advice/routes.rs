@@ -1,6 +1,8 @@
 //! Legal advice on bookings. Permissions: `legal.write` to record it. The council's policy says who may read it; if it is
 //! silent, that needs `minutes.privileged.read`.
 
+use std::sync::Arc;
+
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, Scope, scope};
@@ -17,7 +19,7 @@ use super::service;
 use super::service::NewAdvice;
 use crate::bookings::routes::BookingPath;
 use crate::bookings::views::BookingView;
-use crate::offers::bookings::before_addition;
+use crate::offers::bookings::checks_of_stored;
 use crate::posts::views::{OnBehalfView, privilege};
 
 pub fn configure(routes: &mut Routes) {
@@ -188,6 +190,6 @@ async fn record_legal_advice(
         )
         .await
     };
-    let checks = before_addition(&context, path.booking_id.into()).await?;
-    BookingView::created_by(&context, &key, checks, record).await
+    let checks = checks_of_stored(&context, path.booking_id.into()).await?;
+    BookingView::created_by(&context, &key, Arc::new(checks.into()), record).await
 }

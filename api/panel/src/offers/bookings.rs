@@ -3,35 +3,48 @@
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_cases::record::Case;
-use permanence_core::Code;
 use permanence_core::contract::code::{PANEL, PANEL_CHAIR, TEAM_MANAGER};
-use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
-use permanence_core::outcomes::{AllowedOutcome, allowed};
+use permanence_core::outcomes::AllowedOutcome;
 use permanence_core::panel::places::check_free;
-use permanence_service::fact_sheet::FactSheet;
+use permanence_core::{Answer, Code};
 use permanence_service::rights::Right;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, SittingId};
-use serde_json::{Value, json};
 
-use super::hearings::{Hearings, day_of_decision};
 use super::{Check, Checks, any_of};
 use crate::bookings::item::Item;
 use crate::bookings::lists::DatedBooking;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
 use crate::bookings::service::load_as_stored;
 use crate::bookings::store::booking_get;
-use crate::decisions::judgement::{not_before_sitting, quorum, refuse_without_quorum};
-use crate::decisions::outcomes::outcomes_of;
+use crate::decisions::hearing::Hearing;
+use crate::decisions::judgement::not_before_sitting;
+use crate::decisions::outcomes::{outcomes_of, outcomes_of_request};
+use crate::panel_file::record::{PanelFile, Part};
 use crate::papers::service::{Keeping, judge_keeping, keeping_posts};
 use crate::posts::service::Posts;
-use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
 
-/// The checks of the caller's posts for the bookings of a list: to recommend, and to decide.
-pub struct BookingOffers(HashMap<BookingId, (Check, Check)>);
+/// The checks of some bookings.
+#[derive(Default)]
+pub struct BookingOffers(HashMap<BookingId, Heard>);
+
+/// What the caller can record for a booking.
+#[derive(Clone)]
+pub(super) struct Heard {
+    recommends: Check,
+    decides: Check,
+}
+
+/// The checks of a decision on one booking, before its outcome is chosen.
+pub(super) struct Deciding<'a> {
+    context: &'a CouncilContext,
+    hearing: Hearing<'a>,
+    quorum: Answer,
+    /// `None` if no post is required of the caller.
+    posts: Option<Posts<'a>>,
+}
 
 impl BookingOffers {
     pub async fn of_list(
@@ -51,63 +64,60 @@ impl BookingOffers {
         Self::load(context, open.map(|(it, _)| (it.id, it.sitting_id)).collect()).await
     }
 
+    /// Reads no child's records, so the statements do not grow with the list.
     pub(super) async fn load(
         context: &CouncilContext,
         mut wanted: Vec<(BookingId, SittingId)>,
     ) -> Result<Self, ServiceError> {
         wanted.retain(|_| context.caller.rights.has(Right::PanelRecord));
-        let hearings =
-            Hearings::load(context, wanted.iter().map(|it| Some(it.1)).collect()).await?;
-        let ids: Vec<BookingId> = wanted.iter().map(|it| it.0).collect();
-        let (mut checks, mut by_request) = (HashMap::new(), HashMap::new());
-        for (booking, sitting, posts) in hearings.of_bookings(context, &ids).await? {
-            let recommends = posts.require(context, PANEL, None);
-            let mut decides = Ok(());
-            if recommends.is_err() {
-                let policy = context.policy(sitting.held_on)?;
-                let key =
-                    (&policy.rulebook.edition.id, &sitting.panel, booking.request_type.clone());
-                let outcomes = by_request.entry(key).or_insert_with(|| {
-                    allowed(
-                        policy,
-                        &context
-                            .council
-                            .ask(sitting.held_on, request(sitting, &booking).into_facts())
-                            .question,
-                    )
-                });
-                let is_recommended = recommendation_of(&booking).is_some();
-                let ready = outcomes.iter().filter(|it| is_recommended || !it.recommendation_first);
-                decides = gives_one_of(context, &posts, ready, None);
-            }
-            checks.insert(booking.id, (recommends, decides));
+        let (ids, for_posts) = (wanted.iter().map(|it| it.1), Posts::are_required(context));
+        let (file, mut all) =
+            (Hearing::file_of_sittings(context, ids, for_posts).await?, Self::default());
+        for hearing in wanted.into_iter().filter_map(|it| Hearing::in_file(&file, it)) {
+            all.0.insert(hearing.booking.id, Heard::at(context, hearing).await);
         }
-        Ok(Self(checks))
+        Ok(all)
+    }
+
+    /// With each child's facts, as if any decision on these bookings was withdrawn.
+    pub(super) async fn of_items(context: &CouncilContext, ids: Vec<BookingId>) -> Self {
+        let mut all = Self::default();
+        for id in ids {
+            let heard = async {
+                let mut item = load_as_stored(context, id).await?;
+                let booking = &mut item.booking;
+                booking.status = booking.after(BookingMove::Reopen).unwrap_or(booking.status);
+                item.awaited = None;
+                Ok(Heard::of(context, &item).await)
+            };
+            all.0.insert(id, heard.await.unwrap_or_else(Heard::failed));
+        }
+        all
     }
 
     pub(crate) fn checks(&self, id: BookingId) -> Checks {
-        self.0.get(&id).cloned().map(named).unwrap_or_default()
+        self.0.get(&id).cloned().map(Heard::named).unwrap_or_default()
     }
 
     pub(super) fn decides(&self, id: BookingId) -> Check {
-        self.0.get(&id).map_or(Ok(()), |it| it.1.clone())
+        self.0.get(&id).map_or(Ok(()), |it| it.decides.clone())
     }
 }
 
-/// The checks of one booking, with those of the policy.
+/// The checks of one booking.
 pub(crate) async fn checks(context: &CouncilContext, item: &Item) -> Checks {
     let rights = context.caller.rights;
     if rights.has(Right::PanelDecide) && item.booking.after(BookingMove::Keep).is_ok() {
         return vec![("overridePaperworkRemoval", keeps(context, item).await)];
     }
     match rights.has(Right::PanelRecord) && (item.booking.is_listed() || item.awaited.is_some()) {
-        true => named(hearing(context, item).await.unwrap_or_else(|it| (Err(it.clone()), Err(it)))),
+        true => Heard::of(context, item).await.named(),
         false => Vec::new(),
     }
 }
 
-/// The same before a paper or legal advice is added, because that response is written in the transaction.
-pub(crate) async fn before_addition(
+/// The same for a stored booking, before a paper or legal advice is added: that response is written in the transaction.
+pub(crate) async fn checks_of_stored(
     context: &CouncilContext,
     id: BookingId,
 ) -> Result<Checks, ServiceError> {
@@ -128,124 +138,107 @@ pub(crate) async fn before_addition(
     }
 }
 
-/// Holds back the offers of a new booking that depend on attendance or posts, which its creation does not read. This matters only
-/// for a late booking: the state of any other does not allow them yet.
-pub(crate) fn before_creation(context: &CouncilContext) -> Checks {
-    let names: &[&'static str] = match Posts::are_required(context) {
-        _ if !context.caller.rights.has(Right::PanelRecord) => &[],
-        true => &["recordRecommendation", "recordDecision", "overridePaperworkRemoval"],
-        false => &["recordRecommendation"],
-    };
-    let reason =
-        "It is not checked for a new booking. Open the booking to see whether you can do this.";
-    names.iter().map(|name| (*name, Err(ServiceError::Conflict(reason.into())))).collect()
-}
-
-/// Whether the caller can record a recommendation, and a decision with any outcome.
-pub(super) async fn hearing(
+/// The same for a booking that is about to be stored. Only a late one needs its sitting's attendance.
+pub(crate) async fn checks_of_new(
     context: &CouncilContext,
-    item: &Item,
-) -> Result<(Check, Check), ServiceError> {
-    let (held_on, case) = (item.sitting.held_on, Some(&item.child.case));
-    not_before_sitting(held_on, held_on, context.services.today())?;
-    let quorate =
-        refuse_without_quorum(&quorum(context, item, held_on).await?.answer).map_err(|_| {
-            ServiceError::Conflict("The panel is not quorate. Check the attendance list.".into())
-        });
-    let mut outcomes = outcomes_of(context, item)?;
-    let had_any = !outcomes.is_empty();
-    outcomes.retain(|it| is_ready(it, quorate.is_ok()));
-    let mut decides = Ok(());
-    if had_any && outcomes.is_empty() {
-        decides = quorate
-            .clone()
-            .and(Err(ServiceError::Conflict("Record the panel's recommendation first.".into())));
+    mut item: Item,
+) -> Result<Checks, ServiceError> {
+    let id = item.sitting.id;
+    if item.sitting.held_on <= context.services.today()
+        && context.caller.rights.has(Right::PanelRecord)
+    {
+        let file = PanelFile::of_sittings([id]).fetch(context, [Part::Attendance]).await?;
+        item.attendance = file.attendance(id).to_vec();
     }
-    if !Posts::are_required(context) {
-        return Ok((quorate, decides));
-    }
-    let posts = Posts::of(context, day_of_decision(context, &item.sitting, &item.booking))
-        .await?
-        .hearing(item);
-    Ok((
-        quorate.and(posts.require(context, PANEL, case)),
-        decides.and(gives_one_of(context, &posts, outcomes.iter(), case)),
-    ))
+    Ok(Box::pin(checks(context, &item)).await)
 }
 
-/// Fits the forms to the caller's posts, and returns the codes of the outcomes that they can record now.
-pub(crate) async fn fit_to_caller(
-    context: &CouncilContext,
-    item: &Item,
-    outcomes: &mut [AllowedOutcome],
-) -> Result<Vec<String>, ServiceError> {
-    if outcomes.is_empty() || !context.caller.rights.has(Right::PanelRecord) {
-        return Ok(Vec::new());
-    }
-    let (closed, held_on) = (fit_forms(context, item, outcomes).await?, item.sitting.held_on);
-    if not_before_sitting(held_on, held_on, context.services.today()).is_err() {
-        return Ok(Vec::new());
-    }
-    // With an attendance list, the outcomes are already those that its quorum allows.
-    let is_quorate = !item.attendance.is_empty()
-        || refuse_without_quorum(&quorum(context, item, held_on).await?.answer).is_ok();
-    let open = outcomes.iter().filter(|it| is_ready(it, is_quorate) && !closed.contains(&it.code));
-    Ok(open.map(|it| it.code.to_string()).collect())
-}
-
-fn is_ready(outcome: &AllowedOutcome, is_quorate: bool) -> bool {
-    !outcome.recommendation_first && (outcome.postpones || is_quorate)
-}
-
-/// Closes the form of each outcome that only another post can record, and returns their codes. The other forms ask for the
-/// caller's post if they do not speak for the panel.
-async fn fit_forms(
-    context: &CouncilContext,
-    item: &Item,
-    outcomes: &mut [AllowedOutcome],
-) -> Result<Vec<Code>, ServiceError> {
-    let mut closed = Vec::new();
-    if !Posts::are_required(context) {
-        return Ok(closed);
-    }
-    let (on, case) =
-        (day_of_decision(context, &item.sitting, &item.booking), Some(&item.child.case));
-    let posts = Posts::of(context, on).await?.hearing(item);
-    let is_for_panel = posts.require(context, PANEL, case).is_ok();
-    for outcome in outcomes.iter_mut().filter(|it| !it.recommendation_first) {
-        let may_record = gives_one_of(context, &posts, std::iter::once(&*outcome), case).is_ok();
-        let names_post = outcome.schema.pointer("/properties/decidedBy").is_some();
-        let Value::Object(form) = &mut outcome.schema else { continue };
-        if !may_record {
-            form.insert("readOnly".to_owned(), Value::Bool(true));
-            form.insert(
-                "description".to_owned(),
-                json!("Only the holder of another post can record this outcome."),
-            );
-            // No value is valid, so a form library does not submit it.
-            form.insert("not".to_owned(), json!({}));
-            closed.push(outcome.code.clone());
-        } else if let Some(Value::Array(required)) = form.get_mut("required")
-            && names_post
-            && !is_for_panel
-            && required.iter().all(|it| it != "decidedBy")
-        {
-            required.push("decidedBy".into());
+impl Heard {
+    async fn of(context: &CouncilContext, item: &Item) -> Self {
+        let held_on = item.sitting.held_on;
+        let file = async {
+            not_before_sitting(held_on, held_on, context.services.today())?;
+            Hearing::file_of(context, item, Posts::are_required(context)).await
+        };
+        match file.await {
+            Ok(file) => Self::at(context, Hearing::of(item, &file)).await,
+            Err(error) => Self::failed(error),
         }
     }
-    Ok(closed)
+
+    async fn at(context: &CouncilContext, hearing: Hearing<'_>) -> Self {
+        let heard = async {
+            let deciding = Deciding::at(context, hearing).await?;
+            let outcomes = match hearing.item {
+                Some(item) => outcomes_of(context, item)?,
+                None => outcomes_of_request(context, hearing.sitting, hearing.booking)?,
+            };
+            let recommends = deciding.can(false).and(deciding.speaks_for([PANEL]));
+            Ok(Self { recommends, decides: deciding.gives_any(&outcomes) })
+        };
+        heard.await.unwrap_or_else(Self::failed)
+    }
+
+    fn failed(error: ServiceError) -> Self {
+        Self { recommends: Err(error.clone()), decides: Err(error) }
+    }
+
+    fn named(self) -> Checks {
+        vec![("recordRecommendation", self.recommends), ("recordDecision", self.decides)]
+    }
 }
 
-fn gives_one_of<'a>(
-    context: &CouncilContext,
-    posts: &Posts<'_>,
-    outcomes: impl Iterator<Item = &'a AllowedOutcome>,
-    case: Option<&Case>,
-) -> Check {
-    let mut deciders: Vec<&str> =
-        outcomes.flat_map(|it| &it.decided_by).map(Code::as_str).collect();
-    deciders.extend(deciders.is_empty().then_some(PANEL));
-    any_of(deciders.into_iter().map(|post| posts.require(context, post, case)))
+impl<'a> Deciding<'a> {
+    pub(super) async fn at(
+        context: &'a CouncilContext,
+        hearing: Hearing<'a>,
+    ) -> Result<Self, ServiceError> {
+        // A decision on a recommendation can be dated after the sitting, and its maker may have been appointed since.
+        let (held_on, today) = (hearing.sitting.held_on, context.services.today());
+        let on = if recommendation_of(hearing.booking).is_some() { today } else { held_on };
+        let posts = Posts::are_required(context).then(|| hearing.posts(context, on)).transpose()?;
+        Ok(Self { context, hearing, quorum: hearing.quorum(context, held_on).await?.answer, posts })
+    }
+
+    /// Whether the panel can postpone the item, or give another outcome.
+    pub(super) fn can(&self, postpones: bool) -> Check {
+        let on = self.hearing.sitting.held_on;
+        self.hearing.may_decide(self.context, &self.quorum, on, postpones).map_err(|error| {
+            match error {
+                ServiceError::Refused(_) => ServiceError::Conflict(
+                    "The panel is not quorate. Check the attendance list.".into(),
+                ),
+                other => other,
+            }
+        })
+    }
+
+    /// Whether the caller may act for one of these posts.
+    pub(super) fn speaks_for<'p>(&self, any: impl IntoIterator<Item = &'p str>) -> Check {
+        let Some(posts) = &self.posts else { return Ok(()) };
+        let case = self.hearing.item.map(|it| &it.child.case);
+        any_of(any.into_iter().map(|post| posts.require(self.context, post, case)))
+    }
+
+    /// Whether the caller holds a post that gives an outcome.
+    pub(super) fn may_give(&self, outcome: &AllowedOutcome) -> Check {
+        let panel = outcome.decided_by.is_empty().then_some(PANEL);
+        self.speaks_for(outcome.decided_by.iter().map(Code::as_str).chain(panel))
+    }
+
+    pub(super) fn is_ready(&self, outcome: &AllowedOutcome) -> bool {
+        !outcome.recommendation_first && self.can(outcome.postpones).is_ok()
+    }
+
+    /// A policy without a list of outcomes takes any from the panel.
+    fn gives_any(&self, outcomes: &[AllowedOutcome]) -> Check {
+        let mut ready = outcomes.iter().filter(|it| self.is_ready(it)).peekable();
+        if ready.peek().is_some() {
+            return any_of(ready.map(|it| self.may_give(it)));
+        }
+        let first = ServiceError::Conflict("Record the panel's recommendation first.".into());
+        if outcomes.is_empty() { self.speaks_for([PANEL]) } else { self.can(false).and(Err(first)) }
+    }
 }
 
 /// Whether the item's place is still free, and the policy accepts a post of the caller as the one that keeps it.
@@ -279,18 +272,4 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
         tried.push(posts.require(context, post, Some(&item.child.case)).and(allowed));
     }
     any_of(tried)
-}
-
-/// The facts of a request that do not depend on the child.
-fn request(sitting: &Sitting, booking: &Booking) -> FactSheet {
-    let mut sheet = FactSheet::default();
-    sheet
-        .code(fact::PANEL, Some(&sitting.panel))
-        .code(fact::FORUM, Some(&sitting.panel))
-        .code(fact::REQUEST_TYPE, Some(&booking.request_type));
-    sheet
-}
-
-fn named((recommends, decides): (Check, Check)) -> Checks {
-    vec![("recordRecommendation", recommends), ("recordDecision", decides)]
 }

@@ -1,11 +1,11 @@
 //! Runs the checks of operations before there is a request, so that a record offers only those that can work.
 //!
 //! A view checks the state of its record. These modules add the checks that need the caller's posts, other records or the policy.
-//! They have no rules of their own, and read once for a whole list.
+//! They have no rules of their own: they load the panel's file once, and call the check of each operation on it.
 
 pub mod bookings;
 pub mod decisions;
-mod hearings;
+pub(crate) mod forms;
 pub(crate) mod minutes;
 pub mod tasks;
 

@@ -10,7 +10,6 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, FollowUpId, SittingId};
 use serde_json::Value;
 
-use super::hearings::Hearings;
 use super::{Check, Checks};
 use crate::follow_ups::approval::approvable;
 use crate::follow_ups::for_post::{may_change, may_close, signing_post};
@@ -18,6 +17,8 @@ use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
 use crate::follow_ups::minutes_steps::Step;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
+use crate::panel_file::record::{PanelFile, Part};
+use crate::posts::service::{Posts, may_approve};
 
 pub(crate) const COMPLETE: &str = "completeTask";
 
@@ -25,7 +26,8 @@ pub(crate) const COMPLETE: &str = "completeTask";
 pub struct TaskOffers {
     /// With the caller as a change of a task would see them.
     context: CouncilContext,
-    hearings: Hearings,
+    /// With the caller's posts and the sittings of the minutes, if a post is required of them.
+    file: PanelFile,
     own: HashSet<FollowUpId>,
     /// The policy's refusals. `None` for tasks that do not exist yet: their details will have its answer.
     forbidden: Option<HashMap<FollowUpId, ServiceError>>,
@@ -48,38 +50,51 @@ impl TaskOffers {
         case: impl Fn(CaseId) -> Option<&'a Case>,
         owner: Option<&Owner<'_>>,
     ) -> Result<Self, ServiceError> {
-        let unread = Self::unread(context);
         let writes = context.caller.rights.has(Right::ActionsWrite);
         let case = |task: &FollowUp| task.case_id.and_then(&case);
         let own_of = |owner: &Owner<'_>, tasks: Vec<&FollowUp>| -> HashSet<FollowUpId> {
             tasks.into_iter().filter(|it| owner.has(it, case(it))).map(|it| it.id).collect()
         };
-        let is_for_owner = |task: &&FollowUp| {
-            let may = |is_own| may_close(&unread.context, task, case(task), is_own).is_ok();
-            writes && owner.is_none() && !may(false) && may(true)
+        let own = owner.map(|it| own_of(it, tasks.iter().collect())).unwrap_or_default();
+        let tasks: Vec<&FollowUp> =
+            tasks.iter().filter(|it| writes || own.contains(&it.id)).collect();
+        let open = || tasks.iter().copied().filter(|it| it.status == FollowUpState::Open);
+        let of_chair = tasks.iter().copied().filter(|it| takes_approval(it));
+        let of_chair = of_chair.chain(open().filter(|it| Step::of(it) == Some(Step::Approve)));
+        let mut wanted: Vec<Option<SittingId>> = of_chair.map(|it| it.sitting_id).collect();
+        wanted.extend(open().filter_map(signing_post).map(|_| None));
+        let mut offers = Self { own, ..Self::with_posts(context, wanted).await? };
+        let depends_on_owner = |task: &&FollowUp| {
+            let may = |is_own| offers.closes(task, case(task), is_own).is_ok();
+            let changes = |is_own| may_change(&offers.context, task, case(task), is_own).is_ok();
+            owner.is_none() && (may(false) != may(true) || changes(false) != changes(true))
         };
-        let for_owner: Vec<&FollowUp> = tasks.iter().filter(is_for_owner).collect();
-        let own = match owner {
-            Some(owner) => own_of(owner, tasks.iter().collect()),
-            None if for_owner.is_empty() => HashSet::new(),
-            None => own_of(&Owner::for_tasks(context, &for_owner).await?, for_owner),
-        };
-        let (mut wanted, mut sendings) = (Vec::new(), Vec::new());
-        for task in tasks.iter().filter(|it| writes || own.contains(&it.id)) {
-            let is_open = task.status == FollowUpState::Open;
-            if takes_approval(task) || (is_open && Step::of(task) == Some(Step::Approve)) {
-                wanted.push(task.sitting_id);
-            } else if is_open && signing_post(task).is_some() {
-                wanted.push(None);
-            } else if is_open && task.kind == FollowUpKind::Distribution {
-                sendings.push(task);
-            }
+        let unknown: Vec<&FollowUp> = tasks.iter().copied().filter(depends_on_owner).collect();
+        if !unknown.is_empty() {
+            offers.own = own_of(&Owner::for_tasks(context, &unknown).await?, unknown);
         }
+        let sendings: Vec<&FollowUp> =
+            open().filter(|it| it.kind == FollowUpKind::Distribution).collect();
         let refused = forbidden(context, &sendings, context.services.today()).await;
         let refused = refused
             .unwrap_or_else(|error| sendings.iter().map(|it| (it.id, error.clone())).collect());
-        let hearings = Hearings::load(context, wanted).await?;
-        Ok(Self { hearings, own, forbidden: Some(refused.into_iter().collect()), ..unread })
+        offers.forbidden = Some(refused.into_iter().collect());
+        Ok(offers)
+    }
+
+    /// Takes the sitting of each check of a post that will follow; `None` for a check without one.
+    async fn with_posts(
+        context: &CouncilContext,
+        wanted: Vec<Option<SittingId>>,
+    ) -> Result<Self, ServiceError> {
+        if wanted.is_empty() || !Posts::are_required(context) {
+            return Ok(Self::unread(context));
+        }
+        let parts =
+            Part::of_caller(&context.caller).into_iter().chain([Part::Sittings, Part::Attendance]);
+        let file =
+            PanelFile::of_sittings(wanted.into_iter().flatten()).read(context, parts).await?;
+        Ok(Self { file, ..Self::unread(context) })
     }
 
     /// With all checks of the policy that do not depend on the request.
@@ -112,15 +127,14 @@ impl TaskOffers {
         context: &CouncilContext,
         sitting_id: Option<SittingId>,
     ) -> Result<Self, ServiceError> {
-        let hearings = Hearings::load(context, vec![sitting_id]).await?;
-        Ok(Self { hearings, ..Self::unread(context) })
+        Self::with_posts(context, vec![sitting_id]).await
     }
 
     /// With the checks that read nothing. They are enough for a new notice or action, which needs no post.
     pub(crate) fn unread(context: &CouncilContext) -> Self {
         let mut context = context.clone();
         context.caller = acting_with(context.caller, Right::ActionsWrite);
-        Self { context, hearings: Hearings::default(), own: HashSet::new(), forbidden: None }
+        Self { context, file: PanelFile::default(), own: HashSet::new(), forbidden: None }
     }
 
     /// Whether the task is known to be on the caller's own list.
@@ -131,10 +145,9 @@ impl TaskOffers {
     pub(crate) fn checks(&self, task: &FollowUp, case: Option<&Case>) -> Checks {
         let (context, is_own) = (&self.context, self.is_own(task));
         let changes = may_change(context, task, case, is_own);
-        let signs =
-            signing_post(task).map_or(Ok(()), |it| self.hearings.holds(context, it.as_str(), case));
-        let closes = may_close(context, task, case, is_own).and(signs);
-        let chairs = || self.hearings.chairs(context, task.sitting_id);
+        let closes = self.closes(task, case, is_own);
+        let place = (task.sitting_id, context.services.today());
+        let chairs = || may_approve(context, &self.file, place, false).map(drop);
         let completes = match (Step::of(task), task.kind) {
             (Some(Step::Approve), _) => chairs(),
             (Some(Step::Distribute), _) => self.allowed(task),
@@ -158,6 +171,10 @@ impl TaskOffers {
             }
         }
         checks
+    }
+
+    fn closes(&self, task: &FollowUp, case: Option<&Case>, is_own: bool) -> Check {
+        may_close(&self.context, (&self.file, self.context.services.today()), task, case, is_own)
     }
 
     fn allowed(&self, task: &FollowUp) -> Check {

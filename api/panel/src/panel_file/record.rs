@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::record::Case;
+use permanence_service::Caller;
 use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::Guards;
 use permanence_service::access::store_claims::AsOf;
@@ -50,7 +51,9 @@ pub(crate) enum Part {
     People,
     /// The appointments to all panels.
     Terms,
-    /// The record and the appointments of the person with this reference.
+    /// The appointments of the person with this reference.
+    TermsOf(String),
+    /// The record of that person.
     Person(String),
 }
 
@@ -80,6 +83,13 @@ pub(crate) struct PanelFile {
 pub(crate) struct Recommended {
     pub(crate) panel: String,
     pub(crate) received_on: Option<NaiveDate>,
+}
+
+impl Part {
+    /// The parts that give a caller their posts.
+    pub(crate) fn of_caller(caller: &Caller) -> [Self; 2] {
+        [Self::Person(caller.actor.id.clone()), Self::TermsOf(caller.actor.id.clone())]
+    }
 }
 
 impl PanelFile {

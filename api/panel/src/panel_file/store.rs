@@ -45,6 +45,19 @@ impl PanelFile {
         context.work().list(async move |conn, it| self.load(conn, &it.council, parts).await).await
     }
 
+    /// The same for a few rows, on the connection for short reads.
+    pub(crate) async fn fetch(
+        self,
+        context: &CouncilContext,
+        parts: impl IntoIterator<Item = Part>,
+    ) -> Result<Self, ServiceError> {
+        let parts: Vec<Part> = parts.into_iter().collect();
+        if parts.is_empty() {
+            return Ok(self);
+        }
+        context.read(async |conn, council| self.load(conn, council, parts).await).await
+    }
+
     /// Adds the parts in their order. Without a case or a sitting, their parts need no statement.
     pub(crate) async fn load(
         mut self,
@@ -136,6 +149,8 @@ impl PanelFile {
             }
             Part::Person(reference) => {
                 self.people = person_list_known(conn, council, &[], from_ref(&reference)).await?;
+            }
+            Part::TermsOf(reference) => {
                 self.terms = panel_member_list_of_person(conn, council, &reference).await?;
             }
         }

@@ -1,6 +1,8 @@
 //! Papers of bookings. Permissions: `panel.book` to submit a paper; `panel.decide` to keep a booking on the agenda.
 //! Both within the caller's scope.
 
+use std::sync::Arc;
+
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
@@ -14,7 +16,7 @@ use super::service::{DatedPaper, Keeping, NewPaper};
 use super::{service, withdrawal};
 use crate::bookings::routes::BookingPath;
 use crate::bookings::views::BookingView;
-use crate::offers::bookings::before_addition;
+use crate::offers::bookings::checks_of_stored;
 use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
@@ -115,8 +117,8 @@ async fn submit_paperwork(
     let context = who.context()?;
     let new = new_paper(body.0)?;
     let submit = async |once| service::submit(&context, path.booking_id.into(), new, once).await;
-    let checks = before_addition(&context, path.booking_id.into()).await?;
-    BookingView::created_by(&context, &key, checks, submit).await
+    let checks = checks_of_stored(&context, path.booking_id.into()).await?;
+    BookingView::created_by(&context, &key, Arc::new(checks.into()), submit).await
 }
 
 fn new_paper(body: PaperSubmission) -> Reply<DatedPaper> {

@@ -41,12 +41,11 @@ pub struct Appointments(Candidate);
 
 impl Appointments {
     pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
-        let me = [Part::Person(context.caller.actor.id.clone())];
-        let read = context.read(async |conn, it| PanelFile::default().load(conn, it, me).await);
-        Ok(Self::in_file(context, &read.await?))
+        let file = PanelFile::default().fetch(context, Part::of_caller(&context.caller)).await?;
+        Ok(Self::in_file(context, &file))
     }
 
-    pub(crate) fn in_file(context: &CouncilContext, file: &PanelFile) -> Self {
+    fn in_file(context: &CouncilContext, file: &PanelFile) -> Self {
         Self(Candidate::calling(file, &context.caller))
     }
 }
@@ -54,6 +53,15 @@ impl Appointments {
 impl<'a> Posts<'a> {
     pub async fn of(context: &'a CouncilContext, on: NaiveDate) -> Result<Self, ServiceError> {
         Self::new(context, &Appointments::load(context).await?, on)
+    }
+
+    /// The file needs the caller's record and terms.
+    pub(crate) fn in_file(
+        context: &'a CouncilContext,
+        file: &PanelFile,
+        on: NaiveDate,
+    ) -> Result<Self, ServiceError> {
+        Self::new(context, &Appointments::in_file(context, file), on)
     }
 
     /// Whether a request of this caller can be refused for a post that they do not hold.
@@ -165,9 +173,9 @@ pub(crate) async fn for_chair(
     on: NaiveDate,
     is_declared: bool,
 ) -> Result<Option<OnBehalf>, ServiceError> {
-    let parts = [Part::Person(context.caller.actor.id.clone()), Part::Sittings, Part::Attendance];
-    let file = PanelFile::of_sittings(sitting);
-    let file = context.read(async |conn, council| file.load(conn, council, parts).await).await?;
+    let parts =
+        Part::of_caller(&context.caller).into_iter().chain([Part::Sittings, Part::Attendance]);
+    let file = PanelFile::of_sittings(sitting).fetch(context, parts).await?;
     may_approve(context, &file, (sitting, on), is_declared)
 }
 
@@ -178,7 +186,7 @@ pub(crate) fn may_approve(
     (sitting, on): (Option<SittingId>, NaiveDate),
     is_declared: bool,
 ) -> Result<Option<OnBehalf>, ServiceError> {
-    let posts = Posts::new(context, &Appointments::in_file(context, file), on)?;
+    let posts = Posts::in_file(context, file, on)?;
     let posts = posts.with_chair(|policy| Chair::in_file(policy, file, sitting, None));
     let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
         true => Some(posts.declared(&post)),
