@@ -6,11 +6,10 @@ use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::identifier::{self, is_same_reference, owned_id};
 use permanence_service::access::claims::refuse_only_named;
-use permanence_service::access::sealed::sealed_up_to;
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs, set_refs};
 use permanence_service::external::service::claim_in_txn;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::rights::{Right, Role};
 use permanence_service::{Caller, Creation, Idempotent, ServiceError, Services, current};
 use permanence_store::ids::CaseId;
@@ -226,7 +225,7 @@ pub(crate) async fn list_with(
         let page = CasePage { sort, descending, after: after.as_ref(), limit: one_more(limit) };
         case_list_with(conn, &caller.council, &caller.scope, &filter, page, details).await
     });
-    Ok(page(cases.await?, limit, |last| CaseCursor::at(last, sort)))
+    Ok(whole_page(cases.await?, limit, |last| CaseCursor::at(last, sort)))
 }
 
 /// Updates a case.
@@ -243,7 +242,8 @@ pub(crate) async fn update_with(
     why: Option<String>,
 ) -> Result<Case, ServiceError> {
     let (reference, today) = (changes.reference.clone().unwrap_or_default(), services.today());
-    let (claimed, order_on) = (claimed_posts(services, caller, &people), sealed_up_to(id));
+    let order_on = services.work(caller).seal().await?.up_to(id);
+    let claimed = claimed_posts(services, caller, &people);
     let outcome = change(services, caller, id, admits, why, move |case| {
         refuse_new(&claimed, case)?;
         changes.apply(case);

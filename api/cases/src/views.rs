@@ -4,7 +4,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_http::{ETag, NotOffered, Operations, Reply, Tagged, UnofferedOperation};
 use permanence_service::access::claims::refuse_only_named;
-use permanence_service::access::sealed::sealed_up_to;
+use permanence_service::access::sealed::Seal;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::rights::Right;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
@@ -134,7 +134,7 @@ pub struct CaseView {
 }
 
 fn unsealed_people(case: &Case) -> Vec<CasePersonEntry> {
-    let order_on = sealed_up_to(case.id);
+    let order_on = Seal::of_request().up_to(case.id);
     case_people::of(case)
         .into_iter()
         .filter(|it| !it.was_carer_by(order_on))

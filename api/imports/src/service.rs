@@ -10,7 +10,7 @@ use permanence_cases::store::{case_list_by_index_keys, index_key};
 use permanence_core::care::Coverage;
 use permanence_returns::format::Table;
 use permanence_returns::report::Section;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::rights::Right;
 use permanence_service::{Caller, Creation, Fault, Idempotent, ServiceError, Services, audited};
 use permanence_store::Conn;
@@ -216,19 +216,18 @@ pub(crate) async fn list_of(
     before: Option<ImportId>,
     limit: u16,
 ) -> Result<(Vec<Followed>, Option<ImportId>), ServiceError> {
-    let key = |followed: &Followed| followed.import.id;
-    let page = services.work(caller).page(limit, key, async move |conn, caller, rows| {
-        let imports =
-            import_list_of(conn, &caller.council, system.as_deref(), &status, before, rows).await?;
+    let found = services.work(caller).list(async move |conn, caller| {
+        let (system, rows) = (system.as_deref(), one_more(limit));
+        let imports = import_list_of(conn, &caller.council, system, &status, before, rows).await?;
         let ids: Vec<ImportId> = imports.iter().map(|import| import.id).collect();
         let undos = import_undo_list(conn, &caller.council, &ids).await?;
         let followed = imports.into_iter().map(|import| Followed {
             undo: undos.iter().find(|undo| undo.import_id == import.id).cloned(),
             import: without_content(import),
         });
-        Ok(followed.collect())
+        Ok::<_, ServiceError>(followed.collect())
     });
-    page.await
+    Ok(whole_page(found.await?, limit, |followed: &Followed| followed.import.id))
 }
 
 /// Lists the issues of an import. The second value is the position of the next page, if there is one.
@@ -259,7 +258,7 @@ pub async fn list_issues(
         }
         Ok::<_, ServiceError>(found)
     });
-    Ok(page(issues.await?, limit, |issue| issue.seq))
+    Ok(whole_page(issues.await?, limit, |issue| issue.seq))
 }
 
 pub fn one_name_each<'a>(names: impl Iterator<Item = &'a str>) -> Result<(), ServiceError> {

@@ -47,6 +47,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex};
 
+use access::sealed::Seal;
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::CouncilCode;
 use permanence_host::plugins::{Council, Councils};
@@ -238,7 +239,9 @@ impl Services {
 
     #[must_use]
     pub fn work(&self, caller: &Caller) -> Work {
-        Work { store: self.store.clone(), caller: caller.clone(), now: self.now() }
+        let is_server = caller.actor.id == JOBS_ACTOR && caller.actor.role.is_none();
+        let seal = if is_server { Seal::without_caller() } else { Seal::of_request() };
+        Work { store: self.store.clone(), caller: caller.clone(), seal, now: self.now() }
     }
 
     pub fn context(&self, caller: Caller) -> Result<CouncilContext, ServiceError> {

@@ -8,7 +8,13 @@ pub fn one_more(limit: u16) -> i64 {
 }
 
 /// Cuts the extra row. The second value is the key of the last row, if there is another page.
-pub fn page<T, K>(mut found: Vec<T>, limit: u16, key: impl FnOnce(&T) -> K) -> (Vec<T>, Option<K>) {
+///
+/// It leaves out nothing. The records of a child's file need [`Seal::page`](crate::access::sealed::Seal::page).
+pub fn whole_page<T, K>(
+    mut found: Vec<T>,
+    limit: u16,
+    key: impl FnOnce(&T) -> K,
+) -> (Vec<T>, Option<K>) {
     let limit = usize::from(limit);
     let more = found.len() > limit;
     found.truncate(limit);
@@ -29,7 +35,7 @@ mod tests {
 
     #[test]
     fn an_extra_row_indicates_another_page() {
-        let rows = |count: u16| page((0..count).collect(), 2, |row| *row);
+        let rows = |count: u16| whole_page((0..count).collect(), 2, |row| *row);
         assert_eq!(rows(0), (vec![], None));
         assert_eq!(rows(2), (vec![0, 1], None));
         assert_eq!(rows(3), (vec![0, 1], Some(1)));

@@ -9,8 +9,10 @@ use permanence_store::keyed::{Create, Update};
 use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
+use crate::access::readers::{Ways, withheld};
+use crate::access::sealed::Seal;
 use crate::audit::changed::note_changed;
-use crate::pages::{one_more, page};
+use crate::pages::one_more;
 use crate::{Audited, Caller, Creation, Idempotent, ServiceError, Subject};
 
 /// Checks whether a request applies to this version of a record.
@@ -27,6 +29,7 @@ pub fn current<T: Audited>(found: Option<T>, admits: &Admits) -> Result<T, Servi
 pub struct Work {
     pub(crate) store: Store,
     pub(crate) caller: Caller,
+    pub(crate) seal: Seal,
     pub now: DateTime<Utc>,
 }
 
@@ -36,9 +39,9 @@ impl Work {
         self,
         work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
     ) -> Result<T, ServiceError> {
-        let Self { store, caller, now } = self;
+        let Self { store, caller, seal, now } = self;
         let noting = async move |tx: &mut Tx| {
-            let done = work(&mut Unit::new(tx, &caller, now)).await?;
+            let done = seal.over(work(&mut Unit::new(tx, &caller, now))).await?;
             let changed = audit_cases_changed_in_txn(tx, &caller.actor, caller.operation);
             Ok::<_, ServiceError>((done, caller, changed))
         };
@@ -61,7 +64,7 @@ impl Work {
         .await
     }
 
-    /// Runs longer reads; see [`Store::list`].
+    /// Runs longer reads; see [`Store::list`]. It leaves out nothing, so the records for a response need [`Self::shown`].
     pub async fn list<
         T: Send + 'static,
         E: From<StoreError> + Into<ServiceError> + Send + 'static,
@@ -73,15 +76,44 @@ impl Work {
         store.list(async move |conn: &mut Conn| work(conn, &caller).await).await.map_err(E::into)
     }
 
-    /// Reads a page of a list; `rows` receives the number of rows to query. Also returns the key of the last row, if another page follows.
-    pub async fn page<R: Send + 'static, K>(
+    /// Reads records for a response; `work` gets the caller's seal.
+    pub async fn shown<
+        T: Send + 'static,
+        E: From<StoreError> + Into<ServiceError> + Send + 'static,
+    >(
+        self,
+        work: impl AsyncFnOnce(&mut Conn, &Caller, &Seal) -> Result<T, E> + Send + 'static,
+    ) -> Result<T, ServiceError> {
+        let seal = self.seal().await?;
+        self.list(async move |conn, caller| work(conn, caller, &seal).await).await
+    }
+
+    /// Reads a page of a list without the sealed records; `rows` receives the number of rows to query. Also returns the key of the
+    /// last row, if another page follows.
+    pub async fn page<
+        R: Audited + Send + 'static,
+        K,
+        E: From<StoreError> + Into<ServiceError> + Send + 'static,
+    >(
         self,
         limit: u16,
         key: impl FnOnce(&R) -> K,
-        rows: impl AsyncFnOnce(&mut Conn, &Caller, i64) -> Result<Vec<R>, StoreError> + Send + 'static,
+        rows: impl AsyncFnOnce(&mut Conn, &Caller, i64) -> Result<Vec<R>, E> + Send + 'static,
     ) -> Result<(Vec<R>, Option<K>), ServiceError> {
+        let seal = self.seal().await?;
         let found = self.list(async move |conn, caller| rows(conn, caller, one_more(limit)).await);
-        Ok(page(found.await?, limit, key))
+        Ok(seal.page(found.await?, limit, key))
+    }
+
+    /// What is sealed for the caller. On a thread other than that of their request, it is read from the database.
+    pub async fn seal(&self) -> Result<Seal, ServiceError> {
+        if self.seal.is_known() {
+            return Ok(self.seal.clone());
+        }
+        let Caller { council, actor, .. } = &self.caller;
+        let read =
+            async |conn: &mut Conn| withheld(conn, council, &actor.id, self.now, Ways::ALL).await;
+        Ok(Box::pin(self.store.read(read)).await?.sealed.into())
     }
 }
 

@@ -9,9 +9,9 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_core::FactName;
 use permanence_core::care::{Account, Settled};
 use permanence_panel::due_work::{About, Extent, catch_up};
-use permanence_service::access::sealed::is_sealed_note;
+use permanence_service::access::sealed::Seal;
 use permanence_service::codes::edition;
-use permanence_service::pages::page;
+use permanence_service::pages::whole_page;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::CaseId;
 use serde_json::Value;
@@ -54,7 +54,7 @@ pub async fn list_facts(
 ) -> Result<(Vec<KnownFact>, Option<FactName>), ServiceError> {
     let mut facts = known(services, caller, case_id).await?;
     facts.retain(|fact| after.as_ref().is_none_or(|after| fact.name > *after));
-    Ok(page(facts, limit, |fact| fact.name.clone()))
+    Ok(whole_page(facts, limit, |fact| fact.name.clone()))
 }
 
 /// Reads a fact of a case.
@@ -86,11 +86,11 @@ async fn known(
     let child = child.await?.ok_or(ServiceError::NotFound)?;
     let today = services.today();
     let policy = edition(services.council(caller)?, None, today)?;
-    Ok(of_sheet(&child.sheet(policy.dictionary(), today)?))
+    Ok(of_sheet(&child.sheet(policy.dictionary(), today)?, &services.work(caller).seal().await?))
 }
 
 /// All facts, sorted by name.
-pub(crate) fn of_sheet(sheet: &Sheet<'_>) -> Vec<KnownFact> {
+pub(crate) fn of_sheet(sheet: &Sheet<'_>, seal: &Seal) -> Vec<KnownFact> {
     let Sheet { child, accounts, settled, said: applying, .. } = sheet;
     let said: BTreeMap<&str, &CaseFact> =
         child.said.iter().map(|fact| (fact.name.as_str(), fact)).collect();
@@ -99,7 +99,7 @@ pub(crate) fn of_sheet(sheet: &Sheet<'_>) -> Vec<KnownFact> {
     let facts = names.into_iter().filter_map(|name| {
         let said = said.get(name);
         if let Some(fact) = said.filter(|fact| applying.contains(fact)) {
-            return Some(of_person(fact, accounts));
+            return Some(of_person(fact, accounts, seal));
         }
         // A change must name the version of the stored fact, also if it does not apply.
         let version = said.map_or(0, |fact| fact.version);
@@ -108,14 +108,14 @@ pub(crate) fn of_sheet(sheet: &Sheet<'_>) -> Vec<KnownFact> {
     facts.collect()
 }
 
-pub(super) fn of_person(fact: &CaseFact, accounts: &[Account]) -> KnownFact {
+pub(super) fn of_person(fact: &CaseFact, accounts: &[Account], seal: &Seal) -> KnownFact {
     KnownFact {
         name: fact.name.clone(),
         value: fact.value.clone(),
         dated_on: fact.dated_on,
         source: fact.source.clone(),
         known_on: None,
-        note: fact.note.clone().filter(|note| !is_sealed_note(fact.case_id, note)),
+        note: fact.note.clone().filter(|note| !seal.hides_note(fact.case_id, note)),
         recorded_at: fact.recorded_at,
         version: fact.version,
         others: others(fact.name.as_str(), None, accounts),

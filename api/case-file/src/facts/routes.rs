@@ -19,6 +19,7 @@ use permanence_http::{
     ETag, IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply,
     Routes, Tagged,
 };
+use permanence_service::access::sealed::Seal;
 use permanence_service::{Caller, ServiceError, Services};
 use serde_json::Value;
 use uuid::Uuid;
@@ -189,9 +190,10 @@ async fn put_case_fact(
         service::put_fact(who.services(), &caller, case_id, name, admits, new, &dictionary).await?;
     let view = match known::get_fact(who.services(), &caller, case_id, &fact.name).await {
         Ok(known) if known.known_on.is_none() => CaseFactView::from(&known),
-        Ok(_) | Err(ServiceError::NotFound) => {
-            CaseFactView { applies: false, ..CaseFactView::from(&known::of_person(&fact, &[])) }
-        }
+        Ok(_) | Err(ServiceError::NotFound) => CaseFactView {
+            applies: false,
+            ..CaseFactView::from(&known::of_person(&fact, &[], &Seal::of_request()))
+        },
         Err(other) => return Err(other.into()),
     };
     let doubts = match [LOOKED_AFTER, BECAME_LOOKED_AFTER_ON].contains(&fact.name.as_str()) {

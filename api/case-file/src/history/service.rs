@@ -7,8 +7,7 @@ use itertools::Itertools as _;
 use permanence_cases::merged::{duplicates, has_left};
 use permanence_cases::service::case_of;
 use permanence_panel::due_work::{About, Extent, catch_up};
-use permanence_service::access::sealed::is_sealed;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, Work};
 use permanence_store::Conn;
 use permanence_store::audit::record::AuditEvent;
@@ -98,7 +97,7 @@ async fn page_of_changes(
         }
         events.retain(|event| !foreign.events.contains(&event.seq));
         events.sort_by_key(|event| std::cmp::Reverse(event.seq));
-        let (mut events, next) = page(events, limit, |event| event.seq);
+        let (mut events, next) = whole_page(events, limit, |event| event.seq);
         if let Some(readable) = &readable {
             events = events.into_iter().map(|event| readable.shown(event)).collect();
         }
@@ -166,21 +165,21 @@ pub async fn timeline(
 ) -> Result<(Vec<TimelineEntry>, Option<(NaiveDate, u8, AnyId)>), ServiceError> {
     let work = services.work(caller);
     let mut entries = work
-        .list(async move |conn, caller| {
+        .shown(async move |conn, caller, seal| {
             let case = case_of(conn, caller, case_id).await?;
             let mut entries = case_timeline(conn, &caller.council, case_id).await?;
             for duplicate in duplicates(&case) {
                 entries.extend(import_entries(conn, &caller.council, duplicate.id).await?);
             }
+            entries.retain(|entry| !seal.hides(entry.subject_id));
             Ok::<_, ServiceError>(entries)
         })
         .await?;
     let key = |entry: &TimelineEntry| (entry.on, entry.kind as u8, entry.subject_id);
-    entries.retain(|entry| !is_sealed(entry.subject_id));
     entries.sort_by_key(key);
     entries.retain(|entry| kinds.is_empty() || kinds.contains(&entry.kind));
     entries.retain(|entry| after.is_none_or(|after| key(entry) > after));
-    Ok(page(entries, limit, key))
+    Ok(whole_page(entries, limit, key))
 }
 
 /// Adds to each event the members that changed since the previous state; `events` are sorted newest first.

@@ -43,6 +43,7 @@ use super::views_case::case_view;
 use super::views_timeline::CareTimeline;
 use crate::facts::known::of_sheet;
 use crate::facts::routes::CaseFactView;
+use permanence_service::access::sealed::Seal;
 
 /// Maximum number of entries in each list.
 const MAX_ENTRIES: u16 = 200;
@@ -91,7 +92,11 @@ pub(super) async fn overview(
     let [route, plan, tracking] = drift.assessments;
     Ok(CaseOverview {
         case,
-        facts: of_sheet(sheet).iter().take(MAX_ENTRIES.into()).map(CaseFactView::from).collect(),
+        facts: of_sheet(sheet, &Seal::of_request())
+            .iter()
+            .take(MAX_ENTRIES.into())
+            .map(CaseFactView::from)
+            .collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(sheet, context.council.has_tracking_day()),
         bookings: panel.bookings,

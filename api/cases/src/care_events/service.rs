@@ -4,9 +4,7 @@ use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_service::access::claims::refuse_only_named;
-use permanence_service::access::sealed::unsealed;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::pages::{one_more, page};
 use permanence_service::{
     Admits, Audited, Caller, Creation, Idempotent, ServiceError, Services, Unit, audited, current,
 };
@@ -160,16 +158,17 @@ pub async fn list_events(
     limit: u16,
 ) -> Result<(Vec<CareEvent>, Option<CareEventId>), ServiceError> {
     let kinds: Vec<String> = kinds.iter().map(|kind| kind.as_str().to_owned()).collect();
-    let events = services.work(caller).list(async move |conn, caller| {
+    let key = |event: &CareEvent| event.id;
+    let page = services.work(caller).page(limit, key, async move |conn, caller, rows| {
         let case = case_of(conn, caller, case_id).await?;
         let foreign = Foreign::of(conn, &caller.council, &case).await?;
-        let rows = foreign.rows_for(one_more(limit));
+        let rows = foreign.rows_for(rows);
         let mut found =
             care_event_list(conn, &caller.council, case_id, &kinds, after, rows).await?;
         found.retain(|it| !foreign.records.contains(&it.id.untyped()));
         Ok::<_, ServiceError>(found)
     });
-    Ok(unsealed(page(events.await?, limit, |event| event.id)))
+    page.await
 }
 
 /// The ids of the events from which the child's facts follow.

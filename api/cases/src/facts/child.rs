@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
-use permanence_service::access::sealed::is_sealed;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::by_case;
@@ -75,9 +74,9 @@ pub async fn child_to_show(
     context: &CouncilContext,
     case_id: CaseId,
 ) -> Result<Child, ServiceError> {
-    let mut child = child_of(context, case_id).await?;
+    let (mut child, seal) = (child_of(context, case_id).await?, context.work().seal().await?);
     for events in [&mut child.events, &mut child.withdrawn] {
-        events.retain(|it| !is_sealed(it.id.untyped()));
+        events.retain(|it| !seal.hides(it.id.untyped()));
     }
     Ok(child)
 }

@@ -5,7 +5,7 @@ use std::slice::from_ref;
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_core::retention::{Life, RetentionSettings};
-use permanence_service::pages::page;
+use permanence_service::pages::whole_page;
 use permanence_service::signs::store::signs_of_cases;
 use permanence_service::signs::{HOLD, Sign, Signs};
 use permanence_service::{Caller, ServiceError, Services};
@@ -145,5 +145,5 @@ pub async fn list(
         }
         Ok::<_, StoreError>(found)
     });
-    Ok(page(found.await?, limit, |(last, _)| CaseCursor::at(last, sort)))
+    Ok(whole_page(found.await?, limit, |(last, _)| CaseCursor::at(last, sort)))
 }

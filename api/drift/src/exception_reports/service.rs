@@ -5,7 +5,6 @@ use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::weekly::Window;
 use permanence_core::{ClauseId, Code, CouncilCode};
-use permanence_service::access::sealed::unsealed;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
 use permanence_store::Conn;
 use permanence_store::ids::{CaseId, ExceptionReportId};
@@ -131,7 +130,7 @@ pub async fn list(
     let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
         exception_report_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
     };
-    context.work().page(limit, |report: &ExceptionReport| report.id, rows).await.map(unsealed)
+    context.work().page(limit, |report: &ExceptionReport| report.id, rows).await
 }
 
 /// Loads a report within the caller's scope, with the child.

@@ -2,7 +2,6 @@
 
 use permanence_core::Code;
 use permanence_core::rulebook::Tracker;
-use permanence_service::access::sealed::unsealed;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{CaseId, TrackerEntryId};
@@ -36,7 +35,7 @@ pub async fn list(
     let rows = async move |conn: &mut Conn, caller: &Caller, rows: i64| {
         tracker_entry_list(conn, &caller.council, &caller.scope, &filter, after, rows).await
     };
-    context.work().page(limit, |entry: &TrackerEntry| entry.id, rows).await.map(unsealed)
+    context.work().page(limit, |entry: &TrackerEntry| entry.id, rows).await
 }
 
 /// Returns the sections of every tracker in the current policy, with their leads and the number of entries: of all

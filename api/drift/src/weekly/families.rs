@@ -8,7 +8,6 @@ use std::collections::HashMap;
 use itertools::Itertools as _;
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::facts::sheet::Sheet;
-use permanence_service::access::sealed::{is_sealed, sealed_up_to};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AnyId, CaseId, ItemId};
 
@@ -58,12 +57,13 @@ impl Families {
         let read =
             context.work().list(async |conn, caller| joint_bookings(conn, &caller.council).await);
         let items = read.await?.into_iter().into_group_map();
-        let children = || lists.children().filter(|it| sealed_up_to(it.case.id).is_none());
+        let seal = context.work().seal().await?;
+        let children = || lists.children().filter(|it| seal.up_to(it.case.id).is_none());
         let mut firsts: HashMap<Link<'_>, CaseId> =
             children().map(|it| (Link::Reference(&it.case.reference), it.case.id)).collect();
         let mut families = Self::default();
         for Entry { case, kin, .. } in children() {
-            let named = kin.people.iter().filter(|(id, _)| !is_sealed(*id));
+            let named = kin.people.iter().filter(|(id, _)| !seal.hides(*id));
             let mut others =
                 named.filter_map(|(_, it)| firsts.get(&Link::Reference(it)).copied()).collect_vec();
             let booked = items.get(&case.id).into_iter().flatten().copied().map(Link::Item);

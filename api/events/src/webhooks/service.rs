@@ -1,7 +1,7 @@
 //! Registering webhooks, and looking at their deliveries.
 
 use chrono::TimeDelta;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{
     Admits, Caller, Creation, Idempotent, ServiceError, Services, audited, current,
 };
@@ -208,7 +208,7 @@ pub async fn deliveries(
         let found = delivery_list(conn, &caller.council, id, &status, before, one_more(limit));
         Ok::<_, ServiceError>(found.await?)
     });
-    Ok(page(found.await?, limit, |delivery| delivery.id))
+    Ok(whole_page(found.await?, limit, |delivery| delivery.id))
 }
 
 /// Sends a delivery again, as soon as the receiver can be reached.

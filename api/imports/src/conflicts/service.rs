@@ -15,7 +15,7 @@ use permanence_cases::service::case_of;
 use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
 use permanence_core::code::camel;
 use permanence_service::case_people::{COLUMNS, text_of};
-use permanence_service::pages::page;
+use permanence_service::pages::whole_page;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::ids::{CareEventId, CaseId};
 use permanence_store::{Conn, StoreError};
@@ -93,7 +93,7 @@ pub(super) async fn list(
             }
         }
     });
-    Ok(page(found.await?, limit, |conflict| conflict.position))
+    Ok(whole_page(found.await?, limit, |conflict| conflict.position))
 }
 
 async fn of_case(

@@ -6,8 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::{Code, CouncilCode};
-use permanence_service::access::sealed::is_sealed;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::one_more;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, SittingId};
 use permanence_store::of_cases::distinct;
@@ -63,10 +62,10 @@ pub async fn list_as_stored(
     limit: u16,
 ) -> Result<(Vec<DatedBooking>, Option<BookingId>), ServiceError> {
     let work = context.work();
-    let read = work.list(async move |conn, caller| {
+    let read = work.shown(async move |conn, caller, seal| {
         let (council, scope) = (&caller.council, &caller.scope);
         let bookings = booking_list(conn, council, scope, &filter, after, one_more(limit)).await?;
-        let (bookings, next) = page(bookings, limit, |booking| booking.id);
+        let (bookings, next) = seal.page(bookings, limit, |booking| booking.id);
         let mut decisions = decisions_of(conn, council, &bookings).await?;
         let sittings = distinct(bookings.iter().map(|booking| booking.sitting_id));
         let days = sitting_days(conn, council, &sittings).await?;
@@ -79,9 +78,7 @@ pub async fn list_as_stored(
         let dated: Result<Vec<_>, StoreError> = bookings.into_iter().map(dated).collect();
         dated.map(|dated| (dated, next))
     });
-    let (mut found, next): (Vec<DatedBooking>, _) = read.await?;
-    found.retain(|it| !is_sealed(it.booking.id.untyped()));
-    Ok((found, next))
+    read.await
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -106,16 +103,17 @@ pub async fn agenda(
     id: SittingId,
 ) -> Result<(Sitting, Vec<AgendaItem>), ServiceError> {
     catch_up(context, About::Sitting(id), Extent::Status).await?;
-    let read = context.work().list(async move |conn, caller| {
+    let read = context.work().shown(async move |conn, caller, seal| {
         let council = &caller.council;
         let shared = OfSitting::load(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
-        let listed = shared.bookings.iter().filter(|it| it.holds_place()).cloned().collect();
+        let listed =
+            shared.bookings.iter().filter(|it| it.holds_place() && !seal.hides(it.id.untyped()));
+        let listed = listed.cloned().collect();
         let items = shared.items(conn, council, &caller.scope, listed).await?;
         let OfSitting { sitting, bookings, attendance } = shared;
         Ok::<_, ServiceError>((numbers(&sitting, &bookings), sitting, items, attendance))
     });
-    let (numbers, sitting, mut items, attendance) = read.await?;
-    items.retain(|it| !is_sealed(it.booking.id.untyped()));
+    let (numbers, sitting, items, attendance) = read.await?;
     let names = attendee_names(context, &attendance).await?;
     let workers = items.iter().filter_map(|item| item.child.case.social_worker.clone());
     let people = Names::load(context, [], [], workers).await?;

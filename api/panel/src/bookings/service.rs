@@ -8,7 +8,6 @@ use permanence_core::panel::Due;
 use permanence_core::panel::places::place;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
-use permanence_service::access::sealed::is_sealed;
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{
@@ -277,7 +276,8 @@ pub async fn get(
     id: BookingId,
     as_of: Option<NaiveDate>,
 ) -> Result<Judged, ServiceError> {
-    let (item, judgement) = settled_item_with_notices(context, unsealed(id)?).await?;
+    let (item, judgement) =
+        settled_item_with_notices(context, unsealed(context, id).await?).await?;
     let today = context.services.today();
     match judgement.filter(|_| as_of.is_none_or(|day| day == today)) {
         Some(judgement) => Ok(Judged { item, judgement }),
@@ -287,7 +287,7 @@ pub async fn get(
 
 /// Loads an item within the caller's scope, and does its due work first.
 pub(crate) async fn load(context: &CouncilContext, id: BookingId) -> Result<Item, ServiceError> {
-    Ok(settled_item(context, unsealed(id)?).await?.0)
+    Ok(settled_item(context, unsealed(context, id).await?).await?.0)
 }
 
 /// Loads an item within the caller's scope, without its due work.
@@ -295,11 +295,16 @@ pub(crate) async fn load_as_stored(
     context: &CouncilContext,
     id: BookingId,
 ) -> Result<Item, ServiceError> {
-    Item::load(context, &context.caller.scope, unsealed(id)?).await
+    Item::load(context, &context.caller.scope, unsealed(context, id).await?).await
 }
 
-fn unsealed(id: BookingId) -> Result<BookingId, ServiceError> {
-    if is_sealed(id.untyped()) { Err(ServiceError::NotFound) } else { Ok(id) }
+/// A booking can be named in the body of a request, which the check of its address does not see.
+async fn unsealed(context: &CouncilContext, id: BookingId) -> Result<BookingId, ServiceError> {
+    if context.work().seal().await?.hides(id.untyped()) {
+        Err(ServiceError::NotFound)
+    } else {
+        Ok(id)
+    }
 }
 
 pub(crate) async fn judged(

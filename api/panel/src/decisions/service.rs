@@ -7,7 +7,6 @@ use permanence_cases::store::case_get;
 use permanence_core::contract::code::is_about_carers;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::{Code, Effect, Finding};
-use permanence_service::access::sealed::unsealed;
 use permanence_service::rights::Right;
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Fault, Idempotent, ServiceError, Unit,
@@ -309,5 +308,5 @@ pub async fn list(
         decision_list(conn, &caller.council, &caller.scope, &filter, page).await
     };
     let key = |decision: &Decision| (decision.decided_on, decision.id);
-    context.work().page(limit, key, rows).await.map(unsealed)
+    context.work().page(limit, key, rows).await
 }

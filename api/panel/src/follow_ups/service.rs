@@ -6,8 +6,7 @@ use permanence_cases::store::case_get;
 use permanence_core::panel::Notice;
 use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
-use permanence_service::access::sealed::unsealed;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::one_more;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
@@ -148,17 +147,16 @@ pub async fn list(
 ) -> Result<(Vec<FollowUp>, Option<(NaiveDate, FollowUpId)>), ServiceError> {
     catch_up_within(context, &filter, vec![context.caller.scope.clone()]).await?;
     let work = context.work();
-    work.list(async move |conn, caller| {
+    work.shown(async move |conn, caller, seal| {
         let rows = (after.as_ref(), one_more(limit));
         let found =
             follow_up_list(conn, &caller.council, &caller.scope, kind, &filter, rows).await?;
-        let (found, next) = page(found, limit, |last| (last.due_key, last.id));
+        let (found, next) = seal.page(found, limit, |last| (last.due_key, last.id));
         let found =
             if filter.is_of_one_child() { found } else { once(conn, caller, found).await? };
         Ok::<_, ServiceError>((minutes_once(conn, caller, found, MinutesOf::Children).await?, next))
     })
     .await
-    .map(unsealed)
 }
 
 /// A follow-up as [`list`] has it, after the due work.

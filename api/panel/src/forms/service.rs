@@ -9,9 +9,7 @@ use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::rulebook::{About, Form, Policy};
 use permanence_host::plugins::What;
-use permanence_service::access::sealed::unsealed;
 use permanence_service::merge_patch::merged;
-use permanence_service::pages::{one_more, page};
 use permanence_service::schema_check::fits;
 use permanence_service::{
     Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
@@ -143,17 +141,15 @@ pub async fn list(
         Some(case_id) => FormsAbout::Case(case_id),
         None => FormsAbout::Council((!asking.scope.all).then(|| asking.actor.id.clone())),
     };
-    let work = context.work();
-    work.list(async move |conn, caller| {
+    let key = |submission: &FormSubmission| submission.id;
+    let page = context.work().page(limit, key, async move |conn, caller, rows| {
         if let Some(case_id) = case_id {
             case_of(conn, caller, case_id).await?;
         }
-        let (council, rows) = (&caller.council, one_more(limit));
-        let found = form_submission_list(conn, council, &about, &filter, after, rows).await?;
-        Ok::<_, ServiceError>(page(found, limit, |submission| submission.id))
-    })
-    .await
-    .map(unsealed)
+        let found = form_submission_list(conn, &caller.council, &about, &filter, after, rows);
+        Ok::<_, ServiceError>(found.await?)
+    });
+    page.await
 }
 
 /// Updates a submitted form; the result must match the schema in force today.

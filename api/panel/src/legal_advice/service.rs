@@ -5,7 +5,7 @@ use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_service::audit::access::{Named, record_refusal};
 use permanence_service::codes::{known_code, label};
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::one_more;
 use permanence_service::{
     Caller, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited,
 };
@@ -110,17 +110,16 @@ pub(crate) async fn list_with_case(
     limit: u16,
 ) -> Result<(CaseId, Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
     let work = context.work();
-    let (case_id, found) = work
-        .list(async move |conn, caller| {
+    let (case_id, (found, next)) = work
+        .shown(async move |conn, caller, seal| {
             let (council, scope) = (&caller.council, &caller.scope);
             let booking = booking_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
             case_get(conn, council, scope, booking.case_id).await?.ok_or(ServiceError::NotFound)?;
             let rows = one_more(limit);
             let found = legal_advice_page_of_booking(conn, council, id, after, rows).await?;
-            Ok::<_, ServiceError>((booking.case_id, found))
+            Ok::<_, ServiceError>((booking.case_id, seal.page(found, limit, |advice| advice.id)))
         })
         .await?;
-    let (found, next) = page(found, limit, |advice| advice.id);
     Ok((case_id, found, next))
 }
 

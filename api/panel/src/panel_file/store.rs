@@ -13,7 +13,7 @@ use permanence_service::access::readers::all_guards;
 use permanence_service::access::store_claims::claims_on_cases;
 use permanence_service::access::store_readers::guards;
 use permanence_service::records::RecordIds;
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{decisions, sittings};
@@ -42,7 +42,8 @@ impl PanelFile {
         if parts.is_empty() {
             return Ok(self);
         }
-        context.work().list(async move |conn, it| self.load(conn, &it.council, parts).await).await
+        let work = context.services.work(&Caller::of_jobs(&context.caller.council));
+        work.list(async move |conn, it| self.load(conn, &it.council, parts).await).await
     }
 
     /// The same for a few rows, on the connection for short reads.

@@ -8,8 +8,7 @@ use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Recorded;
-use permanence_service::access::sealed::is_sealed;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
@@ -93,12 +92,10 @@ async fn selected(
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         let is_own =
             |it: &Task| owner.is_none_or(|owner| owner.has(&it.follow_up, it.case.as_ref()));
-        tasks.extend(
-            found.into_iter().filter(|it| is_own(it) && !is_sealed(it.follow_up.id.untyped())),
-        );
+        tasks.extend(found.into_iter().filter(is_own));
         after = next;
         if after.is_none() || tasks.len() > usize::from(limit) {
-            return Ok(page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
+            return Ok(whole_page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));
         }
     }
 }
@@ -155,7 +152,7 @@ async fn next_batch(
     let twins: Vec<(Code, Value)> =
         entries.iter().filter(|_| merges).flat_map(completed_by_letter).collect();
     let work = context.work();
-    work.list(async move |conn, caller| {
+    work.shown(async move |conn, caller, seal| {
         let (council, scope) = (&caller.council, &caller.scope);
         let rows = (after.as_ref(), one_more(limit));
         let mut all = Vec::new();
@@ -169,7 +166,7 @@ async fn next_batch(
         }
         all.sort_by_key(|one| (one.due_key, one.id));
         all.dedup_by_key(|one| one.id);
-        let (all, next) = page(all, limit, |one: &FollowUp| (one.due_key, one.id));
+        let (all, next) = seal.page(all, limit, |one: &FollowUp| (one.due_key, one.id));
         // A case system files the minutes of each child.
         let is_by_child =
             filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);

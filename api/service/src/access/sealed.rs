@@ -6,6 +6,7 @@
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_core::contract::fact::BECAME_LOOKED_AFTER_ON;
@@ -18,11 +19,12 @@ use serde_json::Value;
 use super::readers::Access;
 use crate::Audited;
 use crate::audit::kinds::{CARE_EVENT, CASE, CASE_FACT};
+use crate::pages::whole_page;
 use crate::signs::{EPISODE, Sign, day_in};
 
 tokio::task_local! {
     /// The records that are sealed for the caller of the running request. The released type of a scope covers only whole cases.
-    static OF_REQUEST: RefCell<Vec<Sealed>>;
+    static OF_REQUEST: RefCell<Seal>;
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,47 +46,87 @@ impl Sealed {
     }
 }
 
+/// The records that are sealed for a caller. If that is not known, everything is.
+#[derive(Debug, Clone, Default)]
+pub struct Seal(Option<Arc<[Sealed]>>);
+
+impl Seal {
+    /// For work whose records no caller sees, or sees whole: the engine of tasks, holds and disposals.
+    #[must_use]
+    pub fn without_caller() -> Self {
+        Self::from(Vec::new())
+    }
+
+    /// The seal of the running request, also inside its transactions. Anywhere else it is not known: use [`Work::seal`](crate::Work::seal).
+    #[must_use]
+    pub fn of_request() -> Self {
+        OF_REQUEST.try_with(|it| it.borrow().clone()).unwrap_or_default()
+    }
+
+    #[must_use]
+    pub fn hides(&self, id: AnyId) -> bool {
+        self.any(|it| it.records.contains(&id))
+    }
+
+    /// The same for the note of a fact.
+    #[must_use]
+    pub fn hides_note(&self, case_id: CaseId, note: &str) -> bool {
+        self.any(|it| it.case_id == case_id && it.notes.contains(note))
+    }
+
+    /// The day of the adoption order, if the case has sealed records.
+    #[must_use]
+    pub fn up_to(&self, case_id: CaseId) -> Option<NaiveDate> {
+        let Some(all) = &self.0 else { return Some(NaiveDate::MAX) };
+        all.iter().find(|it| it.case_id == case_id).map(|it| it.order_on)
+    }
+
+    /// Cuts a page as [`whole_page`] does, and leaves out the sealed records. Its cursor stays, so the page may be short.
+    pub fn page<R: Audited, K>(
+        &self,
+        found: Vec<R>,
+        limit: u16,
+        key: impl FnOnce(&R) -> K,
+    ) -> (Vec<R>, Option<K>) {
+        let (mut rows, next) = whole_page(found, limit, key);
+        rows.retain(|it| !self.hides(it.subject().id));
+        (rows, next)
+    }
+
+    pub(crate) const fn is_known(&self) -> bool {
+        self.0.is_some()
+    }
+
+    /// Runs work with this as the seal of its request.
+    pub(crate) async fn over<T>(self, work: impl Future<Output = T>) -> T {
+        OF_REQUEST.scope(RefCell::new(self), work).await
+    }
+
+    fn any(&self, is_it: impl Fn(&Sealed) -> bool) -> bool {
+        self.0.as_ref().is_none_or(|all| all.iter().any(is_it))
+    }
+}
+
+impl From<Vec<Sealed>> for Seal {
+    fn from(all: Vec<Sealed>) -> Self {
+        Self(Some(all.into()))
+    }
+}
+
 /// Runs a request, for which [`withhold`] can then name sealed records.
 pub async fn withholding<T>(request: impl Future<Output = T>) -> T {
-    OF_REQUEST.scope(RefCell::default(), request).await
+    Seal::without_caller().over(request).await
 }
 
 /// Keeps these records from the rest of the running request. Returns false outside a request.
 #[must_use]
 pub fn withhold(sealed: &[Sealed]) -> bool {
-    OF_REQUEST.try_with(|all| all.borrow_mut().extend_from_slice(sealed)).is_ok()
-}
-
-/// Whether a record is sealed for the caller. Ask on the task of the request, and not inside a query or a transaction, which can
-/// run on another. Jobs and commands have no caller from whom anything is sealed.
-#[must_use]
-pub fn is_sealed(id: AnyId) -> bool {
-    any_of_request(|it| it.records.contains(&id))
-}
-
-/// The same for the note of a fact.
-#[must_use]
-pub fn is_sealed_note(case_id: CaseId, note: &str) -> bool {
-    any_of_request(|it| it.case_id == case_id && it.notes.contains(note))
-}
-
-/// The day of the adoption order, if the case has records that are sealed for the caller.
-#[must_use]
-pub fn sealed_up_to(case_id: CaseId) -> Option<NaiveDate> {
-    OF_REQUEST
-        .try_with(|all| Some(all.borrow().iter().find(|it| it.case_id == case_id)?.order_on))
-        .ok()?
-}
-
-/// A loaded page without the sealed records. Its cursor stays, so the page may be short.
-#[must_use]
-pub fn unsealed<R: Audited, K>((mut rows, next): (Vec<R>, K)) -> (Vec<R>, K) {
-    rows.retain(|it| !is_sealed(it.subject().id));
-    (rows, next)
-}
-
-fn any_of_request(is_it: impl Fn(&Sealed) -> bool) -> bool {
-    OF_REQUEST.try_with(|all| all.borrow().iter().any(is_it)).unwrap_or(false)
+    let add = |seal: &RefCell<Seal>| {
+        if let (Some(all), [_, ..]) = (&mut seal.borrow_mut().0, sealed) {
+            *all = [&**all, sealed].concat().into();
+        }
+    };
+    OF_REQUEST.try_with(add).is_ok()
 }
 
 /// What a post gives on a restricted case with these changes, which are oldest first.
@@ -154,4 +196,22 @@ fn listed_start(record: &Value) -> Option<NaiveDate> {
         facts.find(|it| it.get("name").is_some_and(|name| name == BECAME_LOOKED_AFTER_ON))?,
         "value",
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn everything_is_sealed_on_a_thread_that_does_not_know_the_caller() {
+        let (case_id, id) = (CaseId::generate(), CaseId::generate().untyped());
+        let ask = move || {
+            let seal = Seal::of_request();
+            (seal.hides(id), seal.hides_note(case_id, "A note."), seal.up_to(case_id).is_some())
+        };
+        let (here, elsewhere) =
+            withholding(async { (ask(), std::thread::spawn(ask).join().unwrap()) }).await;
+        assert_eq!(here, (false, false, false));
+        assert_eq!(elsewhere, (true, true, true));
+    }
 }

@@ -10,7 +10,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::{Conn, Store, StoreError};
 
 use super::access::record;
-use crate::pages::{one_more, page};
+use crate::pages::{one_more, whole_page};
 use crate::{Caller, ServiceError, Services};
 
 /// Number of events verified in one database read.
@@ -54,7 +54,7 @@ pub async fn list(
             audit_list(conn, &council, &filter, after, newest_first, rows).await
         })
         .await?;
-    let (events, next) = page(events, limit, |event| event.seq);
+    let (events, next) = whole_page(events, limit, |event| event.seq);
     // If each page added an event to the list, a client with small pages would never reach its end.
     let kind = ReadKind::AuditLog;
     if after.is_none() || events.iter().any(|event| event.subject_kind != kind.as_str()) {
@@ -78,7 +78,7 @@ pub async fn changes(
         audit_list(conn, &council, &filter, Some(after), false, one_more(limit)).await
     };
     let events = services.store.list(read).await?;
-    let (mut events, next) = page(events, limit, |event| event.seq);
+    let (mut events, next) = whole_page(events, limit, |event| event.seq);
     events.retain(|event| is_shown(event, &caller.scope.hidden));
     Ok((events, next))
 }

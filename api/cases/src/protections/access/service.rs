@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_service::access::readers::Guard;
 use permanence_service::access::store_readers::guards;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{
     Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, current,
 };
@@ -177,7 +177,7 @@ pub async fn list(
     let found = services.work(caller).list(async move |conn, caller| {
         case_access_list(conn, &caller.council, &filter, after, one_more(limit)).await
     });
-    Ok(page(found.await?, limit, |access| access.id))
+    Ok(whole_page(found.await?, limit, |access| access.id))
 }
 
 pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseAccess {

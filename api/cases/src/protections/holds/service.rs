@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
-use permanence_service::pages::{one_more, page};
+use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{Admits, Caller, Creation, Idempotent, ServiceError, Services, current};
 use permanence_store::ids::{CaseId, HoldId};
 use permanence_store::{CaseScope, Conn, StoreError};
@@ -102,7 +102,7 @@ pub async fn list(
         hold_list(conn, &caller.council, &caller.scope.hidden, &filter, after, one_more(limit))
             .await
     });
-    Ok(page(found.await?, limit, |hold| hold.id))
+    Ok(whole_page(found.await?, limit, |hold| hold.id))
 }
 
 /// Whether a hold covers a case.
