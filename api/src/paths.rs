@@ -77,6 +77,81 @@ pub mod metrics {
 pub mod panel {
     pub use permanence_panel::*;
 
+    pub mod bookings {
+        pub use permanence_panel::bookings::*;
+
+        pub mod adjournment {
+            pub use permanence_panel::bookings::adjournment::*;
+            pub use permanence_panel::released::bookings::{adjourn, adjournments};
+        }
+
+        pub mod external {
+            pub use permanence_panel::released::bookings::{get_by, put};
+        }
+
+        pub mod item {
+            pub use permanence_panel::bookings::item::*;
+            pub use permanence_panel::released::bookings_record::Item;
+            pub use permanence_panel::released::store_bookings::item_load;
+        }
+
+        pub mod lists {
+            pub use permanence_panel::released::bookings::{agenda, list};
+            pub use permanence_panel::released::bookings_record::{AgendaItem, Listed};
+            pub use permanence_panel::released::store_bookings::decisions_of;
+        }
+
+        pub mod moves {
+            pub use permanence_panel::bookings::moves::*;
+            pub use permanence_panel::released::bookings::{defer, move_to, withdraw};
+        }
+
+        pub mod record {
+            pub use permanence_panel::bookings::record::*;
+            pub use permanence_panel::released::bookings_record::Booking;
+        }
+
+        pub mod service {
+            pub use permanence_panel::bookings::service::*;
+            pub use permanence_panel::released::bookings::{create, get};
+            pub use permanence_panel::released::bookings_record::Judged;
+        }
+
+        pub mod store {
+            pub use permanence_panel::released::bookings_record::Placed;
+            pub use permanence_panel::released::store_bookings::{
+                booking_create_in_txn, booking_get, booking_list, booking_list_of_sitting,
+                booking_list_placed, booking_update_in_txn,
+            };
+        }
+    }
+
+    pub mod legal_advice {
+        pub use permanence_panel::legal_advice::*;
+
+        pub mod service {
+            pub use permanence_panel::legal_advice::service::*;
+            pub use permanence_panel::released::papers::record;
+        }
+    }
+
+    pub mod papers {
+        pub use permanence_panel::papers::*;
+
+        pub mod external {
+            pub use permanence_panel::released::papers::{get_by, put};
+        }
+
+        pub mod service {
+            pub use permanence_panel::papers::service::*;
+            pub use permanence_panel::released::papers::{keep_on_list, submit};
+        }
+
+        pub mod withdrawal {
+            pub use permanence_panel::released::papers::withdraw;
+        }
+    }
+
     pub mod minutes {
         pub use permanence_panel::minutes::*;
 

@@ -182,6 +182,19 @@ impl<T> Idempotent<T> {
         Self { secrets: Some(Arc::clone(keys)), ..self }
     }
 
+    /// The same for a use case that creates another form of the record.
+    #[must_use]
+    pub fn for_form<U: 'static>(self, convert: fn(&U) -> T) -> Idempotent<U>
+    where
+        T: 'static,
+    {
+        let keyed = self.keyed.map(|(claim, scope, answer)| {
+            let answer: Answering<U> = Arc::new(move |made| answer(&convert(made)));
+            (claim, scope, answer)
+        });
+        Idempotent { keyed, secrets: self.secrets }
+    }
+
     /// Encrypts or decrypts a response, if it contains a secret.
     fn convert(
         &self,

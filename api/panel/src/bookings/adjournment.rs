@@ -8,16 +8,9 @@ use permanence_store::StoreError;
 use permanence_store::ids::BookingId;
 
 use super::moves::{change, target};
-use super::record::Booking;
 use super::service::{Judged, load};
 
 pub type Adjournment = panel::Adjournment<RecordIds>;
-
-/// The adjournments of a booking, oldest first.
-#[must_use]
-pub fn adjournments(booking: &Booking) -> Vec<Adjournment> {
-    booking.read_details().map(|details| details.adjournments).unwrap_or_default()
-}
 
 /// Adjourns an item. Like a deferred one it is put on an agenda again by moving it.
 ///

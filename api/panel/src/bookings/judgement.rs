@@ -13,7 +13,7 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::approvals::unconfirmed;
 use super::item::Item;
-use super::terms::{PAPERS_DUE, kept_for};
+use super::terms::PAPERS_DUE;
 use super::unknown_papers;
 use crate::papers::record::Paper;
 use crate::posts::record::OnBehalf;
@@ -91,7 +91,7 @@ impl Item {
     ) -> Result<Judgement, ServiceError> {
         let item = self.with_all_papers(context, as_of).await?;
         let judgement = item.judgement(context, as_of).await?;
-        let Some(day) = kept_for(&self.booking) else { return Ok(judgement) };
+        let Some(day) = self.booking.noted().papers_due_as_for else { return Ok(judgement) };
         let mut later = item.into_owned();
         later.sitting.held_on = day;
         Ok(judgement.with_deadline_of(later.judgement(context, as_of).await?))

@@ -27,8 +27,6 @@ use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
 use crate::sittings::record::Sitting;
 
-pub use crate::released::list_bookings as list;
-
 #[derive(Debug, Clone, PartialEq)]
 pub struct Listed {
     pub booking: Booking,

@@ -126,8 +126,9 @@ async fn follow_target(
     council: &CouncilCode,
     booking: &mut Booking,
 ) -> Result<(), StoreError> {
-    let target = booking.read_details()?.target.flatten();
-    let Some(id) = target.and_then(|target| target.sitting_id) else { return Ok(()) };
+    let Some(id) = booking.noted().target.as_ref().and_then(|it| it.sitting_id) else {
+        return Ok(());
+    };
     let sitting = sitting_get(conn, council, id).await?;
     let sitting = sitting.filter(|sitting| sitting.status != SittingStatus::Cancelled);
     let target = sitting.map(|sitting| Target { on: sitting.held_on, sitting_id: Some(id) });

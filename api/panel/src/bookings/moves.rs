@@ -8,21 +8,19 @@ use permanence_core::contract::{Output, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel;
-use permanence_core::panel::places::place;
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::of_booking::{follow_place, leave_sitting};
 use permanence_core::{Answer, Capability};
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::StoreError;
-use permanence_store::ids::{BookingId, ItemId, SittingId};
+use permanence_store::ids::{BookingId, SittingId};
 
 use super::additions::unchanged_in_txn;
 use super::continuation::Carried;
 use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
 use super::service::{Judged, admit, judged, load};
-use super::siblings::note_parting;
 use super::terms;
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::of_booking_in_txn;
@@ -30,8 +28,8 @@ use crate::follow_ups::record::Plan;
 use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
-    Place, as_slot_taken, check_place_in_txn, check_return_in_txn, citing_hours, join_in_txn,
-    load_for_place, retry_lost_place,
+    Place, as_slot_taken, check_place_in_txn, check_return_in_txn, join_in_txn, load_for_place,
+    place, retry_lost_place,
 };
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -179,16 +177,14 @@ async fn move_once(
     // The chair keeps a case on the list of one sitting; another slot of that sitting changes nothing.
     moved.maintained_by_chair &= before.sitting_id == sitting.id;
     moved.edit_details(|details| details.target = Some(None)).map_err(StoreError::from)?;
-    let service = child.case.service.as_deref();
-    place(&mut moved, &to, service, &sitting, &mut others, ItemId::generate())
-        .map_err(|rejection| citing_hours(context, &sitting, &to, rejection))?;
+    place(context, &mut moved, &to, (&child.case, &sitting), &mut others)?;
     let today = context.services.today();
     let policy = terms::edition(context, &moved, &sitting)?;
     let mut kept = None;
     if before.sitting_id != sitting.id {
         kept = terms::keep_deadline(policy, &mut moved, (&item.sitting, &sitting), today);
     }
-    note_parting(&mut moved, &siblings);
+    moved.note_parting(&siblings);
     let carried = Carried { papers: item.papers, advice: item.advice };
     let admitted = admit(context, moved, (child, sitting, others), carried).await?;
     let asked = asked_for(policy, &admitted.judgement.booking);

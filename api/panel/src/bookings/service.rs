@@ -5,7 +5,6 @@ use itertools::Itertools as _;
 use permanence_cases::child::Child;
 use permanence_core::contract::Output;
 use permanence_core::panel::Due;
-use permanence_core::panel::places::place;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
 use permanence_service::ask::refuse_blocked;
@@ -16,14 +15,14 @@ use permanence_service::external::record::{
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
-use permanence_store::ids::{BookingId, CaseId, ItemId, PaperworkId};
+use permanence_store::ids::{BookingId, CaseId, PaperworkId};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
 use super::due::{complete_in_txn, due};
 use super::item::Item;
 use super::judgement::Judgement;
-use super::record::{Booking, BookingStatus, StatedCarers};
+use super::record::{Booking, BookingStatus, Columns};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::add_in_txn;
@@ -31,8 +30,7 @@ use crate::follow_ups::service::{Draft, Origin};
 use crate::papers::record::{Paper, PaperDetails};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
-    Place, as_slot_taken, check_place_in_txn, citing_hours, join_in_txn, load_for_place,
-    retry_lost_place,
+    Place, as_slot_taken, check_place_in_txn, join_in_txn, load_for_place, place, retry_lost_place,
 };
 use crate::sittings::record::Sitting;
 
@@ -156,7 +154,7 @@ async fn plan(
     read_sent("/facts", &new.facts, policy.dictionary())?;
     let mut details = json!({});
     set_refs(&mut details, read_refs(&new.external_refs, &[]));
-    let mut booking = Booking {
+    let mut booking = Booking::from(Columns {
         id: BookingId::generate(),
         case_id: new.case_id,
         sitting_id: sitting.id,
@@ -177,14 +175,12 @@ async fn plan(
         updated_at: now,
         item_id: None,
         continues_id: new.continues,
-    };
-    let service = child.case.service.as_deref();
-    place(&mut booking, &new.place, service, &sitting, &mut others, ItemId::generate())
-        .map_err(|rejection| citing_hours(context, &sitting, &new.place, rejection))?;
+    });
+    place(context, &mut booking, &new.place, (&child.case, &sitting), &mut others)?;
     if let Some((sibling, is_same)) =
         others.iter().find(|it| Some(it.id) == new.place.with).zip(with.same_carers)
     {
-        StatedCarers::note(&mut booking, sibling, is_same);
+        booking.note_carers(sibling, is_same);
     }
     let mut carried = match new.continues {
         Some(earlier) => carried_over(context, earlier, &booking).await?,

@@ -16,8 +16,7 @@ use permanence_core::{Code, CouncilCode, Effect, Finding};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, Conn, StoreError};
-use serde::Deserialize as _;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::item::Item;
 use super::record::{Booking, BookingStatus};
@@ -25,23 +24,8 @@ use super::store::{booking_get, booking_list_moved_from};
 use crate::attendance::record::{Attendance, Capacity};
 use crate::follow_ups::household::{Household, household};
 
-/// The member of a booking's details with the bookings from whose item it was moved. They go on sharing their papers.
-const FORMERLY_WITH: &str = "formerlyWith";
-
 /// The finding that asks whether siblings have the same carers.
 const CARERS_UNKNOWN: &str = "same_carers_unknown";
-
-fn former_siblings(booking: &Booking) -> Vec<BookingId> {
-    let stored = booking.details.get(FORMERLY_WITH);
-    stored.and_then(|ids| Vec::deserialize(ids).ok()).unwrap_or_default()
-}
-
-/// Notes in a booking that is moved with whom it was heard.
-pub(super) fn note_parting(moved: &mut Booking, siblings: &[BookingId]) {
-    if let (Value::Object(details), false) = (&mut moved.details, siblings.is_empty()) {
-        details.insert(FORMERLY_WITH.to_owned(), json!(siblings));
-    }
-}
 
 /// The attendance list as it counts for one child. Staff who came for a sibling have attended the item even if that sibling has
 /// moved since, and another child's social worker attends only for that child.
@@ -59,7 +43,7 @@ pub(super) async fn attendance_for(
         if let Some(id) = entry.booking_id.filter(is_gone)
             && booking_get(conn, council, id)
                 .await?
-                .is_some_and(|it| former_siblings(&it).contains(&booking.id))
+                .is_some_and(|it| it.noted().former_siblings.contains(&booking.id))
         {
             entry.booking_id = Some(booking.id);
             if entry.capacity != Capacity::Member && entry.person_ref != case.social_worker {
@@ -100,14 +84,14 @@ impl Item {
         context: &CouncilContext,
     ) -> Result<Vec<BookingId>, ServiceError> {
         let (booking, council) = (&self.booking, &context.caller.council);
-        let mut ids = former_siblings(booking);
+        let mut ids = booking.noted().former_siblings.clone();
         if booking.item_id.is_some() {
             ids.extend(booking.item_among(&self.others).into_iter().skip(1));
             let read = async |conn: &mut Conn| {
                 booking_list_moved_from(conn, council, booking.sitting_id).await
             };
             let gone = context.services.store.read(read).await?;
-            let parted = gone.iter().filter(|it| former_siblings(it).contains(&booking.id));
+            let parted = gone.iter().filter(|it| it.noted().former_siblings.contains(&booking.id));
             ids.extend(parted.map(|it| it.id));
         }
         Ok(ids.into_iter().sorted_unstable().dedup().collect())

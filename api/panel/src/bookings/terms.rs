@@ -5,19 +5,15 @@
 use chrono::NaiveDate;
 use permanence_core::contract::NamedDay;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, task};
-use permanence_core::contract::record::day;
 use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
-use serde_json::{Map, Value, json};
+use serde_json::{Map, json};
 
 use super::record::Booking;
 use crate::follow_ups::record::FollowUpKind;
 use crate::follow_ups::service::Draft;
 use crate::sittings::deadlines::{edition_for, papers_due_on};
 use crate::sittings::record::Sitting;
-
-/// The member of a booking's details with the day of the sitting from which the deadline for its papers is counted.
-const DEADLINE_FOR: &str = "papersDueAsFor";
 
 /// The names under which rules give that deadline.
 pub(crate) const PAPERS_DUE: [&str; 2] = ["paperworkDueAt", "paperworkDueOn"];
@@ -31,18 +27,13 @@ pub(crate) fn edition<'a>(
     edition_for(context, booking.booked_on, (sitting.panel.as_str(), sitting.held_on))
 }
 
-/// The later day from which the deadline for the papers is still counted, if the item is heard earlier.
-pub(crate) fn kept_for(booking: &Booking) -> Option<NaiveDate> {
-    booking.details.get(DEADLINE_FOR).and_then(day)
-}
-
 pub(crate) fn papers_due(
     context: &CouncilContext,
     booking: &Booking,
     sitting: &Sitting,
 ) -> Option<NamedDay> {
     let panel = edition(context, booking, sitting).ok()?.panel(Some(sitting.panel.as_str()))?;
-    panel.papers_due(kept_for(booking).unwrap_or(sitting.held_on))
+    panel.papers_due(booking.noted().papers_due_as_for.unwrap_or(sitting.held_on))
 }
 
 /// Keeps the deadline that was given, if that of the new day is earlier and has come. It is then the day of the sitting at the
@@ -54,19 +45,18 @@ pub(crate) fn keep_deadline(
     today: NaiveDate,
 ) -> Option<Draft> {
     let due = |day: NaiveDate| papers_due_on(policy, after.panel.as_str(), day);
-    let (mut given, new) = (kept_for(booking).unwrap_or(before.held_on), due(after.held_on));
+    let (mut given, new) =
+        (booking.noted().papers_due_as_for.unwrap_or(before.held_on), due(after.held_on));
     let keeps = before.panel == after.panel && new < due(given) && new <= Some(today);
     while due(given) > Some(after.held_on)
         && let Some(earlier) = given.pred_opt().filter(|day| due(*day) >= Some(today))
     {
         given = earlier;
     }
-    let Value::Object(details) = &mut booking.details else { return None };
+    booking.set_papers_due_as_for(keeps.then_some(given));
     if !keeps {
-        details.shift_remove(DEADLINE_FOR);
         return None;
     }
-    details.insert(DEADLINE_FOR.to_owned(), json!(given));
     let details = Map::from_iter([("paperworkDueOn".to_owned(), json!(due(given)))]);
     let notice = Draft::own(task::DEADLINE_KEPT, PANEL_ADMINISTRATOR, today)?;
     (due(given) >= Some(today)).then_some(Draft { kind: FollowUpKind::Notice, details, ..notice })

@@ -13,7 +13,7 @@ use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
-use super::adjournment::{Adjournment, adjournments};
+use super::adjournment::Adjournment;
 use super::item::Item;
 use super::lists::DatedBooking;
 use super::moves::Target;
@@ -134,7 +134,7 @@ pub struct BookingView {
 impl From<&Judged> for BookingView {
     fn from(judged: &Judged) -> Self {
         let (item, judgement) = (&judged.item, &judged.judgement);
-        let target = item.booking.read_details().ok().and_then(|details| details.target.flatten());
+        let target = item.booking.noted().target.clone();
         let today = judgement.as_of;
         let (case, held_on) = (Some(&item.child.case), item.sitting.held_on);
         let listed =
@@ -154,7 +154,13 @@ impl From<&Judged> for BookingView {
                 .iter()
                 .map(|paper| PaperView::new(paper, &item.booking).about(&item.child.case))
                 .collect(),
-            adjournments: adjournments(&item.booking).iter().map(AdjournmentView::from).collect(),
+            adjournments: item
+                .booking
+                .noted()
+                .adjournments
+                .iter()
+                .map(AdjournmentView::from)
+                .collect(),
             checklist: judgement.checklist.iter().map(entry).collect(),
             papers_complete: judgement.papers_complete,
             dates: judgement.dates.iter().map(NamedDayView::from).collect(),

@@ -12,7 +12,6 @@ use permanence_service::CouncilContext;
 use permanence_service::codes::{label, words};
 
 use super::entry::Entry;
-use crate::bookings::adjournment::adjournments;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms::{self, PAPERS_DUE};
 use crate::sittings::deadlines::stored_list;
@@ -94,8 +93,9 @@ pub(super) fn of_booking(
     sitting: &Sitting,
     before: Option<&Sitting>,
 ) -> Vec<Entry> {
-    let was_heard =
-        |sitting: &Sitting| adjournments(booking).iter().any(|one| one.sitting_id == sitting.id);
+    let was_heard = |sitting: &Sitting| {
+        booking.noted().adjournments.iter().any(|one| one.sitting_id == sitting.id)
+    };
     let on = |sitting: &Sitting, versions: i64| {
         let whole = of_sitting(context, sitting);
         Entry {

@@ -205,8 +205,7 @@ impl Request<'_> {
     /// The day of the sitting that should hear it.
     pub(super) fn due_on(&self) -> Option<NaiveDate> {
         let (panel, held_on) = self.diary.sittings.get(&self.booking.sitting_id)?;
-        let with_room =
-            self.booking.read_details().ok().and_then(|it| it.target.flatten()).map(|it| it.on);
+        let with_room = self.booking.noted().target.as_ref().map(|it| it.on);
         let from = held_on.succ_opt().max(self.review_on()).max(with_room)?;
         self.diary.days.first_from(panel, from).or_else(|| from.checked_add_days(WITHOUT_SITTING))
     }

@@ -11,7 +11,7 @@ use permanence_service::signs::store::signs_of_cases;
 use permanence_store::{Conn, StoreError};
 use uuid::Uuid;
 
-use crate::bookings::record::{Booking, StatedCarers};
+use crate::bookings::record::Booking;
 
 /// What records have in place of a carer's name, without spaces and punctuation.
 const NO_NAMES: &[&str] = &[
@@ -74,8 +74,8 @@ pub(crate) async fn household(
 
 /// What one booking says about another.
 fn stated(booking: &Booking, other: &Booking) -> Option<bool> {
-    let (own, theirs) = (StatedCarers::of(booking), StatedCarers::of(other));
-    let is_other = |id: &Uuid| *id == StatedCarers::alias(other) || theirs.same_as.contains(id);
+    let (own, theirs) = (&booking.noted().carers, &other.noted().carers);
+    let is_other = |id: &Uuid| *id == other.alias() || theirs.same_as.contains(id);
     match own.other_than.iter().any(is_other) {
         true => Some(false),
         false => own.same_as.iter().any(is_other).then_some(true),

@@ -164,7 +164,7 @@ async fn about(context: &CouncilContext, letter: &FollowUp) -> Result<About, Ser
         };
         let asked = decision.as_ref().and_then(|decision| decision.details().request_type);
         let template = letter_template_get(conn, council, &code).await?;
-        let request_type = booking.map(|booking| booking.request_type).or(asked);
+        let request_type = booking.map(|booking| booking.request_type.clone()).or(asked);
         Ok::<_, StoreError>(About { decision, case, sitting, request_type, template })
     })
     .await

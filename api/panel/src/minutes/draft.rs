@@ -16,7 +16,6 @@ use super::facts;
 use super::record::{MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson};
 use crate::attendance::record::Attendance;
 use crate::attendance::service::{Attended, of_sitting};
-use crate::bookings::adjournment::adjournments;
 use crate::bookings::lists::decisions_of;
 use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
 use crate::bookings::store::booking_list_of_sitting;
@@ -145,7 +144,7 @@ fn item(
     let minuted = |one: Made| made(policy, one, chair.as_ref());
     let mut recommendation = heard.recommendation.map(minuted);
     let decision = heard.decision.map(minuted).or_else(|| recommendation.take());
-    let adjourned = adjournments(booking);
+    let adjourned = booking.noted().adjournments.clone();
     let here = adjourned.into_iter().rfind(|one| one.sitting_id == booking.sitting_id);
     let typed = known.and_then(|known| known.discussion.clone());
     let deferred = booking.status == BookingStatus::Deferred;

@@ -15,7 +15,7 @@ use permanence_store::ids::{BookingId, SittingId};
 use super::{Check, Checks, any_of};
 use crate::bookings::item::Item;
 use crate::bookings::lists::DatedBooking;
-use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
+use crate::bookings::record::{Booking, BookingStatus, Columns, columns_of, recommendation_of};
 use crate::bookings::service::load_as_stored;
 use crate::bookings::store::booking_get;
 use crate::decisions::hearing::Hearing;
@@ -244,9 +244,9 @@ impl<'a> Deciding<'a> {
 /// Whether the item's place is still free, and the policy accepts a post of the caller as the one that keeps it.
 async fn keeps(context: &CouncilContext, item: &Item) -> Check {
     check_free(
-        &Booking { status: BookingStatus::Listed, ..item.booking.clone() },
+        &Columns { status: BookingStatus::Listed, ..item.booking.clone().into() },
         &item.sitting,
-        &item.others,
+        &columns_of(&item.others),
     )?;
     if !Posts::are_required(context) {
         return Ok(());

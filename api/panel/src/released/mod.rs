@@ -1,23 +1,23 @@
 //! Types and functions that the server no longer uses. Each is re-exported at its released path.
 
+pub mod bookings;
+pub mod bookings_record;
 pub mod days;
 pub mod minutes;
 pub mod minutes_record;
+pub mod papers;
 pub(crate) mod store;
+pub mod store_bookings;
 
 use chrono::NaiveDate;
 use permanence_core::panel::Apology;
-use permanence_core::{Answer, Code, CouncilCode};
+use permanence_core::{Code, CouncilCode};
 use permanence_pages::Document;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId, LegalAdviceId};
 use permanence_store::{StoreError, Tx};
 
-use crate::bookings::item::Item;
-use crate::bookings::judgement::Judgement;
-use crate::bookings::lists::{DatedBooking, Listed, list_dated};
-use crate::bookings::record::{Booking, BookingFilter};
 use crate::decisions::record::Decision;
 use crate::follow_ups::record::FollowUp;
 use crate::follow_ups::store::task_create_in_txn;
@@ -30,45 +30,15 @@ use crate::people::service::NewPerson;
 use crate::sittings;
 use crate::sittings::record::{Sitting, SittingFilter};
 
-/// Lists bookings, oldest first. Also returns the cursor of the next page, if there is one.
-pub async fn list_bookings(
-    context: &CouncilContext,
-    filter: BookingFilter,
-    after: Option<BookingId>,
-    limit: u16,
-) -> Result<(Vec<Listed>, Option<BookingId>), ServiceError> {
-    let (found, next) = list_dated(context, filter, after, limit).await?;
-    let listed = |DatedBooking { booking, decision_id, .. }| Listed { booking, decision_id };
-    Ok((found.into_iter().map(listed).collect(), next))
-}
-
 /// The role that chaired a sitting, or one of its sessions.
 #[must_use]
 pub fn chaired_by(sitting: &Sitting, session: Option<&Code>) -> Option<Code> {
     sitting.chaired_by(session)
 }
 
-impl Item {
-    /// Assesses the item, and also returns the answer of the routing rules.
-    pub async fn judge_with_route(
-        &self,
-        context: &CouncilContext,
-        as_of: NaiveDate,
-    ) -> Result<(Judgement, Answer), ServiceError> {
-        let judgement = self.judge(context, as_of).await?;
-        let routing = judgement.routing.clone();
-        Ok((judgement, routing))
-    }
-}
-
 #[must_use]
 pub fn apologies(sitting: &Sitting) -> Vec<Apology> {
     sitting.apologies()
-}
-
-#[must_use]
-pub fn is_waiting(booking: &Booking) -> bool {
-    booking.is_waiting()
 }
 
 /// Returns the dates of a panel's scheduled sittings after a day, at most 50.

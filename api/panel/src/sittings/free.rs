@@ -10,7 +10,7 @@ use permanence_store::StoreError;
 
 use super::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use super::store::sitting_list;
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, columns_of};
 use crate::bookings::store::booking_list_of_sitting;
 
 /// Maximum number of sittings of a panel that are searched: more than two years of weekly ones.
@@ -63,6 +63,7 @@ impl Wanted {
         if session.is_none() && !sitting.sessions.is_empty() {
             return None;
         }
+        let bookings = &columns_of(bookings);
         let places_left = places_left(&sitting, session, bookings);
         let hours = Hours::of(&sitting, session);
         // Without an end, each slot would be followed by another one, so only the next is listed.

@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
 use permanence_cases::closure::{closed, refuse_closed};
+use permanence_cases::record::Case;
 use permanence_core::panel::places::{
     SITTING_FULL, SLOT_TAKEN, check_free, check_place, slot_taken,
 };
@@ -11,13 +12,13 @@ use permanence_core::rejection::Rejection;
 use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
 use permanence_store::Conn;
-use permanence_store::ids::{BookingId, CaseId};
+use permanence_store::ids::{BookingId, CaseId, ItemId};
 
 use super::record::Sitting;
 use super::store::{
     sitting_get, sitting_get_for_case, sitting_lock_in_txn, sitting_lock_with_case_in_txn,
 };
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, columns_of};
 use crate::bookings::store::{booking_get, booking_list_for_place, booking_list_of_sitting};
 use crate::due_work::{About, Extent, catch_up};
 
@@ -81,8 +82,23 @@ fn has_capacity(sitting: &Sitting) -> bool {
     sitting.capacity.is_some() || sitting.sessions.iter().any(|session| session.capacity.is_some())
 }
 
+/// Sets the session and the slot of a booking. If it joins a sibling among the others, that one gets the id of their item.
+pub(crate) fn place(
+    context: &CouncilContext,
+    booking: &mut Booking,
+    to: &Place,
+    (case, sitting): (&Case, &Sitting),
+    others: &mut [Booking],
+) -> Result<(), ServiceError> {
+    let (service, mut placed) = (case.service.as_deref(), columns_of(others));
+    places::place(booking, to, service, sitting, &mut placed, ItemId::generate())
+        .map_err(|rejection| citing_hours(context, sitting, to, rejection))?;
+    others.iter_mut().zip(placed).for_each(|(other, placed)| other.item_id = placed.item_id);
+    Ok(())
+}
+
 /// Cites the panel's clauses for a slot outside the sitting, if the hour that it misses is the policy's.
-pub(crate) fn citing_hours(
+fn citing_hours(
     context: &CouncilContext,
     sitting: &Sitting,
     place: &Place,
@@ -164,7 +180,7 @@ pub(crate) async fn check_return_in_txn(
     let found = sitting_get(unit.tx, unit.council, booking.sitting_id).await?;
     let sitting = found.ok_or(ServiceError::NotFound)?;
     let others = booking_list_of_sitting(unit.tx, unit.council, booking.sitting_id).await?;
-    Ok(check_free(booking, &sitting, &others)?)
+    Ok(check_free(booking, &sitting, &columns_of(&others))?)
 }
 
 /// Checks again, with the sitting locked, that the place is still free.
@@ -190,5 +206,5 @@ pub(crate) async fn check_place_in_txn(
     }
     let of = (sitting.id, booking.case_id);
     let others = booking_list_for_place(unit.tx, unit.council, of, has_capacity(&sitting)).await?;
-    Ok(check_place(booking, &sitting, &others)?)
+    Ok(check_place(booking, &sitting, &columns_of(&others))?)
 }

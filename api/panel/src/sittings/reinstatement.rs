@@ -68,7 +68,7 @@ pub(crate) async fn defer_in_txn(
     why: Option<String>,
 ) -> Result<(), ServiceError> {
     let bookings = booking_list_of_sitting(unit.tx, unit.council, cancelled.id).await?;
-    for mut booking in bookings.into_iter().filter(Booking::is_active) {
+    for mut booking in bookings.into_iter().filter(|it| it.is_active()) {
         booking.status = booking.after(BookingMove::Defer)?;
         booking.status_reason = Some(CANCELLED.into());
         let kept = unit.update(booking, why.clone()).await?;
