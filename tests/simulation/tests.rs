@@ -205,6 +205,8 @@ const CORRECTED: &[(&str, &str)] = &[
         "law",
         "Use(B, Sync); SiblingsEnter; Remark(B); Merge(A, B); Life(B, Review); Life(B, GoesHome); UndoMerge; Dispose(B)",
     ),
+    // A match that the panel approved needs a disruption meeting, although the placement has an ordinary code.
+    ("bradford", "Life(B, Enters); Book(B); Hear; Wait(200); Life(B, Breakdown)"),
 ];
 
 #[test]

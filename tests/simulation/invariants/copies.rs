@@ -29,8 +29,9 @@ const ABOUT_THE_PAST: &[&str] = &[
 /// The clauses that name the end of a long-term foster placement: a disruption meeting, and a new clock for the next match.
 const AFTER_A_MATCH: &[&str] = &["BRA-CHECKPOINT-07", "DER-BOOKING-01"];
 
-/// The findings that are due at the council's next sitting. The second server has no sittings, and uses the policy's pattern.
-const BY_THE_SITTINGS: &[&str] = &["permanent_fostering_not_booked"];
+/// The findings that depend on sittings, of which the second server has none: one is due at the next sitting, and one follows
+/// the breakdown of a match that the panel has approved.
+const BY_THE_SITTINGS: &[&str] = &["permanent_fostering_not_booked", "disruption_meeting_required"];
 
 pub struct Copies {
     server: Server,

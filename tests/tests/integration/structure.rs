@@ -17,6 +17,7 @@ mod operations;
 mod released_paths;
 mod scripts;
 mod tables;
+mod tasks;
 mod unused;
 
 use std::fs;

@@ -28,10 +28,10 @@ use crate::bookings::store::booking_get;
 use crate::follow_ups::corrections::{close_as_in_txn, due_after, is_closed_as, put_right_in_txn};
 use crate::follow_ups::engine;
 use crate::follow_ups::judgement::is_approved;
+use crate::follow_ups::marks::Marks;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, Verdict};
 use crate::follow_ups::service::Origin;
 use crate::follow_ups::store::follow_up_list_of_decision;
-use crate::letters::record::ISSUED_DIGEST;
 use crate::minutes::record::MinutesItem;
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -163,7 +163,7 @@ pub(super) async fn is_own_slip(
     let is_known = |it: &FollowUp| {
         is_approved(it)
             || (it.kind == FollowUpKind::Letter
-                && (it.details().sent_to.is_some() || it.details.get(ISSUED_DIGEST).is_some()))
+                && (it.details().sent_to.is_some() || Marks::of(it).issued_sha256.is_some()))
     };
     let Some(id) = decision.sitting_id.filter(|_| is_own && !follow_ups.iter().any(is_known))
     else {

@@ -20,7 +20,8 @@ use super::store::sittings_with_open_minutes;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::minutes_steps::{Progress, REVISION, Step, UNTIL_APPROVAL, revision_of};
+use crate::follow_ups::marks::Marks;
+use crate::follow_ups::minutes_steps::{Progress, REVISION, Step, revision_of};
 use crate::follow_ups::record::{FollowUp, FollowUpKind, Plan, Verdict, joined};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::minutes::record::MinutesStatus;
@@ -174,7 +175,7 @@ fn draft(
             let mut draft = required
                 .filter(|_| is_first)
                 .or_else(|| own(MINUTES, PANEL_ADMINISTRATOR, local_day(latest?.created_at)))?;
-            draft.details.extend(waits.then(|| (UNTIL_APPROVAL.to_owned(), json!(true))));
+            draft.details.extend(Marks::members(|it| it.met_by_approval = waits.then_some(true)));
             draft.details.insert(Output::Addressees.name().to_owned(), json!([PANEL_CHAIR]));
             (draft, "Write the minutes of the sitting, and send them to the chair.")
         }

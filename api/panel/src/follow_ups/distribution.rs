@@ -14,7 +14,8 @@ use serde_json::{Map, Value, json};
 
 use super::completion::Completion;
 use super::judgement::{Known, known};
-use super::minutes_steps::{MINUTES_VERSION, pass_to_minutes_in_txn};
+use super::marks::Marks;
+use super::minutes_steps::pass_to_minutes_in_txn;
 use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, joined};
 use crate::sittings::record::chair_role;
 use crate::sittings::service::get as sitting;
@@ -135,7 +136,7 @@ impl Sending {
         if is_complete {
             let sent = (done.on.unwrap_or(today), sent_to.as_slice(), Disclosure::of(&done));
             let version = pass_to_minutes_in_txn(unit, &follow_up, sent).await?;
-            done.details.extend(version.map(|it| (MINUTES_VERSION.to_owned(), json!(it))));
+            done.details.extend(Marks::members(|it| it.minutes_version = version));
             return done.store_in_txn(unit, follow_up, today).await;
         }
         done.store_partial_in_txn(unit, follow_up).await

@@ -14,6 +14,7 @@ use serde_json::Value;
 
 use super::distribution::{recipients, roles_in};
 use super::engine::apply_in_txn;
+use super::marks::Marks;
 use super::record::{Disclosure, FollowUp, FollowUpKind, ON_MINUTES, Task, Verdict, joined};
 use super::service::visible;
 use crate::minutes::record::{MinutesStatus, Revision};
@@ -22,10 +23,6 @@ use crate::panel_file::record::{PanelFile, Part};
 
 /// The detail of a sitting's task with the revision that it is about. Without it, that is the first.
 pub(crate) const REVISION: &str = "revision";
-/// The detail of that task which says that the policy's clauses are met only by the approval.
-pub(crate) const UNTIL_APPROVAL: &str = "metByApproval";
-/// The detail of the last child's distribution with the version that its completion gave the minutes.
-pub(crate) const MINUTES_VERSION: &str = "minutesVersion";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Step {
@@ -175,7 +172,7 @@ pub(super) async fn pass_to_children_in_txn(
         return Ok(());
     };
     let progress = Progress::load(unit.tx, unit.council, id).await?;
-    if task.details.get(UNTIL_APPROVAL).is_some() && !progress.revisions.is_empty() {
+    if Marks::of(task).met_by_approval.is_some() && !progress.revisions.is_empty() {
         return Ok(());
     }
     let is_undone = revision_of(task) == 1 && task.details().reopened_on.is_some();

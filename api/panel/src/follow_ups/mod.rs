@@ -10,6 +10,7 @@ pub(crate) mod for_post;
 pub(crate) mod household;
 pub(crate) mod judgement;
 pub mod management;
+pub(crate) mod marks;
 pub(crate) mod minutes_steps;
 pub mod own;
 pub(crate) mod owner;

@@ -14,6 +14,7 @@ use serde_json::{Map, Value};
 
 use super::engine::end_notices_in_txn;
 use super::household::{Household, household};
+use super::marks::Marks;
 use super::record::{FollowUp, FollowUpState};
 use super::service::Draft;
 use super::store::follow_up_list_of_booking;
@@ -21,16 +22,13 @@ use crate::bookings::store::{booking_get, booking_list_of_sitting};
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
 
-/// Members of a follow-up's details: that it is about the carers, that a sibling's has completed it, and the digest of the
-/// letter that was issued for all. Views leave out the first and the last.
-pub(crate) const ABOUT_CARERS: &str = "aboutCarers";
+/// The member of a follow-up's details which says that a sibling's has completed it.
 const WITH_SIBLING: &str = "completedWithSibling";
-pub(crate) const JOINT_DIGEST: &str = "jointSha256";
 
 pub(super) fn marked(policy: &Policy, mut drafts: Vec<Draft>) -> Vec<Draft> {
     for draft in &mut drafts {
         if is_about_carers(policy.dictionary().vocabulary(), draft.code.as_str()) {
-            draft.details.insert(ABOUT_CARERS.to_owned(), Value::Bool(true));
+            draft.details.extend(Marks::members(|it| it.about_carers = Some(true)));
         }
     }
     drafts
@@ -54,7 +52,7 @@ pub(crate) async fn twins(
     caller: &Caller,
     one: &FollowUp,
 ) -> Result<Vec<Twin>, StoreError> {
-    let Some(id) = one.booking_id.filter(|_| one.details.get(ABOUT_CARERS).is_some()) else {
+    let Some(id) = one.booking_id.filter(|_| Marks::of(one).about_carers.is_some()) else {
         return Ok(Vec::new());
     };
     let council = &caller.council;
@@ -75,10 +73,10 @@ pub(crate) async fn twins(
             let Some(other) = twin(conn, caller, other).await? else { continue };
             // A letter that was issued for both stays one letter.
             let digest =
-                one.details.get(JOINT_DIGEST).filter(|_| one.status == FollowUpState::Completed);
+                Marks::of(one).joint_sha256.filter(|_| one.status == FollowUpState::Completed);
             let was_joint = digest.is_some()
                 && other.follow_up.status == FollowUpState::Completed
-                && digest == other.follow_up.details.get(JOINT_DIGEST);
+                && digest == Marks::of(&other.follow_up).joint_sha256;
             let both = [(&own.case, &booking), (&other.case, sibling)];
             if outcome(&other) == outcome(&own)
                 && (was_joint || household(conn, council, both).await? == Household::Same)

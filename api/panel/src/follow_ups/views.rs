@@ -14,12 +14,10 @@ use super::approval::approvable;
 use super::completion::{refuse_approval, status_after};
 use super::for_post::right_to_change;
 use super::management::{cancellable, escalatable};
-use super::minutes_steps::{MINUTES_VERSION, Step, UNTIL_APPROVAL};
-use super::own::IMPORTED_ROW;
+use super::marks::Marks;
+use super::minutes_steps::Step;
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::reopening::reopenable;
-use super::siblings::{ABOUT_CARERS, JOINT_DIGEST};
-use crate::letters::record::ISSUED_DIGEST;
 use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
@@ -194,11 +192,9 @@ fn operations(one: &FollowUp) -> Operations {
 
 /// The details without the members that only the server reads.
 fn public_details(follow_up: &FollowUp) -> Value {
-    let internal =
-        [IMPORTED_ROW, ISSUED_DIGEST, ABOUT_CARERS, JOINT_DIGEST, UNTIL_APPROVAL, MINUTES_VERSION];
     let mut details = OnBehalf::left_out_of(&follow_up.details);
     if let Some(members) = details.as_object_mut() {
-        members.retain(|name, _| !internal.contains(&name.as_str()));
+        Marks::remove_from(members);
     }
     details
 }

@@ -17,14 +17,15 @@ use permanence_store::ids::{FollowUpId, IssuedLetterId};
 use serde_json::{Map, Value, json};
 
 use super::people::{People, with_printable_names};
-use super::record::{ISSUED_DIGEST, IssuedLetter, digest_of};
+use super::record::{IssuedLetter, digest_of};
 use super::store::issued_letter_create_in_txn;
 use super::text;
 use crate::follow_ups::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
 use crate::follow_ups::distribution::roles_in;
 use crate::follow_ups::judgement::{Known, known, load, only_about};
+use crate::follow_ups::marks::Marks;
 use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, joined};
-use crate::follow_ups::siblings::{JOINT_DIGEST, complete_twin_in_txn};
+use crate::follow_ups::siblings::complete_twin_in_txn;
 
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct LetterDraft {
@@ -176,8 +177,10 @@ async fn keep_text_in_txn(
         issued_at: unit.now,
     };
     let digest = issued.digest().map_err(StoreError::from)?;
-    letter.add_details(Map::from_iter([(ISSUED_DIGEST.to_owned(), digest.into())]));
-    letter.add_details(joint.iter().map(|it| (JOINT_DIGEST.to_owned(), json!(it))).collect());
+
+    letter.add_details(Marks::members(|it| {
+        (it.issued_sha256, it.joint_sha256) = (Some(digest), joint.map(str::to_owned))
+    }));
     Ok(issued_letter_create_in_txn(unit.tx, unit.council, &issued).await?)
 }
 

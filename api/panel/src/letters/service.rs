@@ -7,7 +7,6 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::{Admits, CouncilContext, ServiceError, audited};
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
-use serde_json::Value;
 
 use super::record::{LetterTemplate, digest_of};
 use super::store::{
@@ -16,8 +15,9 @@ use super::store::{
 use super::text;
 use crate::decisions::store::decision_get;
 use crate::follow_ups::judgement::load;
+use crate::follow_ups::marks::Marks;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
-use crate::follow_ups::siblings::{JOINT_DIGEST, was_done_with_sibling};
+use crate::follow_ups::siblings::was_done_with_sibling;
 use crate::sittings::page::date_text;
 
 pub use crate::released::letter_page as page;
@@ -146,12 +146,12 @@ async fn as_written(
     };
     if !others.is_empty()
         && let Ok(joint) = text::letter(context, lead, &others, local_day(issued.issued_at)).await
-        && digest_of(&joint).ok().map(Value::from).as_ref() == letter.details.get(JOINT_DIGEST)
+        && digest_of(&joint).ok() == Marks::of(letter).joint_sha256
     {
         return Ok((all, joint));
     }
     let mut page = issued.content;
-    if letter.details.get(JOINT_DIGEST).is_some() {
+    if Marks::of(letter).joint_sha256.is_some() {
         let note = "Extract for this child's file. The letter that was sent was about a brother or sister too.";
         page.blocks.insert(0, Block::Paragraph(Text::bold(note)));
     }

@@ -18,8 +18,9 @@ use super::store::letter_template_get;
 use crate::bookings::store::booking_get;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_get;
+use crate::follow_ups::marks::Marks;
 use crate::follow_ups::record::{FollowUp, FollowUpState};
-use crate::follow_ups::siblings::{JOINT_DIGEST, Twin, twins};
+use crate::follow_ups::siblings::{Twin, twins};
 use crate::sittings::page::in_words;
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_get;
@@ -83,10 +84,10 @@ pub(crate) async fn siblings(
 ) -> Result<Vec<Twin>, ServiceError> {
     let read = async |conn: &mut Conn| twins(conn, &context.caller, letter).await;
     let mut twins = context.services.store.read(read).await?;
-    let joint = letter.details.get(JOINT_DIGEST);
+    let joint = Marks::of(letter).joint_sha256;
     twins.retain(|Twin { follow_up: it, .. }| match letter.status {
         FollowUpState::Open => it.status == FollowUpState::Open,
-        _ => joint.is_some() && it.details.get(JOINT_DIGEST) == joint,
+        _ => joint.is_some() && Marks::of(it).joint_sha256 == joint,
     });
     Ok(twins)
 }

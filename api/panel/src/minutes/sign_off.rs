@@ -22,7 +22,8 @@ use crate::follow_ups::completion::Completion;
 use crate::follow_ups::corrections::{corrected_in_txn, outdated_in_txn};
 use crate::follow_ups::distribution::Sending;
 use crate::follow_ups::judgement::{forbidden, is_approved, load_any};
-use crate::follow_ups::minutes_steps::{MINUTES_VERSION, Progress, Step, revision_of};
+use crate::follow_ups::marks::Marks;
+use crate::follow_ups::minutes_steps::{Progress, Step, revision_of};
 use crate::follow_ups::record::{
     Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
 };
@@ -104,9 +105,7 @@ pub(crate) async fn distribute_for_caller(
     // A client that completes each child's distribution first does not expect that to have changed the minutes.
     let mut open = of_sitting(context, minutes.sitting_id, FollowUpKind::Distribution).await?;
     let is_by_tasks = minutes.status == MinutesStatus::Distributed
-        && open
-            .iter()
-            .any(|it| it.details.get(MINUTES_VERSION).is_some_and(|it| *it == minutes.version));
+        && open.iter().any(|it| Marks::of(it).minutes_version == Some(minutes.version));
     if !(admits(minutes.version) || (is_by_tasks && admits(minutes.version - 1))) {
         return Err(ServiceError::Stale);
     }

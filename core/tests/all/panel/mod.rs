@@ -4,6 +4,7 @@ mod details;
 mod due;
 mod noted;
 mod places;
+mod tasks;
 
 use permanence_core::ids::Ids;
 use permanence_core::panel;
