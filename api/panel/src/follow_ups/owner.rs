@@ -237,8 +237,11 @@ impl List<'_> {
         case: Option<&Case>,
         people: impl IntoIterator<Item = &'p Candidate>,
     ) -> Holders<'p> {
-        let sitting = task.sitting_id.filter(|_| is_chair(post));
-        let chair = Chair::in_file(self.policy, self.staff.file, sitting, task.booking_id);
+        let (file, id) = (self.staff.file, task.sitting_id);
+        let chair = match is_chair(post) && id.is_some_and(|id| file.sittings.contains_key(&id)) {
+            true => Chair::in_file(self.policy, file, id, task.booking_id),
+            false => Chair::general(),
+        };
         holders(post.as_str(), self.setting(case, &chair), people)
     }
 

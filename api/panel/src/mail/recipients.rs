@@ -139,7 +139,7 @@ impl State<'_> {
     fn holders(&self, role: &str, place: Place<'_>) -> Holders<'_> {
         let day = place.day.filter(|_| THE_CHAIR.contains(&role));
         let chair = match (day, place.booking) {
-            (None, _) => Chair::default(),
+            (None, _) => Chair::general(),
             (Some(day), None) => Chair::of_sitting(self.policy, &day.sitting, &day.attendance),
             (Some(day), Some(it)) => Chair::of_item(self.policy, &day.sitting, it, &day.at(it)),
         };

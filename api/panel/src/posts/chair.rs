@@ -30,6 +30,11 @@ impl Chair {
         Self { panel, post, ..Self::default() }
     }
 
+    /// For work that belongs to no sitting. It goes to the general role, and not to all who chair some panel.
+    pub(crate) fn general() -> Self {
+        Self::of_panel(None, Code::new(PANEL_CHAIR).ok())
+    }
+
     /// For the item of a booking that these people attend.
     pub(crate) fn of_item(
         policy: &Policy,

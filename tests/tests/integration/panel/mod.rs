@@ -14,6 +14,7 @@ mod due_work;
 mod duties;
 mod facts;
 mod forms;
+mod holders;
 mod item;
 mod legal_advice;
 mod life_cycles;

@@ -243,6 +243,17 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         let chain = get(&format!("/v1/councils/{council}/audit-chain?compareRecords=true")).await;
         assert_eq!(chain["intact"], json!(true), "{chain}");
     }
+    let mut written = Vec::new();
+    for _ in 0..2 {
+        app.run_jobs().await.unwrap();
+        let mut events = 0;
+        for council in release.councils {
+            let auditor = app.client(council, Role::Auditor);
+            events += auditor.all("/audit-events?operation=runJobs").await.len();
+        }
+        written.push(events);
+    }
+    assert_eq!(written[0], written[1], "a second run of the jobs has written something");
 }
 
 /// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.

@@ -13,7 +13,7 @@ const DRIFT: &str = "trackers weekly exceptions exception_reports comparisons";
 // `panel` has four layers, and each has its own order.
 const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings papers legal_advice bookings \
     decisions letters minutes panel_file forms duties due_work calendars mail";
-const PANEL_USE_CASES: &str = "refusal members people posts follow_ups duties sittings bookings due_work \
+const PANEL_USE_CASES: &str = "refusal panel_file members people posts follow_ups duties sittings bookings due_work \
     attendance letters decisions minutes legal_advice papers offers forms calendars mail tasks bulk";
 const PANEL_VIEWS: &str =
     "views posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";

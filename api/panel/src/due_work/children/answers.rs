@@ -16,13 +16,14 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::BookingId;
 
-use super::LOG_TARGET;
 use super::file::ChildFile;
 use crate::bookings::item::Item;
 use crate::due_work::postponed::overdue_requests;
 use crate::follow_ups::record::Wanted;
 use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::record::SittingStatus;
+
+const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
 
 /// Without `steps_tracked_from`, an occasion is history if it was longer than this before the case was entered.
 pub(super) const HISTORY: Days = Days::new(60);

@@ -1,0 +1,106 @@
+//! Tasks, documents and offers agree on who holds a post, and on whether the panel can decide.
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use super::{attend, case};
+use crate::databases::TestDatabase;
+use crate::support::{Callers, Client, Day, id, text};
+
+const MATCH: &str = "permanent_fostering_match";
+
+async fn codes_of(user: &Client) -> Vec<String> {
+    let own = user.get("/tasks?mine=true&limit=200").items().await;
+    own.iter().map(|it| text(&it["followUp"]["code"])).collect()
+}
+
+/// Bradford on the day of a sitting that was booked in good time. Returns the sitting and the booking.
+async fn on_the_day(database: &TestDatabase) -> (Day, String, String) {
+    let before = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
+    let sitting = before.by(Role::PanelAdministrator).sitting("2026-03-24").id().await;
+    let child = case(&before, "CH-1").await;
+    let booked = before.by(Role::SocialWorker).booking(&child, &sitting, MATCH).id().await;
+    (Day::at(database, "bradford", "2026-03-24T15:00:00Z").await, sitting, booked)
+}
+
+/// A quorum without the head of service, so that the service manager chairs.
+fn under_the_deputy() -> Value {
+    let member = |role: &str| json!({ "role": role, "capacity": "member", "personRef": role });
+    let roles = ["through_care_service_manager", "social_work_service_manager", "iro_manager"];
+    json!({ "attendance": roles.map(member) })
+}
+
+fn recommends(booking: &Value) -> bool {
+    booking["operations"].as_array().unwrap().contains(&json!("recordRecommendation"))
+}
+
+#[tokio::test]
+async fn the_administrator_has_the_task_of_a_manager_whose_team_is_not_recorded() {
+    let day = Day::at(&TestDatabase::sqlite(), "bradford", "2026-03-02T09:30:00Z").await;
+    let (clerk, manager) = (day.by(Role::PanelAdministrator), day.by(Role::TeamManager));
+    let person = clerk.person("test-team_manager", "Kit Invented").set("roles", ["team_manager"]);
+    let (person, child) = (person.id().await, case(&day, "CH-1").await);
+    let action = json!({ "caseId": child, "description": "Read the plan.", "responsibleRole": "team_manager" });
+    clerk.post("/actions", action).created().await;
+
+    // Mail cannot know the team in the manager's token, so it goes to the administrator.
+    let has_it = async |user| codes_of(user).await.contains(&"other_action".to_owned());
+    assert_eq!((has_it(&manager).await, has_it(&clerk).await), (true, true));
+
+    let call = format!("PATCH /people/{person}");
+    clerk.clone().any_version().step(&call, json!({ "team": "north" })).success().await;
+    assert_eq!((has_it(&manager).await, has_it(&clerk).await), (true, false));
+}
+
+#[tokio::test]
+async fn a_list_offers_a_recommendation_only_with_a_quorum() {
+    let (day, sitting, booking) = on_the_day(&TestDatabase::sqlite()).await;
+    let clerk = day.by(Role::PanelAdministrator);
+    let offers = async || {
+        let one = clerk.get(&format!("/bookings/{booking}")).ok().await;
+        let agenda = clerk.get(&format!("/sittings/{sitting}/agenda")).ok().await;
+        let listed = clerk.get("/bookings").items().await;
+        [&one["booking"], &listed[0], &agenda["entries"][0]].map(recommends)
+    };
+    assert_eq!(offers().await, [false; 3]);
+    attend(&day, &sitting, &under_the_deputy()).await;
+    assert_eq!(offers().await, [true; 3]);
+}
+
+#[tokio::test]
+async fn a_booking_on_the_day_of_its_sitting_offers_what_it_does_when_it_is_read() {
+    let (day, sitting, _) = on_the_day(&TestDatabase::sqlite()).await;
+    attend(&day, &sitting, &under_the_deputy()).await;
+    let (clerk, late) = (day.by(Role::PanelAdministrator), case(&day, "CH-2").await);
+    let created = clerk.booking(&late, &sitting, MATCH).create().await;
+    let read = clerk.get(&format!("/bookings/{}", id(&created))).ok().await;
+    assert!(recommends(&created));
+    assert_eq!(created["operations"], read["booking"]["operations"]);
+}
+
+#[tokio::test]
+async fn the_minutes_name_the_deputy_who_chaired_and_the_deputy_approves_them() {
+    let database = TestDatabase::sqlite();
+    let (day, sitting, booking) = on_the_day(&database).await;
+    let clerk = day.by(Role::PanelAdministrator).any_version();
+    clerk.person("through_care_service_manager", "Dee Invented").create().await;
+    attend(&day, &sitting, &under_the_deputy()).await;
+    let deputy =
+        |day: &Day| day.app.user("bradford", "through_care_service_manager", Role::PanelChair, &[]);
+    let decision = json!({ "outcome": "deferred", "rationale": "The carers were away." });
+    deputy(&day)
+        .any_version()
+        .post(&format!("/bookings/{booking}/decision"), decision)
+        .created()
+        .await;
+    let minutes = clerk.post(&format!("/sittings/{sitting}/minutes"), json!({})).created().await;
+    assert_eq!(minutes["items"][0]["chair"]["name"], "Dee Invented");
+
+    let day = Day::at(&database, "bradford", "2026-03-25T09:30:00Z").await;
+    let clerk = day.by(Role::PanelAdministrator).any_version();
+    let task = &clerk.get("/tasks?mine=true&kind=record").items().await[0]["followUp"];
+    clerk.post(&format!("/follow-ups/{}/completion", id(task)), json!({})).ok().await;
+    let approves = async |user| codes_of(&user).await.contains(&"approve_minutes".to_owned());
+    assert!(approves(deputy(&day)).await);
+    assert!(!approves(day.by(Role::PanelChair)).await, "another chair has the deputy's task");
+}
