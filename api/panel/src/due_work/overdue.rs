@@ -69,10 +69,11 @@ pub(super) async fn notify(
 /// Papers have their own reminders, and the action for the next period reminds of a duty. A notice about access would be hidden
 /// with its case. The work for one child does not know whether the sitting has a task for the minutes.
 fn is_chased(task: &Task, about: &FollowUpFilter) -> bool {
-    task.code != *SUBMIT_PAPERS
-        && !matches!(task.cause(), Cause::Period(_))
-        && !ABOUT_ACCESS.contains(&task.code.as_str())
-        && !(about.is_of_one_child() && task.code == *MINUTES)
+    let is_left_out = task.code == *SUBMIT_PAPERS
+        || matches!(task.cause(), Cause::Period(_))
+        || ABOUT_ACCESS.contains(&task.code.as_str())
+        || (about.is_of_one_child() && task.code == *MINUTES);
+    !is_left_out
 }
 
 /// Creates the notices for the reminders that are due.

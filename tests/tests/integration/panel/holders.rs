@@ -27,7 +27,7 @@ async fn on_the_day(database: &TestDatabase) -> (Day, String, String) {
 fn under_the_deputy() -> Value {
     let member = |role: &str| json!({ "role": role, "capacity": "member", "personRef": role });
     let roles = ["through_care_service_manager", "social_work_service_manager", "iro_manager"];
-    json!({ "attendance": roles.map(member) })
+    json!({ "present": roles.map(member) })
 }
 
 fn recommends(booking: &Value) -> bool {
