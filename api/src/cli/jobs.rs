@@ -15,6 +15,9 @@ use super::rulebooks::compile;
 use super::{Failure, hints};
 use crate::jobs;
 
+/// The most rounds of mail in one run.
+const MAIL_ROUNDS: usize = 4;
+
 /// Options of the command.
 #[derive(Debug, Args)]
 pub(crate) struct Options {
@@ -87,8 +90,16 @@ async fn work(
 async fn mail(state: &AppState, code: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
     state.config.mail.check(state.config.is_development())?;
     Mailer::new(&state.config.mail)?;
-    let jobs::Sent { accepted, refused, waiting, outage } =
-        jobs::send_mail(&state.services, code).await?;
+    let (mut accepted, mut refused, mut last) = (0, 0, jobs::Sent::default());
+    // Mail ends tasks, after which others can be due. So a round follows, and the next run has nothing left to write.
+    for round in 0..MAIL_ROUNDS {
+        last = jobs::send_mail(&state.services, code).await?;
+        (accepted, refused) = (accepted + last.accepted, refused + last.refused);
+        if last.outage.is_some() || (round > 0 && last.accepted + last.refused == 0) {
+            break;
+        }
+    }
+    let jobs::Sent { waiting, outage, .. } = last;
     writeln!(out, "{code}: {accepted} e-mails sent, {refused} refused, {waiting} waiting")?;
     let Some(problem) = outage else { return Ok(()) };
     let hint = "`permanence config check` or `listMailDeliveries` gives the cause";

@@ -101,10 +101,15 @@ impl<I: Ids> Plan<I> {
             let mut new = it.clone().into_task((self.new_id)(), self.now);
             let mut same: Vec<&mut Task<I>> = self.tasks.iter_mut().take(known).collect();
             same.retain(|one| one.is_same_as(&new));
-            if let Some(open) = same.iter_mut().find(|one| one.is_open()) {
+            let before = kept.len();
+            // A user can open a task again after another has taken its place. Both then stay.
+            for open in same.iter_mut().filter(|one| one.is_open()) {
                 update(open, it);
                 kept.push(open.id);
-            } else if let Some(due_on) = it.due_after(same.iter().map(|one| &**one), today) {
+            }
+            if kept.len() == before
+                && let Some(due_on) = it.due_after(same.iter().map(|one| &**one), today)
+            {
                 new.apply(Verdict::DueOn(due_on));
                 self.tasks.push(new);
             }

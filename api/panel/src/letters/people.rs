@@ -53,7 +53,8 @@ impl People {
             let item = item.with_siblings(context, policy).await?.unwrap_or(item);
             let names = attendee_names(context, &item.attendance).await?;
             let there: Vec<&Attendance> = item.attended().collect();
-            let chair = chair_of(policy, (&item.sitting, &item.booking), &there, &names);
+            let chair =
+                chair_of(policy, (&item.sitting, item.booking.session.as_ref()), &there, &names);
             if let Some((post, name)) = chair {
                 (people.chair_post, people.chair) = (Some(post), name);
             }

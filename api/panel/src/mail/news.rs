@@ -127,7 +127,7 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
     let booking = day.and_then(|day| day.booking(one.booking_id));
     let place = Place { case: one.case_id, day, booking };
     let by_role: Vec<Vec<&Recipient>> =
-        roles_of(one).into_iter().map(|role| state.in_role(role, place)).collect();
+        roles_of(one).into_iter().map(|role| readers(state, one, role, place)).collect();
     // A role without people is left to the user who has the task.
     let completes = by_role.iter().all(|people| !people.is_empty()).then_some(one);
     let (mut people, due_on) = (by_role.concat(), one.due_on.unwrap_or(local_day(one.created_at)));
@@ -173,6 +173,16 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
     Some(all)
 }
 
+/// The people in a role who may read a task.
+fn readers<'a>(
+    state: &'a State<'_>,
+    one: &FollowUp,
+    role: &str,
+    place: Place<'_>,
+) -> Vec<&'a Recipient> {
+    state.in_role(role, place).into_iter().filter(|it| state.may_read(it, one)).collect()
+}
+
 /// The assignee, or else the people in the responsible role, or else the administrators.
 fn in_charge<'a>(
     state: &'a State<'_>,
@@ -180,12 +190,11 @@ fn in_charge<'a>(
     place: Place<'_>,
     in_role: Vec<&'a Recipient>,
 ) -> Vec<&'a Recipient> {
-    let is_assignee = |it: &&Recipient| {
-        it.id.is_some() && it.id == one.assignee_id && state.may_know(it, place.case)
-    };
+    let is_assignee =
+        |it: &&Recipient| it.id.is_some() && it.id == one.assignee_id && state.may_read(it, one);
     match state.people.iter().find(is_assignee) {
         Some(person) => vec![person],
-        None if in_role.is_empty() => state.in_role(PANEL_ADMINISTRATOR, place),
+        None if in_role.is_empty() => readers(state, one, PANEL_ADMINISTRATOR, place),
         None => in_role,
     }
 }

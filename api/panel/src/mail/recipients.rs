@@ -3,13 +3,14 @@
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_core::contract::code::SOCIAL_WORKER;
-use permanence_service::access::readers::Ways;
+use permanence_service::access::readers::{Access, Ways};
 use permanence_service::case_people::{self, CasePerson, needs_naming};
 use permanence_store::ids::{CaseId, PersonId};
 
 use super::state::{Day, State};
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
+use crate::follow_ups::record::FollowUp;
 use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::{Person, PersonKind};
@@ -100,6 +101,14 @@ impl State<'_> {
         let guard = self.file.guards.get(&id);
         self.file.cases.contains_key(&id)
             && guard.is_none_or(|it| it.admits(&person.key, Ways::ALL))
+    }
+
+    /// Whether a person may know of a task's case, and the task is not among the records that are sealed for them.
+    pub(super) fn may_read(&self, person: &Recipient, task: &FollowUp) -> bool {
+        let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
+        let access = guard.map(|it| it.access(&person.key, Ways::ALL));
+        self.may_know(person, task.case_id)
+            && !matches!(access, Some(Access::Without(it)) if it.covers(task.id.untyped()))
     }
 
     pub(super) fn person(&self, key: Option<&String>) -> Option<&Recipient> {

@@ -27,7 +27,7 @@ use crate::people::names::Names;
 use crate::posts::chair::chair_of;
 use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
-use crate::sittings::record::Sitting;
+use crate::sittings::record::{Sitting, chair_role};
 
 /// A decision or recommendation with its follow-ups.
 type Made = (Decision, Vec<FollowUp>);
@@ -75,7 +75,7 @@ pub(super) async fn drafted(
         MinutesPerson { role: one.role, name, booking_id: None, capacity: None }
     });
     Ok(MinutesContent {
-        chair: crate::sittings::record::chair_role(sitting, None),
+        chair: post_in_chair(policy, &attended),
         present: present.collect(),
         apologies: apologies.collect(),
         opening: before.and_then(|before| before.opening.clone()),
@@ -129,6 +129,16 @@ async fn load_made(
     Ok(decision_get(conn, council, id).await?.map(|decision| (decision, follow_ups)))
 }
 
+/// The post that chaired a sitting with one session. The general role of a chair says less than the planned post.
+fn post_in_chair(policy: &Policy, attended: &Attended) -> Option<Code> {
+    let Attended { sitting, attendance, names, .. } = attended;
+    let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
+    let found = chair_of(policy, (sitting, None), &there, names).map(|(post, _)| post);
+    found
+        .filter(|it| sitting.sessions.len() <= 1 && *it != *PANEL_CHAIR)
+        .or_else(|| chair_role(sitting, None))
+}
+
 fn item(
     policy: &Policy,
     attended: &Attended,
@@ -138,7 +148,8 @@ fn item(
 ) -> MinutesItem {
     let booking = &heard.booking;
     let there = Attendance::of_item(&attended.attendance, &heard.item);
-    let chair = chair_of(policy, (&attended.sitting, booking), &there, &attended.names);
+    let chair =
+        chair_of(policy, (&attended.sitting, booking.session.as_ref()), &there, &attended.names);
     let chair =
         chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
     let minuted = |one: Made| made(policy, one, chair.as_ref());

@@ -89,14 +89,13 @@ impl Chair {
     }
 }
 
-/// The post and the name of the chair of an item, for documents. There is no name if the list has several people in that post.
+/// The post and the name of the chair of a session, for documents. There is no name if the list has several people in that post.
 pub(crate) fn chair_of(
     policy: &Policy,
-    (sitting, booking): (&Sitting, &Booking),
+    (sitting, session): (&Sitting, Option<&Code>),
     there: &[&Attendance],
     names: &HashMap<AttendanceId, String>,
 ) -> Option<(Code, Option<String>)> {
-    let session = booking.session.as_ref();
     let (general, own): (Vec<&Attendance>, Vec<&Attendance>) =
         in_chair(policy, sitting, session, there)
             .into_iter()

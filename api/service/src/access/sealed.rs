@@ -165,7 +165,7 @@ fn adoption(versions: &[(AuditEvent, Value)], today: NaiveDate) -> Option<Adopte
     latest
 }
 
-/// The records that are dated up to the order, or were entered before the next time in care was.
+/// The records that are dated up to the order, or were entered before the next time in care was, and later tasks about them.
 fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)]) -> Sealed {
     let (mut records, mut shared, mut notes) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let mut is_back = false;
@@ -184,9 +184,18 @@ fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)])
         {
             records.insert(id);
             shared.extend(text("sittingId").and_then(|it| it.parse::<AnyId>().ok()));
+        } else if subject_of_task(record).is_some_and(|it| records.contains(&it)) {
+            records.insert(id);
         }
     }
     Sealed { case_id, order_on, records, shared, notes }
+}
+
+/// The record that a task or a notice would give away: another task, or else its decision, or else its booking.
+fn subject_of_task(record: &Value) -> Option<AnyId> {
+    record.get("dueKey")?;
+    let mut named = ["/details/followUpId", "/decisionId", "/bookingId"].into_iter();
+    named.find_map(|pointer| record.pointer(pointer)?.as_str())?.parse().ok()
 }
 
 /// The start of care that an imported list shows. Its episode may come months later, with the next return.

@@ -121,6 +121,15 @@ fn an_unwanted_task_ends_with_its_notice_and_a_second_plan_changes_nothing() {
 }
 
 #[test]
+fn a_task_that_is_opened_again_does_not_end_the_one_that_took_its_place() {
+    let first = stored("open", None, json!({ "reopenedOn": "2026-03-10" }));
+    let second = Task::from(super::FollowUp { id: 2, ..first.clone().into_row() });
+    let mut plan = plan(&[first, second], "03-10");
+    plan.want(&[wanted(Returns::AfterAWeek)], |_| Some(Verdict::cancel("gone")));
+    assert!(plan.changes().is_empty());
+}
+
+#[test]
 fn every_stored_row_has_a_cause() {
     let cause = |own: Value| Task::from(follow_up(own)).cause().clone();
     let of_council =

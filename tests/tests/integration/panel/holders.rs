@@ -94,11 +94,13 @@ async fn the_minutes_name_the_deputy_who_chaired_and_the_deputy_approves_them() 
         .created()
         .await;
     let minutes = clerk.post(&format!("/sittings/{sitting}/minutes"), json!({})).created().await;
-    assert_eq!(minutes["items"][0]["chair"]["name"], "Dee Invented");
+    assert_eq!(minutes["entries"][0]["chair"]["name"], "Dee Invented", "{minutes}");
+    assert_eq!(minutes["chair"], "through_care_service_manager");
 
     let day = Day::at(&database, "bradford", "2026-03-25T09:30:00Z").await;
     let clerk = day.by(Role::PanelAdministrator).any_version();
-    let task = &clerk.get("/tasks?mine=true&kind=record").items().await[0]["followUp"];
+    let own = clerk.get("/tasks?mine=true&kind=record").items().await;
+    let task = own.iter().map(|it| &it["followUp"]).find(|it| it["code"] == "minutes").unwrap();
     clerk.post(&format!("/follow-ups/{}/completion", id(task)), json!({})).ok().await;
     let approves = async |user| codes_of(&user).await.contains(&"approve_minutes".to_owned());
     assert!(approves(deputy(&day)).await);

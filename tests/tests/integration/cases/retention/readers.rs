@@ -130,6 +130,31 @@ on_both_databases!(
         assert!(later.get(CLERK, "/tasks?mine=true").await.text.contains("CH-1"));
     }
 
+    async fn a_later_notice_about_a_sealed_task_is_sealed_too(database: &TestDatabase) {
+        let council = Council::with(database, "2025-03-03T09:00:00Z", &[]).await;
+        let case = council.sync("first", "Finch", vec![episode("2024-01-10", None)]).await;
+        let action = json!({ "caseId": case, "description": "Write to the birth family.", "dueOn": "2026-03-04" });
+        let action = id(&council.post(CLERK, "/actions", action).created().await);
+        let case = case.as_str().unwrap();
+
+        let council = Council::with(database, "2026-03-02T09:00:00Z", &[]).await;
+        let mut adoption = episode("2024-01-10", Some(("2025-06-02", "E11")));
+        adoption["details"]["placement"] = json!("A6");
+        council.sync("first", "Finch", vec![adoption.clone()]).await;
+        council.restrict(case, true).await;
+        council.sync("second", "Finch", vec![adoption, episode("2026-01-05", None)]).await;
+
+        let council = Council::with(database, "2026-03-10T09:00:00Z", &[]).await;
+        council.grant(case, "test-head_of_service", false).await;
+        let path = format!("/notices?caseId={case}");
+        assert!(council.get(HEAD, &path).await.text.contains(&action), "there is no notice");
+        let worker = council.worker("second");
+        worker.get(&format!("/cases/{case}")).await.expect(200);
+        for list in [path.as_str(), "/tasks"] {
+            assert!(!worker.get(list).await.expect(200).text.contains(&action), "{list}");
+        }
+    }
+
     async fn work_after_a_return_that_only_a_list_shows_is_not_sealed(database: &TestDatabase) {
         let council = Council::with(database, "2025-07-01T09:00:00Z", &[]).await;
         let adopted = "CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\nCH1,10/01/2025,S,E1,N1,A6,PR1,02/06/2025,E11\n";
