@@ -70,31 +70,43 @@ pub const COUNCILS: &[Council] = &[
     },
 ];
 
+/// The rulebook that `docs/rulebook.md` builds. Only pilots use it.
+pub static TUTORIAL: Council = Council { code: "anytown", panel: None };
+
 impl Council {
     pub fn named(code: &str) -> Result<&'static Self, String> {
-        let codes: Vec<&str> = COUNCILS.iter().map(|council| council.code).collect();
-        COUNCILS
-            .iter()
-            .find(|council| council.code == code)
+        let mut all = COUNCILS.iter().chain([&TUTORIAL]);
+        let codes: Vec<&str> = all.clone().map(|council| council.code).collect();
+        all.find(|council| council.code == code)
             .ok_or(format!("choose one of {}", codes.join(", ")))
     }
 
-    /// Its compiled plugin, or the rulebook without a clause.
+    /// Its compiled plugin, or its rulebook.
     pub fn rules(&self) -> Councils {
-        static LAW: LazyLock<Councils> = LazyLock::new(law_alone);
-        let all = if self.panel.is_some() { councils() } else { LAW.clone() };
+        static LAW: LazyLock<Councils> = LazyLock::new(|| compiled("law", LAW_ALONE));
+        let all = match self.code {
+            "law" => LAW.clone(),
+            "anytown" => compiled("anytown", &tutorial()),
+            _ => councils(),
+        };
         all.iter().filter(|it| it.code().as_str() == self.code).map(Arc::clone).collect()
     }
 }
 
-fn law_alone() -> Councils {
+const LAW_ALONE: &str = "council: { code: law, name: Anytown Council, gss: E06000099 }\nedition: { id: '1', title: The law alone }\n";
+
+fn tutorial() -> String {
+    let blocks = include_str!("../../docs/rulebook.md").split("```");
+    blocks.filter_map(|block| block.strip_prefix("yaml anytown.yaml\n")).collect()
+}
+
+fn compiled(code: &str, rulebook: &str) -> Councils {
     let folder = tempfile::tempdir().expect("a folder");
-    let source = folder.path().join("law.yaml");
-    let rulebook = "council: { code: law, name: Anytown Council, gss: E06000099 }\nedition: { id: '1', title: The law alone }\n";
+    let source = folder.path().join(format!("{code}.yaml"));
     std::fs::write(&source, rulebook).expect("a file");
     let built = permanence_plugin::build::compile(&source).expect("a rulebook");
     std::fs::remove_file(source).expect("the file");
-    std::fs::write(folder.path().join("law.rulebook.json"), built).expect("a file");
+    std::fs::write(folder.path().join(format!("{code}.rulebook.json")), built).expect("a file");
     let settings =
         LoadSettings::new(Source::Folder(folder.path().into()), true, library("permanence"));
     load(&settings).expect("it loads").councils

@@ -6,6 +6,7 @@ mod driver;
 mod fault;
 mod invariants;
 mod model;
+mod pilot;
 mod run;
 #[cfg(test)]
 mod tests;
@@ -17,7 +18,7 @@ use std::time::{Instant, UNIX_EPOCH};
 
 use clap::Parser;
 
-use crate::councils::{COUNCILS, Council};
+use crate::councils::{COUNCILS, Council, TUTORIAL};
 use crate::model::generate;
 use crate::model::step::{Step, parse};
 use crate::model::world::World;
@@ -53,9 +54,20 @@ struct Options {
     /// Checks nothing, and writes the tasks, mail and offers after each step to a file in this folder.
     #[arg(long, value_name = "FOLDER")]
     trace: Option<PathBuf>,
+    /// Runs pilots of so many weeks in place of the steps: staff do what their lists say.
+    #[arg(long, value_name = "WEEKS", conflicts_with_all = ["steps", "length", "trace"])]
+    pilot: Option<u16>,
 }
 
 impl Options {
+    /// Runs a pilot and prints its report. Returns whether it has found nothing.
+    fn run_pilot(&self, seed: u64, council: &'static Council, weeks: u16) -> bool {
+        let council = if council.code == "law" { &TUTORIAL } else { council };
+        let report = pilot::run(council, seed, weeks, self.postgres);
+        println!("pilot {seed}, {}: {report}", council.code);
+        report.is_clean()
+    }
+
     /// Plays steps and prints the result. Returns whether they have passed.
     fn play(&self, name: &str, council: &'static Council, steps: &[Step]) -> bool {
         let simulation = Simulation {
@@ -106,8 +118,13 @@ fn explore(options: &Options) -> bool {
     let first = options.seed.unwrap_or(UNIX_EPOCH.elapsed().expect("a time").subsec_nanos());
     for seed in u64::from(first).. {
         let council = options.council.unwrap_or(&COUNCILS[seed as usize % COUNCILS.len()]);
-        let steps = generate::steps(seed, options.length.into());
-        has_passed &= options.play(&format!("seed {seed}"), council, &steps);
+        has_passed &= match options.pilot {
+            Some(weeks) => options.run_pilot(seed, council, weeks),
+            None => {
+                let steps = generate::steps(seed, options.length.into());
+                options.play(&format!("seed {seed}"), council, &steps)
+            }
+        };
         let is_over = begun.elapsed().as_secs() >= options.seconds.unwrap_or(0);
         if is_over || !(has_passed || options.keep_going) {
             break;

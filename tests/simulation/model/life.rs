@@ -134,7 +134,7 @@ impl Life {
     }
 }
 
-fn episode(episode: &Episode) -> Value {
+pub fn episode(episode: &Episode) -> Value {
     let details = json!({
         "start": episode.start.map(CodedValue::code),
         "legalStatus": episode.legal_status.map(CodedValue::code),
@@ -146,11 +146,11 @@ fn episode(episode: &Episode) -> Value {
     event("episode", episode.started_on, episode.ended_on, details)
 }
 
-fn event(kind: &str, started: NaiveDate, ended: Option<NaiveDate>, details: Value) -> Value {
+pub fn event(kind: &str, started: NaiveDate, ended: Option<NaiveDate>, details: Value) -> Value {
     json!({ "kind": kind, "startedOn": started, "endedOn": ended, "details": details })
 }
 
-fn option(plan: Plan) -> &'static str {
+pub fn option(plan: Plan) -> &'static str {
     match plan {
         Plan::Home => "return_home",
         Plan::Fostering => "permanent_fostering",

@@ -23,6 +23,10 @@ pub enum Person {
     Officer,
     /// Approves redactions.
     SecondOfficer,
+    /// In a pilot, holds this post and chairs in it.
+    InChair(&'static str),
+    /// In a pilot, holds this post and is a member of a panel.
+    InSeat(&'static str),
 }
 
 /// Those who get access to every restricted case. They do not work with children, so they do not count as staff.
@@ -35,8 +39,8 @@ impl Person {
             Self::Manager(_) => Role::TeamManager,
             Self::Administrator | Self::Clerk => Role::PanelAdministrator,
             Self::Head => Role::HeadOfService,
-            Self::Member => Role::PanelMember,
-            Self::Chair => Role::PanelChair,
+            Self::Member | Self::InSeat(_) => Role::PanelMember,
+            Self::Chair | Self::InChair(_) => Role::PanelChair,
             Self::ReviewingOfficer => Role::IndependentReviewingOfficer,
             Self::Lawyer => Role::LegalAdviser,
             Self::System => Role::IntegrationClient,
@@ -45,12 +49,16 @@ impl Person {
     }
 
     pub fn post(self) -> &'static str {
-        if self == Self::Lawyer { "local_authority_lawyer" } else { self.role().as_str() }
+        match self {
+            Self::Lawyer => "local_authority_lawyer",
+            Self::InChair(post) | Self::InSeat(post) => post,
+            _ => self.role().as_str(),
+        }
     }
 
     /// The subject of the token, such as `worker-1`.
     pub fn subject(self) -> String {
-        format!("{self:?}").to_lowercase().replace('(', "-").replace(')', "")
+        format!("{self:?}").to_lowercase().replace('(', "-").replace([')', '"'], "")
     }
 
     pub fn team(self) -> Option<&'static str> {

@@ -3,8 +3,8 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use super::desk::filled;
 use super::desk::{TODAY, items};
-use super::filling::filled;
 use super::offers::{BEFORE, child, urgent};
 use super::pressing::{Office, USERS};
 use crate::databases::TestDatabase;

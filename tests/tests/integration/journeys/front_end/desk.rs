@@ -7,7 +7,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
-use crate::support::{Answered, Callers, Day, text};
+use crate::support::{Answered, Callers, Day, filled_on, text};
 
 /// The day of the decisions, after all sittings.
 pub(super) const TODAY: &str = "2026-04-30";
@@ -20,6 +20,10 @@ pub(super) struct Desk {
 
 pub(super) fn items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
+}
+
+pub(super) fn filled(schema: &Value, all: bool) -> Value {
+    filled_on(TODAY, schema, all)
 }
 
 impl Desk {

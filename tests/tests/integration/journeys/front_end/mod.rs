@@ -3,7 +3,6 @@
 mod deciders;
 mod desk;
 mod etags;
-mod filling;
 mod labels;
 mod offers;
 mod pressing;
@@ -12,8 +11,8 @@ use permanence_api::auth::Role;
 use permanence_core::Capability;
 use serde_json::{Value, json};
 
+use self::desk::filled;
 use self::desk::{Desk, items};
-use self::filling::filled;
 use self::labels::Labels;
 use crate::databases::TestDatabase;
 use crate::journeys::panel::import_child;

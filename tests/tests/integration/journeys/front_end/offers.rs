@@ -5,8 +5,8 @@ use std::collections::HashMap;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use super::desk::filled;
 use super::desk::{TODAY, items};
-use super::filling::filled;
 use super::pressing::{Office, Presser, REVIEWERS, USERS};
 use crate::databases::TestDatabase;
 use crate::support::{Callers as _, Client, Day, id, text};

@@ -6,8 +6,8 @@ use std::sync::LazyLock;
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
+use super::desk::filled;
 use super::desk::items;
-use super::filling::filled;
 use crate::databases::TestDatabase;
 use crate::support::{Client, Operation, Spec, TestApp, councils, id, text};
 

@@ -1,0 +1,210 @@
+//! Workers book children on the sitting that the server offers, and hand in papers and forms.
+
+use chrono::Datelike as _;
+use permanence_tests::support::filled_on;
+use serde_json::{Value, json};
+
+use super::{Attempt, Pilot, Problem, Refusal};
+use crate::driver::server::{day, items, text};
+use crate::fault::Outcome;
+use crate::model::staff::Person::{self, Administrator, Worker};
+
+impl Pilot {
+    /// The bookings of a case that wait for their sitting.
+    pub(super) async fn listed(&self, case_id: &Value) -> Outcome<Vec<Value>> {
+        let path = format!("/bookings?caseId={}&status=listed", text(case_id));
+        self.server.list(Administrator, &path).await
+    }
+
+    async fn next_free(&self, person: Person, request: &str) -> Outcome<Value> {
+        let path = format!("/next-free-sitting?requestType={request}");
+        Ok(self.server.get(person, &path).allowing(&[403, 404]).await?.json()["sitting"].take())
+    }
+
+    pub(super) async fn book(
+        &mut self,
+        person: Person,
+        case_id: &Value,
+        request: &str,
+    ) -> Outcome<Attempt> {
+        let sitting = self.next_free(person, request).await?;
+        let body = json!({ "caseId": case_id, "sittingId": sitting["id"], "requestType": request, "requestedBy": "social_worker" });
+        let response =
+            self.server.post(person, "/bookings", body).allowing(&[403, 404, 409, 422]).await?;
+        Ok(self.in_time(Refusal::or_body(person, &response), "createBooking"))
+    }
+
+    pub(super) async fn move_booking(&mut self, person: Person, booking: &str) -> Outcome<Attempt> {
+        let read = self.server.get(person, booking).send().await?;
+        let sitting = self.next_free(person, text(&read["booking"]["requestType"])).await?;
+        let body = json!({ "sittingId": sitting["id"], "reason": "It was not heard." });
+        let moved = self.attempt(person, &format!("{booking}/relocation"), body).await?;
+        Ok(self.in_time(moved, "moveBooking"))
+    }
+
+    /// A place on a sitting is of no use once its papers are late.
+    fn in_time(&mut self, placed: Attempt, operation: &str) -> Attempt {
+        if let Ok(view) = &placed {
+            self.report
+                .used
+                .insert(format!("{operation} {}", text(&view["booking"]["requestType"])));
+            let is_past =
+                |it: &Value| it["name"] == "papersDueOn" && day(&it["on"]) < Some(self.today);
+            if view["booking"]["status"] == "removed_from_list"
+                || items(&view["dates"]).iter().any(is_past)
+            {
+                let example = format!("on {}, it offers {}", self.today, view["heldOn"]);
+                self.report.add(
+                    Problem::Impossible,
+                    "getNextFreeSitting",
+                    text(&view["booking"]["id"]),
+                    example,
+                );
+            }
+        }
+        placed
+    }
+
+    /// Submits the papers that are missing, with all their subjects and without another person's approval.
+    pub(super) async fn hand_in(&mut self, person: Person, booking: &str) -> Outcome<Attempt> {
+        let mut last = Ok(self.server.get(person, booking).send().await?);
+        // A paper can make the policy ask for another.
+        for _ in 0..30 {
+            let Ok(view) = &last else { break };
+            let is_missing = |it: &&Value| it["required"] == true && it["status"] == "missing";
+            let Some(entry) = items(&view["checklist"]).iter().find(is_missing) else { break };
+            let form = &entry["schema"]["properties"];
+            let paper = json!({ "document": text(&entry["document"]).split('|').next(), "contents": choices(&form["contents"]) });
+            let response = self
+                .server
+                .post(person, &format!("{booking}/papers"), paper)
+                .allowing(&[403, 409, 422])
+                .await?;
+            last = Refusal::or_body(person, &response);
+            if last.is_ok() {
+                last = Ok(self.server.get(person, booking).send().await?);
+            }
+        }
+        Ok(last)
+    }
+
+    /// Gives the approval of a post to each paper whose form names it.
+    pub(super) async fn approve_papers(
+        &mut self,
+        person: Person,
+        booking: &str,
+        post: &Value,
+    ) -> Outcome<Attempt> {
+        let mut last = Ok(self.server.get(person, booking).send().await?);
+        let awaiting = last.iter().flat_map(awaited).filter(|(_, it)| it == post);
+        for (paper, _) in awaiting.collect::<Vec<_>>() {
+            let mut approvals = items(&paper["approvals"]).to_vec();
+            approvals.push(post.clone());
+            let body = json!({ "document": paper["document"], "contents": paper["contents"], "approvals": approvals });
+            let response = self
+                .server
+                .post(person, &format!("{booking}/papers"), body)
+                .allowing(&[403, 409, 422])
+                .await?;
+            last = Refusal::or_body(person, &response);
+        }
+        Ok(last)
+    }
+
+    /// Each paper that awaits an approval needs a task among the open ones. Without one, a colleague asks the holder.
+    pub(super) async fn check_approvals(&mut self, open: &[Value]) -> Outcome {
+        for booking in self.server.list(Administrator, "/bookings?status=listed").await? {
+            let (id, path) = (&booking["id"], format!("/bookings/{}", text(&booking["id"])));
+            let view = self.server.get(Administrator, &path).send().await?;
+            let Some((paper, post)) = awaited(&view).into_iter().next() else { continue };
+            let asks = |it: &Value| {
+                it["followUp"]["bookingId"] == *id && it["followUp"]["code"] == "approve_paper"
+            };
+            if !open.iter().any(asks) {
+                let example = format!("{} awaits {post}", paper["document"]);
+                self.report.add(Problem::NoOneIsAsked, "approval", text(id), example);
+                let holder = self.holder(&post, &booking["caseId"]).unwrap_or(Administrator);
+                self.approve_papers(holder, &path, &post).await?.ok();
+            }
+        }
+        Ok(())
+    }
+
+    /// The work that no list asks for: two requests and a form each week, of each type in turn.
+    pub(super) async fn make_requests(&mut self) -> Outcome {
+        let week = self.today.iso_week().week() as usize;
+        let types: Vec<String> = self
+            .office
+            .panels
+            .iter()
+            .flat_map(|it| &it.request_types)
+            .map(ToString::to_string)
+            .collect();
+        let in_care = self.system.children.iter().filter(|it| it.is_in_care());
+        let cases: Vec<(Value, Person)> =
+            in_care.map(|it| (json!(it.case_id), Worker(it.worker))).collect();
+        for request in types.iter().cycle().skip(2 * week).take(2) {
+            // Every tenth child waits for a match with their foster carers.
+            let is_match = request == "permanent_fostering_match";
+            let place =
+                if is_match { 10 * self.random.below(3) } else { self.random.below(cases.len()) };
+            let Some((case_id, worker)) = cases.get(place) else { continue };
+            if self.listed(case_id).await?.is_empty() {
+                let booked = self.book(*worker, case_id, request).await?;
+                self.expect("createBooking", booked);
+            }
+        }
+        let forms = self.server.list(Administrator, "/forms?about=case").await?;
+        if let Some(form) = forms.iter().cycle().nth(week) {
+            let (case_id, worker) = self.random.one_of(&cases);
+            let form =
+                self.server.get(*worker, &format!("/forms/{}", text(&form["code"]))).send().await?;
+            let body = json!({ "form": form["code"], "content": filled_on(&self.today.to_string(), &form["schema"], true) });
+            let path = format!("/cases/{}/form-submissions", text(case_id));
+            let response =
+                self.server.post(*worker, &path, body).allowing(&[403, 409, 422]).await?;
+            self.expect("submitForm", Refusal::or_body(*worker, &response));
+        }
+        Ok(())
+    }
+
+    /// Notes the result of an operation that only the policy may refuse.
+    pub(super) fn expect(&mut self, operation: &str, attempt: Attempt) -> Option<Value> {
+        match &attempt {
+            Ok(_) => _ = self.report.used.insert(operation.to_owned()),
+            Err(refusal) if refusal.is_by_rule => {}
+            Err(refusal) => {
+                self.report.add(
+                    Problem::Impossible,
+                    operation,
+                    &format!("{operation} {}", self.today),
+                    &refusal.why,
+                );
+            }
+        }
+        attempt.ok()
+    }
+}
+
+/// The codes that a list in a form offers.
+fn choices(list: &Value) -> Vec<Value> {
+    let named = items(&list["items"]["oneOf"]).iter().map(|it| it["const"].clone());
+    named.chain(items(&list["items"]["enum"]).iter().cloned()).collect()
+}
+
+/// The latest paper of each required entry, with each post that its form names and that has not approved it.
+fn awaited(booking: &Value) -> Vec<(Value, Value)> {
+    let mut all = Vec::new();
+    for entry in items(&booking["checklist"]).iter().filter(|it| it["required"] == true) {
+        let serves =
+            |paper: &&Value| text(&entry["document"]).split('|').any(|it| paper["document"] == it);
+        let Some(paper) = items(&booking["papers"]).iter().rfind(serves) else { continue };
+        let posts = choices(&entry["schema"]["properties"]["approvals"]).into_iter();
+        all.extend(
+            posts
+                .filter(|it| !items(&paper["approvals"]).contains(it))
+                .map(|it| (paper.clone(), it)),
+        );
+    }
+    all
+}

@@ -1,0 +1,185 @@
+//! The council's case system: thirty invented children, whose records are imported once and then synced.
+
+use chrono::{Days, Months, NaiveDate};
+use permanence_api::demo::{InventedChild, Plan, Turn};
+use permanence_core::care::Placement;
+use permanence_tests::support::Random;
+use serde_json::{Value, json};
+
+use super::office::WORKERS;
+use crate::driver::routes::{finish, sync, synced};
+use crate::driver::server::{Server, items, text};
+use crate::fault::Outcome;
+use crate::model::life::{episode, event, option};
+use crate::model::staff::Person::{Lawyer, Manager, ReviewingOfficer, System, Worker};
+use crate::model::world::FIRST_DAY;
+
+const CHILDREN: usize = 30;
+/// The others arrive only by sync.
+const IMPORTED: usize = 25;
+
+/// What has happened since a child came into care: their age, the months since then, and each turn with its month.
+type History = (u32, u32, &'static [(u32, Turn)]);
+
+const HISTORIES: [History; 10] = {
+    use Turn::{CareOrder, InterimOrder, LongTermMatch, Moves, PlacedForAdoption, PlacementOrder};
+    const FOSTERING: Turn = Turn::Plan(Plan::Fostering);
+    const ADOPTION: Turn = Turn::Plan(Plan::Adoption);
+    const HOME: Turn = Turn::Plan(Plan::Home);
+    const GUARDIANSHIP: Turn = Turn::Plan(Plan::Guardianship);
+    [
+        (9, 22, &[(3, FOSTERING), (6, CareOrder)]),
+        (7, 24, &[(3, HOME), (6, CareOrder), (9, Moves(Placement::Parents))]),
+        (3, 7, &[(1, InterimOrder), (3, HOME)]),
+        (2, 16, &[(1, InterimOrder), (3, ADOPTION), (7, PlacementOrder)]),
+        (2, 15, &[(1, InterimOrder), (3, ADOPTION), (7, PlacementOrder), (12, PlacedForAdoption)]),
+        (3, 20, &[(2, Moves(Placement::Relative)), (3, GUARDIANSHIP), (6, CareOrder)]),
+        (12, 30, &[(3, FOSTERING), (6, CareOrder), (12, LongTermMatch)]),
+        (5, 3, &[]),
+        (14, 14, &[(3, FOSTERING), (6, CareOrder), (9, Moves(Placement::ChildrensHome))]),
+        (10, 5, &[(3, HOME)]),
+    ]
+};
+
+pub struct Child {
+    pub reference: String,
+    /// The id of the case, from the first sync on.
+    pub case_id: String,
+    pub worker: u8,
+    born: NaiveDate,
+    invented: InventedChild,
+    reviews: Vec<NaiveDate>,
+    plans: Vec<(NaiveDate, Plan)>,
+}
+
+impl Child {
+    fn invent(number: usize, random: &mut Random) -> Self {
+        let (age, months, turns) = HISTORIES[number % HISTORIES.len()];
+        let entered = FIRST_DAY - Months::new(months) - Days::new(random.below(28) as u64);
+        let (reference, born) =
+            (format!("{}", 7001 + number), FIRST_DAY - Months::new(age * 12 + 5));
+        let mut child = Self {
+            invented: InventedChild::new(reference.clone(), born, number as u64),
+            worker: random.below(WORKERS.into()) as u8,
+            case_id: String::new(),
+            reviews: Vec::new(),
+            plans: Vec::new(),
+            reference,
+            born,
+        };
+        let worker = Worker(child.worker);
+        child.invented.allocate(worker.team().expect("a team").to_owned(), worker.subject());
+        // Every third child has missed the latest review.
+        let last = FIRST_DAY - Days::new(if random.below(3) == 0 { 120 } else { 7 });
+        let reviews = (0..).map(|count| entered + Days::new(18 + 85 * count));
+        let mut all: Vec<(NaiveDate, Turn)> =
+            reviews.take_while(|day| *day < last).map(|day| (day, Turn::Review)).collect();
+        all.extend(turns.iter().map(|(month, turn)| (entered + Months::new(*month), *turn)));
+        all.sort_by_key(|(day, _)| *day);
+        for (day, turn) in [(entered, Turn::Enters)].into_iter().chain(all) {
+            child.take(turn, day);
+        }
+        child
+    }
+
+    /// Returns whether the turn fits the child's life.
+    pub fn take(&mut self, turn: Turn, day: NaiveDate) -> bool {
+        let is_repeated = match turn {
+            Turn::Review => self.reviews.last() == Some(&day),
+            Turn::Plan(_) => self.plans.last().is_some_and(|(on, _)| *on == day),
+            _ => false,
+        };
+        let fits = !is_repeated && self.invented.take(turn, day);
+        match turn {
+            Turn::Review if fits => self.reviews.push(day),
+            Turn::Plan(plan) if fits => self.plans.push((day, plan)),
+            _ => {}
+        }
+        fits || is_repeated
+    }
+
+    pub fn is_in_care(&self) -> bool {
+        self.invented.episodes().last().is_some_and(|it| it.ended_on.is_none())
+    }
+
+    fn lives_with_relatives(&self) -> bool {
+        self.invented.episodes().last().is_some_and(|it| it.placement == Some(Placement::Relative))
+    }
+
+    pub fn has_plan(&self, plan: Plan) -> bool {
+        self.plans.last().is_some_and(|(_, last)| *last == plan)
+    }
+
+    pub fn lives_with_planned_relatives(&self) -> bool {
+        self.lives_with_relatives() && self.has_plan(Plan::Guardianship)
+    }
+
+    fn record(&self) -> Value {
+        let mut events: Vec<Value> = self.invented.episodes().iter().map(episode).collect();
+        events.extend(self.reviews.iter().map(|day| event("review", *day, None, json!({}))));
+        for (place, (day, plan)) in self.plans.iter().enumerate() {
+            // Some workers choose the wider name for the same plan.
+            let is_wider = *plan == Plan::Guardianship && self.reference.as_str() > "7020";
+            let option = if is_wider { "family_and_friends" } else { option(*plan) };
+            let ended = self.plans.get(place + 1).map(|(next, _)| *next);
+            events.push(event("permanence_plan", *day, ended, json!({ "option": option })));
+        }
+        events.extend(self.invented.adoption_decisions().iter().map(|it| {
+            let details = json!({ "reversalReason": it.reversal_reason });
+            event("placed_for_adoption", it.decided_on, it.reversed_on, details)
+        }));
+        let worker = Worker(self.worker);
+        let case = json!({
+            "reference": self.reference, "givenName": "Wren", "familyName": "Example", "dateOfBirth": self.born,
+            "socialWorker": worker.subject(), "team": worker.team(), "teamManager": Manager(self.worker % 2).subject(),
+            "reviewingOfficer": ReviewingOfficer.subject(), "lawyer": Lawyer.subject(),
+        });
+        synced(&self.reference, case, events)
+    }
+}
+
+pub struct CaseSystem {
+    pub children: Vec<Child>,
+}
+
+impl CaseSystem {
+    pub fn invent(random: &mut Random) -> Self {
+        Self { children: (0..CHILDREN).map(|number| Child::invent(number, random)).collect() }
+    }
+
+    pub fn child(&mut self, case_id: &Value) -> Option<&mut Child> {
+        self.children.iter_mut().find(|it| *case_id == it.case_id)
+    }
+
+    pub fn worker_of(&self, case_id: &Value) -> u8 {
+        self.children.iter().find(|it| *case_id == it.case_id).map_or(0, |it| it.worker)
+    }
+
+    /// Something happens to a child in care, such as a move or a new plan. Returns the ids of the cases that have changed.
+    pub fn live_on(&mut self, today: NaiveDate, random: &mut Random) -> Vec<String> {
+        let (child, yesterday) = (&mut self.children[random.below(CHILDREN)], today - Days::new(1));
+        let turn = *random.one_of(Turn::ALL);
+        let has_changed = today > FIRST_DAY && child.is_in_care() && child.take(turn, yesterday);
+        Vec::from_iter(has_changed.then(|| child.case_id.clone()))
+    }
+
+    /// Imports the returns of four years, and Annex A.
+    pub async fn import(&self, server: &Server) -> Outcome {
+        let children = self.children.iter().take(IMPORTED).map(|it| it.invented.clone()).collect();
+        let files: Vec<Value> = InventedChild::files(children, FIRST_DAY, 4)
+            .iter()
+            .map(|file| json!({ "name": format!("{FIRST_DAY}/{}", file.name), "content": file.text }))
+            .collect();
+        let body = json!({ "kind": "ssda903", "files": files });
+        let import = server.post(System, "/imports", body).send().await?;
+        finish(server, &format!("/imports/{}", text(&import["id"])), "").await
+    }
+
+    pub async fn sync(&mut self, server: &Server) -> Outcome {
+        let results = sync(server, self.children.iter().map(Child::record).collect()).await?;
+        for (child, result) in self.children.iter_mut().zip(items(&results)) {
+            text(&result["caseId"]).clone_into(&mut child.case_id);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,153 @@
+//! A pilot: a council imports files and then syncs, and each member of staff does what their own lists say, some days late.
+//!
+//! Every row and task needs an owner who can read it, and a step that this owner can take. After that step, it is gone or names
+//! the following one.
+
+mod bookings;
+mod case_system;
+mod exception_reports;
+mod office;
+mod report;
+mod rows;
+mod sittings;
+mod tasks;
+
+use std::collections::BTreeSet;
+
+use chrono::{Datelike as _, NaiveDate, Weekday};
+use permanence_tests::databases::TestDatabase;
+use permanence_tests::support::{Answered, Random, filled_on};
+use reqwest::Method;
+use serde_json::Value;
+
+use self::case_system::CaseSystem;
+use self::office::Office;
+pub use self::report::{Problem, Report};
+use crate::councils::Council;
+use crate::driver::server::{Server, items, new_clock, problem, text};
+use crate::fault::{Outcome, Symptom};
+use crate::model::staff::Person;
+use crate::model::world::FIRST_DAY;
+
+struct Pilot {
+    server: Server,
+    today: NaiveDate,
+    random: Random,
+    system: CaseSystem,
+    office: Office,
+    report: Report,
+    /// The rows and tasks whose step has been taken.
+    taken: BTreeSet<String>,
+    /// The cases whose match a panel has agreed, since the child's last move or plan.
+    matched: BTreeSet<String>,
+}
+
+/// Why a request was refused.
+struct Refusal {
+    why: String,
+    /// Whether a clause of the policy refuses what the request says, which is no fault.
+    is_by_rule: bool,
+}
+
+impl Refusal {
+    fn or_body(person: Person, response: &Answered) -> Attempt {
+        let body = response.json();
+        let is_by_rule = items(&body["errors"]).iter().any(|it| !items(&it["clauses"]).is_empty());
+        match response.status < 300 {
+            true => Ok(body),
+            false => Err(Self { why: format!("{person:?} got {}", problem(response)), is_by_rule }),
+        }
+    }
+}
+
+type Attempt = Result<Value, Refusal>;
+
+pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) -> Report {
+    let runtime =
+        tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    runtime.block_on(async {
+        let database = if on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
+        let mut random = Random::of(seed);
+        let mut pilot = Pilot {
+            server: Server::start(council, database, new_clock(), true, &[]).await,
+            today: FIRST_DAY,
+            system: CaseSystem::invent(&mut random),
+            office: Office::of(council),
+            random,
+            report: Report::default(),
+            taken: BTreeSet::new(),
+            matched: BTreeSet::new(),
+        };
+        if let Err(fault) = pilot.play(weeks).await {
+            pilot.report.add(Problem::Failed, &fault.subject, "", fault.detail);
+        }
+        pilot.report
+    })
+}
+
+impl Pilot {
+    async fn play(&mut self, weeks: u16) -> Outcome {
+        self.office.set_up(&self.server, weeks).await?;
+        self.system.import(&self.server).await?;
+        for day in FIRST_DAY.iter_days().take(usize::from(weeks) * 7) {
+            let is_office_day = matches!(day.weekday(), Weekday::Mon | Weekday::Thu);
+            if !is_office_day && !self.office.sits_on(day) {
+                continue;
+            }
+            self.today = day;
+            self.server.move_to(day);
+            if day.weekday() == Weekday::Mon {
+                for case in self.system.live_on(day, &mut self.random) {
+                    self.matched.remove(&case);
+                }
+            }
+            self.system.sync(&self.server).await?;
+            let jobs = self.server.app.run_jobs().await;
+            jobs.map_err(|cause| Symptom::Failed.of(None, "daily work", cause))?;
+            self.hold_sittings().await?;
+            if is_office_day {
+                self.do_tasks().await?;
+            }
+            if day.weekday() == Weekday::Mon {
+                self.do_rows().await?;
+                self.make_requests().await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a piece of work is left for another day.
+    fn is_put_off(&mut self) -> bool {
+        self.random.below(4) == 0
+    }
+
+    /// Sends a step that the server may refuse.
+    async fn attempt(&self, person: Person, path: &str, body: Value) -> Outcome<Attempt> {
+        self.attempt_with(Method::POST, person, path, body).await
+    }
+
+    async fn attempt_with(
+        &self,
+        method: Method,
+        person: Person,
+        path: &str,
+        body: Value,
+    ) -> Outcome<Attempt> {
+        let request = match method {
+            Method::PUT => self.server.put(person, path, body),
+            _ => self.server.post(person, path, body),
+        };
+        let response = request.version("*").allowing(&[403, 404, 409, 412, 422]).await?;
+        Ok(Refusal::or_body(person, &response))
+    }
+
+    /// The required members of a form.
+    fn filled(&self, schema: &Value) -> Value {
+        filled_on(&self.today.to_string(), schema, false)
+    }
+
+    /// The holder of a post for a case.
+    fn holder(&self, post: &Value, case_id: &Value) -> Option<Person> {
+        self.office.holder(text(post), self.system.worker_of(case_id))
+    }
+}

@@ -1,0 +1,71 @@
+//! What a pilot has found.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Problem {
+    /// A child in care is not in the list by stage.
+    Hidden,
+    /// No one has the task, or the owner of the row cannot read it.
+    NoOwner,
+    SeveralOwners,
+    /// A signature or an approval is awaited, and its holder has no task.
+    NoOneIsAsked,
+    /// The step contradicts the child's records.
+    WrongStep,
+    /// The owner is refused, or the step is undone at once.
+    Impossible,
+    /// The row or the task is the same after its step.
+    Stays,
+    /// A request of the set-up failed, which ends the pilot.
+    Failed,
+}
+
+#[derive(Default)]
+pub struct Report {
+    /// The rows and tasks that were seen.
+    seen: BTreeSet<String>,
+    /// For each problem and code: the rows or tasks that have it, and an example.
+    found: BTreeMap<(Problem, String), (BTreeSet<String>, String)>,
+    /// The codes whose step names neither an operation nor a record that the pilot's case system has.
+    not_tried: BTreeSet<String>,
+    /// The operations that have succeeded.
+    pub used: BTreeSet<String>,
+    /// The number of open tasks on each day that they were read.
+    pub open_tasks: Vec<usize>,
+}
+
+impl Report {
+    pub fn see(&mut self, key: &str) {
+        self.seen.insert(key.to_owned());
+    }
+
+    /// `key` identifies the row or the task, so that it counts once however long it stays.
+    pub fn add(&mut self, problem: Problem, code: &str, key: &str, example: impl ToString) {
+        let entry = self.found.entry((problem, code.to_owned()));
+        entry.or_insert_with(|| (BTreeSet::new(), example.to_string())).0.insert(key.to_owned());
+        self.see(key);
+    }
+
+    pub fn skip(&mut self, code: &str) {
+        self.not_tried.insert(code.to_owned());
+    }
+
+    pub fn is_clean(&self) -> bool {
+        self.found.is_empty()
+    }
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let wrong: BTreeSet<&String> = self.found.values().flat_map(|(keys, _)| keys).collect();
+        writeln!(out, "{} of {} rows and tasks have a problem", wrong.len(), self.seen.len())?;
+        for ((problem, code), (keys, example)) in &self.found {
+            writeln!(out, "  {problem:?}, {code}, {} times: {example:.400}", keys.len())?;
+        }
+        writeln!(out, "  open tasks: {:?}", self.open_tasks)?;
+        writeln!(out, "  used: {:?}", self.used)?;
+        write!(out, "  not tried: {:?}", self.not_tried)
+    }
+}

@@ -1,0 +1,147 @@
+//! The owner of each open task takes the step that it names.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use super::office::name;
+use super::{Attempt, Pilot, Problem};
+use crate::driver::server::{items, text};
+use crate::fault::Outcome;
+use crate::model::staff::Person::{self, Administrator, Head};
+
+impl Pilot {
+    pub(super) async fn do_tasks(&mut self) -> Outcome {
+        let open = self.server.list(Head, "/tasks").await?;
+        self.report.open_tasks.push(open.len());
+        let mut owners: BTreeMap<String, Vec<(Person, Value)>> = BTreeMap::new();
+        for person in self.office.staff.clone() {
+            for row in self.server.list(person, "/tasks?mine=true").await? {
+                owners
+                    .entry(text(&row["followUp"]["id"]).to_owned())
+                    .or_default()
+                    .push((person, row));
+            }
+        }
+        let mut done = Vec::new();
+        for task in open.iter().map(|row| &row["followUp"]) {
+            let (id, code) = (text(&task["id"]), text(&task["code"]));
+            self.report.see(id);
+            let listed = owners.remove(id).unwrap_or_default();
+            let people: Vec<Person> = listed.iter().map(|(person, _)| *person).collect();
+            let Some((owner, row)) = listed.first() else {
+                self.report.add(Problem::NoOwner, code, id, &task["responsibleRole"]);
+                continue;
+            };
+            if people.len() > 1 && task["caseId"].is_string() {
+                self.report.add(
+                    Problem::SeveralOwners,
+                    code,
+                    id,
+                    format!("{} is {people:?}", task["responsibleRole"]),
+                );
+            }
+            if self.is_put_off() || !self.is_open(id).await? {
+                continue;
+            }
+            match self.do_task(*owner, row).await? {
+                Some(Ok(_)) => done.push(row.clone()),
+                Some(Err(refusal)) => self.report.add(Problem::Impossible, code, id, refusal.why),
+                None => self.report.skip(code),
+            }
+        }
+        let open = self.server.list(Head, "/tasks").await?;
+        for row in done {
+            let (task, operation) = (&row["followUp"], text(&row["nextOperation"]));
+            self.report.used.insert(operation.to_owned());
+            let is_same =
+                |it: &Value| it["followUp"]["id"] == task["id"] && it["nextOperation"] == operation;
+            if open.iter().any(is_same) {
+                self.report.add(
+                    Problem::Stays,
+                    text(&task["code"]),
+                    text(&task["id"]),
+                    format!("after {operation}: {}", task["details"]),
+                );
+            }
+        }
+        self.check_signatures(&open).await?;
+        self.check_approvals(&open).await
+    }
+
+    /// An earlier step of the day can have ended a task.
+    async fn is_open(&self, id: &str) -> Outcome<bool> {
+        let task = self.server.get(Head, &format!("/follow-ups/{id}")).send().await?;
+        Ok(task["completedOn"].is_null() && task["status"] != "cancelled")
+    }
+
+    /// `None` if the pilot does not know the operation.
+    async fn do_task(&mut self, owner: Person, row: &Value) -> Outcome<Option<Attempt>> {
+        let task = &row["followUp"];
+        let (details, booking) =
+            (&task["details"], format!("/bookings/{}", text(&task["bookingId"])));
+        let minutes = format!("/minutes/{}", text(&details["minutesId"]));
+        Ok(Some(match text(&row["nextOperation"]) {
+            "completeTask" => self.complete(owner, row).await?,
+            "submitPaperwork" if task["code"] == "approve_paper" => {
+                self.approve_papers(owner, &booking, &task["responsibleRole"]).await?
+            }
+            "submitPaperwork" => self.hand_in(owner, &booking).await?,
+            "moveBooking" => self.move_booking(owner, &booking).await?,
+            "withdrawBooking" => {
+                self.attempt(
+                    owner,
+                    &format!("{booking}/withdrawal"),
+                    json!({ "reason": "Care has ended." }),
+                )
+                .await?
+            }
+            "createBooking" => {
+                let Some(request) = self.request_of(task).await? else { return Ok(None) };
+                self.book(owner, &task["caseId"], &request).await?
+            }
+            "recordDecision" => self.decide(owner, &booking).await?,
+            "signOffExceptionReport" => {
+                self.sign(
+                    owner,
+                    text(&details["exceptionReportId"]),
+                    text(&task["responsibleRole"]),
+                )
+                .await?
+            }
+            "approveSittingMinutes" => {
+                let body = json!({ "onBehalfOf": (owner == Administrator).then(|| name(Head)) });
+                self.attempt(owner, &format!("{minutes}/approval"), body).await?
+            }
+            _ => return Ok(None),
+        }))
+    }
+
+    /// The type of request that a task asks to book: its own, or that of its earlier booking.
+    async fn request_of(&self, task: &Value) -> Outcome<Option<String>> {
+        let details = &task["details"];
+        let mut request = details["requestType"]
+            .as_str()
+            .or(details["requestTypes"][0].as_str())
+            .map(str::to_owned);
+        if let (None, Some(id)) = (&request, task["bookingId"].as_str()) {
+            let earlier = self.server.get(Administrator, &format!("/bookings/{id}")).send().await?;
+            request = earlier["booking"]["requestType"].as_str().map(str::to_owned);
+        }
+        Ok(request)
+    }
+
+    async fn complete(&mut self, owner: Person, row: &Value) -> Outcome<Attempt> {
+        let task = &row["followUp"];
+        if task["code"] == "minutes" && task["kind"] == "record" {
+            let path = format!("/sittings/{}/minutes", text(&task["sittingId"]));
+            self.server.post(owner, &path, json!({})).allowing(&[403, 409]).await?;
+        }
+        let mut body = self.filled(&row["schema"]);
+        let missing = items(&task["details"]["missingRecipients"]);
+        if task["kind"] == "distribution" && !missing.is_empty() {
+            body["sentTo"] = json!(missing);
+        }
+        self.attempt(owner, &format!("/follow-ups/{}/completion", text(&task["id"])), body).await
+    }
+}
