@@ -41,6 +41,15 @@ fn assert_seed_passes(simulation: &Simulation, seed: u64) {
 }
 
 #[test]
+fn a_short_pilot_in_bradford_finds_nothing() {
+    let report = crate::pilot::run(Council::named("bradford").unwrap(), 1, 3, false);
+    assert!(report.is_clean(), "{report}");
+    for step in ["signOffExceptionReport", "createBooking exception_report", "recordDecision"] {
+        assert!(report.used.contains(step), "no one called {step}: {report}");
+    }
+}
+
+#[test]
 fn a_seed_passes_under_the_law_alone() {
     assert_seed_passes(&simulation("law"), 0);
 }

@@ -48,6 +48,12 @@ pub mod task {
     pub const OBTAIN_DECISION: &str = "obtain_decision";
     /// A booking lacks required papers. Reports do not count it.
     pub const SUBMIT_PAPERS: &str = "submit_missing_papers";
+    /// A paper awaits the approval of a post. Reports do not count it.
+    pub const APPROVE_PAPER: &str = "approve_paper";
+    /// An exception report awaits the signature of a post. Reports do not count it.
+    pub const SIGN_REPORT: &str = "sign_exception_report";
+    /// The tasks that pass from one post to the next. Each post gets its own.
+    pub const FOR_EACH_POST: &[&str] = &[APPROVE_PAPER, SIGN_REPORT];
     /// The chair has a draft of the minutes. Reports do not count it.
     pub const APPROVE_MINUTES: &str = "approve_minutes";
     /// A social worker's task is open, and the child has none.

@@ -1,6 +1,7 @@
 //! The contract between a council's rules and the server's records: the facts that the server supplies, and the results and
 //! codes that it acts on. The server uses no other name of a rulebook. `docs/plugin-reference.md` lists them for authors of rules.
 
+mod approvals;
 pub mod code;
 mod days;
 mod effects;

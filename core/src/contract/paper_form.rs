@@ -5,16 +5,14 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
+use super::approvals::{listed_approvals, missing_approvals};
 use super::{Papers, fact};
 use crate::code::{Code, FactName, camel};
 use crate::evaluation::{Answer, Capability, Question};
 use crate::facts::FactValue;
 use crate::facts::schema::titled;
-use crate::mechanism::{Context, Mechanism};
+use crate::mechanism::Context;
 use crate::rulebook::Policy;
-
-/// The result of a rule that lists the roles whose approval a paper lacks.
-const MISSING_APPROVALS: &str = "missingApprovals";
 
 impl Papers {
     /// Whether the rules can read the day on which a paper was written.
@@ -97,13 +95,6 @@ fn missing(policy: &Policy, question: &Question, document: Option<&Code>) -> BTr
 }
 
 fn approvers(policy: &Policy, answer: &Answer, documents: &[Code]) -> BTreeSet<Code> {
-    let mut roles = BTreeSet::new();
-    for rule in policy.rules(Capability::Paperwork) {
-        if let Mechanism::Checklist(list) = &rule.rule {
-            roles.extend(documents.iter().flat_map(|it| list.approvers(it)).cloned());
-        }
-    }
-    let said = answer.results.get(MISSING_APPROVALS).and_then(Value::as_array);
-    roles.extend(said.into_iter().flatten().filter_map(|role| Code::new(role.as_str()?).ok()));
-    roles
+    let of_lists = documents.iter().flat_map(|it| listed_approvals(policy, it)).flatten().cloned();
+    of_lists.chain(missing_approvals(answer)).collect()
 }

@@ -140,13 +140,13 @@ impl Checklist {
         }
     }
 
-    /// The roles of which one has to approve an entry.
-    pub(crate) fn approvers<'a>(&'a self, entry: &'a Code) -> impl Iterator<Item = &'a Code> {
+    /// The approvals that an entry needs, each as the roles of which one is enough.
+    pub(crate) fn approvals<'a>(&'a self, entry: &'a Code) -> impl Iterator<Item = &'a [Code]> {
         let approval = move |item: &'a Item| match item {
             Item::Detailed(detail) if item.codes().contains(&entry) => detail.approval.as_ref(),
             _ => None,
         };
-        self.items().filter_map(approval).flat_map(|approval| &approval.by)
+        self.items().filter_map(approval).map(|approval| approval.by.as_slice())
     }
 
     fn missing_items<'a>(

@@ -7,6 +7,7 @@ use super::Task;
 use super::duties::PERIOD_FROM;
 use crate::contract::code::MINUTES;
 use crate::contract::code::task::APPROVE_MINUTES;
+use crate::contract::code::task::FOR_EACH_POST;
 use crate::contract::record::day;
 use crate::ids::Ids;
 use crate::panel::{FollowUp, FollowUpDetails, FollowUpKind};
@@ -81,9 +82,11 @@ impl<I: Ids> Task<I> {
         let is_same_role = self.responsible_role == other.responsible_role;
         let is_same_day = self.due_on == other.due_on;
         match (self.cause(), other.cause()) {
-            // Each role gets its own notice.
+            // Each role gets its own notice, and its own task to sign or approve.
             (Cause::Condition(_), Cause::Condition(_)) => {
-                is_same_place && (is_same_role || self.kind != FollowUpKind::Notice)
+                let is_for_each = self.kind == FollowUpKind::Notice
+                    || FOR_EACH_POST.contains(&self.code.as_str());
+                is_same_place && (is_same_role || !is_for_each)
             }
             (Cause::Period(_), Cause::Period(_)) => is_same_day,
             (own, theirs) if own != theirs => false,

@@ -77,6 +77,8 @@ impl Course<'_> {
         let mut orders = self.facts.list(fact::LEGAL_ORDERS).iter().filter_map(|it| it.as_code());
         match self.facts.code(fact::OPTION) {
             _ if orders.any(|it| CARERS_ORDERS.contains(&it.as_str())) => Some(true),
+            // Relatives can be foster carers as well as guardians.
+            Some(_) if self.plans(&["family_and_friends"]) => None,
             Some(_) => Some(self.plans(&CARERS_OPTIONS)),
             None if self.has_plan() == Some(true) => self.facts.boolean("plan_is_order_for_carers"),
             None => None,

@@ -48,8 +48,9 @@ impl Pilot {
             self.report
                 .used
                 .insert(format!("{operation} {}", text(&view["booking"]["requestType"])));
-            let is_past =
-                |it: &Value| it["name"] == "papersDueOn" && day(&it["on"]) < Some(self.today);
+            let is_past = |it: &Value| {
+                text(&it["name"]).starts_with("paperworkDue") && day(&it["on"]) < Some(self.today)
+            };
             if view["booking"]["status"] == "removed_from_list"
                 || items(&view["dates"]).iter().any(is_past)
             {
@@ -88,43 +89,41 @@ impl Pilot {
         Ok(last)
     }
 
-    /// Gives the approval of a post to each paper whose form names it.
+    /// Gives the approval of a post to the papers that a task names.
     pub(super) async fn approve_papers(
-        &mut self,
+        &self,
         person: Person,
         booking: &str,
-        post: &Value,
+        task: &Value,
     ) -> Outcome<Attempt> {
-        let mut last = Ok(self.server.get(person, booking).send().await?);
-        let awaiting = last.iter().flat_map(awaited).filter(|(_, it)| it == post);
-        for (paper, _) in awaiting.collect::<Vec<_>>() {
-            let mut approvals = items(&paper["approvals"]).to_vec();
-            approvals.push(post.clone());
-            let body = json!({ "document": paper["document"], "contents": paper["contents"], "approvals": approvals });
+        let mut last = Ok(Value::Null);
+        for document in items(&task["details"]["documents"]) {
+            let body = json!({ "document": document, "approvals": [task["responsibleRole"]] });
             let response = self
                 .server
                 .post(person, &format!("{booking}/papers"), body)
-                .allowing(&[403, 409, 422])
+                .allowing(&[403, 404, 409, 422])
                 .await?;
-            last = Refusal::or_body(person, &response);
+            last = last.and(Refusal::or_body(person, &response));
         }
         Ok(last)
     }
 
-    /// Each paper that awaits an approval needs a task among the open ones. Without one, a colleague asks the holder.
+    /// A booking whose papers are all there, and are still not accepted, needs a task among the open ones.
     pub(super) async fn check_approvals(&mut self, open: &[Value]) -> Outcome {
         for booking in self.server.list(Administrator, "/bookings?status=listed").await? {
-            let (id, path) = (&booking["id"], format!("/bookings/{}", text(&booking["id"])));
-            let view = self.server.get(Administrator, &path).send().await?;
-            let Some((paper, post)) = awaited(&view).into_iter().next() else { continue };
-            let asks = |it: &Value| {
-                it["followUp"]["bookingId"] == *id && it["followUp"]["code"] == "approve_paper"
-            };
-            if !open.iter().any(asks) {
-                let example = format!("{} awaits {post}", paper["document"]);
-                self.report.add(Problem::NoOneIsAsked, "approval", text(id), example);
-                let holder = self.holder(&post, &booking["caseId"]).unwrap_or(Administrator);
-                self.approve_papers(holder, &path, &post).await?.ok();
+            let id = text(&booking["id"]);
+            let view = self.server.get(Administrator, &format!("/bookings/{id}")).send().await?;
+            let lacks_approval =
+                items(&view["findings"]).iter().any(|it| it["code"] == "approval_missing");
+            let awaits = (lacks_approval || view["papersComplete"] == false)
+                && day(&view["heldOn"]) > Some(self.today);
+            if awaits
+                && !open.iter().any(|it| {
+                    it["followUp"]["bookingId"] == id && it["nextOperation"] == "submitPaperwork"
+                })
+            {
+                self.report.add(Problem::NoOneIsAsked, "approval", id, &view["checklist"]);
             }
         }
         Ok(())
@@ -161,9 +160,10 @@ impl Pilot {
                 self.server.get(*worker, &format!("/forms/{}", text(&form["code"]))).send().await?;
             let body = json!({ "form": form["code"], "content": filled_on(&self.today.to_string(), &form["schema"], true) });
             let path = format!("/cases/{}/form-submissions", text(case_id));
+            // A form can have the signatures of several posts, which only the administrator may enter together.
             let response =
-                self.server.post(*worker, &path, body).allowing(&[403, 409, 422]).await?;
-            self.expect("submitForm", Refusal::or_body(*worker, &response));
+                self.server.post(Administrator, &path, body).allowing(&[403, 409, 422]).await?;
+            self.expect("submitForm", Refusal::or_body(Administrator, &response));
         }
         Ok(())
     }
@@ -190,21 +190,4 @@ impl Pilot {
 fn choices(list: &Value) -> Vec<Value> {
     let named = items(&list["items"]["oneOf"]).iter().map(|it| it["const"].clone());
     named.chain(items(&list["items"]["enum"]).iter().cloned()).collect()
-}
-
-/// The latest paper of each required entry, with each post that its form names and that has not approved it.
-fn awaited(booking: &Value) -> Vec<(Value, Value)> {
-    let mut all = Vec::new();
-    for entry in items(&booking["checklist"]).iter().filter(|it| it["required"] == true) {
-        let serves =
-            |paper: &&Value| text(&entry["document"]).split('|').any(|it| paper["document"] == it);
-        let Some(paper) = items(&booking["papers"]).iter().rfind(serves) else { continue };
-        let posts = choices(&entry["schema"]["properties"]["approvals"]).into_iter();
-        all.extend(
-            posts
-                .filter(|it| !items(&paper["approvals"]).contains(it))
-                .map(|it| (paper.clone(), it)),
-        );
-    }
-    all
 }

@@ -38,6 +38,7 @@ struct Pilot {
     report: Report,
     /// The rows and tasks whose step has been taken.
     taken: BTreeSet<String>,
+    have_worked: BTreeSet<Person>,
     /// The cases whose match a panel has agreed, since the child's last move or plan.
     matched: BTreeSet<String>,
 }
@@ -76,6 +77,7 @@ pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) 
             random,
             report: Report::default(),
             taken: BTreeSet::new(),
+            have_worked: BTreeSet::new(),
             matched: BTreeSet::new(),
         };
         if let Err(fault) = pilot.play(weeks).await {

@@ -13,6 +13,10 @@ use crate::model::staff::Person::{self, Head};
 
 const LISTS: [&str; 4] = ["overdue", "missing_data", "questions", "waiting_longest"];
 
+/// The steps that only follow other work: a signature is also a task, and the others wait for the panel or for the child's life.
+const FOLLOWING: [&str; 3] =
+    ["Sign the exception report", "Wait for the panel", "Carry out what the panel decided"];
+
 fn reasons(row: &Value) -> impl Iterator<Item = &Value> {
     [&row["reason"]].into_iter().chain(items(&row["furtherReasons"]))
 }
@@ -32,6 +36,10 @@ impl Pilot {
                 for reason in reasons(row) {
                     let (code, key) = (text(&reason["code"]), key(row, reason));
                     self.report.see(&key);
+                    let step = text(&reason["nextStep"]);
+                    if FOLLOWING.iter().any(|it| step.starts_with(it)) {
+                        continue;
+                    }
                     let Some(owner) = self.holder(&reason["responsibleRole"], &row["caseId"])
                     else {
                         self.report.skip(code);

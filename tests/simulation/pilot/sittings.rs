@@ -37,8 +37,9 @@ impl Pilot {
                     .iter()
                     .find(|it| it["session"] == booking["session"]);
                 let planned = session.and_then(|it| self.holder(&it["chairRole"], &Value::Null));
+                // For a panel without posts, the administrator records what its chair has decided.
                 let chair =
-                    planned.or(members.first().map(|(_, person)| *person)).unwrap_or(Person::Head);
+                    planned.or(members.first().map(|(_, person)| *person)).unwrap_or(Administrator);
                 self.hear(chair, &format!("/bookings/{}", text(&booking["id"]))).await?;
             }
         }
@@ -80,12 +81,14 @@ impl Pilot {
             return Ok(Err(Refusal { why, is_by_rule: false }));
         };
         if outcome["recommendationFirst"] == true {
-            let advice = json!({ "outcome": outcome["code"], "rationale": "It suits the child." });
+            let advice = json!({ "outcome": outcome["code"], "rationale": "It suits the child.", "onBehalfOf": (person == Administrator).then_some("Robin Example") });
             self.attempt(person, &format!("{booking}/recommendation"), advice).await?.ok();
         }
-        let decided = self
-            .attempt(person, &format!("{booking}/decision"), self.filled(&outcome["schema"]))
-            .await?;
+        let mut body = self.filled(&outcome["schema"]);
+        if person == Administrator {
+            body["onBehalfOf"] = json!("Robin Example");
+        }
+        let decided = self.attempt(person, &format!("{booking}/decision"), body).await?;
         if let Ok(made) = &decided
             && view["booking"]["requestType"] == "permanent_fostering_match"
         {

@@ -33,7 +33,10 @@ impl Pilot {
                 self.report.add(Problem::NoOwner, code, id, &task["responsibleRole"]);
                 continue;
             };
-            if people.len() > 1 && task["caseId"].is_string() {
+            // The administrator covers for a holder until that person has first worked here.
+            let is_covered =
+                !self.have_worked.contains(owner) && people.last() == Some(&Administrator);
+            if people.len() - usize::from(is_covered) > 1 && task["caseId"].is_string() {
                 self.report.add(
                     Problem::SeveralOwners,
                     code,
@@ -45,17 +48,19 @@ impl Pilot {
                 continue;
             }
             match self.do_task(*owner, row).await? {
-                Some(Ok(_)) => done.push(row.clone()),
+                Some(Ok(_)) => done.push((*owner, row.clone())),
                 Some(Err(refusal)) => self.report.add(Problem::Impossible, code, id, refusal.why),
                 None => self.report.skip(code),
             }
         }
         let open = self.server.list(Head, "/tasks").await?;
-        for row in done {
+        for (owner, row) in done {
+            self.have_worked.insert(owner);
             let (task, operation) = (&row["followUp"], text(&row["nextOperation"]));
             self.report.used.insert(operation.to_owned());
-            let is_same =
-                |it: &Value| it["followUp"]["id"] == task["id"] && it["nextOperation"] == operation;
+            let is_same = |it: &Value| {
+                it["followUp"]["id"] == task["id"] && it["followUp"]["details"] == task["details"]
+            };
             if open.iter().any(is_same) {
                 self.report.add(
                     Problem::Stays,
@@ -84,7 +89,7 @@ impl Pilot {
         Ok(Some(match text(&row["nextOperation"]) {
             "completeTask" => self.complete(owner, row).await?,
             "submitPaperwork" if task["code"] == "approve_paper" => {
-                self.approve_papers(owner, &booking, &task["responsibleRole"]).await?
+                self.approve_papers(owner, &booking, task).await?
             }
             "submitPaperwork" => self.hand_in(owner, &booking).await?,
             "moveBooking" => self.move_booking(owner, &booking).await?,

@@ -180,6 +180,8 @@ impl Found {
                 .with("clauses", report.clauses.0)
                 .with("accepted_until", report.accepted_until)
                 .with("approved_by", signed_by)
+                .with("id", report.id)
+                .with("awaits", report.sign_off.0.pointer("/missing/0").filter(|_| !is_signed_off))
                 .with("signed_off_on", moments.map(local_day).max().filter(|_| is_signed_off));
             self.record(report.case_id, None, report.updated_at, record);
         }

@@ -13,6 +13,7 @@ mod of_records;
 mod on_demand;
 mod plans;
 pub mod record;
+pub mod reports;
 pub(crate) mod said;
 pub mod service;
 pub mod sheet;

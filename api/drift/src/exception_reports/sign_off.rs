@@ -63,7 +63,7 @@ pub async fn sign(
     work.write(async move |unit| unit.update(report, None).await).await
 }
 
-/// Asks the policy which signatures are missing. The edition that applied when the report was created is used.
+/// Asks the policy which signatures are missing today. The edition and the child's facts are those of the day of the report.
 pub(crate) async fn judge(
     context: &CouncilContext,
     child: &Child,
@@ -83,7 +83,9 @@ pub(crate) async fn judge(
     for (name, value) in own_facts(&report.signatures) {
         sheet.set(name.as_str(), Some(value));
     }
-    let answer = context.ask(Capability::Exceptions, report.as_of, sheet.into_facts()).await?;
+    let today = context.services.today();
+    let [answer] =
+        context.ask_edition(policy, [Capability::Exceptions], today, sheet.into_facts()).await?;
     let ours = |cited: &[ClauseId]| cited.iter().any(|id| clauses.contains(id));
     let mut because = answer.because.clone();
     because.retain(|_, cited| ours(cited));

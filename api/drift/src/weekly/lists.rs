@@ -10,6 +10,7 @@ use permanence_api_macros::dto;
 use permanence_core::facts::Dictionary;
 use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Stage, Window};
 use permanence_core::{ClauseId, Code};
+use permanence_panel::people::names::Names;
 use permanence_store::ids::CaseId;
 use strum::VariantArray;
 
@@ -60,6 +61,8 @@ pub struct Weekly {
     /// Number of rows that the newest files and syncs could not use. Their children may be on no list.
     pub refused_rows: usize,
     pub(super) families: Families,
+    /// The names of the social workers. Only a server's page has them.
+    pub(super) names: Names,
     /// The cases into which a duplicate was merged after the day `since`.
     pub(super) merged: HashSet<CaseId>,
     parts: Vec<Arc<Lists>>,
@@ -124,6 +127,7 @@ impl Weekly {
             is_complete: true,
             refused_rows: 0,
             families: Families::default(),
+            names: Names::default(),
             merged: HashSet::new(),
             missing,
             parts,
@@ -370,7 +374,10 @@ impl<'a> Row<'a> {
     }
 }
 
-/// The role that is to take the next step.
+/// The role that is to take the next step. A lawyer cannot read the list, so the social worker asks them and records the result.
 pub fn owner(reason: &Reason) -> &str {
-    reason.owner.as_ref().map_or(DEFAULT_OWNER, Code::as_str)
+    let named = reason.owner.as_ref().map(Code::as_str);
+    named
+        .filter(|it| !["local_authority_lawyer", "legal_adviser"].contains(it))
+        .unwrap_or(DEFAULT_OWNER)
 }

@@ -23,6 +23,7 @@ pub(crate) mod store;
 mod store_refused;
 mod tracked;
 pub(crate) mod unchecked;
+mod under_way;
 mod views;
 mod views_answer;
 pub(crate) mod views_summary;

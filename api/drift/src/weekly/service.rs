@@ -7,6 +7,7 @@ use permanence_cases::service::visible;
 use permanence_core::weekly::{Assessment, Outlook, Reported, Window};
 use permanence_core::{ClauseId, Finding};
 use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::people::names::Names;
 use permanence_returns::reference_key;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -96,6 +97,8 @@ pub(super) async fn add_for_page(
         .list(async move |conn, caller| merged_since(conn, &caller.council, since).await);
     lists.merged = merged.await?;
     lists.refused_rows = refused_rows(context).await?;
+    let workers = lists.children().filter_map(|it| it.case.social_worker.clone()).unique();
+    lists.names = Names::load(context, [], [], workers.collect_vec()).await?;
     lists.families = Families::load(context, lists).await?;
     Ok(())
 }

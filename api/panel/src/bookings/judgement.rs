@@ -42,6 +42,8 @@ pub struct Judgement {
     /// Topics that the policy does not cover.
     pub silent: Vec<String>,
     papers: Vec<Paper>,
+    /// Each paper that awaits an approval, with the post that has to give it.
+    pub(crate) awaited_approvals: Vec<(Code, Code)>,
     /// The facts that the policy was asked about.
     pub(super) facts: Facts,
 }
@@ -148,7 +150,10 @@ impl Item {
         let mut rules = policy.rules(Capability::Paperwork);
         let needs_none = rules.all(|rule| rule.is_for_other_panels(&self.sitting.panel))
             || (papers.required.is_empty() && papers.missing == Reading::NoRule);
+        let latest = self.papers.iter().rev().unique_by(|paper| &paper.document);
+        let arrived = latest.map(|it| (&it.document, it.approvals.as_slice())).collect_vec();
         Ok(Judgement {
+            awaited_approvals: Papers::awaited_approvals(policy, &paperwork, &arrived),
             as_of,
             edition: paperwork.edition.clone(),
             checklist: self.checklist(&papers, late),

@@ -29,6 +29,12 @@ pub struct ChecklistEntryView {
     #[rule(items(0, 50))]
     #[schema(example = json!(["team_manager"]))]
     pub approvals: Vec<String>,
+    /// The post whose approval a paper that was received still needs; absent if there is none. Its holder has the task `approve_paper`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(len(1, 80))]
+    #[schema(example = "team_manager")]
+    #[value(awaits(entry, judged))]
+    pub awaits: Option<String>,
     /// Where a paper that was received is kept: `paper`, `paper_of_sibling`, or the kind of record that counts as it, such as
     /// `form` or `exception_report`. The pack prints all of them.
     #[rule(len(1, 80))]
@@ -49,6 +55,11 @@ pub enum PaperStatus {
     Received,
     /// The paper was not received.
     Missing,
+}
+
+fn awaits(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
+    let mut all = judged.judgement.awaited_approvals.iter();
+    all.find(|(paper, _)| Papers::serves(paper, &entry.document)).map(|(_, post)| post.to_string())
 }
 
 /// Where the latest paper for an entry of the checklist is kept.

@@ -150,7 +150,7 @@ pub(crate) fn operations(
             Right::PanelRecord,
             can(BookingMove::Adjourn).and(has_begun(held_on, today)),
         ),
-        ("overridePaperworkRemoval", Right::PanelDecide, can(BookingMove::Keep)),
+        ("overridePaperworkRemoval", Right::PanelRecord, can(BookingMove::Keep)),
         ("recordRecommendation", Right::PanelRecord, takes_recommendation(booking).and(is_heard())),
         ("recordDecision", Right::PanelRecord, decides.and(is_heard())),
     ])

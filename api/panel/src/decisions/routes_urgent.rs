@@ -137,7 +137,7 @@ async fn record_urgent_decision(
 /// refuses it.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/ratification", tag = "Panel", also(409, 503))]
 async fn ratify_urgent_decision(
-    who: Authz<scope::PanelDecide>,
+    who: Authz<scope::PanelRecord>,
     path: Path<DecisionPath>,
     version: IfMatch,
     key: Idempotency,

@@ -281,7 +281,7 @@ fn operations(decision: &Decision, to_change: Right, further: Checks) -> Operati
     let mut all = Operations::checked([
         (WITHDRAW, to_change, in_force.clone()),
         (CORRECT, to_change, in_force.and(correctable(decision).map(drop))),
-        (RATIFY, Right::PanelDecide, ratifiable(decision)),
+        (RATIFY, Right::PanelRecord, ratifiable(decision)),
     ])
     .of_case(decision.case_id);
     all.require(further);
@@ -298,11 +298,14 @@ impl DecisionView {
         let tasks =
             TaskOffers::of_list(context, &decided.follow_ups, |_| Some(&decided.case)).await?;
         let mut view = Self::new(decided, context.services.today(), &tasks);
-        if context.caller.rights.has(Right::PanelDecide) || is_own_slip(context, decided).await? {
+        let rights = context.caller.rights;
+        let changes = rights.has(Right::PanelDecide) || is_own_slip(context, decided).await?;
+        if changes || (rights.has(Right::PanelRecord) && ratifiable(&decided.decision).is_ok()) {
+            let to_change = if changes { Right::PanelRecord } else { Right::PanelDecide };
             let offers = Box::pin(DecisionOffers::of_one(context, readable, decided)).await?;
             let further = offers.checks(&decided.decision, Some(&decided.case));
             view.operations =
-                operations(&decided.decision, Right::PanelRecord, further).on(Some(&decided.case));
+                operations(&decided.decision, to_change, further).on(Some(&decided.case));
         }
         view.not_offered = Some(view.operations.not_offered());
         Ok(view)

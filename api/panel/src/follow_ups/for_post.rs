@@ -151,6 +151,7 @@ fn is_signature(task: &FollowUp) -> bool {
 fn right_for_work(task: &FollowUp) -> Option<Right> {
     Some(match task.details().operation?.as_str() {
         "updateCase" => Right::CasesWrite,
+        "signOffExceptionReport" => Right::ExceptionsWrite,
         "createBooking" | "withdrawBooking" | "submitPaperwork" => Right::PanelBook,
         "recordDecision" | "draftMinutes" | "approveSittingMinutes" | "distributeMinutes" => {
             Right::PanelRecord

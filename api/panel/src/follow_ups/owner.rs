@@ -170,7 +170,7 @@ impl List<'_> {
     }
 
     /// The people whom a case names in a post, or who chaired the item, have its tasks. Without any who can see it, all holders do, and the
-    /// administrator if no token has the post.
+    /// administrator if no token has the post and no holder is known to see the task.
     fn acts_as(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
         let Holders { named, found } = self.holders(post, task, case, [self.me]);
         let can = |person: &String| match is_chair(post) {
@@ -184,7 +184,23 @@ impl List<'_> {
         let is_vacant =
             *post == *SOCIAL_WORKER && case.is_some_and(|it| it.status == CaseStatus::Closed);
         let falls_back = is_vacant || Role::parse(post.as_str()).is_none();
-        !found.is_empty() || (falls_back && self.is_administrator())
+        !found.is_empty()
+            || (falls_back && self.is_administrator() && !self.has_known_owner(post, task, case))
+    }
+
+    /// Whether a recorded holder of a post is certain to have a task on their own list.
+    fn has_known_owner(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
+        let (staff, Holders { found, .. }) =
+            (self.staff, self.holders(post, task, case, &self.staff.accounts.people));
+        let mut holders =
+            found.iter().filter(|it| it.fit == Fit::Holds).map(|it| &it.person.reference);
+        !is_chair(post)
+            && holders.any(|it| {
+                staff.can_work(it, case)
+                    && staff.is_user(it)
+                    && staff.surely_sees(it, case)
+                    && !staff.is_sealed_for(it, task)
+            })
     }
 
     /// Whether the records show that none of those who are responsible for a task can do it.

@@ -64,6 +64,15 @@ impl Staff<'_> {
         is_at_work && self.is_admitted(person, case)
     }
 
+    /// Whether a person's recorded roles cover the whole council, or their post or seat gives them the case today.
+    pub(super) fn surely_sees(&self, person: &str, case: Option<&Case>) -> bool {
+        let roles = self.file.person(person).into_iter().flat_map(|it| &it.roles);
+        let mut roles = roles.filter_map(|it| Role::parse(it.as_str()));
+        let mut claims = case.into_iter().flat_map(|it| self.file.claims(it.id));
+        roles.any(|it| reach(it, Right::PanelRead).council)
+            || claims.any(|it| it.person == person && it.holds_on(self.today))
+    }
+
     /// An independent chair is not staff, and needs no record.
     pub(super) fn is_available(&self, chair: &str, case: Option<&Case>) -> bool {
         self.file.person(chair).is_none_or(|it| !it.has_left(self.today))

@@ -107,7 +107,7 @@ impl BookingOffers {
 /// The checks of one booking.
 pub(crate) async fn checks(context: &CouncilContext, item: &Item) -> Checks {
     let rights = context.caller.rights;
-    if rights.has(Right::PanelDecide) && item.booking.after(BookingMove::Keep).is_ok() {
+    if rights.has(Right::PanelRecord) && item.booking.after(BookingMove::Keep).is_ok() {
         return vec![("overridePaperworkRemoval", keeps(context, item).await)];
     }
     match rights.has(Right::PanelRecord) && (item.booking.is_listed() || item.awaited.is_some()) {

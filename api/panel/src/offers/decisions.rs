@@ -51,9 +51,12 @@ impl DecisionOffers {
         all: &[Decision],
         case: impl Fn(CaseId) -> Option<&'a Case>,
     ) -> Result<Self, ServiceError> {
-        let decides = context.caller.rights.has(Right::PanelDecide);
-        let all: Vec<&Decision> =
-            all.iter().filter(|it| decides && it.withdrawn_on.is_none()).collect();
+        let rights = context.caller.rights;
+        let has_offers = |it: &&Decision| {
+            (rights.has(Right::PanelDecide) && it.withdrawn_on.is_none())
+                || (rights.has(Right::PanelRecord) && ratifiable(it).is_ok())
+        };
+        let all: Vec<&Decision> = all.iter().filter(has_offers).collect();
         let mut offers = Self::load(context, readable, &all, case).await?;
         let wanted = all.iter().flat_map(|it| offers.bookings_for(it)).collect();
         offers.hearings = BookingOffers::load(context, wanted).await?;

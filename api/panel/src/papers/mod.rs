@@ -3,6 +3,7 @@
 //! A paper lists the versions of its file, so scope, history and merges need no code for files. An upload is JSON for generated
 //! clients, or a form, which can be streamed.
 
+mod approval;
 pub mod content;
 pub mod external;
 pub mod file_type;

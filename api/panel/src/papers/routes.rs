@@ -106,6 +106,7 @@ pub struct RemovalOverride {
 ///
 /// A late paper is accepted and marked as late. If the booking was removed from the agenda because of missing papers,
 /// it stays off; use `overridePaperworkRemoval` to restore it. Returns the booking with its updated checklist.
+/// To approve a paper that has arrived, send only its `document` and your post in `approvals`; they are added to that paper.
 /// A paper after the decision, such as a signed agreement, is kept with the booking but is not in its checklist or pack.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/papers", tag = "Panel", also(409, 503))]
 async fn submit_paperwork(
@@ -157,10 +158,11 @@ async fn withdraw_paper(
 /// Keep a booking on the agenda
 ///
 /// Restores a booking that was removed from the agenda because of missing papers. The council's policy determines which
-/// roles may request and approve this; any other role returns 422 with the clause.
+/// roles may request and approve this; any other role returns 422 with the clause. A panel administrator records it for the
+/// post in `decidedBy`.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/removal-override", tag = "Panel", also(409, 503))]
 async fn override_paperwork_removal(
-    who: Authz<scope::PanelDecide>,
+    who: Authz<scope::PanelRecord>,
     path: Path<BookingPath>,
     version: IfMatch,
     body: Json<RemovalOverride>,

@@ -19,6 +19,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
 use serde_json::json;
 
+use super::approval::approve;
 use super::record::{AFTER_DECISION, Paper, PaperDetails};
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::approvals::is_confirmed;
@@ -94,12 +95,14 @@ pub async fn submit(
 pub(super) struct Changed {
     judged: Judged,
     due: Due,
+    /// Whether the paper is a stored one that gets an approval.
+    is_approval: bool,
 }
 
 impl Changed {
     pub(super) async fn assess(context: &CouncilContext, item: Item) -> Result<Self, ServiceError> {
         let (judgement, due) = assess(context, &item, context.services.today()).await?;
-        Ok(Self { judged: Judged { item, judgement }, due })
+        Ok(Self { judged: Judged { item, judgement }, due, is_approval: false })
     }
 
     /// Locks the sitting, and returns the booking as it is stored.
@@ -121,13 +124,17 @@ impl Changed {
     }
 }
 
-/// Stores a new paper, and does the due work of its item.
+/// Stores a new paper or an approval, and does the due work of its item.
 pub(super) async fn store_in_txn(
     unit: &mut Unit<'_>,
     (paper, changed): (Paper, Changed),
 ) -> Result<Judged, ServiceError> {
     let booking = changed.lock_in_txn(unit).await?;
     changeable(&paper, &booking)?;
+    if changed.is_approval {
+        unit.update(paper, None).await?;
+        return changed.finish_in_txn(unit, booking).await;
+    }
     unit.create(&paper, None).await?;
     let refs = refs_in(&paper.details);
     if !refs.is_empty() {
@@ -147,6 +154,9 @@ pub(super) async fn plan(
     let mut item = load_as_stored(context, id).await?;
     open(&item.booking)?;
     check(context, &new)?;
+    if let Some(paper) = approve(context, &mut item, (&new, written_on), now).await? {
+        return Ok((paper, Changed { is_approval: true, ..Changed::assess(context, item).await? }));
+    }
     let received_at = in_order(written_on, new.received_at.unwrap_or(now), now)?;
     let (reference, link) = (new.reference, new.link);
     let mut details =

@@ -98,13 +98,14 @@ pub(crate) async fn rooms_after(
     .await
 }
 
-/// Returns the next scheduled sitting with room for a booking; `None` if there is none.
+/// Returns the next scheduled sitting that has room for a booking, and whose papers are not yet late; `None` if there is none.
 pub async fn next_free(
     context: &CouncilContext,
     wanted: Wanted,
 ) -> Result<Option<FreeSitting>, ServiceError> {
     let owner = context.council.clone();
     let work = context.work();
+    let now = work.now;
     work.list(async move |conn, caller| {
         let Some(policy) = owner.policy().on(wanted.from) else { return Ok(None) };
         let mut sittings = Vec::new();
@@ -116,7 +117,8 @@ pub async fn next_free(
                 status: vec![SittingStatus::Scheduled],
             };
             let page = SittingPage { descending: false, after: None, limit: MAX_SITTINGS };
-            sittings.extend(sitting_list(conn, &caller.council, &filter, page).await?);
+            let found = sitting_list(conn, &caller.council, &filter, page).await?;
+            sittings.extend(found.into_iter().filter(|it| !panel.is_late(it.held_on, now)));
         }
         sittings.sort_by_key(|sitting| (sitting.held_on, sitting.id));
         for sitting in sittings {

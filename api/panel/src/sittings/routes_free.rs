@@ -70,7 +70,8 @@ pub struct SlotView {
 
 /// Get the next free sitting
 ///
-/// Returns the next scheduled sitting on which a type of request can still be booked, with the free slots of its session.
+/// Returns the next scheduled sitting that has room for a type of request and whose papers are not yet late, with the free
+/// slots of its session.
 /// Send `sitting.id` as `sittingId`, and a slot if you want a certain one, to `createBooking`.
 #[op(get "/v1/councils/{council}/next-free-sitting", tag = "Panel")]
 async fn get_next_free_sitting(

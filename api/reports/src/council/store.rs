@@ -3,7 +3,9 @@
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
-use permanence_core::contract::code::task::{APPROVE_MINUTES, CHASING, SUBMIT_PAPERS};
+use permanence_core::contract::code::task::{
+    APPROVE_MINUTES, CHASING, FOR_EACH_POST, SUBMIT_PAPERS,
+};
 use permanence_panel::bookings::record::BookingStatus;
 use permanence_panel::follow_ups::record::ABOUT_ACCESS;
 use permanence_store::ids::CaseId;
@@ -66,6 +68,7 @@ pub async fn report_action_list(
             .filter(follow_ups::status.ne("cancelled"))
             .filter(follow_ups::code.ne_all(CHASING))
             .filter(follow_ups::code.ne_all([APPROVE_MINUTES, SUBMIT_PAPERS]))
+            .filter(follow_ups::code.ne_all(FOR_EACH_POST))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
             .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::RESTORE_SYNC))
             .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))

@@ -42,8 +42,8 @@ rights! {
     PanelRead = "panel.read", "read sittings, bookings, attendance and decisions";
     PanelBook = "panel.book", "book a case for a sitting, submit its papers, and withdraw it";
     PanelManage = "panel.manage", "schedule sittings, record attendance, and move bookings";
-    PanelDecide = "panel.decide", "decide outside panel, correct decisions, defer items, and override the removal of an item";
-    PanelRecord = "panel.record", "record what a panel recommended or decided, also on behalf of its chair";
+    PanelDecide = "panel.decide", "decide outside panel, correct decisions, and defer items";
+    PanelRecord = "panel.record", "record what a panel recommended, decided or ratified, and override the removal of an item, also on behalf of the chair";
     ActionsWrite = "actions.write", "complete the actions, letters and records that follow from a decision";
     FormsRead = "forms.read", "read submitted forms";
     FormsWrite = "forms.write", "submit forms and change them";
@@ -250,6 +250,7 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
             (PanelRecord, ALL),
             (FormsRead, ALL),
             (FormsWrite, ALL),
+            (LegalAdvice, ALL),
             (ActionsWrite, ALL),
             (ExceptionsRead, ALL),
             (ExceptionsWrite, ALL),

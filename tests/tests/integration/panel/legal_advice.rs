@@ -138,14 +138,18 @@ on_both_databases!(
         day.get(Role::LegalAdviser, &place).await.expect(200);
     }
 
-    async fn only_legal_advisers_record_advice_and_not_for_a_future_day(database: &TestDatabase) {
+    async fn the_lawyer_or_the_administrator_records_advice_and_not_for_a_future_day(
+        database: &TestDatabase,
+    ) {
         let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
         let (_, path) = discharge(&day).await;
         let place = format!("{path}/legal-advice");
         let advice = json!({ "givenBy": "local_authority_lawyer", "kind": "advice_at_meeting" });
-        for role in [Role::SocialWorker, Role::PanelChair, Role::PanelAdministrator] {
+        for role in [Role::SocialWorker, Role::PanelChair] {
             day.post(role, &place, &advice).await.problem(403, "forbidden");
         }
+        let entered = day.post(Role::PanelAdministrator, &place, &advice).created().await;
+        assert_eq!(entered["onBehalf"][0]["post"], "local_authority_lawyer");
         let mut ahead = advice.clone();
         ahead["givenOn"] = "2026-03-03".into();
         let refused = day.post(Role::LegalAdviser, &place, &ahead).await;

@@ -39,6 +39,7 @@ mod stories;
 mod strict;
 mod tasks;
 mod urgent;
+mod waiting_steps;
 mod year;
 
 use permanence_api::auth::Role;

@@ -16,10 +16,10 @@ use crate::weekly::families::Kin;
 use crate::weekly::notes::Note;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 use crate::weekly::snapshot::Topic;
-use crate::weekly::sources;
 use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
 use crate::weekly::unchecked::Unchecked;
+use crate::weekly::{sources, under_way};
 
 /// A child on one day, with their findings and the reasons for each list.
 pub struct Entry {
@@ -84,7 +84,8 @@ pub(super) async fn entries(
     }
     let panels = CouncilRecords::load(context, &children, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
-        let edition = context.policy(window.as_of)?.rulebook.edition.id.as_str().into();
+        let policy = context.policy(window.as_of)?;
+        let edition = policy.rulebook.edition.id.as_str().into();
         let seen = evaluate(context, &panels, &children, (window, context.services.today()), whom)?;
         let entries = children.into_iter().zip(seen).map(|(child, seen)| {
             let reports = reports.remove(&child.case.id).unwrap_or_default();
@@ -99,6 +100,9 @@ pub(super) async fn entries(
             let (mut now, mut tracked) = (Assessment::default(), Tracked::default());
             if is_listed && absent.is_none() {
                 now = seen.assess(window, &reports);
+                for reasons in [&mut now.overdue, &mut now.due_soon] {
+                    under_way::follow(reasons, &child, policy, window.as_of);
+                }
                 now.unknown.extend(sources::not_used(&child, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }

@@ -100,7 +100,8 @@ impl PageOne<'_> {
         let above = std::iter::once(None).chain(children.iter().copied().map(Some));
         let row = |(child, above): (&&Entry, _)| {
             let mut name = self.child(child, above);
-            name.extend(child.case.social_worker.as_ref().map(plain));
+            let worker = child.case.social_worker.as_deref();
+            name.extend(worker.map(|it| plain(self.lists.names.by_reference(it).unwrap_or(it))));
             [vec![Text(name)], cells(child)].concat()
         };
         children.iter().zip(above).map(row).collect()

@@ -5,6 +5,7 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::stated::Stated;
 use permanence_cases::merged::entered_at;
 use permanence_core::care::Timeline;
+use permanence_core::contract::Papers;
 use permanence_core::evaluation::FollowUp as Asked;
 use permanence_core::mechanism::{Due, Mechanism};
 use permanence_core::rulebook::{Creates, Policy, Rule, Step};
@@ -40,10 +41,13 @@ pub(super) struct Answers {
     pub(super) is_overdue: bool,
 }
 
-/// The papers that a booking on a coming sitting lacks.
+/// What the papers of a booking on a coming sitting lack.
 pub(super) struct MissingPapers {
     pub(super) booking_id: BookingId,
+    /// The entries of the checklist for which no paper has arrived.
     pub(super) documents: Vec<Code>,
+    /// Each paper that awaits an approval, with the post that has to give it.
+    pub(super) approvals: Vec<(Code, Code)>,
     pub(super) due_on: Option<NaiveDate>,
 }
 
@@ -180,13 +184,11 @@ async fn missing_papers(
             other => other?,
         };
         let said = Box::pin(item.judge(context, file.today)).await?;
-        if let Some(documents) = said.missing_papers.filter(|it| !it.is_empty()) {
-            all.push(MissingPapers {
-                booking_id: booking.id,
-                documents,
-                due_on: said.papers_due_on,
-            });
-        }
+        let (mut documents, approvals) =
+            (said.missing_papers.unwrap_or_default(), said.awaited_approvals);
+        documents.retain(|entry| !approvals.iter().any(|(paper, _)| Papers::serves(paper, entry)));
+        let (booking_id, due_on) = (booking.id, said.papers_due_on);
+        all.push(MissingPapers { booking_id, documents, approvals, due_on });
     }
     Ok(all)
 }

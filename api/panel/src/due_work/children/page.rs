@@ -16,6 +16,7 @@ use permanence_store::of_cases::distinct;
 
 use super::answers::{Answers, rules_with_occasion};
 use super::file::ChildFile;
+use super::kinds::signatures::has_signatures;
 use super::verdict::follows_timeline;
 use crate::bookings::record::BookingStatus;
 use crate::decisions::record::REVIEW;
@@ -51,11 +52,11 @@ impl<'a> Page<'a> {
             Ok::<_, StoreError>((file, unsealed))
         });
         let (mut panel, unsealed) = first.await?;
-        let has_occasions = rules_with_occasion(policy).next().is_some();
+        let plans_all = rules_with_occasion(policy).next().is_some() || has_signatures(policy);
         let mut ids: Vec<CaseId> = panel.cases.keys().copied().collect();
         ids.retain(|id| {
             let is_special = unsealed.contains_key(id) || panel.guards.contains_key(id);
-            has_occasions || is_special || has_records(&panel, *id)
+            plans_all || is_special || has_records(&panel, *id)
         });
         panel.cases.retain(|id, _| ids.binary_search(id).is_ok());
 
@@ -64,7 +65,7 @@ impl<'a> Page<'a> {
         parts.extend(recommends.then_some(Part::Recommendations));
         parts.push(if panel.guards.is_empty() { Part::Assignees } else { Part::People });
         let claims = Part::Claims(context.services.access_as_of());
-        let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, has_occasions);
+        let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, plans_all);
         let needed: Vec<Case> = panel.cases.values().filter(needs_facts).cloned().collect();
         let second = context.work().list(async move |conn, caller| {
             let council = &caller.council;
@@ -120,7 +121,7 @@ fn readers(panel: &PanelFile) -> Vec<String> {
     distinct(guards.flat_map(|it| it.readers()).cloned())
 }
 
-fn needs_facts(policy: &Policy, panel: &PanelFile, case: &Case, has_occasions: bool) -> bool {
+fn needs_facts(policy: &Policy, panel: &PanelFile, case: &Case, plans_all: bool) -> bool {
     let follows_records = |task: &Task| {
         let mut entries = policy.rulebook.recorded.iter();
         let is_named = entries.any(|entry| entry.completes.contains(&task.code));
@@ -129,7 +130,7 @@ fn needs_facts(policy: &Policy, panel: &PanelFile, case: &Case, has_occasions: b
     case.restricted
         || panel.tasks(case.id).iter().any(follows_records)
         || (case.status == CaseStatus::Open
-            && (has_occasions || has_open_request(policy, panel, case.id)))
+            && (plans_all || has_open_request(policy, panel, case.id)))
 }
 
 fn has_open_request(policy: &Policy, panel: &PanelFile, id: CaseId) -> bool {

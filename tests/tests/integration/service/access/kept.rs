@@ -190,7 +190,7 @@ fn a_permission_comes_with_the_one_to_read_what_it_shows() {
         (PanelRecord, PanelRead),
         (ActionsWrite, PanelRead),
         (FormsWrite, FormsRead),
-        (LegalAdvice, PrivilegedRead),
+        (LegalAdvice, PanelRead),
         (ExceptionsWrite, ExceptionsRead),
         (TrackersWrite, ExceptionsRead),
     ] {

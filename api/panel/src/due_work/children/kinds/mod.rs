@@ -9,6 +9,7 @@ mod oversight;
 mod papers;
 mod recall;
 mod sealing;
+pub(super) mod signatures;
 
 use permanence_core::tasks::Returns;
 
@@ -22,6 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
     recall::KIND,
     next_step::KIND,
     papers::KIND,
+    signatures::KIND,
     allocation::KIND,
     oversight::KIND,
     access::KIND,

@@ -1,8 +1,10 @@
-//! The social worker's task to submit the papers that a booking lacks.
+//! The tasks for what the papers of a booking lack: the social worker submits them, and the holder of a post approves them.
 
+use itertools::Itertools as _;
+use permanence_core::Code;
 use permanence_core::contract::Output;
 use permanence_core::contract::code::SOCIAL_WORKER;
-use permanence_core::contract::code::task::SUBMIT_PAPERS;
+use permanence_core::contract::code::task::{APPROVE_PAPER, SUBMIT_PAPERS};
 use permanence_core::tasks::Returns;
 use serde_json::json;
 
@@ -11,18 +13,34 @@ use crate::due_work::children::answers::MissingPapers;
 use crate::follow_ups::record::{Task, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[SUBMIT_PAPERS], wanted };
+pub(super) const KIND: Kind = Kind { codes: &[SUBMIT_PAPERS, APPROVE_PAPER], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
-    file.answers.papers.iter().filter_map(|missing| task(file, missing)).collect()
+    let mut all = Vec::new();
+    for missing in &file.answers.papers {
+        let to_submit = (Output::MissingPapers.name(), missing.documents.iter().collect());
+        all.extend(task(file, missing, (SUBMIT_PAPERS, SOCIAL_WORKER), to_submit));
+        for post in missing.approvals.iter().map(|(_, post)| post).unique() {
+            let own = missing.approvals.iter().filter(|(_, it)| it == post);
+            let to_approve = ("documents", own.map(|(paper, _)| paper).collect());
+            all.extend(task(file, missing, (APPROVE_PAPER, post.as_str()), to_approve));
+        }
+    }
+    all
 }
 
-fn task(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<Wanted> {
-    let booking = file.booking(Some(missing.booking_id))?;
+/// The task has the papers in its details, under `member`. There is none without papers.
+fn task(
+    file: &ChildFile<'_>,
+    missing: &MissingPapers,
+    (code, post): (&str, &str),
+    (member, papers): (&str, Vec<&Code>),
+) -> Option<Wanted> {
+    let booking = file.booking(Some(missing.booking_id)).filter(|_| !papers.is_empty())?;
     let held_on = file.panel.held_on(booking.sitting_id)?;
     let due_on = missing.due_on.unwrap_or(held_on).max(booking.booked_on);
-    let mut draft = Draft::own(SUBMIT_PAPERS, SOCIAL_WORKER, due_on)?;
-    draft.details.insert(Output::MissingPapers.name().to_owned(), json!(missing.documents));
+    let mut draft = Draft::own(code, post, due_on)?;
+    draft.details.insert(member.to_owned(), json!(papers));
     let draft = draft.done_by("submitPaperwork");
     let mut task = draft.since(held_on, Origin::from(booking), Returns::UnlessCancelled);
     task.updates_due_date = true;

@@ -1,0 +1,44 @@
+//! How far a child's exception reports have come. The tasks and the weekly list both ask here.
+
+use chrono::{Months, NaiveDate};
+use itertools::Itertools as _;
+use permanence_core::Code;
+use permanence_core::contract::record::{RecordKind, day};
+
+use super::child::Child;
+
+/// An older report no longer describes the child, so it is neither signed nor booked.
+const CURRENT_FOR: Months = Months::new(3);
+
+/// The latest report on a finding.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CurrentReport {
+    pub id: String,
+    /// The code of the finding.
+    pub code: String,
+    pub written_on: NaiveDate,
+    /// The post that has to sign next.
+    pub awaits: Option<Code>,
+    pub is_signed_off: bool,
+}
+
+impl Child {
+    /// Oldest first.
+    #[must_use]
+    pub fn current_reports(&self, as_of: NaiveDate) -> Vec<CurrentReport> {
+        let from = as_of.checked_sub_months(CURRENT_FOR);
+        let all = self.records_of(RecordKind::ExceptionReport).map(|it| &it.record);
+        let recent = all.filter(|it| Some(it.date) > from && it.date <= as_of).filter_map(|it| {
+            Some(CurrentReport {
+                id: it.text("id")?.to_owned(),
+                code: it.text("code")?.to_owned(),
+                written_on: it.date,
+                awaits: it.text("awaits").and_then(|post| Code::new(post).ok()),
+                is_signed_off: it.members.get("signedOffOn").and_then(day).is_some(),
+            })
+        });
+        let newest_first = recent.collect_vec().into_iter().rev();
+        newest_first.unique_by(|it| it.code.clone()).collect_vec().into_iter().rev().collect()
+    }
+}

@@ -1,0 +1,42 @@
+//! The task of the post that has to sign an exception report next.
+
+use itertools::Itertools as _;
+use permanence_cases::facts::reports::CurrentReport;
+use permanence_core::Capability;
+use permanence_core::contract::code::task::SIGN_REPORT;
+use permanence_core::contract::fact;
+use permanence_core::rulebook::Policy;
+use permanence_core::tasks::{A_WEEK, Returns};
+use serde_json::json;
+
+use super::{ChildFile, Kind};
+use crate::follow_ups::record::{Task, Wanted};
+use crate::follow_ups::service::{Draft, Origin};
+
+pub(super) const KIND: Kind = Kind { codes: &[SIGN_REPORT], wanted };
+
+/// Whether a rule reads the signatures on exception reports.
+pub(in crate::due_work::children) fn has_signatures(policy: &Policy) -> bool {
+    let mut facts = std::collections::BTreeSet::new();
+    policy.rules(Capability::Exceptions).for_each(|rule| rule.facts(&mut facts));
+    facts.iter().any(|it| *it == *fact::SIGNATURES || it.as_str().contains("_signed_"))
+}
+
+/// A post that has to sign several reports gets them one after the other.
+fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
+    let child = file.child.filter(|_| file.is_open());
+    let reports = child.into_iter().flat_map(|it| it.current_reports(file.today));
+    reports.unique_by(|it| it.awaits.clone()).filter_map(|it| task(file, &it)).collect()
+}
+
+fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<Wanted> {
+    let due_on = report.written_on.checked_add_days(A_WEEK)?;
+    let mut draft = Draft::own(SIGN_REPORT, report.awaits.as_ref()?.as_str(), due_on)?;
+    draft.details.insert("exceptionReportId".to_owned(), json!(report.id));
+    let draft = draft.saying("Read the exception report, and sign it.");
+    let draft = draft.done_by("signOffExceptionReport");
+    let mut task =
+        draft.since(report.written_on, Origin::from(file.case), Returns::UnlessCancelled);
+    task.updates_due_date = true;
+    Some(task)
+}

@@ -1,0 +1,60 @@
+//! The approvals that the papers of an item await.
+
+use serde_json::Value;
+
+use super::Papers;
+use crate::code::Code;
+use crate::evaluation::{Answer, Capability};
+use crate::mechanism::Mechanism;
+use crate::rulebook::Policy;
+
+/// The result of a rule that lists the roles whose approval a paper lacks, in the order in which they approve.
+const MISSING_APPROVALS: &str = "missingApprovals";
+
+impl Papers {
+    /// Each paper that has arrived and awaits an approval, with the post that has to give it next. `arrived` has the latest
+    /// paper of each type with its approvals, and `answer` is that of the capability `paperwork`.
+    pub fn awaited_approvals(
+        policy: &Policy,
+        answer: &Answer,
+        arrived: &[(&Code, &[Code])],
+    ) -> Vec<(Code, Code)> {
+        let papers = Self::of(policy, answer);
+        let missing = papers.missing.known().unwrap_or_default();
+        let is_among = |list: &[Code], paper: &Code| list.iter().any(|it| Self::serves(paper, it));
+        // A checklist counts a paper as missing until it has its approvals.
+        let uncounted = arrived.iter().filter(|(paper, _)| is_among(&missing, paper));
+        let next = |(paper, given): &(&Code, &[Code])| {
+            let mut needed = listed_approvals(policy, paper);
+            let post = needed.find(|posts| posts.iter().all(|it| !given.contains(it)))?.first()?;
+            Some(((*paper).clone(), post.clone()))
+        };
+        let mut awaited: Vec<(Code, Code)> = uncounted.filter_map(next).collect();
+        // That result names no paper, so the required papers come first.
+        if let Some(post) = missing_approvals(answer).next() {
+            let lacking = arrived.iter().filter(|(_, given)| !given.contains(&post));
+            let (required, others): (Vec<&Code>, Vec<&Code>) =
+                lacking.map(|(paper, _)| *paper).partition(|it| is_among(&papers.required, it));
+            let first = if required.is_empty() { others } else { required };
+            awaited.extend(first.into_iter().map(|paper| (paper.clone(), post.clone())));
+        }
+        awaited
+    }
+}
+
+/// The approvals that the checklists name for a paper, each as the posts of which one is enough.
+pub(super) fn listed_approvals<'a>(
+    policy: &'a Policy,
+    paper: &'a Code,
+) -> impl Iterator<Item = &'a [Code]> {
+    let lists = policy.rules(Capability::Paperwork).filter_map(|rule| match &rule.rule {
+        Mechanism::Checklist(list) => Some(list),
+        _ => None,
+    });
+    lists.flat_map(|list| list.approvals(paper))
+}
+
+pub(super) fn missing_approvals(answer: &Answer) -> impl Iterator<Item = Code> {
+    let said = answer.results.get(MISSING_APPROVALS).and_then(Value::as_array);
+    said.into_iter().flatten().filter_map(|role| Code::new(role.as_str()?).ok())
+}

@@ -1,0 +1,205 @@
+//! A step that waits for a post is a task of its holder, and the child's row says how far the work has come.
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use super::{attend, case};
+use crate::databases::TestDatabase;
+use crate::on_both_databases;
+use crate::support::{Callers, Client, Day, id, text};
+
+const MATCH: &str = "permanent_fostering_match";
+
+async fn own_tasks(user: &Client, code: &str) -> Vec<Value> {
+    user.get(&format!("/tasks?mine=true&code={code}")).items().await
+}
+
+/// A child under a care order since January 2024, who has a plan.
+async fn in_care(day: &Day, placement: &str, option: &str) -> String {
+    let (child, worker) = (case(day, "CH-1").await, day.by(Role::SocialWorker));
+    let episode = json!({ "start": "S", "legalStatus": "C2", "placement": placement });
+    for (kind, details) in [("episode", episode), ("permanence_plan", json!({ "option": option }))]
+    {
+        let event = json!({ "kind": kind, "startedOn": "2024-01-08", "details": details });
+        worker.post(&format!("/cases/{child}/care-events"), event).created().await;
+    }
+    child
+}
+
+async fn stage(day: &Day) -> String {
+    text(&day.get(Role::SocialWorker, "/overdue-children?list=tracker").items().await[0]["stage"])
+}
+
+on_both_databases!(
+    async fn an_exception_report_is_written_signed_and_booked_on_three_days(
+        database: &TestDatabase,
+    ) {
+        const CODE: &str = "placed_with_parents_over_12_months";
+        let step = async |day: &Day| {
+            let row = day.get(Role::SocialWorker, "/overdue-children").items().await.remove(0);
+            let mut all =
+                [&row["reason"]].into_iter().chain(row["furtherReasons"].as_array().unwrap());
+            let reason = all.find(|it| it["code"] == CODE).expect("the row stays");
+            format!("{}: {}", text(&reason["responsibleRole"]), text(&reason["nextStep"]))
+        };
+        let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
+        let (child, worker) =
+            (in_care(&day, "P1", "return_home").await, day.by(Role::SocialWorker));
+        assert!(step(&day).await.starts_with("social_worker: Write an exception report"));
+        let body =
+            json!({ "code": CODE, "reasons": "The parents asked for time.", "plan": "Meet them." });
+        let report =
+            id(&worker.post(&format!("/cases/{child}/exception-reports"), body).created().await);
+        let signatures = format!("/exception-reports/{report}/signatures");
+        assert_eq!(own_tasks(&worker, "sign_exception_report").await.len(), 1);
+        worker
+            .clone()
+            .any_version()
+            .post(&signatures, json!({ "role": "social_worker" }))
+            .ok()
+            .await;
+        assert!(own_tasks(&worker, "sign_exception_report").await.is_empty());
+
+        let day = Day::at(database, "bradford", "2026-03-03T09:30:00Z").await;
+        let manager = day.by(Role::TeamManager).any_version();
+        assert_eq!(step(&day).await, "team_manager: Sign the exception report of 2 March 2026.");
+        let task = own_tasks(&manager, "sign_exception_report").await.remove(0);
+        assert_eq!(task["nextOperation"], "signOffExceptionReport");
+        assert_eq!(task["followUp"]["details"]["exceptionReportId"], report);
+        let signed = manager.post(&signatures, json!({ "role": "team_manager" })).ok().await;
+        assert_eq!(signed["status"], "signed_off");
+        assert!(own_tasks(&manager, "sign_exception_report").await.is_empty());
+
+        let day = Day::at(database, "bradford", "2026-03-04T09:30:00Z").await;
+        let worker = day.by(Role::SocialWorker);
+        assert_eq!(
+            step(&day).await,
+            "social_worker: Book the exception report of 2 March 2026 on the panel."
+        );
+        assert_eq!(own_tasks(&worker, "book_exception_report").await.len(), 1);
+        let sitting = day.by(Role::PanelAdministrator).sitting("2026-03-24").id().await;
+        worker.booking(&child, &sitting, "exception_report").create().await;
+        assert_eq!(
+            step(&day).await,
+            "social_worker: Wait for the panel on 24 March 2026: the child is booked."
+        );
+    }
+
+    async fn the_manager_is_asked_to_approve_a_paper_and_it_stays_one_paper(
+        database: &TestDatabase,
+    ) {
+        let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
+        let (child, worker) = (case(&day, "CH-1").await, day.by(Role::SocialWorker));
+        let sitting = day.by(Role::PanelAdministrator).sitting("2026-03-24").id().await;
+        let path = format!("/bookings/{}", worker.booking(&child, &sitting, MATCH).id().await);
+        let document = worker.get(&path).ok().await["checklist"][0]["document"].take();
+        let paper = json!({ "document": document, "reference": "DOC-1" });
+        let view = worker.post(&format!("{path}/papers"), paper).created().await;
+        assert_eq!(view["checklist"][0]["awaits"], "team_manager");
+
+        let day = Day::at(database, "bradford", "2026-03-03T09:30:00Z").await;
+        let manager = day.by(Role::TeamManager);
+        let task = own_tasks(&manager, "approve_paper").await.remove(0);
+        assert_eq!(task["followUp"]["details"]["documents"], json!([document]));
+        let approval = json!({ "document": document, "approvals": ["team_manager"] });
+        let view = manager.post(&format!("{path}/papers"), approval).created().await;
+        assert_eq!(view["checklist"][0]["awaits"], Value::Null);
+        let papers = view["papers"].as_array().unwrap().iter();
+        let papers: Vec<Value> =
+            papers.map(|it| json!([it["reference"], it["approvals"]])).collect();
+        assert_eq!(papers, [json!(["DOC-1", ["team_manager"]])]);
+        assert!(own_tasks(&manager, "approve_paper").await.is_empty());
+    }
+);
+
+#[tokio::test]
+async fn the_next_free_sitting_is_one_whose_papers_are_not_late() {
+    let database = TestDatabase::sqlite();
+    let day = Day::at(&database, "derby", "2026-03-02T09:30:00Z").await;
+    day.make_sittings("2026-03-01", "2026-04-30").await;
+    for (now, offered) in [("2026-03-18", "2026-03-25"), ("2026-03-19", "2026-04-29")] {
+        let day = Day::at(&database, "derby", &format!("{now}T09:30:00Z")).await;
+        let free = day.get(Role::SocialWorker, &format!("/next-free-sitting?requestType={MATCH}"));
+        assert_eq!(free.ok().await["sitting"]["heldOn"], offered);
+    }
+}
+
+#[tokio::test]
+async fn the_administrator_records_that_the_chair_keeps_an_item() {
+    let database = TestDatabase::sqlite();
+    let day = Day::at(&database, "derby", "2026-03-02T09:30:00Z").await;
+    let sitting = day.by(Role::PanelAdministrator).sitting("2026-03-25").id().await;
+    let child = case(&day, "CH-1").await;
+    let path = format!(
+        "/bookings/{}",
+        day.by(Role::SocialWorker).booking(&child, &sitting, MATCH).id().await
+    );
+
+    let day = Day::at(&database, "derby", "2026-03-19T09:30:00Z").await;
+    let clerk = day.by(Role::PanelAdministrator).any_version();
+    let offers = clerk.get(&path).ok().await["booking"]["operations"].take();
+    assert!(offers.as_array().unwrap().contains(&json!("overridePaperworkRemoval")));
+    let chair = "head_of_service_specialist_services";
+    let body = json!({ "requestedBy": "team_manager", "decidedBy": chair, "reason": "The papers come on Friday." });
+    let view = clerk.post(&format!("{path}/removal-override"), body).ok().await;
+    assert_eq!(view["booking"]["status"], "listed");
+    assert_eq!(view["onBehalf"][0]["post"], chair);
+}
+
+#[tokio::test]
+async fn a_child_with_the_planned_relatives_is_not_looking_for_a_family() {
+    for council in ["bradford", "east-riding"] {
+        let day = Day::at(&TestDatabase::sqlite(), council, "2026-03-02T09:30:00Z").await;
+        in_care(&day, "U3", "family_and_friends").await;
+        assert_eq!(stage(&day).await, "waiting_for_order", "{council}");
+    }
+}
+
+#[tokio::test]
+async fn a_child_is_matched_until_the_decision_on_the_match_is_withdrawn() {
+    let database = TestDatabase::sqlite();
+    let day = Day::at(&database, "dudley", "2026-03-02T09:30:00Z").await;
+    let child = in_care(&day, "U6", "permanent_fostering").await;
+    let sitting =
+        day.by(Role::PanelAdministrator).sitting("2026-03-24").set("panel", "fostering_panel");
+    let sitting = sitting.id().await;
+    let path = format!(
+        "/bookings/{}",
+        day.by(Role::SocialWorker).booking(&child, &sitting, MATCH).id().await
+    );
+    assert_eq!(stage(&day).await, "looking_for_family");
+
+    let day = Day::at(&database, "dudley", "2026-03-24T15:00:00Z").await;
+    attend(
+        &day,
+        &sitting,
+        &json!({ "present": [{ "role": "panel_chair", "capacity": "member" }] }),
+    )
+    .await;
+    let chair = day.by(Role::PanelChair).any_version();
+    let view = chair.get(&path).ok().await;
+    let outcome =
+        view["outcomes"].as_array().unwrap().iter().find(|it| it["favourable"] == true).unwrap();
+    if outcome["recommendationFirst"] == true {
+        let advice = json!({ "outcome": outcome["code"], "rationale": "The child wants to stay." });
+        chair.post(&format!("{path}/recommendation"), advice).created().await;
+    }
+    let body = crate::support::filled_on("2026-03-24", &outcome["schema"], false);
+    let made = id(&chair.post(&format!("{path}/decision"), body).created().await);
+    assert_eq!(stage(&day).await, "matched");
+    chair
+        .post(&format!("/decisions/{made}/withdrawal"), json!({ "reason": "The wrong child." }))
+        .ok()
+        .await;
+    assert_eq!(stage(&day).await, "looking_for_family");
+}
+
+#[tokio::test]
+async fn the_weekly_page_has_the_name_of_the_worker() {
+    let day = Day::at(&TestDatabase::sqlite(), "bradford", "2026-03-02T09:30:00Z").await;
+    in_care(&day, "P1", "return_home").await;
+    day.by(Role::PanelAdministrator).person("test-social_worker", "Rowan Invented").create().await;
+    let page =
+        day.get(Role::HeadOfService, "/overdue-children?pageOne=true").await.expect(200).text;
+    assert!(page.contains("Rowan Invented") && !page.contains("test-social_worker"));
+}
