@@ -1,6 +1,7 @@
 //! The owner of each row of the weekly list takes its next step.
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 
 use permanence_api::demo::{Plan, Turn};
 use reqwest::Method;
@@ -45,9 +46,9 @@ impl Pilot {
                         self.report.skip(code);
                         continue;
                     };
-                    if !pages.contains_key(&owner) {
+                    if let Entry::Vacant(unread) = pages.entry(owner) {
                         let page = self.server.get(owner, &list).allowing(&[403]).await?;
-                        pages.insert(owner, page.json());
+                        unread.insert(page.json());
                     }
                     match items(&pages[&owner]["items"])
                         .iter()
