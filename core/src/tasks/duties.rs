@@ -48,7 +48,7 @@ pub fn is_of_trackers(policy: &Policy, duty: &Duty) -> bool {
     completing(policy, duty).any(|entry| entry.from != RecordKind::Form)
 }
 
-/// Whether an action shows that its duty was done, whatever the other records say.
+/// Whether an action shows that its duty was done, even if other records disagree.
 pub fn shows_done<I: Ids>(policy: &Policy, duty: &Duty, action: &Task<I>) -> bool {
     action.status == FollowUpState::Completed
         && (action.closer() == Some(Closer::User) || is_of_trackers(policy, duty))

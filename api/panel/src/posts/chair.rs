@@ -128,7 +128,7 @@ fn sits_as(entry: &Attendance, post: &str) -> bool {
         && (entry.role == *post || entry.substitute_for.as_ref().is_some_and(|it| *it == *post))
 }
 
-/// Empty if an entry names nobody, because that could be any chair.
+/// Empty if an entry names no one, because that could be any chair.
 fn references(entries: &[&Attendance]) -> Vec<String> {
     entries.iter().map(|it| it.person_ref.clone()).collect::<Option<_>>().unwrap_or_default()
 }

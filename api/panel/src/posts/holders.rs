@@ -100,7 +100,7 @@ fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
         Some(own) => vec![own],
         None => chairs_of(at.policy, at.chair.panel.as_ref()).map(Code::as_str).collect(),
     };
-    // Any chair stands in for the post that is to chair.
+    // Any chair can replace the post that is to chair.
     if is_chair || chairing == Some(post) {
         posts.extend(THE_CHAIR);
     }

@@ -166,7 +166,7 @@ fn span(file: &ChildFile<'_>, task: &Task) -> Option<(Option<Scope>, NaiveDate)>
         Some(booking) => dictionary.scope(Scoped::Requests, booking.request_type.as_str()),
         None => outside_panel.map(|it| it.record.scope(dictionary)),
     };
-    // The child is still told of a decision, and its actions are still done, after a move.
+    // The child is still informed of a decision, and its actions are still done, after a move.
     let outlasts_move = task.decision_id.is_some() && !is_about_return(file, task);
     let scope = scope.map(|scope| match scope {
         _ if !outlasts_move => scope,
