@@ -85,7 +85,7 @@ const GROUPS: &[Group] = &[
         name: "Cases",
         about: "One case for each child, by its id here or in your case system.",
         operations: "syncCases createCase putExternalCase listCases searchCases getCase getExternalCase
-            getCaseOverview getCaseTimeline updateCase closeCase reopenCase mergeCases undoCaseMerge listConflicts",
+            getCaseOverview getCaseTimeline updateCase closeCase reopenCase confirmRecords mergeCases undoCaseMerge listConflicts",
     },
     Group {
         name: "Care history",

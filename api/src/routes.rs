@@ -25,6 +25,7 @@ pub fn with_templates(routes: &mut Routes) {
         .configure(cases::routes::configure)
         .configure(case_file::overview::routes_case::configure)
         .configure(cases::routes_closure::configure)
+        .configure(cases::routes_confirmations::configure)
         .configure(case_file::merge::routes::configure)
         .configure(case_file::redactions::routes::configure)
         .configure(cases::routes_external::configure)

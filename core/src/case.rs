@@ -1,5 +1,7 @@
 //! A child in care, as a panel sees the child.
 
+use std::collections::BTreeSet;
+
 use chrono::{DateTime, NaiveDate, Utc};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -74,6 +76,24 @@ pub struct CaseDetails<M: Default + PartialEq> {
     /// The last closure that was undone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reopened: Option<Reopening>,
+    /// The questions that a manager has ended, at most one for each code.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub confirmations: Vec<Confirmation>,
+}
+
+/// A manager's word that unusual records are right. The audit log has the reason.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Confirmation {
+    /// The code of the question.
+    pub code: String,
+    /// The day on which it was given.
+    pub on: NaiveDate,
+    /// The day on which the child left care, if that is what it confirms.
+    pub left_on: Option<NaiveDate>,
+    /// A digest of each record that it covers.
+    pub digests: BTreeSet<String>,
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {

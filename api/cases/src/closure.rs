@@ -124,6 +124,7 @@ pub(crate) fn put_event(
 fn set_open(case: &mut Case, today: NaiveDate) -> Result<(), ServiceError> {
     let mut details = details_of(case)?;
     details.reopened = Some(Reopening { on: today, closed_on: case.closed_on });
+    details.confirmations.retain(|it| it.left_on.is_none());
     details.write(&mut case.details);
     case.status = CaseStatus::Open;
     case.closed_on = None;

@@ -6,7 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::{Doubt, Teller};
+use permanence_core::case::Confirmation;
 use permanence_returns::Behind;
 use permanence_returns::format::Table;
 use permanence_service::external::record::ExternalRef;
@@ -199,6 +200,17 @@ pub struct Allocated {
 /// Reads the details of a case; [`CaseDetails::write`] stores them.
 pub fn details_of(case: &Case) -> Result<CaseDetails, StoreError> {
     Ok(CaseDetails::read(upgraded(&case.details).as_ref().unwrap_or(&case.details))?)
+}
+
+/// What a manager has said about a doubt. The records may have changed since.
+pub fn confirmation(case: &Case, doubt: Doubt) -> Option<Confirmation> {
+    details_of(case).ok()?.confirmations.into_iter().find(|it| it.code == doubt.code())
+}
+
+/// The same for the end of care of a closed case, with the day of that end.
+pub fn confirmed_end(case: &Case) -> Option<(Confirmation, NaiveDate)> {
+    let details = case.closed_on.and_then(|_| details_of(case).ok())?;
+    details.confirmations.into_iter().find_map(|it| it.left_on.map(|on| (it, on)))
 }
 
 /// Whether an import created the case, so that a later import can change the child's details.

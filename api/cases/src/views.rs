@@ -227,7 +227,7 @@ fn operations(case: &Case) -> Operations {
         ("submitForm", Right::FormsWrite, true),
         ("recordTrackerEntry", Right::TrackersWrite, is_open),
         ("createExceptionReport", Right::ExceptionsWrite, is_open),
-        ("recordUrgentDecision", Right::PanelDecide, is_open),
+        ("recordUrgentDecision", Right::PanelRecord, is_open),
         ("setCaseRestriction", Right::AccessManage, true),
     ])
 }

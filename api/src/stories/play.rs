@@ -59,8 +59,8 @@ pub(super) async fn play(
         in_care: BTreeSet::new(),
         varied: Varied::new(if let Run::Varied(variation) = run { Some(variation) } else { None }),
     };
-    for step in steps {
-        if let Err(cause) = player.step(step).await {
+    for (place, step) in steps.iter().enumerate() {
+        if let Err(cause) = player.step(step, steps.get(place..).unwrap_or_default()).await {
             outcome.failure = Some(format!("{}: {cause}", step.place));
             break;
         }
@@ -71,7 +71,7 @@ pub(super) async fn play(
 }
 
 impl Player<'_> {
-    async fn step(&mut self, step: &Step) -> Result<(), String> {
+    async fn step(&mut self, step: &Step, ahead: &[Step]) -> Result<(), String> {
         match &step.act {
             Act::Day(moment) => self.stage.move_to(*moment),
             Act::With(values) => {
@@ -80,6 +80,7 @@ impl Player<'_> {
                 }
             }
             Act::Call(call) => {
+                let call = &self.varied.adapt(self.stage, call, ahead).await?;
                 let called = self.call(call, &step.place).await;
                 called.map_err(|cause| format!("{}: {cause}", call.label))?;
             }

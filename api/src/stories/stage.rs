@@ -125,6 +125,10 @@ impl Stage {
         }
     }
 
+    pub fn now(&self) -> DateTime<Utc> {
+        Clock::Moved(self.now).now()
+    }
+
     pub fn today(&self) -> NaiveDate {
         Clock::Moved(self.now).today()
     }

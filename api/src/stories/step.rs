@@ -17,6 +17,7 @@ pub(super) const TEAM: &str = "team";
 const KEYS: [&str; 10] =
     ["name", "status", "finds", "refused", "gives", "clears", "has", "lacks", "says", "omits"];
 
+#[derive(Clone)]
 pub(super) struct Call {
     /// `ROLE OPERATION`, as the story has it.
     pub label: String,
@@ -44,6 +45,7 @@ pub(super) struct Person {
 }
 
 /// That a response cites a clause for something with these members.
+#[derive(Clone)]
 pub(super) struct Claim {
     pub clause: ClauseId,
     pub members: Value,

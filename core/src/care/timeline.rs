@@ -145,8 +145,13 @@ impl Timeline {
 
     /// The contradictions in the episodes and reviews of the present time in care.
     pub fn doubts(&self) -> impl Iterator<Item = Doubt> {
+        self.dated_doubts().map(|(_, doubt)| doubt)
+    }
+
+    /// The same, each with the first day of the later of its two records.
+    pub fn dated_doubts(&self) -> impl Iterator<Item = (NaiveDate, Doubt)> {
         let since = self.in_care().map_or(NaiveDate::MAX, |time| time.started_on);
-        self.doubts.iter().filter(move |(day, _)| *day >= since).map(|(_, doubt)| *doubt)
+        self.doubts.iter().copied().filter(move |(day, _)| *day >= since)
     }
 
     /// Whether a day up to that of the timeline is known to be outside every time in care, and after no short break. With

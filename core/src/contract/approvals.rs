@@ -1,8 +1,8 @@
 //! The approvals that the papers of an item await.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::Papers;
+use super::{Papers, fact};
 use crate::code::Code;
 use crate::evaluation::{Answer, Capability};
 use crate::mechanism::Mechanism;
@@ -26,8 +26,10 @@ impl Papers {
         let uncounted = arrived.iter().filter(|(paper, _)| is_among(&missing, paper));
         let next = |(paper, given): &(&Code, &[Code])| {
             let mut needed = listed_approvals(policy, paper);
-            let post = needed.find(|posts| posts.iter().all(|it| !given.contains(it)))?.first()?;
-            Some(((*paper).clone(), post.clone()))
+            let first = needed.find(|posts| posts.iter().all(|it| !given.contains(it)));
+            let further =
+                || needed_together(policy, paper).into_iter().find(|it| !given.contains(it));
+            Some(((*paper).clone(), first.and_then(|it| it.first().cloned()).or_else(further)?))
         };
         let mut awaited: Vec<(Code, Code)> = uncounted.filter_map(next).collect();
         // That result names no paper, so the required papers come first.
@@ -52,6 +54,32 @@ pub(super) fn listed_approvals<'a>(
         _ => None,
     });
     lists.flat_map(|list| list.approvals(paper))
+}
+
+/// The posts that all have to approve a paper. A checklist has these in the fact that counts such papers.
+fn needed_together(policy: &Policy, paper: &Code) -> Vec<Code> {
+    let mut posts = Vec::new();
+    for derived in policy.rulebook.derived.values().map(|it| json!(it)) {
+        let tests = items(&derived, "where");
+        let mut papers =
+            ["is", "one_of"].into_iter().flat_map(|it| operands(tests, fact::DOCUMENT, it));
+        if papers.any(|it| it == *paper) {
+            let together = tests.iter().map(|it| items(it, "all"));
+            posts.extend(together.flat_map(|it| operands(it, fact::APPROVED_BY, "contains")));
+        }
+    }
+    posts
+}
+
+/// The value under `key` as a list.
+fn items<'a>(value: &'a Value, key: &str) -> &'a [Value] {
+    value.get(key).map_or(&[], |it| it.as_array().map_or(std::slice::from_ref(it), Vec::as_slice))
+}
+
+/// The codes that `tests` compare `member` with, by `operator`.
+fn operands(tests: &[Value], member: &str, operator: &str) -> Vec<Code> {
+    let own = tests.iter().filter(|it| it.get("member").is_some_and(|name| name == member));
+    own.flat_map(|it| items(it, operator)).filter_map(|it| Code::new(it.as_str()?).ok()).collect()
 }
 
 pub(super) fn missing_approvals(answer: &Answer) -> impl Iterator<Item = Code> {

@@ -52,11 +52,17 @@ pub mod task {
     pub const APPROVE_PAPER: &str = "approve_paper";
     /// An exception report awaits the signature of a post. Reports do not count it.
     pub const SIGN_REPORT: &str = "sign_exception_report";
+    /// A request on an agenda has been decided outside panel.
+    pub const WITHDRAW_DECIDED: &str = "withdraw_decided_item";
+    /// A letter was issued without the copies that the policy requires.
+    pub const SEND_COPIES: &str = "send_letter_copies";
+    /// A post has to attend for an item, and the records do not show whom to invite.
+    pub const INVITE_POST: &str = "invite_post";
     /// The tasks that pass from one post to the next. Each post gets its own.
     pub const FOR_EACH_POST: &[&str] = &[APPROVE_PAPER, SIGN_REPORT];
     /// The chair has a draft of the minutes. Reports do not count it.
     pub const APPROVE_MINUTES: &str = "approve_minutes";
-    /// A social worker's task is open, and the child has none.
+    /// The child's social worker has left, or a task waits for one.
     pub const ALLOCATE_WORKER: &str = "allocate_social_worker";
     /// A child was adopted, and their case is not restricted.
     pub const SEAL_CASE: &str = "seal_adopted_case";

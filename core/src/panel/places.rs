@@ -111,8 +111,7 @@ fn placed<I: Ids>(
                 return Err(Rejection::invalid("/slotStartTime", "missing_member", message));
             }
             (None, None) if hours.has_slots() => {
-                let mut free = free_slots(&hours, session, others);
-                let (start, end) = free.next().ok_or_else(no_free_slot)?;
+                let (start, end) = next_slot(&hours, session, others).ok_or_else(no_free_slot)?;
                 (Some(start), Some(end))
             }
             (None, None) => (None, None),
@@ -130,6 +129,19 @@ pub fn free_slots<I: Ids>(
     hours.slots().filter(move |slot| {
         let slot = (slot.0, Some(slot.1));
         !others.iter().any(|other| other.holds_place() && shares_time(session, slot, other))
+    })
+}
+
+/// The first free slot of a session in which no other session has an item either, because they often share a room. If there is
+/// none, the sessions run side by side.
+fn next_slot<I: Ids>(
+    hours: &Hours,
+    session: Option<&SittingSession>,
+    others: &[Booking<I>],
+) -> Option<(NaiveTime, NaiveTime)> {
+    free_slots(hours, session, others).min_by_key(|(start, end)| {
+        let mut heard = others.iter().filter(|it| it.holds_place());
+        heard.any(|it| shares_time(it.session.as_ref(), (*start, Some(*end)), it))
     })
 }
 
@@ -222,7 +234,7 @@ pub fn from_waiting_list<I: Ids>(
     let hours = Hours::of(sitting, session);
     let mut listed = waiting.clone();
     if hours.has_slots() {
-        let (start, end) = free_slots(&hours, session, bookings).next()?;
+        let (start, end) = next_slot(&hours, session, bookings)?;
         (listed.slot_starts_at, listed.slot_ends_at) = (Some(start), Some(end));
     }
     listed.status = waiting.status.after(BookingMove::Relocate)?;

@@ -673,6 +673,25 @@ rules:
         flag: disruption_meeting_required
         since: permanent_placement_broke_on
 
+  # The episode gives no reason for the move, so a person is asked.
+  - <<: *disruption
+    message: A permanent placement ended. If it broke down, a disruption meeting must be held.
+    settled_by: [placement_end_reason]
+    when:
+      all:
+        - *child
+        - *tracked
+        - {fact: placement_started_on, on_or_after: permanent_placement_left_on}
+        - not: {fact: placement_type, is: adoptive_placement}
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - {fact: placement_end_reason, absent: false}
+            - all: [{fact: disruption_meeting_on, yes: true}, {not: {fact: disruption_meeting_on, before: permanent_placement_left_on}}]
+        flag: disruption_meeting_required
+        since: permanent_placement_left_on
+
   # The panel approved the match, and the code of the placement was not changed.
   - <<: *disruption
     when:

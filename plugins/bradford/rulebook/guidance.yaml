@@ -171,6 +171,31 @@ rules:
     when: {any: [{fact: siblings_placed_apart, at_least: 1}, {fact: siblings_placed_apart, is: true}]}
     rule:
       must_be_recorded:
-        requires: {any: [{fact: exceptional_reason, known: true}, {fact: reason_siblings_apart, known: true}]}
+        requires: &reason_is_known {any: [{fact: exceptional_reason, known: true}, {fact: reason_siblings_apart, known: true}]}
         flag: siblings_apart_without_reason
         returns: {raised: siblings_apart_without_reason}
+
+  # The records do not show whether a brother or sister moved with the child, so a person is asked.
+  - clauses: [BRA-GUIDANCE-08]
+    also: [exceptions]
+    responsible: social_worker
+    message: The child lived with a brother or sister, and may have been placed apart without a recorded reason.
+    matter: siblings_apart
+    next_step: Record the reason in the permanence plan or at a planning meeting.
+    settled_by: [siblings_placed_apart]
+    concerns: &may_be_apart
+      all:
+        - {fact: request_type, absent: true}
+        - any:
+            - {fact: placement_started_on, after: lived_with_sibling_on}
+            - {fact: sibling_elsewhere_on, after: lived_with_sibling_on}
+    when: *may_be_apart
+    rule:
+      must_be_recorded:
+        requires:
+          any:
+            - *reason_is_known
+            - {fact: siblings_placed_apart, at_most: 0}
+            - {fact: siblings_placed_apart, is: false}
+            - {all: [{fact: siblings_placed_apart, absent: false}, {fact: siblings_placed_apart, known: false}]}
+        flag: siblings_apart_without_reason

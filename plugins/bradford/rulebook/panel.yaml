@@ -79,6 +79,8 @@ panels:
       - {role: court_consultant, clauses: [BRA-MEMBERSHIP-01, BRA-ROLE-11]}
       - {role: placement_finding_hub, clauses: [BRA-MEMBERSHIP-01]}
       - {role: connected_persons_team_manager, clauses: [BRA-MEMBERSHIP-01]}
+      - {role: social_worker, part: invited, clauses: [BRA-ATTENDANCE-01]}
+      - {role: team_manager, part: invited, clauses: [BRA-ATTENDANCE-01]}
       - {role: local_authority_lawyer, part: support, clauses: [BRA-MEMBERSHIP-02]}
       - {role: panel_administrator, part: support, clauses: [BRA-MEMBERSHIP-02, BRA-ROLE-10]}
 

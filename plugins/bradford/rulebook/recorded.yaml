@@ -12,6 +12,9 @@ facts:
   last_review_on: {type: date, means: Day of the last statutory review.}
   foster_care_ended_on: {type: date, scope: child, means: Day on which the last foster placement ended.}
   permanent_placement_broke_on: {type: date, scope: time_in_care, means: Day on which a long-term foster placement or an adoptive one last broke down.}
+  permanent_placement_left_on: {type: date, scope: time_in_care, means: Day on which such a placement last ended without a recorded reason.}
+  lived_with_sibling_on: {type: date, scope: time_in_care, means: Day of the last record that a brother or sister lives with the child.}
+  sibling_elsewhere_on: {type: date, scope: time_in_care, means: Day of the last record that a brother or sister no longer does.}
   lives_with_connected_people: {type: boolean, scope: placement, means: Whether the child is fostered by a relative or friend.}
   fostering_for_adoption_from: {type: date, scope: early_permanence_placement, means: First day of the present episode with carers who may adopt.}
   gateway_agreed_care_on: {type: date, means: Day on which the Legal Gateway Panel decided that the child will become looked after.}
@@ -74,6 +77,14 @@ recorded:
       placement_change: &breakdown [ALLEG, STAND, APPRR, CREQB, CREQO, CHILD, LAREQ]
     dated_by: ended_on
     member: ended_on
+  - fact: permanent_placement_left_on
+    from: care_event
+    where: {kind: episode, placement: [U1, U4, A3, A4, A5, A6], end: X1, placement_change: null}
+    dated_by: ended_on
+    member: ended_on
+  - {fact: lived_with_sibling_on, from: care_event, where: &together {kind: sibling, lives_with_child: true}, member: date}
+  - {fact: sibling_elsewhere_on, from: care_event, where: *together, dated_by: ended_on, member: ended_on}
+  - {fact: sibling_elsewhere_on, from: care_event, where: {kind: sibling, lives_with_child: false}, since: lived_with_sibling_on, member: date}
   - fact: permanence_achieved
     from: care_event
     where: {kind: episode, end: [E4A, E11, E12, E41, E43, E44, E45, E46, E47, E48]}
@@ -135,8 +146,7 @@ recorded:
   - {fact: risk_assessment, from: follow_up, where: {code: risk_assessment}, member: date}
 
   # What the panel heard and decided.
-  - {fact: match_approved_on, from: decision, where: &match {request_type: permanent_fostering_match, outcome: approved, outside_panel: false}, take: first, member: date}
-  - {fact: last_match_approved_on, from: decision, where: *match, member: date}
+  - {fact: last_match_approved_on, from: decision, where: &match {request_type: permanent_fostering_match, outcome: approved, outside_panel: false}, member: date}
   - {fact: any_match_approved_on, from: decision, where: *match, member: date}
   - {fact: any_match_approved_on, from: decision, where: {request_type: residential_match, outcome: approved, outside_panel: false}, member: date}
   - {fact: match_broke_on, from: care_event, where: {placement: [U3, U6, K1, K2, R1, S1], placement_change: *breakdown}, dated_by: ended_on, since: any_match_approved_on, take: first, member: ended_on}

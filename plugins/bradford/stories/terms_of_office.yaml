@@ -42,4 +42,4 @@ steps:
 - panel_administrator approveSittingMinutes: { onBehalfOf: Rowan Ashdown }
   has: { minutes: { onBehalf: [{ post: panel_chair }] } }
 - panel_member getMinutesPage:
-  says: [Recorded by panel_administrator on behalf of]
+  says: [Recorded by Panel administrator on behalf of]

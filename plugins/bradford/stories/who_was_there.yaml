@@ -13,7 +13,7 @@ steps:
   has: { errors: [{ pointer: /approvals, code: post_not_held }] }
 - panel_chair getAgendaPage:
   if_strict: false
-  says: [Approval not confirmed, Recorded by social_worker on behalf of]
+  says: [Approval not confirmed, Recorded by Social worker on behalf of]
 - team_manager submitPaperwork: { document: discharge_care_order_referral_form, approvals: [team_manager] }
   if_strict: false
   has: { findings: [*paper] }

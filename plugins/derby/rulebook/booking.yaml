@@ -124,7 +124,7 @@ rules:
     drift_ends_when: { fact: match_heard_on, known: true }
     responsible: social_worker
     step: once
-    message: Permanent fostering is the agreed plan, and the case is not booked onto the first possible panel.
+    message: Permanent fostering is the agreed plan, and the match is not on the agenda of the first panel that could hear it.
     matter: permanent_fostering_panel
     next_step: Book the case onto the next Permanence Panel.
     book_as: [permanent_fostering_match]

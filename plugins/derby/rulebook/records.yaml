@@ -13,7 +13,6 @@ facts:
   match_first_booked_on: { type: date, means: "When a match with the present carers was first booked." }
   match_booked_for: { type: date, planned: true, means: "The sitting for which a permanent fostering match is listed." }
   match_heard_on: { type: date, means: "When the panel first heard the match after the plan was agreed, whatever the outcome." }
-  match_approved_on: { type: date, means: "When the panel approved the match with the present carers." }
   long_term_fostering_from: { type: date, scope: long_term_placement, means: "Since when the present placement is recorded as long-term fostering." }
   last_match_decided_on: { type: date, scope: plan, means: "When a match for this plan was last decided or recorded, with any carers." }
   sgo_request_withdrawn_on: { type: date, scope: placement, means: "When the carers withdrew their interest in Special Guardianship." }
@@ -67,10 +66,6 @@ recorded:
     since: care_plan_agreed_on
     take: first
     member: panel_date
-  - fact: match_approved_on
-    from: decision
-    where: { request_type: permanent_fostering_match, outcome: approved }
-    member: date
   - fact: long_term_fostering_from
     from: care_event
     where: { kind: episode, placement: U4 }

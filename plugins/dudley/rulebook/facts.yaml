@@ -28,6 +28,10 @@ codes:
       give_panel_date: {label: Tell the social worker the date of the early permanence panel}
       invite_to_panel: {label: Invite the social worker and the team manager to the early permanence panel}
       email_referral: {label: E-mail the gateway referral or the placement referral form to the panel}
+  documents:
+    title: Documents
+    codes:
+      carer_talk: {label: Record of the talk with the carer, group: carers}
   errors:
     title: Errors
     codes:

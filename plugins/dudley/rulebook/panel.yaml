@@ -95,3 +95,5 @@ panels:
     on_bank_holiday: keep
     papers: not_said
     request_types: [permanent_fostering_match]
+    members:
+      - {role: fostering_permanency_worker, part: invited, clauses: [DUD-ATTENDANCE-02]}

@@ -13,6 +13,8 @@ recorded:
 
   # Notice, booking and papers.
   - {fact: notified_at, from: follow_up, where: {code: [give_panel_date, invite_to_panel]}, since: became_looked_after_on, member: date}
+  # With the booking, the social worker has the date.
+  - {completes: [give_panel_date], from: booking, where: {request_type: early_permanence_consideration}}
   - {from: booking, where: {request_type: early_permanence_consideration, status: listed},
      facts: {early_panel_booked_on: date, early_panel_booked_for: panel_date}}
   - fact: referral_received_on

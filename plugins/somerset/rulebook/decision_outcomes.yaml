@@ -52,6 +52,14 @@ clauses:
           flag: alternative_course_missing
           effect: block
           returns: *verdict
+    - when:
+        all:
+          - { fact: outcome, is: return_for_review }
+          - { fact: linked_outcome, contains: alternative_course_set }
+          - { fact: has_social_worker, absent: false }
+      message: The course of action that the panel set instead is not recorded. Correct the decision.
+      rule:
+        must_be_recorded: { requires: { fact: alternative_course, known: true }, flag: alternative_course_missing }
 
 - id: SOM-DECISION-04
   at: "4. Outcomes of the Permanence Panel, bullet 3"

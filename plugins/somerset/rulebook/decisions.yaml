@@ -221,4 +221,5 @@ recorded:
     where: { request_type: permanent_fostering_match, postponed: false, outside_panel: false }
     value: false
   - { fact: carers_found_unapproved_on, from: form, where: { form: carers_approval, approved_for_permanence: false }, member: date }
+  - { completes: [provide_deferred_information], from: decision, where: { outside_panel: false } }
   - { completes: [present_carers_to_fostering_panel], from: form, where: { form: carers_approval, approved_for_permanence: true } }

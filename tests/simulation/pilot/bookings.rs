@@ -153,6 +153,9 @@ impl Pilot {
                 self.expect("createBooking", booked);
             }
         }
+        if week.is_multiple_of(2) {
+            self.decide_urgently().await?;
+        }
         let forms = self.server.list(Administrator, "/forms?about=case").await?;
         if let Some(form) = forms.iter().cycle().nth(week) {
             let (case_id, worker) = self.random.one_of(&cases);
@@ -164,6 +167,37 @@ impl Pilot {
             let response =
                 self.server.post(Administrator, &path, body).allowing(&[403, 409, 422]).await?;
             self.expect("submitForm", Refusal::or_body(Administrator, &response));
+        }
+        Ok(())
+    }
+
+    /// The administrator records that a booked request could not wait, if the policy lets one of the usual posts decide it.
+    async fn decide_urgently(&mut self) -> Outcome {
+        let listed = self.server.list(Administrator, "/bookings?status=listed").await?;
+        let Some(booking) = listed.last() else { return Ok(()) };
+        let view = self
+            .server
+            .get(Administrator, &format!("/bookings/{}", text(&booking["id"])))
+            .send()
+            .await?;
+        let outcome = items(&view["outcomes"]).iter().find(|it| it["favourable"] == true);
+        let Some(outcome) = outcome else { return Ok(()) };
+        for post in ["head_of_service", "deputy_director_children_and_families"] {
+            let body = json!({
+                "caseId": booking["caseId"], "requestType": booking["requestType"], "outcome": outcome["code"],
+                "rationale": "It suits the child.", "reason": "The court sits first.", "timescale": "This month.",
+                "decidedBy": post, "onBehalfOf": "Robin Example",
+            });
+            let response = self
+                .server
+                .post(Administrator, "/urgent-decisions", body)
+                .allowing(&[403, 422])
+                .await?;
+            let attempt = Refusal::or_body(Administrator, &response);
+            let is_unknown_post = response.text.contains("unknown_code");
+            if is_unknown_post || self.expect("recordUrgentDecision", attempt).is_some() {
+                break;
+            }
         }
         Ok(())
     }

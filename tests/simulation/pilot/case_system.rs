@@ -50,6 +50,18 @@ pub struct Child {
     invented: InventedChild,
     reviews: Vec<NaiveDate>,
     plans: Vec<(NaiveDate, Plan)>,
+    oddity: Option<Oddity>,
+}
+
+/// Records that are unusual and true. They arrive only by sync.
+#[derive(Clone, Copy, PartialEq)]
+enum Oddity {
+    /// The first two episodes overlap by a day, which is too long ago for a question.
+    OldOverlap,
+    /// A second review followed the latest one after three days.
+    SecondReview(NaiveDate),
+    /// The child left care on this day, with a reason that is for older children.
+    LeftYoung(NaiveDate),
 }
 
 impl Child {
@@ -64,6 +76,7 @@ impl Child {
             case_id: String::new(),
             reviews: Vec::new(),
             plans: Vec::new(),
+            oddity: None,
             reference,
             born,
         };
@@ -79,6 +92,12 @@ impl Child {
         for (day, turn) in [(entered, Turn::Enters)].into_iter().chain(all) {
             child.take(turn, day);
         }
+        child.oddity = match number {
+            26 => Some(Oddity::OldOverlap),
+            28 => child.reviews.last().map(|on| Oddity::SecondReview(*on + Days::new(3))),
+            29 => Some(Oddity::LeftYoung(FIRST_DAY - Days::new(2))),
+            _ => None,
+        };
         child
     }
 
@@ -99,7 +118,13 @@ impl Child {
     }
 
     pub fn is_in_care(&self) -> bool {
-        self.invented.episodes().last().is_some_and(|it| it.ended_on.is_none())
+        !matches!(self.oddity, Some(Oddity::LeftYoung(_)))
+            && self.invented.episodes().last().is_some_and(|it| it.ended_on.is_none())
+    }
+
+    /// Whether the records are of a kind that a manager has to confirm.
+    pub fn is_unusual(&self) -> bool {
+        self.oddity.is_some_and(|it| it != Oddity::OldOverlap)
     }
 
     fn lives_with_relatives(&self) -> bool {
@@ -116,6 +141,18 @@ impl Child {
 
     fn record(&self) -> Value {
         let mut events: Vec<Value> = self.invented.episodes().iter().map(episode).collect();
+        match self.oddity {
+            Some(Oddity::OldOverlap) => {
+                let end = self.invented.episodes()[0].ended_on;
+                events[0]["endedOn"] = json!(end.map(|on| on + Days::new(1)));
+            }
+            Some(Oddity::SecondReview(on)) => events.push(event("review", on, None, json!({}))),
+            Some(Oddity::LeftYoung(on)) => {
+                events[0]["endedOn"] = json!(on);
+                events[0]["details"]["end"] = json!("E5");
+            }
+            None => {}
+        }
         events.extend(self.reviews.iter().map(|day| event("review", *day, None, json!({}))));
         for (place, (day, plan)) in self.plans.iter().enumerate() {
             // Some workers choose the wider name for the same plan.

@@ -58,8 +58,12 @@ impl Pilot {
             self.server.list(Head, "/exception-reports?status=awaiting_signatures").await?
         {
             let (id, post) = (text(&report["id"]), &report["signOff"]["missing"][0]);
-            let is_asked =
-                open.iter().any(|it| it["followUp"]["details"]["exceptionReportId"] == id);
+            let is_asked = open.iter().map(|it| &it["followUp"]).any(|task| {
+                // A post gets the reports on one child one after the other.
+                task["code"] == "sign_exception_report"
+                    && task["caseId"] == report["caseId"]
+                    && task["responsibleRole"] == *post
+            });
             let is_in_care = self.system.child(&report["caseId"]).is_some_and(|it| it.is_in_care());
             let Some(holder) = self.holder(post, &report["caseId"]) else { continue };
             if is_in_care && !is_asked && self.taken.insert(format!("{id} {post}")) {

@@ -18,6 +18,8 @@ pub enum Problem {
     Impossible,
     /// The row or the task is the same after its step.
     Stays,
+    /// The task has been open for so long that the list would grow without end.
+    Lingers,
     /// A request of the set-up failed, which ends the pilot.
     Failed,
 }
@@ -28,12 +30,14 @@ pub struct Report {
     seen: BTreeSet<String>,
     /// For each problem and code: the rows or tasks that have it, and an example.
     found: BTreeMap<(Problem, String), (BTreeSet<String>, String)>,
-    /// The codes whose step names neither an operation nor a record that the pilot's case system has.
+    /// The codes whose step names neither an operation nor a record that the pilot's case system has. Their delays are accepted.
     not_tried: BTreeSet<String>,
     /// The operations that have succeeded.
     pub used: BTreeSet<String>,
     /// The number of open tasks on each day that they were read.
     pub open_tasks: Vec<usize>,
+    /// The same for the reasons on the lists.
+    pub rows: Vec<usize>,
 }
 
 impl Report {
@@ -65,6 +69,7 @@ impl fmt::Display for Report {
             writeln!(out, "  {problem:?}, {code}, {} times: {example:.400}", keys.len())?;
         }
         writeln!(out, "  open tasks: {:?}", self.open_tasks)?;
+        writeln!(out, "  rows: {:?}", self.rows)?;
         writeln!(out, "  used: {:?}", self.used)?;
         write!(out, "  not tried: {:?}", self.not_tried)
     }

@@ -1,8 +1,9 @@
 //! The owner of each row of the weekly list takes its next step.
 
-use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
+use chrono::Days;
 use permanence_api::demo::{Plan, Turn};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -10,7 +11,7 @@ use serde_json::{Value, json};
 use super::{Attempt, Pilot, Problem};
 use crate::driver::server::{items, text};
 use crate::fault::Outcome;
-use crate::model::staff::Person::{self, Head};
+use crate::model::staff::Person::{self, Head, Manager};
 
 const LISTS: [&str; 4] = ["overdue", "missing_data", "questions", "waiting_longest"];
 
@@ -65,7 +66,10 @@ impl Pilot {
                 }
             }
         }
-        let earlier = self.taken.clone();
+        self.report.rows.push(work.len());
+        // A question and its missing data are one piece of work.
+        let (earlier, mut seen) = (self.taken.clone(), BTreeSet::new());
+        work.retain(|(_, row, reason)| seen.insert(key(row, reason)));
         for (owner, row, reason) in work {
             let (code, key) = (text(&reason["code"]), key(&row, &reason));
             if earlier.contains(&key) && self.still_counts(&row, &reason).await? {
@@ -76,7 +80,7 @@ impl Pilot {
                     Some(Err(refusal)) => {
                         self.report.add(Problem::Impossible, code, &key, refusal.why)
                     }
-                    None => self.report.skip(code),
+                    None => self.accept_delay(&row, &reason).await?,
                 }
             }
         }
@@ -100,16 +104,20 @@ impl Pilot {
         reason: &Value,
     ) -> Outcome<Option<Attempt>> {
         let (case_id, step, today) = (&row["caseId"], text(&reason["nextStep"]), self.today);
-        if let Some(fact) = step.strip_prefix("Record `").and_then(|rest| rest.split('`').next()) {
-            let path = format!("/cases/{}/facts/{fact}", text(case_id));
-            let request = self.server.put(owner, &path, json!({ "value": null }));
+        if let Some((before, rest)) = step.split_once('`').filter(|_| names_fact(step)) {
+            let value = match before {
+                "Record " => Value::Null,
+                _ if before.ends_with("the new limit as ") => json!(today + Days::new(56)),
+                _ => json!(today),
+            };
+            let fact = rest.split('`').next().unwrap_or_default();
+            let (path, body) =
+                (format!("/cases/{}/facts/{fact}", text(case_id)), json!({ "value": value }));
+            let request = self.server.put(owner, &path, body.clone());
             self.report.used.insert("putCaseFact".to_owned());
             return match request.allowing(&[403, 404, 422, 428]).await?.status {
                 200 | 201 => Ok(Some(Ok(Value::Null))),
-                _ => self
-                    .attempt_with(Method::PUT, owner, &path, json!({ "value": null }))
-                    .await
-                    .map(Some),
+                _ => self.attempt_with(Method::PUT, owner, &path, body).await.map(Some),
             };
         }
         if asks_for_report(reason) {
@@ -121,17 +129,88 @@ impl Pilot {
             }
             return self.book(owner, case_id, text(request)).await.map(Some);
         }
-        let turn = match step {
-            _ if step.starts_with("Hold the review") => Turn::Review,
+        let Some(child) = self.system.child(case_id) else { return Ok(None) };
+        if step.ends_with("a manager can confirm them.") {
+            let (manager, is_unusual) = (Manager(child.worker % 2), child.is_unusual());
+            return self.confirm(manager, row, reason, is_unusual).await.map(Some);
+        }
+        // Most of these steps take months, and the manager accepts the delay meanwhile.
+        let is_in_reach = self.random.below(4) == 0;
+        let turns: &[Turn] = match text(&reason["code"]) {
+            _ if step.starts_with("Hold the review") => &[Turn::Review],
             _ if step.starts_with("Agree the plan")
                 || step.starts_with("Agree a permanence plan") =>
             {
-                Turn::Plan(Plan::Fostering)
+                &[Turn::Plan(Plan::Fostering)]
             }
-            _ => return Ok(None),
+            _ if !is_in_reach => &[],
+            "long_wait_for_family" | "long_with_same_carer" => &[Turn::LongTermMatch],
+            "long_wait_for_adopters" => &[Turn::PlacedForAdoption],
+            "long_wait_for_order" => &[Turn::AdoptionOrder, Turn::GuardianshipOrder],
+            "long_at_home_under_care_order" | "long_wait_to_go_home" => &[Turn::GoesHome],
+            "adoption_plan_without_order" => &[Turn::PlacementOrder],
+            "long_in_proceedings" | "long_under_section_20" => &[Turn::CareOrder],
+            _ => &[],
         };
-        let is_taken = self.system.child(case_id).is_some_and(|child| child.take(turn, today));
-        Ok(is_taken.then_some(Ok(Value::Null)))
+        Ok(turns.iter().any(|turn| child.take(*turn, today)).then_some(Ok(Value::Null)))
+    }
+
+    async fn confirm(
+        &mut self,
+        manager: Person,
+        row: &Value,
+        reason: &Value,
+        is_unusual: bool,
+    ) -> Outcome<Attempt> {
+        if !is_unusual {
+            let why = "the records are clean, or too old for a question";
+            self.report.add(Problem::WrongStep, text(&reason["code"]), &key(row, reason), why);
+        }
+        let path = format!("/cases/{}/confirmation", text(&row["caseId"]));
+        self.report.used.insert(format!("confirmRecords {}", text(&reason["code"])));
+        self.attempt(
+            manager,
+            &path,
+            json!({ "code": reason["code"], "reason": "It is so on file." }),
+        )
+        .await
+    }
+
+    /// The manager accepts a delay whose step the pilot does not take. That has to end the row too.
+    async fn accept_delay(&mut self, row: &Value, reason: &Value) -> Outcome {
+        let (code, case_id) = (text(&reason["code"]), &row["caseId"]);
+        self.report.skip(code);
+        let manager = Manager(self.system.worker_of(case_id) % 2);
+        // An earlier step of the day can have ended it.
+        if reason["certainty"] == "cannot_be_known" || !self.is_listed(row, reason).await? {
+            return Ok(());
+        }
+        let until = self.today + Days::new(84);
+        let body = json!({ "code": code, "clause": reason["clauses"][0], "reasons": "It takes time.", "plan": "Go on.", "acceptedUntil": until });
+        let path = format!("/cases/{}/exception-reports", text(case_id));
+        let (problem, why) = match self.attempt(manager, &path, body).await? {
+            Err(refusal) => (Problem::Impossible, refusal.why),
+            Ok(_) if self.is_listed(row, reason).await? => {
+                (Problem::Stays, "its delay is accepted".to_owned())
+            }
+            Ok(_) => return Ok(()),
+        };
+        self.report.add(problem, code, &key(row, reason), why);
+        Ok(())
+    }
+
+    async fn is_listed(&self, row: &Value, reason: &Value) -> Outcome<bool> {
+        for list in ["overdue", "waiting_longest", "questions"] {
+            let rows = self.server.list(Head, &format!("/overdue-children?list={list}")).await?;
+            let own = rows.iter().filter(|it| it["caseId"] == row["caseId"]);
+            if own
+                .flat_map(reasons)
+                .any(|it| it["code"] == reason["code"] && it["matter"] == reason["matter"])
+            {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// Every child in care has a stage, and none who has a family is looking for one.
@@ -166,6 +245,10 @@ impl Pilot {
         }
         Ok(())
     }
+}
+
+fn names_fact(step: &str) -> bool {
+    step.starts_with("Record `") || step.contains("in the fact `") || step.contains("limit as `")
 }
 
 fn asks_for_report(reason: &Value) -> bool {

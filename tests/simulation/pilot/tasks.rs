@@ -10,6 +10,9 @@ use crate::driver::server::{items, text};
 use crate::fault::Outcome;
 use crate::model::staff::Person::{self, Administrator, Head};
 
+/// Staff look at their tasks twice a week, and put off one in four.
+const MAX_OPEN_DAYS: u64 = 56;
+
 impl Pilot {
     pub(super) async fn do_tasks(&mut self) -> Outcome {
         let open = self.server.list(Head, "/tasks").await?;
@@ -36,7 +39,17 @@ impl Pilot {
             // The administrator covers for a holder until that person has first worked here.
             let is_covered =
                 !self.have_worked.contains(owner) && people.last() == Some(&Administrator);
-            if people.len() - usize::from(is_covered) > 1 && task["caseId"].is_string() {
+            // Where a case names no one, the holders of a post share its tasks.
+            let is_shared = !people.contains(&Administrator)
+                && !["social_worker", "team_manager", "panel_chair"]
+                    .contains(&text(&task["responsibleRole"]));
+            if task["openDays"].as_u64() > Some(MAX_OPEN_DAYS) {
+                self.report.add(Problem::Lingers, code, id, &row["nextOperation"]);
+            }
+            if people.len() - usize::from(is_covered) > 1
+                && !is_shared
+                && task["caseId"].is_string()
+            {
                 self.report.add(
                     Problem::SeveralOwners,
                     code,
@@ -44,7 +57,7 @@ impl Pilot {
                     format!("{} is {people:?}", task["responsibleRole"]),
                 );
             }
-            if self.is_put_off() || !self.is_open(id).await? {
+            if self.is_put_off() || !self.is_open(*owner, id).await? {
                 continue;
             }
             match self.do_task(*owner, row).await? {
@@ -59,7 +72,9 @@ impl Pilot {
             let (task, operation) = (&row["followUp"], text(&row["nextOperation"]));
             self.report.used.insert(operation.to_owned());
             let is_same = |it: &Value| {
-                it["followUp"]["id"] == task["id"] && it["followUp"]["details"] == task["details"]
+                it["followUp"]["id"] == task["id"]
+                    && it["followUp"]["details"] == task["details"]
+                    && it["nextOperation"] == operation
             };
             if open.iter().any(is_same) {
                 self.report.add(
@@ -74,10 +89,10 @@ impl Pilot {
         self.check_approvals(&open).await
     }
 
-    /// An earlier step of the day can have ended a task.
-    async fn is_open(&self, id: &str) -> Outcome<bool> {
-        let task = self.server.get(Head, &format!("/follow-ups/{id}")).send().await?;
-        Ok(task["completedOn"].is_null() && task["status"] != "cancelled")
+    /// An earlier step of the day can have ended a task, or passed it to another person.
+    async fn is_open(&self, owner: Person, id: &str) -> Outcome<bool> {
+        let own = self.server.list(owner, "/tasks?mine=true").await?;
+        Ok(own.iter().any(|it| it["followUp"]["id"] == id))
     }
 
     /// `None` if the pilot does not know the operation.
@@ -97,7 +112,7 @@ impl Pilot {
                 self.attempt(
                     owner,
                     &format!("{booking}/withdrawal"),
-                    json!({ "reason": "Care has ended." }),
+                    json!({ "reason": "It need not be heard." }),
                 )
                 .await?
             }
@@ -105,6 +120,8 @@ impl Pilot {
                 let Some(request) = self.request_of(task).await? else { return Ok(None) };
                 self.book(owner, &task["caseId"], &request).await?
             }
+            // The sitting ratifies an urgent decision.
+            "recordDecision" if task["bookingId"].is_null() => return Ok(None),
             "recordDecision" => self.decide(owner, &booking).await?,
             "signOffExceptionReport" => {
                 self.sign(

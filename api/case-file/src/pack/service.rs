@@ -132,7 +132,8 @@ async fn papers(
     beside.retain(|record| !printed.iter().any(|it| is_same(it, record)));
     printed.extend(beside.iter().cloned());
     let mut papers = Vec::new();
-    for paper in judged.judgement.papers().iter().chain(&beside) {
+    let received = judged.judgement.papers();
+    for paper in received.iter().filter(|it| !it.is_approval_among(received)).chain(&beside) {
         let file = content(reader, policy, (&judged.item, entries), paper).await?;
         papers.push(PackPaper { title: label(policy, paper.document.as_str()), file });
     }

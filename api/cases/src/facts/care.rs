@@ -17,7 +17,7 @@ use super::sheet::Sheet;
 use crate::care_history::history::{PLACED_FOR_ADOPTION, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
-use crate::imported::{IMPORT_UNDONE, details_of, is_imported};
+use crate::imported::{IMPORT_UNDONE, confirmation, confirmed_end, details_of, is_imported};
 use crate::merged::merged_into;
 
 /// An imported record that is older than this is history, and casts no doubt on an end of care.
@@ -54,14 +54,23 @@ impl Sheet<'_> {
         evidence.stated = stated.and_then(|it| Some((it.value.as_bool()?, entered_on(it))));
         evidence.stated_start = self.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
         evidence.in_facts = Some(Involvement::of(facts, self.as_of));
+        if let Some((confirmation, left_on)) = confirmed_end(case)
+            && self.is_covered_by(&confirmation)
+        {
+            evidence.confirm_end(left_on);
+        }
         evidence.state(self.as_of, today)
     }
 
-    /// All contradictions in the records of a child whose state is `care`. A child who has left has none.
+    /// All contradictions in the records of a child whose state is `care`, apart from those that a manager has confirmed. A child who has left has none.
     pub fn doubts(&self, care: CareState) -> Vec<Doubt> {
         let mut doubts: Vec<Doubt> = care.doubt().into_iter().collect();
         if care.may_be_in_care() {
-            doubts.extend(doubts_of_records(&self.timeline, &self.child.events));
+            let mut found = doubts_of_records(&self.timeline, &self.child.events);
+            found.retain(|it| {
+                !confirmation(&self.child.case, *it).is_some_and(|it| self.is_covered_by(&it))
+            });
+            doubts.extend(found);
             doubts.extend(self.lacks_decision_for_adoption().then_some(Doubt::AdoptionNotDecided));
         }
         doubts
@@ -109,6 +118,11 @@ pub fn records_of_care<'a>(
 
 /// The contradictions in the present time in care, and the events that fit no time in care.
 pub fn doubts_of_records(timeline: &Timeline, events: &[CareEvent]) -> Vec<Doubt> {
+    dated_doubts(timeline, events).into_iter().map(|(_, doubt)| doubt).sorted().dedup().collect()
+}
+
+/// The same, each with the day of its record.
+pub(super) fn dated_doubts(timeline: &Timeline, events: &[CareEvent]) -> Vec<(NaiveDate, Doubt)> {
     let Some(first) = timeline.in_care().and(timeline.times_in_care().first()) else {
         return Vec::new();
     };
@@ -133,7 +147,7 @@ pub fn doubts_of_records(timeline: &Timeline, events: &[CareEvent]) -> Vec<Doubt
             _ if kind == plan => (Doubt::PlanOutsideCare, !events.clone().any(is_replaced)),
             _ => return None,
         };
-        (is_comparable && timeline.is_outside_care(on, may_prepare)).then_some(doubt)
+        (is_comparable && timeline.is_outside_care(on, may_prepare)).then_some((on, doubt))
     });
-    timeline.doubts().chain(outside).sorted().dedup().collect()
+    timeline.dated_doubts().chain(outside).collect()
 }

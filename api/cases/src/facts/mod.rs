@@ -4,6 +4,7 @@ pub(crate) mod accounts;
 pub mod care;
 pub mod child;
 pub mod complete;
+mod confirmed;
 mod corrected;
 mod coverage;
 mod found;

@@ -374,10 +374,7 @@ impl<'a> Row<'a> {
     }
 }
 
-/// The role that is to take the next step. A lawyer cannot read the list, so the social worker asks them and records the result.
+/// The role that is to take the next step.
 pub fn owner(reason: &Reason) -> &str {
-    let named = reason.owner.as_ref().map(Code::as_str);
-    named
-        .filter(|it| !["local_authority_lawyer", "legal_adviser"].contains(it))
-        .unwrap_or(DEFAULT_OWNER)
+    reason.owner.as_ref().map_or(DEFAULT_OWNER, Code::as_str)
 }

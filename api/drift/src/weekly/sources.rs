@@ -67,7 +67,13 @@ pub(super) fn gap_in_episode(name: &str, situation: &Situation) -> Option<Reason
 /// A doubt about the child's records as a question.
 pub(crate) fn question(doubt: Doubt, situation: &Situation) -> Option<Reason> {
     let fact = if doubt.is_about_care() { "lookedAfter" } else { CONSISTENT_RECORDS };
-    situation.gap(doubt.code(), fact, doubt.message(), doubt.next_step())
+    let step = match Doubt::CONFIRMABLE.contains(&doubt) {
+        true => {
+            format!("{} If the records are right, a manager can confirm them.", doubt.next_step())
+        }
+        false => doubt.next_step().to_owned(),
+    };
+    situation.gap(doubt.code(), fact, doubt.message(), &step)
 }
 
 /// That the last sync sent values which could not be used.

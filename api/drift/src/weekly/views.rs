@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::Certainty;
+use permanence_core::care::Doubt;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Reason, Stage};
 use permanence_http::Operations;
@@ -119,7 +120,7 @@ pub struct OverdueReason {
     #[schema(example = "Agree a permanence plan and record it.")]
     #[value((list != ListKind::Resolved).then(|| reason.next_step.clone()))]
     pub next_step: Option<String>,
-    /// The role that owns the next step: the one that the rule names, otherwise the social worker.
+    /// The role that owns the next step: the one that the rule names if it can read this list, otherwise the social worker.
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
     #[value(owner(reason).to_owned())]
@@ -147,6 +148,12 @@ impl OverdueChild {
     ) -> Self {
         let (case, child, as_of) = (&row.child.case, &row.child.situation, lists.window.as_of);
         let report = ("createExceptionReport", Right::ExceptionsWrite, shows_delay(list));
+        let is_confirmable = row.reasons().any(|it| Doubt::confirmable(it.code.as_str()).is_some());
+        let confirm = (
+            "confirmRecords",
+            Right::ExceptionsAccept,
+            is_confirmable && list != ListKind::Resolved,
+        );
         let worker_name = case.social_worker.as_deref().and_then(|it| names.by_reference(it));
         let progress = row.child.tracked.progress.as_ref();
         let view = |reason: &Reason| OverdueReason::new(reason, list, as_of, policy);
@@ -164,7 +171,7 @@ impl OverdueChild {
             reason: view(row.main),
             further_reasons: row.further.iter().copied().map(view).collect(),
             is_new: lists.since.map(|_| row.is_new),
-            operations: Operations::of([report]).on(Some(case)),
+            operations: Operations::of([report, confirm]).on(Some(case)),
             stage: progress.map(|it| it.stage),
             stage_since: progress.and_then(|it| it.since),
             in_care_since: progress.and_then(|it| it.in_care_since),

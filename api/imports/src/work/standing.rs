@@ -9,7 +9,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::closure::is_reopened;
 use permanence_cases::facts::care::records_of_care;
 use permanence_cases::facts::record::ListedFacts;
-use permanence_cases::imported::{IMPORT_UNDONE, Imported, LEFT_CARE};
+use permanence_cases::imported::{IMPORT_UNDONE, Imported, LEFT_CARE, confirmed_end};
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{
     ADULT_AGE, CareHistory, CareState, Doubt, Episode, Evidence, SourceState, Teller,
@@ -87,6 +87,9 @@ impl Update<'_> {
         evidence.date_of_birth = self.case.date_of_birth;
         if !is_in_care(&evidence.sources) {
             evidence.records = records_of_care(events, lists, self.context.today);
+        }
+        if let Some((_, left_on)) = confirmed_end(&self.case) {
+            evidence.confirm_end(left_on);
         }
         evidence
     }

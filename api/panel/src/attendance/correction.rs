@@ -1,12 +1,14 @@
 //! A corrected attendance list can change whether the panel was quorate for a decision that is already recorded.
 
+use permanence_cases::assessment::add_new;
 use permanence_core::contract::Quorum;
 use permanence_core::contract::code::PANEL_CHAIR;
-use permanence_core::{Answer, Code};
+use permanence_core::{Answer, ClauseId, Code, Finding};
 use permanence_service::codes::postpones;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::{ALL_ROWS, CaseScope, StoreError};
-use serde_json::Map;
+use serde::Deserialize as _;
+use serde_json::{Map, Value, json};
 
 use super::quorum::quorum;
 use super::record::Attendance;
@@ -26,11 +28,12 @@ const CONFIRM: &str = "confirm_decision";
 pub(super) struct Corrected {
     decision: Decision,
     answer: Answer,
-    /// Whether the decision required a quorum that the panel did not have.
-    is_void: bool,
+    /// Whether the decision required a quorum that the panel did not have; `None` if only the findings differ.
+    is_void: Option<bool>,
+    chair: Option<Code>,
 }
 
-/// The decisions at a sitting for which a new attendance list changes the quorum.
+/// The decisions at a sitting for which a new attendance list changes the quorum, or a finding on it.
 pub(super) async fn corrected(
     context: &CouncilContext,
     sitting: &Sitting,
@@ -57,14 +60,32 @@ pub(super) async fn corrected(
         let item = items.iter().find(|item| Some(item.booking_id) == decision.booking_id);
         let Some(item) = item else { continue };
         let now = Quorum::of(&item.answer);
-        if Quorum::of_stored(&decision.quorum) == now {
-            continue;
-        }
         let policy = context.policy(decision.decided_on)?;
-        let is_void = !now.allows_decisions() && !postpones(policy, &decision.outcome);
-        all.push(Corrected { decision, answer: item.answer.clone(), is_void });
+        let is_void = (Quorum::of_stored(&decision.quorum) != now)
+            .then(|| !now.allows_decisions() && !postpones(policy, &decision.outcome));
+        let (old, new) = (findings_in(decision.quorum.get("findings")), &item.answer.findings);
+        if is_void.is_some()
+            || !old.iter().map(topic).eq(new.iter().filter(|it| is_of_rule(it)).map(topic))
+        {
+            let chair = sitting.chaired_by(item.session.as_ref());
+            all.push(Corrected { decision, answer: item.answer.clone(), is_void, chair });
+        }
     }
     Ok(all)
+}
+
+/// The stored findings of the rules.
+fn findings_in(stored: Option<&Value>) -> Vec<Finding> {
+    let all = stored.and_then(|it| Vec::<Finding>::deserialize(it).ok()).unwrap_or_default();
+    all.into_iter().filter(is_of_rule).collect()
+}
+
+fn is_of_rule(finding: &Finding) -> bool {
+    !finding.clauses.is_empty()
+}
+
+fn topic(finding: &Finding) -> (&Code, &[ClauseId]) {
+    (&finding.code, &finding.clauses)
 }
 
 /// Stores the corrected quorum of a decision. If the panel was not quorate, its chair has to confirm or withdraw the decision.
@@ -73,9 +94,16 @@ pub(super) async fn correct_in_txn(
     one: Corrected,
     why: Option<String>,
 ) -> Result<(), ServiceError> {
-    let Corrected { mut decision, answer, is_void } = one;
+    let Corrected { mut decision, answer, is_void, chair } = one;
+    let old = findings_in(decision.quorum.get("findings"));
+    let mut findings = Vec::<Finding>::deserialize(&decision.findings).map_err(StoreError::from)?;
+    findings.retain(|it| old.iter().all(|old| topic(old) != topic(it)));
+    add_new(&mut findings, answer.findings.iter().filter(|it| is_of_rule(it)));
+    decision.findings = json!(findings);
+    decision.note(|details| details.chair = Some(chair));
     decision.quorum = serde_json::to_value(&answer).map_err(StoreError::from)?;
     let decision = unit.update(decision, why).await?;
+    let Some(is_void) = is_void else { return Ok(()) };
     let confirm = Code::new(CONFIRM).ok().filter(|_| is_void).map(|code| Draft {
         kind: FollowUpKind::Action,
         code,

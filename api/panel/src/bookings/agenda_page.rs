@@ -1,5 +1,6 @@
 //! The agenda of a sitting as a page to print.
 
+use chrono::NaiveTime;
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
 use permanence_pages::{Document, Text};
@@ -34,6 +35,9 @@ pub fn agenda(
         chair(&mut document, None);
         document.paragraph("No cases are listed.");
     }
+    // The items without a time come last.
+    let rest_from = entries.iter().filter_map(|it| it.listed.booking.slot_ends_at).max();
+    let rest_from = rest_from.or(sitting.starts_at.filter(|_| !sitting.sessions.is_empty()));
     // A session whose times alternate with those of another has its heading more than once.
     for run in
         entries.chunk_by(|one, next| one.listed.booking.session == next.listed.booking.session)
@@ -44,20 +48,27 @@ pub fn agenda(
         }
         chair(&mut document, session);
         let mut before: Option<u32> = None;
-        let rows = run
-            .iter()
-            .map(|item| row(policy, item, before.replace(item.number) == Some(item.number)));
+        let rows = run.iter().map(|item| {
+            row(policy, item, rest_from, before.replace(item.number) == Some(item.number))
+        });
         document.table(&["Item", "Child", "Request", "Presented by", "Papers"], rows.collect());
     }
     Ok(document)
 }
 
 /// The row of a case. Brothers and sisters who are heard together share the number and the time of the first one.
-fn row(policy: &Policy, item: &AgendaItem, is_with: bool) -> Vec<Text> {
+fn row(
+    policy: &Policy,
+    item: &AgendaItem,
+    rest_from: Option<NaiveTime>,
+    is_with: bool,
+) -> Vec<Text> {
     let booking = &item.listed.booking;
     let time = match is_with {
         true => "together".to_owned(),
-        false => hours_text(booking.slot_starts_at, booking.slot_ends_at).unwrap_or_default(),
+        false => hours_text(booking.slot_starts_at, booking.slot_ends_at)
+            .or_else(|| rest_from.map(|time| format!("from {}", time.format("%H:%M"))))
+            .unwrap_or_default(),
     };
     let presenters: Vec<String> = match item.presenters.as_slice() {
         [] => {
@@ -80,7 +91,12 @@ fn row(policy: &Policy, item: &AgendaItem, is_with: bool) -> Vec<Text> {
         let name = label(policy, paper.document.as_str());
         if notes.is_empty() { name } else { format!("{name} ({})", notes.join(", ")) }
     };
-    let mut papers: Vec<String> = item.received.iter().map(paper).collect();
+    let mut papers: Vec<String> = item
+        .received
+        .iter()
+        .filter(|it| !it.is_approval_among(&item.received))
+        .map(paper)
+        .collect();
     for (document, note) in &item.unconfirmed {
         let document = label(policy, document.as_str());
         papers.push(format!("Approval not confirmed: {document}. {}", note.sentence(policy)));

@@ -145,6 +145,7 @@ impl Item {
         add_new(&mut findings, &booking.findings);
         findings.extend(unknown_papers::warning(policy, &self.papers));
         findings.extend(self.posts_not_held(policy));
+        findings.extend(self.decided_outside(policy));
         findings.extend(self.question_on_carers(context).await?);
         add_new(&mut findings, routing.findings.iter().filter(|finding| is_problem(finding)));
         let mut rules = policy.rules(Capability::Paperwork);

@@ -5,6 +5,7 @@ pub mod adjournment;
 pub mod agenda_page;
 pub(crate) mod approvals;
 pub(crate) mod continuation;
+mod decided_outside;
 pub(crate) mod due;
 pub mod external;
 pub mod item;

@@ -13,7 +13,7 @@ use permanence_service::codes::postpones;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
-use permanence_store::ids::{BookingId, DecisionId};
+use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId};
 use serde_json::Map;
 
 use super::judgement::{Planned, judge_item};
@@ -25,12 +25,37 @@ use crate::bookings::item::Item;
 use crate::bookings::record::Booking;
 use crate::bookings::service::load;
 use crate::follow_ups::engine::of_decision_in_txn;
-use crate::follow_ups::record::{FollowUpState, Plan, Task, Verdict};
+use crate::follow_ups::record::{FollowUp, FollowUpState, Plan, Task, Verdict};
 use crate::follow_ups::service::Draft;
+use crate::panel_file::record::{PanelFile, Part};
 pub use permanence_core::contract::code::RATIFY;
 pub use permanence_core::panel::RatificationState;
 
 pub use super::record::Ratification;
+
+/// The detail of the task to ratify a decision that has its type of request.
+pub(super) const REQUEST_TYPE: &str = "requestType";
+
+/// The open ones among these tasks that ask for a ratification whose request is on no agenda yet.
+pub(crate) async fn not_booked(
+    context: &CouncilContext,
+    tasks: &[FollowUp],
+) -> Result<Vec<FollowUpId>, ServiceError> {
+    let open = tasks.iter().filter(|it| it.code == *RATIFY && it.status == FollowUpState::Open);
+    let cases: Vec<CaseId> = open.clone().filter_map(|it| it.case_id).collect();
+    if cases.is_empty() {
+        return Ok(Vec::new());
+    }
+    let file = PanelFile::of_cases(cases).read(context, [Part::Bookings]).await?;
+    let is_booked = |task: &FollowUp| {
+        // Tasks of earlier versions do not have the type.
+        let request = task.details.get(REQUEST_TYPE);
+        let mut bookings = task.case_id.into_iter().flat_map(|id| file.bookings(id));
+        bookings
+            .any(|it| it.is_active() && request.is_none_or(|own| own == it.request_type.as_str()))
+    };
+    Ok(open.filter(|it| !is_booked(it)).map(|it| it.id).collect())
+}
 
 /// Returns the ratification that the policy requires, with the action for it, if any.
 pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> {
@@ -39,6 +64,8 @@ pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> 
     let mut action = asked.next()?;
     asked.for_each(|other| action.add(other));
     action.details = Map::new();
+    let action = action
+        .saying("Book the case on that sitting. The panel's decision on it completes this task.");
     let ratification = Ratification {
         state: RatificationState::Awaited,
         due_on: action.due_on,

@@ -1,4 +1,4 @@
-//! Urgent decisions outside panel, and their ratification. Permission: `panel.decide`, within the caller's scope.
+//! Urgent decisions outside panel, and their ratification. Permission: `panel.record`, within the caller's scope.
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
@@ -67,6 +67,11 @@ pub struct UrgentDecisionRecord {
     #[serde(default)]
     #[schema(value_type = Object, example = json!({}))]
     pub facts: Map<String, Value>,
+    /// Name of the person who decided, if the caller records the decision for them. A panel administrator must send it, and
+    /// `decidedBy`.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub on_behalf_of: Option<String>,
 }
 
 /// The panel's decision that ratifies or refuses an urgent decision.
@@ -100,7 +105,7 @@ impl UrgentDecisionRecord {
                 decided_on: self.decided_on,
                 actions: Vec::new(),
                 facts: self.facts,
-                on_behalf_of: None,
+                on_behalf_of: self.on_behalf_of,
                 review_on: None,
                 for_siblings: false,
             },
@@ -116,7 +121,7 @@ impl UrgentDecisionRecord {
 /// decisions, the decision is recorded, and the missing topics are stored with it.
 #[op(post "/v1/councils/{council}/urgent-decisions", tag = "Panel", also(409, 503))]
 async fn record_urgent_decision(
-    who: Authz<scope::PanelDecide>,
+    who: Authz<scope::PanelRecord>,
     key: Idempotency,
     body: Json<UrgentDecisionRecord>,
 ) -> Reply<Created<DecisionView>> {

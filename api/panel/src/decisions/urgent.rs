@@ -15,17 +15,18 @@ use permanence_service::fact_sheet::{FactSheet, read_sent};
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
+use serde_json::json;
 
 use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
 use super::outcomes::refuse_unknown;
 use super::preparation::decision;
-use super::ratification::asked_for;
+use super::ratification::{REQUEST_TYPE, asked_for};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
-use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn};
+use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
-use crate::posts::service::Posts;
+use crate::posts::service::{Posts, THE_CHAIR};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -62,7 +63,8 @@ pub async fn record(
     .await
 }
 
-/// Names the caller's own post as the decider, if the policy refuses their role and accepts exactly one of their posts.
+/// Names the caller's own post as the decider, if the policy refuses their role and accepts exactly one of their posts. Of
+/// several, the one that they hold themselves comes before those that the rulebook adds to it.
 pub(super) async fn in_own_post(
     context: &CouncilContext,
     new: NewUrgentDecision,
@@ -85,6 +87,9 @@ pub(super) async fn in_own_post(
             accepted.push(other);
         }
     }
+    if accepted.len() > 1 {
+        accepted.retain(|it| posts.is_own(it.decided_by.as_str()));
+    }
     Ok(accepted.into_iter().exactly_one().unwrap_or(new))
 }
 
@@ -93,6 +98,7 @@ async fn plan(
     new: NewUrgentDecision,
 ) -> Result<(Decision, Case, Vec<Draft>), ServiceError> {
     let today = context.services.today();
+    decided_by_whom(context, &new.decision)?;
     let (case_id, scope) = (new.case_id, &context.caller.scope);
     let read = context.read(async |conn, council| child_load(conn, council, scope, case_id).await);
     let Some(child) = read.await? else {
@@ -129,9 +135,17 @@ async fn plan(
     let ratification = asked_for([&judged.answer, &outcomes]);
     let (ratification, action) = ratification.unzip();
     let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
-    // No panel sat, so there are no minutes.
+    // No panel sat, so there are no minutes, and the person who decided does the work of its chair.
+    for post in drafts.iter_mut().filter_map(|it| it.responsible_role.as_mut()) {
+        if THE_CHAIR.contains(&post.as_str()) {
+            post.clone_from(&new.decided_by);
+        }
+    }
     drafts.retain(|draft| !draft.code.as_str().split('_').any(|word| word == MINUTES));
-    drafts.extend(action);
+    drafts.extend(action.map(|mut it| {
+        it.details.insert(REQUEST_TYPE.to_owned(), json!(new.request_type));
+        it
+    }));
     let (kind, by_role) = (DecisionKind::Urgent, new.decided_by.to_string());
     let mut decided = decision(context, case_id, kind, &new.decision, decided_on, by_role, &judged);
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
@@ -142,6 +156,7 @@ async fn plan(
         details.request_type = Some(new.request_type);
         details.panel = code.cloned();
         details.reason = Some(new.reason);
+        details.on_behalf_of = new.decision.on_behalf_of.map(Some);
         details.results = Some(judged.answer.results);
         details.silent = Some(judged.answer.silent);
         details.recorded_by = Some(recorded_by);

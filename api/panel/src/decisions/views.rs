@@ -273,6 +273,11 @@ pub struct DecisionView {
     #[rule(items(0, 50))]
     #[schema(value_type = Option<Vec<UnofferedOperation>>)]
     pub not_offered: Option<NotOffered>,
+    /// Why a decision outside panel could not wait; absent if no reason was given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(len(1, 2000))]
+    #[schema(example = "The court decides before the next panel.")]
+    pub reason: Option<String>,
 }
 
 /// `to_change` is the permission with which the caller can withdraw or correct it.
@@ -346,6 +351,7 @@ impl DecisionView {
             },
             findings: serde_json::from_value(decision.findings.clone()).unwrap_or_default(),
             facts: details.facts,
+            reason: details.reason.flatten(),
             results: details.results.unwrap_or_default(),
             judged_by: decision.into(),
             ratification: Ratification::of(decision).map(|it| RatificationView::new(&it, decision)),

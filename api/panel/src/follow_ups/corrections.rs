@@ -44,31 +44,6 @@ pub(crate) async fn close_as_in_txn(
     unit.update(FollowUp { status, completed_on, completed_by, note, details, ..new }, None).await
 }
 
-/// Asks for a correction of minutes that were approved with a withdrawn decision, because the draft was not refreshed.
-pub(crate) async fn outdated_in_txn(
-    unit: &mut Unit<'_>,
-    marked: &Minutes,
-) -> Result<(), ServiceError> {
-    for item in marked
-        .content
-        .items
-        .iter()
-        .filter(|it| it.decision.as_ref().is_some_and(|it| it.withdrawn_on.is_some()))
-    {
-        let draft =
-            Draft::own(task::CORRECT_MINUTES, PANEL_ADMINISTRATOR, due_after(local_day(unit.now)));
-        let draft = draft.map(|it| it.done_by("draftMinutes"));
-        let origin = Origin {
-            case_id: Some(item.case_id),
-            booking_id: Some(item.booking_id),
-            sitting_id: Some(marked.sitting_id),
-            decision_id: None,
-        };
-        add_in_txn(unit, origin, draft).await?;
-    }
-    Ok(())
-}
-
 /// Creates the tasks for a withdrawn decision with these follow-ups. They do not belong to the decision, which requires
 /// nothing any more.
 pub(crate) async fn put_right_in_txn(

@@ -2,8 +2,11 @@
 //!
 //! The council's policy determines the required content; the edition that assessed the decision applies.
 
+use chrono::NaiveDate;
 use permanence_core::code::camel;
 use permanence_core::contract::Output;
+use permanence_core::contract::code::PANEL_ADMINISTRATOR;
+use permanence_core::contract::code::task::SEND_COPIES;
 use permanence_core::life_cycle::FollowUpMove;
 use permanence_core::panel::DraftedLetter;
 use permanence_core::{Answer, Capability, Code};
@@ -21,10 +24,13 @@ use super::record::{IssuedLetter, digest_of};
 use super::store::issued_letter_create_in_txn;
 use super::text;
 use crate::follow_ups::completion::{Completion, apply_move, load_in_txn, store_change_in_txn};
+use crate::follow_ups::corrections::due_after;
 use crate::follow_ups::distribution::roles_in;
+use crate::follow_ups::engine::add_in_txn;
 use crate::follow_ups::judgement::{Known, known, load, only_about};
 use crate::follow_ups::marks::Marks;
 use crate::follow_ups::record::{FollowUp, FollowUpDetails, FollowUpKind, joined};
+use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::siblings::complete_twin_in_txn;
 
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -118,8 +124,11 @@ pub(crate) async fn issue_as(
     work.write(async move |unit| {
         let mut letter = load_in_txn(unit, id, &admits).await?;
         let sent_to = joined(letter.details().sent_to.unwrap_or_default(), &sent_to);
-        let mut lacking = roles_in(&letter.details, Output::Addressees);
-        lacking.retain(|role| !sent_to.iter().any(|to| is_same_post(to.as_str(), role.as_str())));
+        let [lacking, without_copy] = [Output::Addressees, Output::Copies].map(|output| {
+            let mut roles = roles_in(&letter.details, output);
+            roles.retain(|role| !sent_to.iter().any(|to| is_same_post(to.as_str(), role.as_str())));
+            roles
+        });
         let (mut done, on) = (done.clone(), done.on.unwrap_or(today));
         done.details.extend(FollowUpDetails::members(|it| it.sent_to = Some(sent_to.clone())));
         done.details.insert(Output::MissingRecipients.name().to_owned(), json!(lacking));
@@ -131,9 +140,19 @@ pub(crate) async fn issue_as(
             complete_twin_in_txn(unit, twin, on, Some(sent_to.clone())).await?;
         }
         keep_text_in_txn(unit, &mut letter, content, joint.as_deref()).await?;
-        done.store_in_txn(unit, letter, today).await
+        let origin = Origin { decision_id: None, ..Origin::from(&letter) };
+        let issued = done.store_in_txn(unit, letter, today).await?;
+        add_in_txn(unit, origin, copies_to(&without_copy, today)).await?;
+        Ok(issued)
     })
     .await
+}
+
+/// The task to send the copies of an issued letter to these roles.
+fn copies_to(roles: &[Code], today: NaiveDate) -> Option<Draft> {
+    let mut draft = Draft::own(SEND_COPIES, PANEL_ADMINISTRATOR, due_after(today))?;
+    draft.details.insert("recipients".to_owned(), json!(roles));
+    (!roles.is_empty()).then_some(draft)
 }
 
 /// The digest of a letter that is about siblings too, and their letters, each with the text for that child's file.

@@ -125,24 +125,32 @@ fn is_prescribed(state: &State<'_>) -> bool {
     state.prescribes(BOOKING_EMAIL) || state.prescribes(PAPERS_REMINDER)
 }
 
+/// The posts that attend for each item, unless the policy has its own notices.
+pub(super) fn invited_posts<'a>(state: &State<'a>, day: &Day) -> Vec<&'a str> {
+    let posts = state.policy.panel(Some(day.sitting.panel.as_str())).map(|panel| &panel.members);
+    let invited = posts.into_iter().flatten().filter(|post| post.part == Part::Invited);
+    let all = invited.map(|post| post.role.as_str()).chain([SOCIAL_WORKER]).unique();
+    if is_prescribed(state) { Vec::new() } else { all.collect() }
+}
+
+/// Those in such a post who have to do with the child: whom the case names, or else the only holder.
+pub(super) fn invited<'a>(
+    state: &'a State<'_>,
+    role: &str,
+    place: Place<'_>,
+) -> Vec<&'a Recipient> {
+    let people = state.in_role(role, place);
+    let is_known = people.len() == 1 || role == TEAM_MANAGER || state.names(place, role);
+    if is_known { people } else { Vec::new() }
+}
+
 fn guests<'a>(state: &'a State<'_>, day: &'a Day) -> Vec<Guest<'a>> {
-    let sitting = &day.sitting;
-    let mut usual: Vec<&str> = Vec::new();
-    if !is_prescribed(state) {
-        let posts = state.policy.panel(Some(sitting.panel.as_str())).map(|panel| &panel.members);
-        let invited = posts.into_iter().flatten().filter(|post| post.part == Part::Invited);
-        usual.extend(invited.map(|post| post.role.as_str()).chain([SOCIAL_WORKER]));
-    }
-    let mut all = Vec::new();
+    let (usual, mut all) = (invited_posts(state, day), Vec::new());
     let is_heard = |it: &&Booking| it.is_listed() || it.status == BookingStatus::Decided;
     for booking in day.bookings.iter().filter(is_heard) {
-        // Of the other invited posts, only the case can say which holder has to do with the child.
-        let is_of_case = |role: &&&str| {
-            [SOCIAL_WORKER, TEAM_MANAGER].contains(role)
-                || state.names(Place::of(day, booking), role)
-        };
-        let mut roles: Vec<(&str, bool)> =
-            usual.iter().filter(is_of_case).map(|role| (*role, true)).collect();
+        let people = usual.iter().flat_map(|role| invited(state, role, Place::of(day, booking)));
+        all.extend(people.map(|to| Guest { to, booking, is_due: true }));
+        let mut roles: Vec<(&str, bool)> = Vec::new();
         for one in state.file.tasks(booking.case_id) {
             if let Some(is_due) = invites(one, day, booking) {
                 roles.extend(roles_of(one).into_iter().map(|role| (role, is_due)));

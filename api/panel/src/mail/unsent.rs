@@ -1,12 +1,14 @@
-//! Messages about an item that are not sent: it is off the list, or its case is hidden from their recipients.
+//! Messages about an item that are not sent: it is off the list, its case is hidden from their recipients, or these are not known.
 
 use itertools::Itertools as _;
-use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER};
+use permanence_core::contract::code::task::INVITE_POST;
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::tasks::NO_LONGER_NEEDED;
 use permanence_service::ServiceError;
 use permanence_service::codes::label;
 use serde_json::json;
 
+use super::invitations::{invited, invited_posts};
 use super::news::roles_of;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
@@ -39,13 +41,31 @@ fn decide(state: &State<'_>, day: &Day, booking: &Booking, plan: &mut Plan) {
     let roles = notices.flat_map(|it| roles_of(it)).chain([SOCIAL_WORKER]).sorted().dedup();
     let place = Place::of(day, booking);
     let hidden = roles.filter(|role| booking.is_listed() && state.is_hidden_from(role, place));
-    let wanted: Vec<Wanted> = hidden.filter_map(|role| wanted(state, booking, role)).collect();
+    let mut wanted: Vec<Wanted> = hidden.filter_map(|role| wanted(state, booking, role)).collect();
+    wanted.extend(to_invite(state, day, booking));
     // The notices arise again if the item returns to the list.
     let is_off = booking.status == BookingStatus::RemovedFromList;
     plan.want(&wanted, |task| {
-        let ends = task.code == *CASE_HIDDEN || (is_off && waits(task));
+        let ends =
+            [CASE_HIDDEN, INVITE_POST].contains(&task.code.as_str()) || (is_off && waits(task));
         (is_own(task) && ends).then(|| Verdict::cancel(NO_LONGER_NEEDED))
     });
+}
+
+/// The task to invite the posts for which the records show no person. The social worker and their manager follow from the allocation.
+fn to_invite(state: &State<'_>, day: &Day, booking: &Booking) -> Option<Wanted> {
+    let mut posts = invited_posts(state, day);
+    posts.retain(|role| {
+        ![SOCIAL_WORKER, TEAM_MANAGER].contains(role)
+            && invited(state, role, Place::of(day, booking)).is_empty()
+    });
+    let names = posts.iter().map(|role| label(state.policy, role)).join(", ");
+    let draft = Draft::own(INVITE_POST, PANEL_ADMINISTRATOR, day.sitting.held_on)?;
+    let draft = draft.saying(format!(
+        "No invitation has gone to: {names}. Name the person among the people of the case, or invite them yourself."
+    ));
+    (booking.is_listed() && day.takes_place() && !posts.is_empty())
+        .then(|| draft.wanted(Origin::from(booking)))
 }
 
 /// Whether it is an open notice that is sent only while its item is listed.

@@ -9,25 +9,30 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
+use permanence_store::ids::{AttendanceId, BookingId, CaseId, DecisionId, SittingId};
 use permanence_store::{Conn, StoreError};
 
 use super::facts;
-use super::record::{MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson};
+use super::record::{
+    Minutes, MinutesAction, MinutesContent, MinutesDecision, MinutesItem, MinutesPerson,
+    MinutesStatus,
+};
 use crate::attendance::record::Attendance;
-use crate::attendance::service::{Attended, of_sitting};
+use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::lists::decisions_of;
 use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, on_behalf_of};
 use crate::decisions::store::decision_get;
+use crate::due_work::{About, Extent, catch_up};
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::store::follow_up_list_of_decision;
-use crate::people::names::Names;
+use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
 use crate::posts::record::OnBehalf;
 use crate::sittings::order::numbers;
 use crate::sittings::record::{Sitting, chair_role};
+use crate::sittings::service::get as sitting;
 
 /// A decision or recommendation with its follow-ups.
 type Made = (Decision, Vec<FollowUp>);
@@ -42,13 +47,56 @@ struct Heard {
     recommendation: Option<Made>,
 }
 
+/// The sitting with those who attended, and their names.
+struct Attended {
+    sitting: Sitting,
+    attendance: Vec<Attendance>,
+    names: HashMap<AttendanceId, String>,
+}
+
+/// A draft with the attendance, the decisions and the actions as they are now. Approved minutes stay as they are.
+///
+/// An item that has moved to another sitting stays in the draft if it was postponed here, or has typed text.
+pub(super) async fn up_to_date(
+    context: &CouncilContext,
+    mut minutes: Minutes,
+) -> Result<Minutes, ServiceError> {
+    if minutes.status != MinutesStatus::Draft {
+        return Ok(minutes);
+    }
+    let content = Box::pin(drafted(context, minutes.sitting_id, Some(&minutes.content))).await?;
+    let stored = std::mem::replace(&mut minutes.content, content);
+    let items = &mut minutes.content.items;
+    for old in stored.items {
+        match items.iter_mut().find(|it| it.booking_id == old.booking_id) {
+            Some(new) => new.earlier_wordings = old.earlier_wordings,
+            None if old.has_text() || old.postponed.is_some() => {
+                items.push(MinutesItem {
+                    number: None,
+                    decision: None,
+                    recommendation: None,
+                    ..old
+                });
+            }
+            None => {}
+        }
+    }
+    Ok(minutes)
+}
+
 /// Returns the content of a sitting's minutes. Typed text of an earlier draft is kept.
 pub(super) async fn drafted(
     context: &CouncilContext,
     id: SittingId,
     before: Option<&MinutesContent>,
 ) -> Result<MinutesContent, ServiceError> {
-    let attended = of_sitting(context, id).await?;
+    let sitting = sitting(context, id).await?;
+    catch_up(context, About::Sitting(id), Extent::Status).await?;
+    let read =
+        context.read(async |conn, council| attendance_list_of_sitting(conn, council, id).await);
+    let attendance = read.await?;
+    let attended =
+        Attended { names: attendee_names(context, &attendance).await?, sitting, attendance };
     let (mut heard, cases) = heard(context, attended.sitting.clone()).await?;
     let sitting = &attended.sitting;
     heard.sort_by_key(|heard| (heard.number, heard.booking.id));
@@ -57,8 +105,8 @@ pub(super) async fn drafted(
         let (case, id) = (cases.get(&heard.booking.case_id)?, heard.booking.id);
         let known =
             before.and_then(|before| before.items.iter().find(|item| item.booking_id == id));
-        let has_text = known.is_some_and(|it| it.discussion.is_some() || it.privileged.is_some());
-        let is_minuted = has_text || !had_left(&heard, case, sitting);
+        let is_minuted =
+            known.is_some_and(MinutesItem::has_text) || !had_left(&heard, case, sitting);
         is_minuted.then(|| item(policy, &attended, case, heard, known))
     });
     let present =
@@ -131,7 +179,7 @@ async fn load_made(
 
 /// The post that chaired a sitting with one session. The general role of a chair says less than the planned post.
 fn post_in_chair(policy: &Policy, attended: &Attended) -> Option<Code> {
-    let Attended { sitting, attendance, names, .. } = attended;
+    let Attended { sitting, attendance, names } = attended;
     let there: Vec<&Attendance> = attendance.iter().filter(|it| !it.is_absent()).collect();
     let found = chair_of(policy, (sitting, None), &there, names).map(|(post, _)| post);
     found

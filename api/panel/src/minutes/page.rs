@@ -57,12 +57,13 @@ pub(crate) fn minutes(
     let is_one_item = |one: &&MinutesItem, next: &&MinutesItem| {
         one.is_heard_with(next) && !restricted && one.request_type == next.request_type
     };
-    for (together, count) in all.chunk_by(is_one_item).zip(1..) {
+    let mut number = 0;
+    for together in all.chunk_by(is_one_item) {
         let Some(first) = together.first() else { continue };
+        number = first.number.unwrap_or(number + 1);
         let child = |item: &&MinutesItem| format!("{} ({})", item.child_name, item.reference);
         let children: Vec<String> = together.iter().map(child).collect();
-        document
-            .heading(2, format!("{}. {}", first.number.unwrap_or(count), children.join(" and ")));
+        document.heading(2, format!("{number}. {}", children.join(" and ")));
         if is_restricted(first) {
             let mut present = content.present_for(std::slice::from_ref(first));
             present.retain(|person| person.booking_id.is_some());
@@ -93,7 +94,11 @@ fn standing(shown: &Shown) -> Text {
         (_, Some(on), Some(_)) if is_for_chair => {
             format!("Approved on behalf of the chair on {}", day_text(on))
         }
-        (_, Some(on), Some(by)) => format!("Approved by {by} on {}", day_text(on)),
+        (_, Some(on), Some(by)) => {
+            // Without a record of the person it is their user id, which is one word.
+            let by = if by.contains(' ') { by } else { "the chair" };
+            format!("Approved by {by} on {}", day_text(on))
+        }
         _ => "Draft, not approved by the chair".to_owned(),
     };
     let revision = minutes.revision;
@@ -183,7 +188,10 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, wh
         let who = if who.role == *"panel" { "the panel".to_owned() } else { named(policy, who) };
         lines.push(format!("{verb} on {} by {who}", date_text(on)));
     }
-    lines.extend(made.on_behalf.iter().map(|note| note.sentence(policy)));
+    for note in &made.on_behalf {
+        let holder = made.decided_by.as_ref().filter(|it| it.role == note.post);
+        lines.push(note.sentence_naming(policy, holder.and_then(|it| it.name.as_deref())));
+    }
     if let Some(timescale) = &made.timescale {
         lines.push(format!("Timescale: {}", in_words(timescale).as_ref().unwrap_or(timescale)));
     }
@@ -203,6 +211,10 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, wh
     if !views.is_empty() {
         document.heading(3, "Views of the members").list(views);
     }
+    let columns: &[&str] = match made.actions.iter().any(|it| it.due_on.is_some()) {
+        true => &["Action", "Responsible", "Due"],
+        false => &["Action", "Responsible"],
+    };
     let rows = made.actions.iter().map(|action| {
         let what = label(policy, action.action.as_str());
         let what = match &action.description {
@@ -210,12 +222,13 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, wh
             None => what,
         };
         let who = action.responsible_role.as_ref().map(|role| label(policy, role.as_str()));
-        let due = action.due_on.map_or_else(|| "No date set".to_owned(), date_text);
-        vec![what.into(), who.as_deref().unwrap_or("Not named").into(), due.into()]
+        let who = who.as_deref().unwrap_or("Not named").into();
+        let due = action.due_on.map(date_text).unwrap_or_default().into();
+        [what.into(), who, due].into_iter().take(columns.len()).collect()
     });
     let rows: Vec<Vec<Text>> = rows.collect();
     if !rows.is_empty() {
-        document.heading(3, "Actions").table(&["Action", "Responsible", "Due"], rows);
+        document.heading(3, "Actions").table(columns, rows);
     }
 }
 

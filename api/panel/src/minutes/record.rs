@@ -82,7 +82,7 @@ pub struct MinutesDetails {
     pub on_behalf: Option<OnBehalf>,
 }
 
-/// The content of minutes, copied from the records when they were drafted.
+/// The content of minutes, as the records were when they were last changed or approved.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct MinutesContent {
@@ -193,6 +193,11 @@ pub struct MinutesAction {
 }
 
 impl MinutesItem {
+    /// Whether a user has typed anything for it.
+    pub(super) fn has_text(&self) -> bool {
+        self.discussion.is_some() || self.privileged.is_some() || !self.earlier_wordings.is_empty()
+    }
+
     pub fn remove_privileged(&mut self) {
         self.privileged = None;
         self.earlier_wordings.clear();

@@ -93,7 +93,7 @@ pub struct MinutesUpdate {
     #[rule(items(0, 500), nested)]
     #[schema(example = json!([]))]
     pub entries: Vec<MinutesItemUpdate>,
-    /// Whether to copy attendance, decisions and actions from the records again. Typed text is kept.
+    /// Has no effect: a draft always has the attendance, decisions and actions of the records.
     #[schema(example = false)]
     pub refresh: Option<bool>,
     /// Names of the fields to clear, such as `closing`, or `entries/0/discussion` for the first entry of this request.
@@ -165,7 +165,7 @@ async fn list_minutes(
 
 /// Draft the minutes of a sitting
 ///
-/// Copies attendance, apologies, interests, decisions and actions from the records; `updateMinutes` adds what was said. If
+/// A draft always has the attendance, apologies, interests, decisions and actions of the records; `updateMinutes` adds what was said. If
 /// the chair has approved minutes of the sitting, this drafts a corrected revision, which replaces them once it is approved.
 #[op(post "/v1/councils/{council}/sittings/{sittingId}/minutes", tag = "Panel", also(409, 503))]
 async fn draft_minutes(
@@ -239,7 +239,7 @@ async fn update_minutes(
         items: items.collect(),
         opening: body.opening.into_change(),
         closing: body.closing.into_change(),
-        refresh: body.refresh.unwrap_or_default(),
+        refresh: false,
     };
     let changed = service::update_for_caller(&context, id, admits(version), changes, privileged);
     Ok(tagged(&context, &changed.await?).await)

@@ -14,7 +14,7 @@ use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
 use permanence_store::{CaseScope, Conn, StoreError, Tx};
 use serde_json::Value;
 
-use super::draft::drafted;
+use super::draft::{drafted, up_to_date};
 use super::extract::minutes_follow_ups;
 use super::held::keep_wordings;
 use super::record::{Minutes, MinutesDetails, MinutesItem, MinutesPerson, MinutesStatus};
@@ -61,7 +61,7 @@ pub struct MinutesChanges {
     /// What was said after the last case.
     pub closing: Option<Option<String>>,
     pub items: Vec<ItemChanges>,
-    /// Whether to copy the records again.
+    /// Has no effect: a draft always follows the records.
     pub refresh: bool,
 }
 
@@ -238,12 +238,10 @@ pub(crate) async fn get_for_caller(
     privileged: Option<CaseScope>,
 ) -> Result<MinutesForCaller, ServiceError> {
     let (caller, texts) = (&context.caller, SittingTexts::of(context).await?);
-    let read = async |conn: &mut Conn| {
-        let found = minutes_get(conn, &caller.council, id).await?;
-        let mut minutes = found.ok_or(ServiceError::NotFound)?;
-        texts.limit_minutes(&mut minutes);
-        Ok(shown(conn, caller, privileged.as_ref(), minutes).await?)
-    };
+    let found = context.read(async |conn, council| minutes_get(conn, council, id).await).await?;
+    let mut minutes = up_to_date(context, found.ok_or(ServiceError::NotFound)?).await?;
+    texts.limit_minutes(&mut minutes);
+    let read = async |conn: &mut Conn| Ok(shown(conn, caller, privileged.as_ref(), minutes).await?);
     context.services.store.read(read).await
 }
 
@@ -271,26 +269,9 @@ pub(crate) async fn update_for_caller(
 ) -> Result<MinutesForCaller, ServiceError> {
     let mut minutes = load(context, id, &admits).await?;
     editable(&minutes)?;
-    let stored = minutes.clone();
-    if changes.refresh {
-        minutes.content = drafted(context, minutes.sitting_id, Some(&minutes.content)).await?;
-    }
+    let stored = minutes.content.items.clone();
     let work = context.work();
     work.write(async move |unit| {
-        // A refresh drops the items that have left the sitting, but not text that the caller cannot read.
-        let seen = shown(unit.tx, unit.caller, privileged.as_ref(), stored.clone()).await?;
-        let seen = seen.shown.minutes.content.items;
-        let is_seen = |item: &MinutesItem| {
-            seen.iter()
-                .any(|it| it.booking_id == item.booking_id && it.privileged == item.privileged)
-        };
-        for item in stored.content.items.iter().filter(|item| !is_seen(item)) {
-            let has_text = item.discussion.is_some() || item.privileged.is_some();
-            let items = &mut minutes.content.items;
-            if has_text && items.iter().all(|kept| kept.booking_id != item.booking_id) {
-                items.push(item.clone());
-            }
-        }
         let may = shown(unit.tx, unit.caller, privileged.as_ref(), minutes.clone()).await?.shown;
         let content = &mut minutes.content;
         content.opening = changes.opening.unwrap_or_else(|| content.opening.take());
@@ -321,19 +302,21 @@ pub(crate) async fn update_for_caller(
                 });
             }
         }
-        keep_wordings(unit, stored.content.items, &mut minutes.content.items).await?;
+        keep_wordings(unit, stored, &mut minutes.content.items).await?;
         let minutes = unit.update(minutes, None).await?;
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     })
     .await
 }
 
+/// Loads minutes for a change, which stores a draft as it is now.
 pub(super) async fn load(
     context: &CouncilContext,
     id: MinutesId,
     admits: &Admits,
 ) -> Result<Minutes, ServiceError> {
-    current(context.read(async |conn, council| minutes_get(conn, council, id).await).await?, admits)
+    let found = context.read(async |conn, council| minutes_get(conn, council, id).await).await?;
+    up_to_date(context, current(found, admits)?).await
 }
 
 /// Minutes of earlier versions do not say who attended for one booking only. They have the order of the attendance list.

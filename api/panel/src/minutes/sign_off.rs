@@ -19,7 +19,7 @@ use crate::decisions::decision_maker::{received_in_txn, sent_with};
 use crate::due_work::{About, follow_change};
 use crate::follow_ups::approval::Approval;
 use crate::follow_ups::completion::Completion;
-use crate::follow_ups::corrections::{corrected_in_txn, outdated_in_txn};
+use crate::follow_ups::corrections::corrected_in_txn;
 use crate::follow_ups::distribution::Sending;
 use crate::follow_ups::judgement::{forbidden, is_approved, load_any};
 use crate::follow_ups::marks::Marks;
@@ -82,9 +82,7 @@ pub(crate) async fn approve_for_caller(
             approval.store_in_txn(unit).await?;
         }
         corrected_in_txn(unit, &minutes).await?;
-        let seen = shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?;
-        outdated_in_txn(unit, &seen.shown.minutes).await?;
-        Ok(seen)
+        Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     });
     with_next_task(context, write.await?).await
 }

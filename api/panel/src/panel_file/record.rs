@@ -155,6 +155,12 @@ impl PanelFile {
         self.sittings.get(&sitting).map(|it| it.held_on)
     }
 
+    /// Whether the social worker of a case has left the council.
+    pub(crate) fn has_lost_worker(&self, case: &Case, today: NaiveDate) -> bool {
+        let worker = case.social_worker.as_ref().and_then(|it| self.person(it));
+        worker.is_some_and(|it| it.has_left(today))
+    }
+
     pub(crate) fn person(&self, reference: &str) -> Option<&Person> {
         self.people.iter().find(|person| person.reference.as_deref() == Some(reference))
     }

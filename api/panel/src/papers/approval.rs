@@ -2,39 +2,72 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::PaperworkId;
+use serde_json::json;
 
-use super::record::Paper;
+use super::record::{Paper, PaperDetails};
 use super::service::{NewPaper, note_approvals};
 use crate::bookings::item::Item;
+use crate::posts::record::OnBehalf;
 
-/// Adds the approvals of a request to the latest paper of its type, and returns that paper for storing. `None` if the request is
-/// a new paper.
+/// Adds the approvals of a request to the latest paper of its type. Returns the paper to store, and whether it is stored already;
+/// `None` if the request is a new paper.
 ///
-/// A first approval after the deadline is a new paper too, because the earlier one must not seem to have been complete in time.
+/// A first approval after the deadline is a copy with the time of that approval, because the paper must not seem to have been
+/// complete in time.
 pub(super) async fn approve(
     context: &CouncilContext,
     item: &mut Item,
     (new, written_on): (&NewPaper, Option<NaiveDate>),
     now: DateTime<Utc>,
-) -> Result<Option<Paper>, ServiceError> {
+) -> Result<Option<(Paper, bool)>, ServiceError> {
     let panel = item.edition(context)?.panel(Some(item.sitting.panel.as_str()));
     let is_late = |at| panel.is_some_and(|it| it.is_late(item.sitting.held_on, at));
     let latest = item.papers.iter().rfind(|it| it.document == new.document);
-    let is_approval = |it: &&Paper| {
-        item.booking.is_active()
-            && is_late(now) == is_late(it.received_at)
-            && only_approves(it, new, written_on)
-    };
+    let is_approval = |it: &&Paper| item.booking.is_active() && only_approves(it, new, written_on);
     let Some(before) = latest.filter(is_approval) else { return Ok(None) };
     let mut paper = before.clone();
     paper
         .approvals
         .extend(new.approvals.iter().filter(|it| !before.approvals.contains(it)).cloned());
     note_approvals(context, item, &mut paper, &before.approvals).await?;
+    if is_late(now) != is_late(before.received_at) {
+        let (reference, link, written_on) = (paper.reference(), paper.link(), paper.written_on());
+        let mut details =
+            json!(PaperDetails { reference, link, written_on, ..PaperDetails::default() });
+        OnBehalf::set_in(&mut details, &OnBehalf::all_in(&paper.details));
+        let (id, version) = (PaperworkId::generate(), 1);
+        let copy = Paper {
+            id,
+            version,
+            details,
+            received_at: now,
+            created_at: now,
+            updated_at: now,
+            ..paper
+        };
+        item.papers.push(copy.clone());
+        return Ok(Some((copy, false)));
+    }
     for stored in item.papers.iter_mut().filter(|it| it.id == paper.id) {
         *stored = Paper { version: paper.version + 1, updated_at: now, ..paper.clone() };
     }
-    Ok(Some(paper))
+    Ok(Some((paper, true)))
+}
+
+impl Paper {
+    /// Whether it only records a late approval of an earlier one among these papers. Pages have the two as one.
+    #[must_use]
+    pub fn is_approval_among(&self, all: &[Self]) -> bool {
+        let is_original = |it: &Self| {
+            it.id < self.id
+                && it.document == self.document
+                && self.approvals.iter().any(|post| !it.approvals.contains(post))
+                && self.link().is_none_or(|own| it.link() == Some(own))
+                && self.reference().is_none_or(|own| it.reference() == Some(own))
+        };
+        self.record().is_none() && self.file().is_none() && all.iter().any(is_original)
+    }
 }
 
 /// Whether a request adds an approval, and says nothing else that differs from the paper.

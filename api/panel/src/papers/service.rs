@@ -154,8 +154,9 @@ pub(super) async fn plan(
     let mut item = load_as_stored(context, id).await?;
     open(&item.booking)?;
     check(context, &new)?;
-    if let Some(paper) = approve(context, &mut item, (&new, written_on), now).await? {
-        return Ok((paper, Changed { is_approval: true, ..Changed::assess(context, item).await? }));
+    if let Some((paper, is_approval)) = approve(context, &mut item, (&new, written_on), now).await?
+    {
+        return Ok((paper, Changed { is_approval, ..Changed::assess(context, item).await? }));
     }
     let received_at = in_order(written_on, new.received_at.unwrap_or(now), now)?;
     let (reference, link) = (new.reference, new.link);

@@ -200,7 +200,7 @@ impl Candidate {
     }
 
     /// An appointment as a chair gives no post at the sittings of another panel.
-    fn roles_on<'a>(
+    pub(super) fn roles_on<'a>(
         &'a self,
         on: NaiveDate,
         panel: Option<&'a Code>,

@@ -103,9 +103,20 @@ impl OnBehalf {
     /// The note as a sentence for a page.
     #[must_use]
     pub fn sentence(&self, policy: &Policy) -> String {
-        let Recorder { id, name, .. } = &self.recorded_by;
-        let (by, post) = (name.as_ref().unwrap_or(id), label(policy, self.post.as_str()));
-        let sentence = format!("Recorded by {by} on behalf of: {post}.");
+        self.sentence_naming(policy, None)
+    }
+
+    /// The same with the name of the person who acted for the post. A recorder without a name is given by their role.
+    pub(crate) fn sentence_naming(&self, policy: &Policy, person: Option<&str>) -> String {
+        let Recorder { role, name, .. } = &self.recorded_by;
+        let by = name.clone().unwrap_or_else(|| label(policy, role.as_deref().unwrap_or("staff")));
+        let whom = match (person, self.post.as_str()) {
+            (None, PANEL) => "the panel".to_owned(),
+            (Some(person), PANEL) => format!("{person}, for the panel"),
+            (None, post) => label(policy, post),
+            (Some(person), post) => format!("{person}, {}", label(policy, post)),
+        };
+        let sentence = format!("Recorded by {by} on behalf of: {whom}.");
         if self.names_worker { format!("{sentence} {NAMES_WORKER}") } else { sentence }
     }
 }

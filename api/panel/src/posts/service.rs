@@ -152,6 +152,11 @@ impl<'a> Posts<'a> {
         self.me.posts(self.setting(None))
     }
 
+    /// Whether the caller's token, record or appointment names this very post.
+    pub(crate) fn is_own(&self, post: &str) -> bool {
+        self.me.roles_on(self.on, self.chair.panel.as_ref()).any(|it| it == post)
+    }
+
     fn setting<'b>(&'b self, case: Option<&'b Case>) -> Setting<'b> {
         Setting { policy: self.policy, on: self.on, case, claims: &[], chair: &self.chair }
     }
@@ -205,6 +210,6 @@ pub(crate) fn sent_or_own(
         context.caller.rights.has_role(**role) && !reach(**role, Right::PanelDecide).is_none()
     };
     let own = || Code::new(Role::ALL.iter().filter(decides).exactly_one().ok()?.as_str()).ok();
-    let message = "Your token has several roles that can decide, so the role is required.";
+    let message = "Name the post that decided: your token has no role that can decide, or several.";
     sent.or_else(own).ok_or_else(|| ServiceError::invalid("/decidedBy", "missing_member", message))
 }

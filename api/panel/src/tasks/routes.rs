@@ -14,6 +14,7 @@ use uuid::Uuid;
 use super::service;
 use super::service::Task;
 use super::views_schema::schema;
+use crate::decisions::ratification::not_booked;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     CHECK_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -162,8 +163,12 @@ async fn list_tasks(
     let policy = context.policy(today)?;
     let offers =
         TaskOffers::with_owner(&context, &follow_ups, |id| names.case(id), owner.as_ref()).await?;
+    let to_book = not_booked(&context, &follow_ups).await?;
     let view = |task: &Task| {
         let mut view = TaskView::new(policy, task, today, &names, &offers);
+        if to_book.contains(&task.follow_up.id) {
+            "createBooking".clone_into(&mut view.next_operation);
+        }
         let only_completes = !completes_all
             && task.follow_up.status == FollowUpState::Open
             && offers.is_own(&task.follow_up);

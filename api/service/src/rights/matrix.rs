@@ -42,8 +42,8 @@ rights! {
     PanelRead = "panel.read", "read sittings, bookings, attendance and decisions";
     PanelBook = "panel.book", "book a case for a sitting, submit its papers, and withdraw it";
     PanelManage = "panel.manage", "schedule sittings, record attendance, and move bookings";
-    PanelDecide = "panel.decide", "decide outside panel, correct decisions, and defer items";
-    PanelRecord = "panel.record", "record what a panel recommended, decided or ratified, and override the removal of an item, also on behalf of the chair";
+    PanelDecide = "panel.decide", "decide in one's own name, correct decisions, and defer items";
+    PanelRecord = "panel.record", "record a recommendation, a decision, a ratification or the override of a removal, also on behalf of the person who made it";
     ActionsWrite = "actions.write", "complete the actions, letters and records that follow from a decision";
     FormsRead = "forms.read", "read submitted forms";
     FormsWrite = "forms.write", "submit forms and change them";
@@ -51,7 +51,7 @@ rights! {
     PrivilegedRead = "minutes.privileged.read", "read legally privileged minutes and advice";
     ExceptionsRead = "exceptions.read", "read due dates and drift findings for individual children";
     ExceptionsWrite = "exceptions.write", "write and sign exception reports on overdue children";
-    ExceptionsAccept = "exceptions.accept", "accept a delay until a review date, which takes it off the list of overdue children";
+    ExceptionsAccept = "exceptions.accept", "accept a delay until a review date, and confirm that unusual records are right";
     TrackersWrite = "trackers.write", "add children to trackers, move them between sections, and record reports on them";
     ReportsRead = "reports.read", "read aggregated figures without personal data";
     ExceptionsCount = "exceptions.count", "count overdue children; it follows from each of `reports.read` and `exceptions.read`";

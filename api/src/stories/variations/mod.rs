@@ -1,7 +1,10 @@
 //! Ordinary things that happen beside the steps of a story. With each of them, the story must give the same results.
 
 mod child;
+mod days;
+mod loosened;
 mod mistakes;
+mod relayed;
 mod siblings;
 mod sittings;
 
@@ -26,6 +29,10 @@ const ATTEND: &str = "recordAttendance";
 const BOOK: &str = "createBooking";
 const DECIDE: &str = "recordDecision";
 const EVENT: &str = "createCareEvent";
+const URGENT: &str = "recordUrgentDecision";
+
+/// The reads whose query takes the case and the type of request.
+const FILTERED: [&str; 2] = ["listTasks", "getNextFreeSitting"];
 
 /// Whether a story may edit the entry later. Of two, a user edits the newer one, so the story's own must come second.
 fn is_edited(call: &Call) -> bool {
@@ -53,6 +60,12 @@ pub enum Variation {
     Hospital,
     /// A sibling on the item lives elsewhere
     SiblingElsewhere,
+    /// A day passes between steps
+    DayPasses,
+    /// The administrator enters the step of a post
+    Administrator,
+    /// A booking is made after the deadline for papers
+    LateBooking,
 }
 
 impl Variation {
@@ -72,15 +85,24 @@ impl Variation {
             Self::Twice => "with entries made twice",
             Self::Hospital => "with a week in hospital",
             Self::SiblingElsewhere => "with a sibling who lives elsewhere",
+            Self::DayPasses => "with a day between steps",
+            Self::Administrator => "with steps that the administrator enters",
+            Self::LateBooking => "with a late booking",
         }
     }
 
     /// The operations around which it happens.
     const fn operations(self) -> &'static [&'static str] {
         match self {
-            Self::Moved | Self::Cancelled | Self::Deferred | Self::SiblingElsewhere => &[BOOK],
+            Self::Moved
+            | Self::Cancelled
+            | Self::Deferred
+            | Self::SiblingElsewhere
+            | Self::LateBooking => &[BOOK],
+            Self::DayPasses => &days::LATER,
+            Self::Administrator => &relayed::RELAYED,
             Self::Deputy => &[ATTEND],
-            Self::NewWorker => &[EVENT, BOOK, DECIDE, "recordUrgentDecision"],
+            Self::NewWorker => &[EVENT, BOOK, DECIDE, URGENT],
             Self::Corrected => &mistakes::CORRECTED,
             Self::Twice => &mistakes::DOUBLED,
             Self::Hospital => &[EVENT],
@@ -105,6 +127,8 @@ pub(super) struct Varied {
     worker: Worker,
     /// The ids of the second entries, by those of the first.
     twins: BTreeMap<String, Value>,
+    /// Whether a day has passed that the story does not have.
+    is_delayed: bool,
 }
 
 impl Varied {
@@ -121,6 +145,32 @@ impl Varied {
         self.siblings.hide_in(value);
     }
 
+    /// The step as it is taken: on which day, by whom, and with which expectations. `ahead` has it and the later steps.
+    pub async fn adapt(
+        &mut self,
+        stage: &Stage,
+        call: &Call,
+        ahead: &[Step],
+    ) -> Result<Call, String> {
+        let mut taken = call.clone();
+        match self.variation.filter(|it| it.concerns(call) && !call.expects_failure()) {
+            Some(Variation::DayPasses) => self.is_delayed |= days::pass(stage, ahead).await?,
+            Some(Variation::Administrator) if relayed::is_of_holder(call) => {
+                relayed::name_holder(stage, call, &mut taken.members).await?;
+                taken.person = administrator();
+            }
+            _ => {}
+        }
+        if self.is_delayed {
+            taken.says.retain(|it| !it.to_string().contains(|it: char| it.is_ascii_digit()));
+            taken = taken.without(days::is_dated);
+        }
+        Ok(match self.variation {
+            Some(Variation::Administrator) => taken.without(|name, _| name == "onBehalf"),
+            _ => taken,
+        })
+    }
+
     /// Comes before a step, and can change what it sends.
     pub async fn before(
         &mut self,
@@ -135,6 +185,12 @@ impl Varied {
             Some(Variation::Deputy) => sittings::send_deputy(stage, members).await,
             Some(Variation::Corrected) => {
                 if let Some(id) = mistakes::withdraw_one(stage, call, members).await? {
+                    self.siblings.hide(id);
+                }
+                Ok(())
+            }
+            Some(Variation::LateBooking) => {
+                if let Some(id) = days::book_late(stage, call, members).await? {
                     self.siblings.hide(id);
                 }
                 Ok(())
@@ -220,10 +276,16 @@ async fn send(
     let operation = API.operations.get(operation).ok_or("an operation is missing")?;
     let mut url = stage.url(&operation.path, members);
     widen(&mut url, operation);
-    if let Some(case) =
-        members.get("caseId").and_then(Value::as_str).filter(|_| operation.id == "listTasks")
+    for name in
+        ["caseId", "requestType"].into_iter().filter(|_| FILTERED.contains(&operation.id.as_str()))
     {
-        url.query_pairs_mut().append_pair("caseId", case);
+        if let Some(value) = members
+            .get(name)
+            .and_then(Value::as_str)
+            .filter(|_| operation.members().any(|it| it == name))
+        {
+            url.query_pairs_mut().append_pair(name, value);
+        }
     }
     let mut request = stage.request(person, operation.method.clone(), url)?;
     if let Some(media) = &operation.sends {

@@ -49,6 +49,28 @@ pub enum Doubt {
 }
 
 impl Doubt {
+    /// The doubts about records that are unusual, but can be right. The others are missing data.
+    pub const CONFIRMABLE: &[Self] = &[
+        Self::EndDoesNotFit,
+        Self::ReviewAfterEnd,
+        Self::RecordAfterEnd,
+        Self::Overlap,
+        Self::EndBeforeChange,
+        Self::ReviewsTooClose,
+        Self::ReviewOutsideCare,
+        Self::PlanOutsideCare,
+    ];
+
+    /// The doubt with this code, if a manager can confirm its records.
+    pub fn confirmable(code: &str) -> Option<Self> {
+        Self::CONFIRMABLE.iter().copied().find(|it| it.code() == code)
+    }
+
+    /// Whether it is about an end of care that has its day and its reason.
+    pub const fn is_about_recorded_end(self) -> bool {
+        matches!(self, Self::EndDoesNotFit | Self::ReviewAfterEnd | Self::RecordAfterEnd)
+    }
+
     /// Its code in warnings and lists.
     pub const fn code(self) -> &'static str {
         self.texts().0

@@ -24,6 +24,9 @@ pub(in crate::care) const SERIES_ENDS_AFTER: Months = MAX_REVIEW_GAP;
 /// A record may be dated this many days after the end of care, because it is often dated by its write-up.
 const WRITE_UP_DAYS: i64 = 14;
 
+/// An overlap that ended this long ago can change no present duty.
+const OVERLAP_MATTERS_FOR: Months = Months::new(12);
+
 /// A history as it counts on a day.
 pub(in crate::care) struct Reading<'a> {
     pub history: Cow<'a, CareHistory>,
@@ -87,14 +90,22 @@ impl<'a> Reading<'a> {
         age.is_some_and(|age| age >= ADULT_AGE)
     }
 
+    /// Whether two episodes that overlap up to this day, or without an end, are worth a question.
+    fn is_recent_overlap(&self, until: Option<NaiveDate>) -> bool {
+        until
+            .and_then(|on| on.checked_add_months(OVERLAP_MATTERS_FOR))
+            .is_none_or(|on| on >= self.as_of)
+    }
+
     /// Of two episodes with the same first day, the longer counts. One that ends on its first day can be followed by another.
     fn drop_second_entries(&mut self) {
         let mut at = 0;
         while let Some((one, next)) = self.pair(at) {
             let day = one.started_on;
             if day == next.started_on && one.ended_on != Some(day) && !next.is_short_break() {
+                let matters = self.is_recent_overlap(next.ended_on.and(one.ended_on));
                 self.episodes().remove(at);
-                self.doubts.push((day, Doubt::Overlap));
+                self.doubts.extend(matters.then_some((day, Doubt::Overlap)));
             } else {
                 at += 1;
             }
@@ -175,6 +186,9 @@ impl<'a> Reading<'a> {
             let (is_same, files) =
                 (has_same_origin(one, next), [one, next].map(Episode::is_from_file));
             if overlaps && (is_same || (next.starts_care() && files != [true; 2])) {
+                // An admission decides since when the child is in care, however long ago it was.
+                let matters =
+                    next.starts_care() || one.ends_care() || self.is_recent_overlap(one.ended_on);
                 // A file may be too old to show that the child had left.
                 let was_in_care =
                     (is_same || files == [false; 2]) && self.has_recent_record(one, day);
@@ -185,7 +199,7 @@ impl<'a> Reading<'a> {
                     };
                     self.edit(at + 1, |it| it.start = Some(start));
                 }
-                self.doubts.push((day, Doubt::Overlap));
+                self.doubts.extend(matters.then_some((day, Doubt::Overlap)));
             } else if one.ends_care() && one.ended_on == Some(day) && is_change {
                 self.doubts.push((day, Doubt::EndBeforeChange));
             }
@@ -199,7 +213,7 @@ impl<'a> Reading<'a> {
         last.checked_add_months(MAX_REVIEW_GAP).is_none_or(|due| day <= due)
     }
 
-    /// Of two reviews within a week and one time in care, the first counts.
+    /// Of two reviews within a week and one time in care, the first counts. Once a later review is held, no duty depends on that.
     fn count_reviews_once(&mut self) {
         let mut at = 0;
         while let Some([one, next]) = self.history.reviews.get(at..at + 2) {
@@ -214,7 +228,10 @@ impl<'a> Reading<'a> {
                 continue;
             }
             self.history.to_mut().reviews.remove(at + 1);
-            self.doubts.extend((first < second).then_some((second, Doubt::ReviewsTooClose)));
+            let is_later = |on: NaiveDate| is_well_after(on, second) && on <= self.as_of;
+            let matters =
+                first < second && !self.history.reviews.iter().any(|it| is_later(it.held_on));
+            self.doubts.extend(matters.then_some((second, Doubt::ReviewsTooClose)));
         }
     }
 

@@ -56,6 +56,16 @@ impl Evidence {
         }
     }
 
+    /// Believes the recorded end of care on this day. A source that has the child in care still casts doubt on it.
+    pub fn confirm_end(&mut self, left_on: NaiveDate) {
+        self.records.clear();
+        for source in &mut self.sources {
+            if source.state.doubt().is_some_and(Doubt::is_about_recorded_end) {
+                source.state = CareState::Left(left_on);
+            }
+        }
+    }
+
     /// The answer of the sources, unless a later record casts doubt on an end of care. Imports close and reopen cases by it.
     pub fn recorded(&self, as_of: NaiveDate) -> (CareState, Option<&SourceState>) {
         let (state, source) = self.by_sources();

@@ -203,3 +203,37 @@ async fn the_weekly_page_has_the_name_of_the_worker() {
         day.get(Role::HeadOfService, "/overdue-children?pageOne=true").await.expect(200).text;
     assert!(page.contains("Rowan Invented") && !page.contains("test-social_worker"));
 }
+
+#[tokio::test]
+async fn a_child_whose_worker_has_left_needs_a_new_one_without_any_other_task() {
+    let database = TestDatabase::sqlite();
+    let day = Day::at(&database, "east-riding", "2026-03-02T09:30:00Z").await;
+    let child = case(&day, "CH-1").await;
+    let worker = day.by(Role::PanelAdministrator).person("test-social_worker", "Rowan Invented");
+    worker.set("leftOn", "2026-03-06").create().await;
+    assert!(own_tasks(&day.by(Role::TeamManager), "allocate_social_worker").await.is_empty());
+
+    let day = Day::at(&database, "east-riding", "2026-03-09T09:30:00Z").await;
+    let manager = day.by(Role::TeamManager).any_version();
+    assert_eq!(own_tasks(&manager, "allocate_social_worker").await.len(), 1);
+    manager.patch(&format!("/cases/{child}"), json!({ "socialWorker": "sw-2" })).ok().await;
+    assert!(own_tasks(&manager, "allocate_social_worker").await.is_empty());
+}
+
+#[tokio::test]
+async fn a_late_approval_is_no_second_paper_on_the_agenda() {
+    let database = TestDatabase::sqlite();
+    let day = Day::at(&database, "bradford", "2026-03-16T09:30:00Z").await;
+    let (child, worker) = (case(&day, "CH-1").await, day.by(Role::SocialWorker));
+    let sitting = day.by(Role::PanelAdministrator).sitting("2026-03-24").id().await;
+    let path = format!("/bookings/{}", worker.booking(&child, &sitting, MATCH).id().await);
+    let document = worker.get(&path).ok().await["checklist"][0]["document"].take();
+    worker.post(&format!("{path}/papers"), json!({ "document": document })).created().await;
+    let agenda = format!("/sittings/{sitting}/agenda/page");
+    let before = day.get(Role::PanelAdministrator, &agenda).await.expect(200).text;
+
+    let day = Day::at(&database, "bradford", "2026-03-23T09:30:00Z").await;
+    let approval = json!({ "document": document, "approvals": ["team_manager"] });
+    day.by(Role::TeamManager).post(&format!("{path}/papers"), approval).created().await;
+    assert_eq!(day.get(Role::PanelAdministrator, &agenda).await.expect(200).text, before);
+}

@@ -2,7 +2,9 @@
 
 use std::sync::Arc;
 
+use chrono::NaiveDate;
 use permanence_cases::child::Child;
+use permanence_cases::imported::confirmed_end;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::weekly::{Assessment, Reason, Situation, Window};
@@ -19,7 +21,7 @@ use crate::weekly::snapshot::Topic;
 use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
 use crate::weekly::unchecked::Unchecked;
-use crate::weekly::{sources, under_way};
+use crate::weekly::{owners, sources, under_way, where_to_record};
 
 /// A child on one day, with their findings and the reasons for each list.
 pub struct Entry {
@@ -36,6 +38,8 @@ pub struct Entry {
     /// Whether a running sync leaves the child out.
     pub(super) is_left_out: bool,
     pub(crate) care: CareState,
+    /// The day on which a manager confirmed an end of care that was in doubt.
+    pub(crate) end_confirmed_on: Option<NaiveDate>,
     /// Why the latest time in care ended.
     pub(crate) end: Option<EndReason>,
     pub(crate) kin: Kin,
@@ -101,8 +105,10 @@ pub(super) async fn entries(
             if is_listed && absent.is_none() {
                 now = seen.assess(window, &reports);
                 for reasons in [&mut now.overdue, &mut now.due_soon] {
+                    where_to_record::add(reasons, policy, window.as_of);
                     under_way::follow(reasons, &child, policy, window.as_of);
                 }
+                owners::give_to_readers(&mut now, policy);
                 now.unknown.extend(sources::not_used(&child, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
             }
@@ -113,6 +119,7 @@ pub(super) async fn entries(
             let mut outlook = seen.outlook;
             let is_accounted_for = has_left || is_checked;
             let not_in_files = absent.into_iter().filter(|_| is_listed).collect();
+            let confirmed = seen.care.left_on().and_then(|_| confirmed_end(&child.case));
             let case = Case { details: Value::Null, ..child.case };
             outlook.findings.retain(|_| is_in_caseload);
             outlook.findings.shrink_to_fit();
@@ -125,6 +132,7 @@ pub(super) async fn entries(
                 is_reportable,
                 is_left_out: seen.is_left_out,
                 care: seen.care,
+                end_confirmed_on: confirmed.map(|(it, _)| it.on),
                 end: seen.timeline.times_in_care().last().and_then(|it| it.end),
                 kin: seen.kin,
                 situation: outlook.situation,

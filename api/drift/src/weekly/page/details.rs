@@ -1,5 +1,6 @@
 //! The sections after the first sheet that are about the whole council.
 
+use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::rulebook::Clause;
 use permanence_core::weekly::long_date;
@@ -8,7 +9,9 @@ use permanence_pages::{Document, Text};
 use super::teams::team_of;
 use super::{PageOne, charts, target};
 use crate::weekly::changes::Change;
-use crate::weekly::lists::{ListKind, MissingFact};
+use crate::weekly::lists::{Entry, ListKind, MissingFact};
+
+const CONFIRMED_END_SHOWN: Days = Days::new(28);
 
 impl PageOne<'_> {
     pub(super) fn add_changes(&self, page: &mut Document) {
@@ -51,6 +54,27 @@ impl PageOne<'_> {
         if !rows.is_empty() {
             page.heading(2, target("accepted", "Accepted delays"))
                 .table(&["Child", "Team", "Until", "Delay"], rows);
+        }
+    }
+
+    /// The children whose end of care a manager has lately confirmed. They are on no list, so this is the last check on it.
+    pub(super) fn confirmed_ends(&self) -> impl Iterator<Item = &Entry> {
+        let from = self.lists.window.as_of.checked_sub_days(CONFIRMED_END_SHOWN);
+        let all = self.lists.children().filter(move |it| it.end_confirmed_on > from);
+        all.sorted_by_key(|it| (it.end_confirmed_on, &it.case.reference))
+    }
+
+    pub(super) fn add_confirmed_ends(&self, page: &mut Document) {
+        let row = |child: &Entry| {
+            let day = |on: Option<NaiveDate>| on.map(long_date).unwrap_or_default().into();
+            let reason = child.case.closed_reason.clone().unwrap_or_default();
+            let (left, confirmed) = (day(child.care.left_on()), day(child.end_confirmed_on));
+            vec![Text(self.name(child)), team_of(child).into(), left, confirmed, reason.into()]
+        };
+        let rows: Vec<Vec<Text>> = self.confirmed_ends().map(row).collect();
+        if !rows.is_empty() {
+            page.heading(2, "Unusual ends of care that a manager confirmed")
+                .table(&["Child", "Team", "Left care", "Confirmed", "Reason"], rows);
         }
     }
 

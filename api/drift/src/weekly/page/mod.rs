@@ -44,6 +44,7 @@ impl PageOne<'_> {
         page.blocks.push(Block::PageBreak);
         self.add_changes(&mut page);
         self.add_accepted(&mut page);
+        self.add_confirmed_ends(&mut page);
         self.add_teams(&mut page, &teams);
         self.add_rest(&mut page);
         page
@@ -56,7 +57,7 @@ impl PageOne<'_> {
             .children()
             .filter(|it| it.matters().next().is_some() || !it.not_in_files.is_empty());
         let changed = self.changes.iter().flat_map(|it| &it.all).filter_map(|it| it.child);
-        named.chain(changed).map(|it| it.case.id).collect()
+        named.chain(changed).chain(self.confirmed_ends()).map(|it| it.case.id).collect()
     }
 
     /// The clauses that the rows of these lists cite, in the order of their ids.

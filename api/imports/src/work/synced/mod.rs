@@ -14,6 +14,7 @@ use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
 use permanence_cases::disposed::redacted::Redacted;
 use permanence_cases::facts::care::doubts_of_records;
+use permanence_cases::imported::confirmation;
 use permanence_cases::imported::{Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::merged::Duplicate;
@@ -356,7 +357,9 @@ impl Syncing<'_, '_> {
             .doubt()
             .filter(|it| matches!(it, Doubt::EndWithoutReason | Doubt::StartsInFuture));
         let of_records = doubts_of_records(&Timeline::of(history, &[], today), events);
-        let doubts = of_state.into_iter().chain(of_records).filter(|it| *it != Doubt::Overlap);
+        let is_news =
+            |it: &Doubt| *it != Doubt::Overlap && confirmation(&self.update.case, *it).is_none();
+        let doubts = of_state.into_iter().chain(of_records).filter(is_news);
         self.issues.extend(doubts.map(|it| SyncIssue::from(of_doubt("", it))));
     }
 

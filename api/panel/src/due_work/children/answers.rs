@@ -1,6 +1,7 @@
 //! Asks the council's policy all that a child's tasks depend on, so that the kinds of task need no IO.
 
 use chrono::{Days, NaiveDate};
+use permanence_cases::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::stated::Stated;
 use permanence_cases::merged::entered_at;
@@ -19,6 +20,7 @@ use permanence_store::ids::BookingId;
 
 use super::file::ChildFile;
 use crate::bookings::item::Item;
+use crate::bookings::record::Booking;
 use crate::due_work::postponed::overdue_requests;
 use crate::follow_ups::record::Wanted;
 use crate::follow_ups::service::{Draft, Origin};
@@ -37,6 +39,10 @@ pub(super) struct Answers {
     /// What the rules with an occasion ask for.
     pub(super) occasions: Vec<Wanted>,
     pub(super) papers: Vec<MissingPapers>,
+    /// The bookings on a coming sitting whose request has been decided outside panel, with that day.
+    pub(super) decided_outside: Vec<(BookingId, NaiveDate)>,
+    /// The tasks that a sibling's form about the same carers has made unnecessary, with the day of that form.
+    pub(super) done_by_sibling: Vec<(Code, NaiveDate)>,
     /// Asked only for a restricted case.
     pub(super) is_overdue: bool,
 }
@@ -79,14 +85,57 @@ impl Answers {
     ) -> Result<Self, ServiceError> {
         let sheet = file.child.map(|child| child.open_work(file.policy.dictionary(), file.today));
         let sheet = sheet.transpose()?;
-        Ok(Self {
-            has_facts: true,
-            occasions: occasions(context, file, sheet.as_ref()).await?,
-            papers: missing_papers(context, file).await?,
-            timeline: sheet.map(|it| it.timeline).unwrap_or_default(),
-            is_overdue: false,
-        })
+        let mut answers = Self { has_facts: true, ..Self::default() };
+        answers.occasions = occasions(context, file, sheet.as_ref()).await?;
+        answers.timeline = sheet.map(|it| it.timeline).unwrap_or_default();
+        for booking in file.bookings.iter().filter(|it| is_coming(file, it)) {
+            match Box::pin(Item::load(context, &CaseScope::all(), booking.id)).await {
+                Err(ServiceError::NotFound) => {}
+                item => Box::pin(answers.add_item(context, file, &item?)).await?,
+            }
+        }
+        Ok(answers)
     }
+
+    async fn add_item(
+        &mut self,
+        context: &CouncilContext,
+        file: &ChildFile<'_>,
+        item: &Item,
+    ) -> Result<(), ServiceError> {
+        let (said, booking_id) =
+            (Box::pin(item.judge(context, file.today)).await?, item.booking.id);
+        let (mut documents, approvals) =
+            (said.missing_papers.unwrap_or_default(), said.awaited_approvals);
+        documents.retain(|entry| !approvals.iter().any(|(paper, _)| Papers::serves(paper, entry)));
+        self.papers.push(MissingPapers {
+            booking_id,
+            documents,
+            approvals,
+            due_on: said.papers_due_on,
+        });
+        self.decided_outside
+            .extend(item.decided_outside_on(file.policy).map(|on| (booking_id, on)));
+        let Some(child) = file.child.filter(|_| !self.occasions.is_empty()) else { return Ok(()) };
+        let Some(joint) = item.with_siblings(context, file.policy).await? else { return Ok(()) };
+        let shared = joint.child.stated.get(item.child.stated.len()..).unwrap_or_default();
+        let Some(at) = shared.iter().map(Stated::recorded_at).max() else { return Ok(()) };
+        let child = Child { stated: [&child.stated, shared].concat(), ..child.clone() };
+        let sheet = child.open_work(file.policy.dictionary(), file.today)?;
+        let left = occasions(context, file, Some(&sheet)).await?;
+        let done = self.occasions.iter().filter(|own| left.iter().all(|it| it.code != own.code));
+        self.done_by_sibling.extend(done.map(|it| (it.code.clone(), local_day(at))));
+        Ok(())
+    }
+}
+
+/// Whether a booking of an open case waits for a sitting that is still to be held.
+fn is_coming(file: &ChildFile<'_>, booking: &Booking) -> bool {
+    let sitting = file.panel.sittings.get(&booking.sitting_id);
+    booking.is_active()
+        && file.is_open()
+        && sitting
+            .is_some_and(|it| it.held_on >= file.today && it.status == SittingStatus::Scheduled)
 }
 
 pub(super) fn rules_with_occasion(policy: &Policy) -> impl Iterator<Item = (&Rule, &Creates)> {
@@ -103,9 +152,8 @@ async fn occasions(
 ) -> Result<Vec<Wanted>, ServiceError> {
     let (policy, today) = (file.policy, file.today);
     let can_apply = file.is_open() && rules_with_occasion(policy).next().is_some();
-    let Some((child, sheet)) = file.child.zip(sheet).filter(|_| can_apply) else {
-        return Ok(Vec::new());
-    };
+    let Some(sheet) = sheet.filter(|_| can_apply) else { return Ok(Vec::new()) };
+    let child = sheet.child;
     let asked = context.council.ask(today, sheet.facts());
     let facts = &asked.question.facts;
     let entered_on = local_day(entered_at(file.case));
@@ -165,32 +213,6 @@ fn is_due_from(rule: &Rule, occasion: NaiveDate, start: NaiveDate) -> bool {
         matches!(&action.due, Some(Due::After { fact, offset })
             if Some(fact) == name && offset.from(occasion) >= Some(start))
     })
-}
-
-async fn missing_papers(
-    context: &CouncilContext,
-    file: &ChildFile<'_>,
-) -> Result<Vec<MissingPapers>, ServiceError> {
-    let mut all = Vec::new();
-    for booking in file.bookings.iter().filter(|it| it.is_active() && file.is_open()) {
-        let sitting = file.panel.sittings.get(&booking.sitting_id);
-        if !sitting
-            .is_some_and(|it| it.held_on >= file.today && it.status == SittingStatus::Scheduled)
-        {
-            continue;
-        }
-        let item = match Box::pin(Item::load(context, &CaseScope::all(), booking.id)).await {
-            Err(ServiceError::NotFound) => continue,
-            other => other?,
-        };
-        let said = Box::pin(item.judge(context, file.today)).await?;
-        let (mut documents, approvals) =
-            (said.missing_papers.unwrap_or_default(), said.awaited_approvals);
-        documents.retain(|entry| !approvals.iter().any(|(paper, _)| Papers::serves(paper, entry)));
-        let (booking_id, due_on) = (booking.id, said.papers_due_on);
-        all.push(MissingPapers { booking_id, documents, approvals, due_on });
-    }
-    Ok(all)
 }
 
 /// Whether the weekly list has the child as overdue. A closed case that is in doubt counts too, because its worker may have closed it.

@@ -51,6 +51,8 @@ fn verdict(file: &ChildFile<'_>, records: &Records, task: &Task) -> Option<Verdi
     let approved = task.details().approved_by_chair_on.filter(|_| is_minutes);
     let mut found = Vec::from_iter(approved.map(|on| (on, RecordKind::MinutesApproval)));
     found.extend(reviewed_on(task, file).map(|on| (on, RecordKind::Decision)));
+    let of_sibling = file.answers.done_by_sibling.iter().filter(|(code, _)| *code == task.code);
+    found.extend(of_sibling.filter(|_| task.is_open()).map(|(_, on)| (*on, RecordKind::Form)));
     found.extend(entries.flat_map(|entry| selected(file, records, task, entry)));
     let first = found.into_iter().filter(|(on, _)| Some(*on) > task.details().reopened_on).min();
     match first {
@@ -126,7 +128,7 @@ fn required_on(task: &Task, file: &ChildFile<'_>) -> NaiveDate {
     on.map_or(created_on, |on| on.min(created_on))
 }
 
-/// Whether a booking is for another type of request than the one that required a follow-up, and the rulebook names no type.
+/// Whether a booking or its decision is for another type of request than the one that required a follow-up, and the rulebook names no type.
 fn is_other_request(
     task: &Task,
     entry: &Recorded,
@@ -134,7 +136,7 @@ fn is_other_request(
     file: &ChildFile<'_>,
 ) -> bool {
     let both = file.booking(task.booking_id).zip(file.booking(booking));
-    entry.from == RecordKind::Booking
+    matches!(entry.from, RecordKind::Booking | RecordKind::Decision)
         && !entry.only.keys().any(|member| *member == REQUEST_TYPE)
         && both.is_some_and(|(own, other)| own.request_type != other.request_type)
 }

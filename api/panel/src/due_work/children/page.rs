@@ -47,6 +47,8 @@ impl<'a> Page<'a> {
         let first = context.work().list(async move |conn, caller| {
             let parts = [Part::Bookings, Part::Tasks, Part::Cases, Part::Guards(now)];
             let file = file.load(conn, &caller.council, parts).await?;
+            let people = if file.guards.is_empty() { Part::Assignees } else { Part::People };
+            let file = file.load(conn, &caller.council, [people]).await?;
             let cases: Vec<Case> = file.cases.values().cloned().collect();
             let unsealed = unsealed(conn, &caller.council, &cases, settings, today).await?;
             Ok::<_, StoreError>((file, unsealed))
@@ -56,14 +58,15 @@ impl<'a> Page<'a> {
         let mut ids: Vec<CaseId> = panel.cases.keys().copied().collect();
         ids.retain(|id| {
             let is_special = unsealed.contains_key(id) || panel.guards.contains_key(id);
-            plans_all || is_special || has_records(&panel, *id)
+            let lacks_worker =
+                panel.cases.get(id).is_some_and(|it| panel.has_lost_worker(it, today));
+            plans_all || is_special || lacks_worker || has_records(&panel, *id)
         });
         panel.cases.retain(|id, _| ids.binary_search(id).is_ok());
 
         let recommends = policy.rulebook.panels.iter().any(|panel| panel.recommends.is_some());
         let mut parts = vec![Part::Sittings, Part::Decisions];
         parts.extend(recommends.then_some(Part::Recommendations));
-        parts.push(if panel.guards.is_empty() { Part::Assignees } else { Part::People });
         let claims = Part::Claims(context.services.access_as_of());
         let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, plans_all);
         let needed: Vec<Case> = panel.cases.values().filter(needs_facts).cloned().collect();

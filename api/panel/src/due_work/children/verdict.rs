@@ -29,6 +29,9 @@ const REASONS: [(Scope, &str); 4] = [
 /// Why a task was cancelled whose request will not be heard again.
 const REQUEST_ENDED: &str = "request_ended";
 
+/// Why an action of a postponing decision was cancelled that the next decision on the request requires too.
+const ASKED_AGAIN: &str = "asked_again";
+
 pub(super) fn of(file: &ChildFile<'_>, task: &Task) -> Vec<Verdict> {
     let follows_timeline = follows_timeline(task);
     if !task.is_open() && !follows_timeline {
@@ -73,7 +76,10 @@ pub(super) fn follows_timeline(task: &Task) -> bool {
         return task.kind != FollowUpKind::Notice && is_required;
     }
     let because = task.details().cancelled_because.as_deref().filter(|_| task.is_dropped());
-    because.is_some_and(|it| it == REQUEST_ENDED || REASONS.iter().any(|(_, reason)| it == *reason))
+    because.is_some_and(|it| {
+        [REQUEST_ENDED, ASKED_AGAIN].contains(&it)
+            || REASONS.iter().any(|(_, reason)| it == *reason)
+    })
 }
 
 fn proposed(file: &ChildFile<'_>, wanted: &Wanted) -> Task {
@@ -87,9 +93,26 @@ fn ended(file: &ChildFile<'_>, task: &Task) -> Option<&'static str> {
     let booking = booking.filter(|it| is_about_return(file, task) && is_postponed(file.policy, it));
     let of_request = booking.and_then(|it| file.request(it, file.stored).ended_on());
     let of_span = end_of(file, task).and_then(reason);
-    let mut ends = of_span.into_iter().chain(of_request.map(|on| (on, REQUEST_ENDED)));
+    let again = asked_again_on(file, task).map(|on| (on, ASKED_AGAIN));
+    let mut ends = of_span.into_iter().chain(of_request.map(|on| (on, REQUEST_ENDED))).chain(again);
     // A user who opens a task again after the end still wants it done.
     ends.find(|(on, _)| task.details().reopened_on < Some(*on)).map(|(_, reason)| reason)
+}
+
+/// The day of a later decision on the same request that requires the same action.
+fn asked_again_on(file: &ChildFile<'_>, task: &Task) -> Option<NaiveDate> {
+    let is_required =
+        |it: &Task| it.kind == FollowUpKind::Action && it.details().set_by_panel != Some(true);
+    let own = file.booking(task.booking_id).filter(|it| is_postponed(file.policy, it))?;
+    let decided_on = file.decided_on(task).filter(|_| is_required(task))?;
+    let is_repeat = |it: &&Task| {
+        let booking = file.booking(it.booking_id);
+        it.code == task.code
+            && is_required(it)
+            && booking.is_some_and(|it| it.id != own.id && it.request_type == own.request_type)
+    };
+    let days = file.stored.iter().filter(is_repeat).filter_map(|it| file.decided_on(it));
+    days.filter(|on| *on > decided_on).min()
 }
 
 /// The new day of a task that is due at a sitting which does not take place then. It never moves into the past.

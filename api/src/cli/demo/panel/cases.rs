@@ -32,6 +32,7 @@ impl Panel<'_> {
             self.own("reopenCase", "caseId", &closed["id"]);
         }
         self.merges().await?;
+        self.unusual_end().await?;
         self.redactions().await?;
         let Some(open) = self.spare() else { return Ok(()) };
         self.own("closeCase", "caseId", &json!(open));
@@ -70,6 +71,21 @@ impl Panel<'_> {
         if let Some(merged) = self.post("/case-merges", merge(ids.get(2), ids.get(3))).await? {
             self.own("undoCaseMerge", "caseId", at(&merged, "/duplicateId"));
         }
+        Ok(())
+    }
+
+    /// A child who left care for a reason that is rare at their age. It is confirmed already, so that the weekly list has no question.
+    async fn unusual_end(&self) -> Result<(), Failure> {
+        let child = json!({ "reference": "LEFT-1", "dateOfBirth": "2012-05-04" });
+        let Some(case) = self.post("/cases", child).await? else { return Ok(()) };
+        let details = json!({ "start": "S", "legalStatus": "V2", "placement": "U6", "end": "E7" });
+        let episode = json!({ "kind": "episode", "startedOn": "2024-01-08", "endedOn": "2024-09-02", "details": details });
+        let path = format!("/cases/{}", text(&case, "/id"));
+        self.post(&format!("{path}/care-events"), episode).await?;
+        let body = json!({ "code": "end_does_not_fit", "reason": "The health service took over his care early." });
+        self.post(&format!("{path}/confirmation"), body.clone()).await?;
+        self.own("confirmRecords", "caseId", at(&case, "/id"));
+        self.body("confirmRecords", body);
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 mod after_files;
 mod changes_only;
 mod closures;
+mod confirmations;
 mod corrections;
 mod days;
 mod disagreements;

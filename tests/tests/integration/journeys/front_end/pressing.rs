@@ -234,6 +234,11 @@ impl Presser {
                 {
                     body["onBehalfOf"] = json!("Rowan Invented")
                 }
+                "recordUrgentDecision" if user == "clerk" => {
+                    body["caseId"] = record["id"].clone();
+                    body["decidedBy"] = json!("head_of_service");
+                    body["onBehalfOf"] = json!("Rowan Invented");
+                }
                 "createAction" | "recordUrgentDecision" => body["caseId"] = record["id"].clone(),
                 "createBooking" if record["reference"].is_string() => {
                     body["caseId"] = record["id"].clone()

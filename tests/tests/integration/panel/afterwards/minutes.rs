@@ -90,8 +90,9 @@ on_both_databases!(
             .await;
         assert!(own(&worker, "visit_child").await.is_empty());
         assert!(own(&clerk, "review_completed_actions").await.is_empty());
-        chair.post(&format!("{minutes}/approval"), json!({})).ok().await;
-        assert_eq!(only(&clerk, "correct_minutes").await["dueOn"], "2026-04-01");
+        let approved = chair.post(&format!("{minutes}/approval"), json!({})).ok().await;
+        assert_eq!(approved["entries"][0]["decision"]["rationale"], "The right words.");
+        assert!(own(&clerk, "correct_minutes").await.is_empty());
     }
 
     async fn late_minutes_are_chased_once_also_after_a_completion_by_mistake(

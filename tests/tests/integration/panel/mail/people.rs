@@ -270,3 +270,32 @@ async fn news_that_changes_no_time_is_plain_mail() {
     assert_eq!(headings(&office.deliver().await), INVITED);
     assert_eq!(headings(&office.deliver().await), NONE);
 }
+
+#[tokio::test]
+#[ignore = "needs aiosmtpd: run ./test --all"]
+async fn every_post_that_has_to_attend_is_invited() {
+    let invited = |all: Vec<Received>| -> Vec<String> {
+        all.into_iter().filter(|it| it.calendar.is_some()).flat_map(|it| it.to).collect()
+    };
+    let mut office = Office::open(&TestDatabase::sqlite(), "bradford", 1).await;
+    let (_, case) = (office.staff().await, office.child(ALEX, "CH-1", "2025-06-02").await);
+    office.book(ALEX, &case, &office.sitting("2026-03-24").await, MATCH).await;
+    assert_eq!(
+        invited(office.deliver().await),
+        ["alex@anytown.example", "manager@anytown.example"]
+    );
+
+    const TASKS: &str = "/tasks?mine=true&code=invite_post";
+    let mut office = Office::open(&TestDatabase::sqlite(), "dudley", 1).await;
+    let (_, case) = (office.staff().await, office.child(ALEX, "CH-1", "2025-06-02").await);
+    let sitting =
+        json!({ "panel": "fostering_panel", "heldOn": "2026-03-24", "startTime": "10:00" });
+    let sitting = office.create(ADMINISTRATOR, "/sittings", sitting, "/made/0/id").await;
+    office.book(ALEX, &case, &sitting, MATCH).await;
+    office.deliver().await;
+    assert_eq!(office.list(ADMINISTRATOR, TASKS).await.len(), 1);
+    office.on(3);
+    office.person("finder", "fostering_permanency_worker", "fostering").await;
+    assert_eq!(invited(office.deliver().await), ["finder@anytown.example"]);
+    assert!(office.list(ADMINISTRATOR, TASKS).await.is_empty());
+}

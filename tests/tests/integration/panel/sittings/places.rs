@@ -120,10 +120,10 @@ on_both_databases!(
         let made = derby.book(&day, "CH-2", &sitting).await.expect(201).json();
         assert_eq!(slot(&made), ("10:30", "11:30"));
         named(&derby.book(&day, "CH-3", &sitting).await, 409, "/sittingId", "sitting_full");
-        // The other sessions still have room.
+        // The other sessions still have room, after these items.
         let other = Panel { request_type: "staying_put", ..PANELS[1] };
         let made = other.book(&day, "CH-4", &sitting).await.expect(201).json();
-        assert_eq!(slot(&made), ("09:30", "10:00"));
+        assert_eq!(slot(&made), ("11:30", "12:00"));
     }
 
     async fn an_item_returns_to_the_list_only_if_its_place_is_free(database: &TestDatabase) {

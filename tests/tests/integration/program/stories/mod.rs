@@ -35,10 +35,12 @@ fn assert_pass(books: &[Book], reports: &[Report]) {
 #[test]
 fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
     let books = books();
-    // Each story has the usual variation and one of the other eight. `coverage --variations` runs them all.
+    // Each story has the usual variation and one of the others. `coverage --variations` runs them all.
     let share = |story: &str, it: Variation| {
         it == Variation::Moved
-            || it == Variation::all()[1 + story.bytes().map(usize::from).sum::<usize>() % 8]
+            || it
+                == Variation::all()[1 + story.bytes().map(usize::from).sum::<usize>()
+                    % (Variation::all().len() - 1)]
     };
     let reports = stories::run_varied(&books, false, &share).unwrap();
     assert_pass(&books, &reports);

@@ -1,4 +1,4 @@
-//! A child without a social worker needs one for their tasks. Until then the administrator has these.
+//! A child needs a social worker when theirs has left, or a task waits for one. Until then the administrator has these tasks.
 
 use permanence_core::contract::code::task::{ALLOCATE_WORKER, SUBMIT_PAPERS};
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER};
@@ -15,7 +15,7 @@ pub(super) const KIND: Kind =
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
     let case = file.case;
-    let has_left = file.worker().is_some_and(|person| person.has_left(file.today));
+    let has_left = file.panel.has_lost_worker(case, file.today);
     let waits = |one: &Task| {
         one.is_open()
             && one.kind != FollowUpKind::Notice
@@ -23,7 +23,9 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
             && is_for_worker(one)
             && one.code != *SUBMIT_PAPERS
     };
-    if !file.is_open() || (case.social_worker.is_some() && !has_left) || !tasks.iter().any(waits) {
+    // Files often name no worker at all, so that alone asks for nothing.
+    let is_needed = has_left || (case.social_worker.is_none() && tasks.iter().any(waits));
+    if !file.is_open() || !is_needed {
         return None;
     }
     // A team manager sees only the cases of their teams.

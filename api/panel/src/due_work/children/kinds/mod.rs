@@ -3,6 +3,7 @@
 
 mod access;
 mod allocation;
+mod decided_outside;
 mod next_step;
 mod occasions;
 mod oversight;
@@ -22,6 +23,7 @@ pub(super) const KINDS: &[Kind] = &[
     sealing::KIND,
     recall::KIND,
     next_step::KIND,
+    decided_outside::KIND,
     papers::KIND,
     signatures::KIND,
     allocation::KIND,

@@ -1,0 +1,76 @@
+//! Adds to a row's step where to record it, if only one fact or one form ends the row. Nothing else would show its name.
+
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::contract::source::{is_of_case, records_giving};
+use permanence_core::mechanism::Mechanism;
+use permanence_core::rulebook::{Form, Policy, Recorded, Rule};
+use permanence_core::weekly::Reason;
+use permanence_core::{FactName, statute};
+use serde_json::{Value, json};
+
+pub(super) fn add(reasons: &mut [Reason], policy: &Policy, as_of: NaiveDate) {
+    for reason in reasons.iter_mut().filter(|it| !it.next_step.contains('`')) {
+        let is_booked = !policy.requests_to_book(&reason.clauses, Some(&reason.matter)).is_empty();
+        let in_book = |book: &Policy| {
+            let rules = reason.clauses.iter().flat_map(|id| book.rules_of(id));
+            let own = rules.filter(|rule| rule.next_step.as_ref() == Some(&reason.next_step));
+            // A derived fact cannot be entered.
+            own.filter_map(met_by)
+                .next()
+                .filter(|it| book.dictionary().derived_from(it.as_str()).is_none())
+        };
+        let fact =
+            statute::on(as_of).into_iter().chain([policy]).find_map(in_book).filter(|_| !is_booked);
+        if let Some(place) = fact.and_then(|it| place_of(&it, policy)) {
+            reason.next_step = format!("{} {place}", reason.next_step);
+        }
+    }
+}
+
+/// The first fact that meets a rule. Any further ones are its other names, or the days that it is compared with.
+fn met_by(rule: &Rule) -> Option<FactName> {
+    match &rule.rule {
+        Mechanism::DueDate(it) => {
+            it.met_by.first().cloned().or_else(|| first_fact(&json!(it.met_when)))
+        }
+        Mechanism::MustBeRecorded(it) => first_fact(&json!(it.requires)),
+        _ => None,
+    }
+}
+
+fn first_fact(condition: &Value) -> Option<FactName> {
+    match condition {
+        Value::Array(all) => all.iter().find_map(first_fact),
+        Value::Object(members) => match members.get("fact") {
+            Some(name) => FactName::new(name.get(0).unwrap_or(name).as_str()?).ok(),
+            None => members.values().find_map(first_fact),
+        },
+        _ => None,
+    }
+}
+
+fn place_of(fact: &FactName, policy: &Policy) -> Option<String> {
+    let is_day = fact.as_str().ends_with("_on")
+        && !is_of_case(fact)
+        && policy.dictionary().get(fact.as_str()).is_some();
+    match records_giving(policy, fact).as_slice() {
+        [] if is_day => Some(format!("The day goes in the fact `{}`.", fact.camel())),
+        [RecordKind::Form] => {
+            let forms = policy.rulebook.forms.iter().filter(|form| gives(form, fact, policy));
+            Some(format!("Use the form \"{}\".", forms.exactly_one().ok()?.title))
+        }
+        _ => None,
+    }
+}
+
+fn gives(form: &Form, fact: &FactName, policy: &Policy) -> bool {
+    let has = |name: &FactName| form.fields().any(|(field, _)| field == name.camel());
+    let reads = |entry: &Recorded| match entry.only.iter().find(|(name, _)| *name == "form") {
+        Some((_, code)) => *code == form.code.as_str(),
+        None => entry.dated_by.as_ref().or(entry.member.as_ref()).is_some_and(has),
+    };
+    has(fact)
+        || policy.rulebook.recorded.iter().filter(|it| it.fact.as_ref() == Some(fact)).any(reads)
+}

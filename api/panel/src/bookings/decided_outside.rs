@@ -1,0 +1,34 @@
+//! An item whose request has been decided outside panel since it was booked. A person says whether the panel still hears it.
+
+use chrono::NaiveDate;
+use permanence_cases::facts::stated::Stated;
+use permanence_core::contract::code::RATIFY;
+use permanence_core::rulebook::Policy;
+use permanence_core::weekly::long_date;
+use permanence_core::{Code, Effect, Finding};
+use permanence_service::codes::postpones;
+
+use super::item::Item;
+
+impl Item {
+    /// The day of that decision. `None` also if the policy has the panel ratify such decisions.
+    pub(crate) fn decided_outside_on(&self, policy: &Policy) -> Option<NaiveDate> {
+        let booking = Some(&self.booking).filter(|it| it.is_active())?;
+        let days = self.child.stated.iter().filter_map(|stated| match stated {
+            Stated::Decision(it) if it.outside_panel && !it.history => {
+                let is_later = it.decided_on >= booking.booked_on && it.at >= booking.created_at;
+                let is_own = it.request_type.as_ref() == Some(&booking.request_type);
+                (is_own && is_later && !postpones(policy, &it.outcome)).then_some(it.decided_on)
+            }
+            _ => None,
+        });
+        let (on, ratify) = (days.max()?, Code::new(RATIFY).ok()?);
+        (!policy.rulebook.rules.iter().any(|rule| rule.can_create(&ratify))).then_some(on)
+    }
+
+    pub(super) fn decided_outside(&self, policy: &Policy) -> Option<Finding> {
+        let on = long_date(self.decided_outside_on(policy)?);
+        let message = format!("This request was decided outside panel on {on}.");
+        Some(Finding::new(Code::new("decided_outside_panel").ok()?, Effect::Flag, message))
+    }
+}

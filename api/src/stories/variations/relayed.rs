@@ -1,0 +1,67 @@
+//! The administrator enters what the holder of a post did, in that person's name.
+
+use permanence_http::auth::Role;
+use permanence_http::openapi::{list, text};
+use serde_json::{Map, Value, json};
+
+use super::{DECIDE, URGENT, administrator, must};
+use crate::stories::stage::Stage;
+use crate::stories::step::{Call, several};
+
+const RATIFY: &str = "ratifyUrgentDecision";
+const SIGN: &str = "signOffExceptionReport";
+
+/// The steps of a post.
+pub(super) const RELAYED: [&str; 12] = [
+    DECIDE,
+    URGENT,
+    RATIFY,
+    SIGN,
+    "recordRecommendation",
+    "recordLegalAdvice",
+    "overridePaperworkRemoval",
+    "submitPaperwork",
+    "approveSittingMinutes",
+    "recordTrackerFeedback",
+    "issueLetter",
+    "completeAction",
+];
+
+/// Whether the step is its person's to take. A social worker who signs for another post tests a guard, and is not replaced.
+pub(super) fn is_of_holder(call: &Call) -> bool {
+    let mut posts = ["role", "approvals"].into_iter().flat_map(|it| several(call.members.get(it)));
+    match call.person.role {
+        Role::PanelAdministrator => false,
+        Role::SocialWorker => posts.all(|it| it == Role::SocialWorker.as_str()),
+        _ => true,
+    }
+}
+
+/// Adds the name and the post that the token of the step's own person would have given.
+pub(super) async fn name_holder(
+    stage: &Stage,
+    call: &Call,
+    members: &mut Map<String, Value>,
+) -> Result<(), String> {
+    let (subject, role) = (stage.subject(&call.person), call.person.role);
+    let people = must(stage, &administrator(), "listPeople", &Map::new()).await?.json;
+    let record = list(people.get("items")).find(|it| text(it, "reference") == Some(&subject));
+    let terms = must(stage, &administrator(), "listMembers", &Map::new()).await?.json;
+    let term = list(terms.get("items")).find(|it| text(it, "personRef") == Some(&subject));
+    let name = record.or(term).and_then(|it| text(it, "name"));
+    let name = json!(name.map_or(format!("Example {subject}"), str::to_owned));
+    let recorded = record.and_then(|it| it.pointer("/roles/0")).cloned();
+    let (id, post) = (call.operation.id.as_str(), recorded.unwrap_or(json!(role.as_str())));
+    if id == URGENT || (id == DECIDE && role == Role::HeadOfService) {
+        members.entry("decidedBy").or_insert(post);
+    }
+    let (members, member) = match id {
+        SIGN => (Some(members), "name"),
+        RATIFY => (members.get_mut("decision").and_then(Value::as_object_mut), "onBehalfOf"),
+        _ => (Some(members).filter(|_| call.operation.takes("/onBehalfOf")), "onBehalfOf"),
+    };
+    if let Some(members) = members {
+        members.entry(member).or_insert(name);
+    }
+    Ok(())
+}
