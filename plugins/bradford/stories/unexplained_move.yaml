@@ -15,14 +15,14 @@ steps:
     - finding: { code: disruption_meeting_required, certainty: cannot_be_known, missing: [placementEndReason] }
     - finding: { code: siblings_apart_without_reason, certainty: cannot_be_known, missing: [siblingsPlacedApart] }
 - social_worker putCaseFact: { fact: placementEndReason, value: disrupted }
-- social_worker putCaseFact: { fact: siblingsPlacedApart, value: 1 }
+- social_worker submitForm: { form: permanence_plan, content: { option: permanent_fostering, siblingsPlacedApart: 1 } }
 - social_worker listExceptions: {}
   has:
     items:
-    - finding: { code: disruption_meeting_required, certainty: certain }
+    - finding: { code: disruption_meeting_required, missing: [disruptionMeetingOn] }
     - finding: { code: siblings_apart_without_reason, certainty: certain }
 - day: 2026-03-30
 - social_worker putCaseFact: { fact: disruptionMeetingOn, value: 2026-03-30 }
-- social_worker putCaseFact: { fact: exceptionalReason, value: Her brother asked to stay. }
+- social_worker updateFormSubmission: { content: { exceptionalReason: Her brother asked to stay. } }
 - social_worker listExceptions: {}
   lacks: { items: [{ finding: { code: disruption_meeting_required } }, { finding: { code: siblings_apart_without_reason } }] }

@@ -25,7 +25,8 @@ fn reasons(row: &Value) -> impl Iterator<Item = &Value> {
 
 /// Stays the same while a row asks for the same step.
 fn key(row: &Value, reason: &Value) -> String {
-    json!([row["caseId"], reason["code"], reason["dueOn"], reason["nextStep"]]).to_string()
+    let step = ["code", "dueOn", "nextStep", "requestTypes"].map(|it| &reason[it]);
+    json!([row["caseId"], step]).to_string()
 }
 
 impl Pilot {
@@ -73,7 +74,8 @@ impl Pilot {
         for (owner, row, reason) in work {
             let (code, key) = (text(&reason["code"]), key(&row, &reason));
             if earlier.contains(&key) && self.still_counts(&row, &reason).await? {
-                self.report.add(Problem::Stays, code, &key, text(&reason["nextStep"]));
+                let why = format!("{} ({})", text(&reason["nextStep"]), text(&row["reference"]));
+                self.report.add(Problem::Stays, code, &key, why);
             } else if !self.is_put_off() {
                 match self.take_step(owner, &row, &reason).await? {
                     Some(Ok(_)) => _ = self.taken.insert(key),

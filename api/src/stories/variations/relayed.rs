@@ -27,13 +27,13 @@ pub(super) const RELAYED: [&str; 12] = [
     "completeAction",
 ];
 
-/// Whether the step is its person's to take. A social worker who signs for another post tests a guard, and is not replaced.
+/// Whether the step is its person's to take. Someone who signs for another post tests a guard, and is not replaced.
 pub(super) fn is_of_holder(call: &Call) -> bool {
     let mut posts = ["role", "approvals"].into_iter().flat_map(|it| several(call.members.get(it)));
     match call.person.role {
         Role::PanelAdministrator => false,
         Role::SocialWorker => posts.all(|it| it == Role::SocialWorker.as_str()),
-        _ => true,
+        _ => call.has.as_ref().is_none_or(|it| !it.to_string().contains("post_not_held")),
     }
 }
 
