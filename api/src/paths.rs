@@ -152,6 +152,31 @@ pub mod panel {
         }
     }
 
+    pub mod people {
+        pub use permanence_panel::people::*;
+
+        pub mod external {
+            pub use permanence_panel::released::people::{get_by as get, put};
+        }
+
+        pub mod record {
+            pub use permanence_panel::people::record::*;
+            pub use permanence_panel::released::people::Person;
+        }
+
+        pub mod service {
+            pub use permanence_panel::people::service::*;
+            pub use permanence_panel::released::people::{create, get, list, update};
+        }
+
+        pub mod store {
+            pub use permanence_panel::released::people::{
+                person_create_in_txn, person_get, person_list, person_list_known,
+                person_update_in_txn,
+            };
+        }
+    }
+
     pub mod minutes {
         pub use permanence_panel::minutes::*;
 

@@ -14,7 +14,9 @@ use permanence_service::rights::{Right, Rights, Role, reach};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
 use permanence_store::Conn;
 
-use crate::posts::{THE_CHAIR, chairs_of, held_by_others, records_for_others, roles_in_post};
+use crate::posts::{
+    NO_POST, THE_CHAIR, chairs_of, held_by_others, records_for_others, roles_in_post,
+};
 use crate::record::Case;
 use crate::store_posts::posts_of_person;
 
@@ -98,13 +100,13 @@ fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<
     own
 }
 
-/// Whether the rules on urgent decisions accept a post for some type of request. The caller can supply what else they ask for.
+/// Whether the rules name a post for some type of request, or else accept the head of service. The caller can supply what else they ask for.
 async fn accepts(
     context: &CouncilContext,
     post: &str,
     today: NaiveDate,
 ) -> Result<bool, ServiceError> {
-    let (policy, post) = (context.policy(today)?, Code::new(post).ok());
+    let (policy, is_head) = (context.policy(today)?, post == Role::HeadOfService.as_str());
     let is_of_list = |code: &Code| {
         policy.rules(Capability::UrgentDecision).any(|rule| match &rule.rule {
             Mechanism::ClosedList(list) => {
@@ -124,15 +126,28 @@ async fn accepts(
     let types: BTreeSet<&Code> =
         heard.chain(list.into_iter().flat_map(|it| it.codes.keys())).collect();
     for request_type in types {
-        let mut sheet = FactSheet::default();
-        sheet
-            .answer(fact::DECIDED_OUTSIDE_PANEL, Some(true))
-            .code(fact::REQUEST_TYPE, Some(request_type))
-            .code(fact::PANEL, policy.panel_for(request_type).map(|it| &it.code))
-            .code(fact::DECIDED_BY, post.as_ref())
-            .day(fact::DECIDED_ON, Some(today));
-        let answer = context.ask(Capability::UrgentDecision, today, sheet.into_facts()).await?;
-        if !answer.findings.iter().any(refuses) {
+        let is_refused = async |capability: Capability, post: &str| {
+            let mut sheet = FactSheet::default();
+            sheet
+                .answer(fact::DECIDED_OUTSIDE_PANEL, Some(true))
+                .code(fact::REQUEST_TYPE, Some(request_type))
+                .code(fact::PANEL, policy.panel_for(request_type).map(|it| &it.code))
+                .code(fact::DECIDED_BY, Code::new(post).ok().as_ref())
+                .code(fact::OUTCOME, Code::new("approved").ok().as_ref())
+                .day(fact::DECIDED_ON, Some(today));
+            let answer = context.ask(capability, today, sheet.into_facts()).await?;
+            Ok::<_, ServiceError>(answer.findings.iter().any(refuses))
+        };
+        let (urgent, any) = (Capability::UrgentDecision, Capability::Decision);
+        if is_refused(urgent, post).await? {
+            continue;
+        }
+        if is_head
+            || is_refused(urgent, NO_POST).await?
+            || (!THE_CHAIR.contains(&post)
+                && is_refused(any, NO_POST).await?
+                && !is_refused(any, post).await?)
+        {
             return Ok(true);
         }
     }

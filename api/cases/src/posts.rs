@@ -8,6 +8,9 @@ use permanence_service::rights::{Rights, Role};
 /// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
 pub const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
 
+/// A role that decides nothing. Rules that refuse it as the decision maker name those who may decide.
+pub const NO_POST: &str = "foster_carer";
+
 /// Posts of the shared vocabulary that are a role of the API under another name.
 const OF_EVERY_COUNCIL: [(&str, Role); 3] = [
     ("local_authority_lawyer", Role::LegalAdviser),

@@ -26,6 +26,7 @@ use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
     case_is_visible, case_list_by_ids, case_list_with,
 };
+use crate::store_users::team_of;
 
 pub use crate::released::{create, list, update};
 pub use crate::store::case_of;
@@ -109,9 +110,12 @@ fn name_people(case: &mut Case, people: People, today: NaiveDate) {
     for one in people.iter_mut().filter(|one| one.from.is_none()) {
         let same = before.iter().find(|it| {
             let person = it.person.as_ref().map(owned_id);
-            CasePerson { person, from: None, ..(*it).clone() } == *one
+            CasePerson { person, from: None, is_change: false, ..(*it).clone() } == *one
         });
         one.from = same.map_or(Some(today), |it| it.from);
+    }
+    for one in &mut people {
+        one.is_change = one.is_change_from(&before, false);
     }
     match people.iter().find(|it| it.role == *SOCIAL_WORKER) {
         Some(worker) => case.social_worker.clone_from(&worker.person),
@@ -159,6 +163,10 @@ pub(crate) async fn create_with(
     refuse_new(&claimed_posts(services, caller, &people), &case)?;
     name_people(&mut case, people, services.today());
     let made = work.create(once, async move |unit| {
+        // Without a team the child would be on no manager's list.
+        if let Some(worker) = case.social_worker.as_ref().filter(|_| case.team.is_none()) {
+            case.team = team_of(unit.tx, unit.council, worker).await?;
+        }
         if !case_is_visible(unit.tx, unit.council, unit.scope, &case).await? {
             return Err(not_the_callers());
         }

@@ -32,7 +32,7 @@ pub struct CasePersonEntry {
 }
 
 impl From<CasePerson> for CasePersonEntry {
-    fn from(CasePerson { role, person, name, from }: CasePerson) -> Self {
+    fn from(CasePerson { role, person, name, from, .. }: CasePerson) -> Self {
         Self { role: role.into(), person, name, from_on: from }
     }
 }
@@ -52,7 +52,7 @@ pub(crate) fn read(
         known_code(who.context()?.policy(today)?, "roles", &at("role"), &role)?;
         let person = entry.person.as_ref().map(owned_id);
         let name = entry.name.clone().filter(|name| person.is_none() && !name.trim().is_empty());
-        let one = CasePerson { role, person, name, from: entry.from_on };
+        let one = CasePerson { role, person, name, from: entry.from_on, is_change: false };
         let is_worker = one.role == *SOCIAL_WORKER;
         let fault = if one.person.is_none() && (!one.is_carer() || one.name.is_none()) {
             Some((

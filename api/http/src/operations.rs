@@ -4,14 +4,16 @@
 //! response is written, so no service has to know the permissions.
 
 use std::borrow::Cow;
+use std::sync::Arc;
 
 use permanence_core::CouncilCode;
+use permanence_service::access::chairs::Chairing;
 use permanence_service::access::covers;
 use permanence_service::access::store::case_ids_within;
 use permanence_service::records::Case;
 use permanence_service::rights::{Right, Rights};
 use permanence_service::{ServiceError, Services};
-use permanence_store::ids::CaseId;
+use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::{CaseScope, Conn};
 use serde::{Serialize, Serializer};
 use utoipa::ToSchema;
@@ -23,6 +25,7 @@ use crate::{Json, Overview, Page, Printed, Spreadsheet, Tagged};
 pub struct Operations {
     all: Vec<(&'static str, Right, Option<Cow<'static, str>>)>,
     case: Option<Allocation>,
+    sitting: Option<SittingId>,
 }
 
 /// What decides whether a permission covers a case.
@@ -39,7 +42,7 @@ impl Operations {
         let reason = |is_allowed: bool| (!is_allowed).then_some(Cow::Borrowed(NOT_NOW));
         Self {
             all: all.map(|(name, right, is_allowed)| (name, right, reason(is_allowed))).into(),
-            case: None,
+            ..Self::default()
         }
     }
 
@@ -49,7 +52,7 @@ impl Operations {
     ) -> Self {
         Self {
             all: all.map(|(name, right, check)| (name, right, check.err().map(reason))).into(),
-            case: None,
+            ..Self::default()
         }
     }
 
@@ -69,6 +72,12 @@ impl Operations {
             team: it.team.clone(),
         };
         Self { case: case.map(of).or(self.case), ..self }
+    }
+
+    /// Names the sitting of the record, which a chair must have among their business.
+    #[must_use]
+    pub fn at(self, sitting: SittingId) -> Self {
+        Self { sitting: Some(sitting), ..self }
     }
 
     /// Leaves an operation out of both lists, if it has no use for this record.
@@ -177,6 +186,7 @@ pub struct Permissions {
     pub(crate) narrower: Vec<(Right, CaseScope)>,
     /// The case in the path of the request, for records that do not name theirs.
     pub(crate) case_id: Option<CaseId>,
+    pub(crate) chairing: Option<Arc<Chairing>>,
 }
 
 impl Permissions {
@@ -202,6 +212,13 @@ impl Permissions {
         Ok(())
     }
 
+    fn covers_sitting(&self, right: Right, sitting: Option<SittingId>) -> bool {
+        let is_of_chair =
+            matches!(right, Right::PanelManage | Right::PanelRecord | Right::PanelDecide)
+                && self.narrower.iter().any(|it| it.0 == right && !it.1.all);
+        !is_of_chair || sitting.is_none() || self.chairing.as_ref().is_none_or(|it| it.has(sitting))
+    }
+
     fn covers(&self, right: Right, case: Option<&Allocation>) -> bool {
         self.narrower.iter().filter(|it| it.0 == right).all(|(_, scope)| match case {
             Some(it) => covers(scope, it.id, it.worker.as_ref(), it.team.as_ref()),
@@ -223,6 +240,8 @@ impl Restrict for Operations {
                 *reason = Some("None of your roles has the permission for it.".into());
             } else if !rights.covers(*right, self.case.as_ref()) {
                 *reason = Some("Your permission for it does not cover this child.".into());
+            } else if !rights.covers_sitting(*right, self.sitting) {
+                *reason = Some("You do not chair this sitting.".into());
             }
         }
     }

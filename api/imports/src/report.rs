@@ -221,7 +221,7 @@ pub(crate) fn unknown_worker(reference: &str) -> Line {
 
 /// A source still has a record or a text that a redaction has removed.
 pub(crate) fn redacted(reference: &str, field: &str, action: Action) -> Line {
-    let message = "A redaction has removed this record, or a text in it, so that was not stored again. Correct the source, and give a corrected record a new id.";
+    let message = "A redaction has removed this record, or a text in it, so that was not stored again. Correct the source.";
     let mut line = Line::of_case(
         reference,
         "data_redacted",

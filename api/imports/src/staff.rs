@@ -4,15 +4,13 @@
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
+pub(crate) use permanence_cases::users::name_key;
 use permanence_core::CouncilCode;
 use permanence_panel::people::record::{Person, PersonFilter, PersonKind};
 use permanence_panel::people::store::person_list;
-use permanence_returns::reference_key;
 use permanence_service::Services;
 use permanence_store::ids::PersonId;
 use permanence_store::{ALL_ROWS, Conn, StoreError};
-
-use crate::tables::mapping::folded;
 
 pub(crate) const UNKNOWN: &str = "No person has this user id, email address or name. Import the staff first, or with this table.";
 
@@ -23,14 +21,6 @@ pub(crate) struct Staff {
     people: HashMap<PersonId, Person>,
     /// Everyone who has had an id, an email address or a name.
     named: HashMap<String, Vec<PersonId>>,
-}
-
-/// The words of a name in any order, so that `Ashdown, Rowan` is Rowan Ashdown.
-pub(crate) fn name_key(name: &str) -> String {
-    let name = folded(&name.replace(',', " ").replace('’', "'"));
-    let mut words: Vec<&str> = name.split(' ').collect();
-    words.sort_unstable();
-    reference_key(&words.join(" "))
 }
 
 fn ids(person: &Person) -> impl Iterator<Item = &String> {

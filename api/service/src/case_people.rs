@@ -44,6 +44,9 @@ pub struct CasePerson {
     /// For a carer of whom the council keeps no record.
     pub name: Option<String>,
     pub from: Option<NaiveDate>,
+    /// Whether they work for carers, and were named when the case already said who does.
+    #[serde(default, rename = "isChange", skip_serializing_if = "std::ops::Not::not")]
+    pub is_change: bool,
 }
 
 impl CasePerson {
@@ -68,6 +71,21 @@ impl CasePerson {
     #[must_use]
     pub fn ends_with_placement(&self) -> bool {
         self.is_carer() || self.role.as_str().ends_with(SUPERVISOR)
+    }
+
+    /// The value of `is_change` after this list. `was_known` says that a list without any staff of carers was meant so.
+    #[must_use]
+    pub fn is_change_from(&self, before: &[Self], was_known: bool) -> bool {
+        let mut earlier = before.iter().filter(|it| it.works_for_carers());
+        match earlier.clone().find(|it| it.person == self.person) {
+            Some(same) => same.is_change && same.from == self.from,
+            None => self.works_for_carers() && (was_known || earlier.next().is_some()),
+        }
+    }
+
+    #[must_use]
+    pub fn works_for_carers(&self) -> bool {
+        self.ends_with_placement() && self.staff().is_some()
     }
 
     /// The reference, unless the role is a carer's.
@@ -123,7 +141,13 @@ pub fn of(case: &Case) -> Vec<CasePerson> {
         stored(&case.details).into_iter().partition(|it| it.role == *SOCIAL_WORKER);
     let from = workers.iter().find(|it| it.person == case.social_worker).and_then(|it| it.from);
     let worker = case.social_worker.clone().zip(Code::new(SOCIAL_WORKER).ok());
-    let worker = worker.map(|(it, role)| CasePerson { role, person: Some(it), name: None, from });
+    let worker = worker.map(|(it, role)| CasePerson {
+        role,
+        person: Some(it),
+        name: None,
+        from,
+        is_change: false,
+    });
     worker.into_iter().chain(others).collect()
 }
 
@@ -180,15 +204,24 @@ pub fn tidy(text: &str) -> Option<String> {
     (!names.is_empty()).then(|| names.join(SEPARATOR))
 }
 
-/// Replaces the people in a role with those that a table or a sync names: staff by reference, and carers by name.
-pub fn set_text(case: &mut Case, role: &str, text: Option<&str>, from: NaiveDate) {
-    let mut people = stored(&case.details);
-    people.retain(|it| it.role != *role);
+/// Replaces the people in a role with those that a table or a sync names: staff by reference, and carers by name. `was_sent` says
+/// whether that source has sent the child before.
+pub fn set_text(case: &mut Case, role: &str, text: Option<&str>, from: NaiveDate, was_sent: bool) {
+    let before = stored(&case.details);
+    let mut people: Vec<CasePerson> =
+        before.iter().filter(|it| it.role != *role).cloned().collect();
     let named = text.into_iter().flat_map(|text| text.split(SEPARATOR));
     people.extend(named.filter_map(|text| {
         let (is_carer, text) = (role == CARER, Some(text.to_owned()));
         let (person, name) = if is_carer { (None, text) } else { (text, None) };
-        Some(CasePerson { role: Code::new(role).ok()?, person, name, from: Some(from) })
+        let one = CasePerson {
+            role: Code::new(role).ok()?,
+            person,
+            name,
+            from: Some(from),
+            is_change: false,
+        };
+        Some(CasePerson { is_change: one.is_change_from(&before, was_sent), ..one })
     }));
     store(case, &people);
 }

@@ -9,6 +9,7 @@ use permanence_store::keyed::{Create, Update};
 use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
+use crate::access::chairs::Chairing;
 use crate::access::readers::{Ways, withheld};
 use crate::access::sealed::Seal;
 use crate::audit::changed::note_changed;
@@ -40,8 +41,10 @@ impl Work {
         work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
     ) -> Result<T, ServiceError> {
         let Self { store, caller, seal, now } = self;
+        let chairing = Chairing::of_request();
         let noting = async move |tx: &mut Tx| {
-            let done = seal.over(work(&mut Unit::new(tx, &caller, now))).await?;
+            let done =
+                seal.over(Chairing::over(chairing, work(&mut Unit::new(tx, &caller, now)))).await?;
             let changed = audit_cases_changed_in_txn(tx, &caller.actor, caller.operation);
             Ok::<_, ServiceError>((done, caller, changed))
         };

@@ -58,6 +58,10 @@ pub mod task {
     pub const SEND_COPIES: &str = "send_letter_copies";
     /// A post has to attend for an item, and the records do not show whom to invite.
     pub const INVITE_POST: &str = "invite_post";
+    /// A panel sits, and has no appointed chair. Reports do not count it.
+    pub const APPOINT_CHAIR: &str = "appoint_chair";
+    /// A case still names the staff of carers whom the child has left. Reports do not count it.
+    pub const CHECK_CARERS_STAFF: &str = "check_carers_staff";
     /// The tasks that pass from one post to the next. Each post gets its own.
     pub const FOR_EACH_POST: &[&str] = &[APPROVE_PAPER, SIGN_REPORT];
     /// The chair has a draft of the minutes. Reports do not count it.
@@ -105,6 +109,12 @@ pub fn is_favourable(dictionary: &Dictionary, outcome: &Code) -> bool {
 /// Whether a role, a paper, a form or a task is in the group `carers`. Siblings with the same carers share these.
 pub fn is_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
     is_in_carers_group(vocabulary, code, |_| true)
+}
+
+/// Whether an action is in the group `signatures`, so that only the holder of its post completes it.
+pub fn is_signed(vocabulary: &Vocabulary, action: &Code) -> bool {
+    let entry = vocabulary.entry("actions", action);
+    entry.and_then(|it| it.group.as_ref()).is_some_and(|group| group == "signatures")
 }
 
 /// Whether a type of request is in the group `carers`. A paper with the same code, such as `sgo_financial_assessment`,

@@ -24,6 +24,9 @@ pub const DECISION_ON: &str = "decision_on";
 /// The member that is true for a decision from before the council kept its panels here. It has no booking and no follow-ups.
 pub const HISTORY: &str = "history";
 
+/// The field of the details of a decision outside panel that counts only once the panel has ratified it.
+pub const NEEDS_PANEL: &str = "needsPanel";
+
 /// The values of the member `kind` of a care event.
 pub const CARE_EVENT_KINDS: [&str; 14] = [
     "episode",

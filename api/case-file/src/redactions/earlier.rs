@@ -2,7 +2,7 @@
 //!
 //! The versions themselves stay: imports read from them which members users have corrected.
 
-use permanence_cases::disposed::text::{REMOVED, is_free, is_value};
+use permanence_cases::disposed::text::{REMOVED, has, is_free, is_name, is_value};
 use permanence_cases::imported::BLANKED;
 use permanence_cases::merged::MERGED_INTO;
 use permanence_service::ServiceError;
@@ -37,6 +37,7 @@ impl Gathered {
             (self.typed_texts(is_earlier), self.texts(is_earlier, is_date));
         let mut former_names = names(self.pieces.iter().filter(|it| is_earlier(it)));
 
+        self.remove_sent_names(&record);
         self.mark(|it| is_earlier(it) && matches!(it.place, Place::Reason(_)));
         self.remove_responses(&Ids::from([id]));
         let is_version = |it: &Piece| is_earlier(it) && matches!(it.place, Place::Event(..));
@@ -46,7 +47,10 @@ impl Gathered {
             }
         }
 
-        let (left, current) = (self.typed_texts(is_version), self.texts(is_version, is_date));
+        let (left, current) = (
+            self.typed_texts(is_version),
+            self.texts(is_version, |it| is_date(it) && !is_sent(it)),
+        );
         texts.retain(|text| !left.contains(text));
         dates.retain(|date| !current.contains(date));
         // After this, a disposal no longer knows these names.
@@ -60,6 +64,32 @@ impl Gathered {
         });
         Ok(self.remove_copies(texts).into_iter().chain(dates).chain(former_names).collect())
     }
+
+    /// A case also has the names that its sources last sent. One that a user has corrected is an earlier value.
+    fn remove_sent_names(&mut self, record: &Piece) {
+        let is_own = |it: &Piece| it.id == record.id && it.kind == "case";
+        let is_corrected = |leaf: &Leaf<'_>| {
+            let now = leaf.path.last().and_then(|name| record.document.get(name)?.as_str());
+            is_sent(leaf)
+                && is_name(leaf.path)
+                && leaf.text != REMOVED
+                && !now.is_some_and(|now| has(now, leaf.text))
+        };
+        self.sent_names = self.texts(|it| is_own(it) && it.is_record(), is_corrected);
+        for piece in self.pieces.iter_mut().filter(|it| is_own(it)) {
+            piece.visit(&self.own, |leaf| {
+                let is_wrong = is_corrected(&leaf);
+                if is_wrong {
+                    REMOVED.clone_into(leaf.text);
+                }
+                is_wrong
+            });
+        }
+    }
+}
+
+fn is_sent(leaf: &Leaf<'_>) -> bool {
+    leaf.path.iter().any(|name| name == "lastSent")
 }
 
 /// Empties each member that differs from the current one, unless the record cannot do without it. Returns whether any did.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use permanence_cases::disposed::redacted::kind_and_day;
+use permanence_cases::disposed::redacted::marks;
 use permanence_cases::owners::Owners;
 use permanence_core::CouncilCode;
 use permanence_panel::bookings::store::booking_list_of_sitting;
@@ -12,8 +12,10 @@ use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
 use super::piece::{About, Ids, Piece, Place, State, id_at, names};
-use super::store::{StoredResponse, attendance_subjects, response_list_naming, sittings_naming};
-use super::store_records::{pieces_of_case, pieces_of_sitting};
+use super::store::{
+    StoredResponse, actions_naming, attendance_subjects, response_list_naming, sittings_naming,
+};
+use super::store_records::{pieces_of_actions, pieces_of_case, pieces_of_sitting};
 use crate::moved_papers::PaperMove;
 use crate::tables::Table;
 
@@ -29,6 +31,10 @@ pub(super) struct Gathered {
     pub(super) rows: Vec<Changes>,
     pub(super) responses: Vec<StoredResponse>,
     pub(super) moves: Vec<PaperMove>,
+    /// The other children who own a text that the plan changes.
+    pub(super) shared_with: Vec<CaseId>,
+    /// The names that the plan removes from what a source last sent.
+    pub(super) sent_names: BTreeSet<String>,
 }
 
 pub(super) async fn gather(
@@ -48,8 +54,10 @@ pub(super) async fn gather(
 
     // A booking forgets the sittings before its last move, but its history has them.
     let mut sittings: Ids = all.ids_at("/sittingId");
+    let mut actions = Ids::new();
     for name in names(all.pieces.iter()) {
         sittings.extend(sittings_naming(conn, council, &name).await?);
+        actions.extend(actions_naming(conn, council, &name).await?);
     }
     let mut related: BTreeSet<CaseId> =
         all.owners.versions.iter().filter_map(|it| it.event.case_id).collect();
@@ -66,6 +74,10 @@ pub(super) async fn gather(
         shared.extend(pieces.iter().filter_map(|(kind, piece)| Some(((*kind)?, piece.id))));
         all.pieces.extend(pieces.into_iter().map(|(_, piece)| piece));
     }
+    let without_case = pieces_of_actions(conn, council, &actions).await?;
+    shared.extend(without_case.iter().map(|(kind, piece)| (*kind, piece.id)));
+    sittings.extend(without_case.iter().map(|(_, piece)| piece.id));
+    all.pieces.extend(without_case.into_iter().map(|(_, piece)| piece));
     let changes = audit_changes_to_redact(conn, council, &[], &shared).await?;
     all.add(changes, |_| About::Sitting)?;
 
@@ -180,11 +192,10 @@ impl Gathered {
         self.pieces.iter().find(|it| it.is_record() && it.about == About::Child && it.id == id)
     }
 
-    /// The key under which a source sends a record of the child, and its kind and day.
-    pub(super) fn source_marks(&self, id: AnyId) -> Option<[String; 2]> {
-        let text = |name: &str| self.record(id)?.document.get(name)?.as_str();
-        let day = text("startedOn").and_then(|it| it.parse().ok());
-        Some([text("sourceKey")?.to_owned(), kind_and_day(text("kind").unwrap_or_default(), day)])
+    /// What recognises any version of a record of the child, if a source can send it again.
+    pub(super) fn source_marks(&self, id: AnyId) -> BTreeSet<String> {
+        let versions = self.pieces.iter().filter(|it| it.id == id && it.about == About::Child);
+        versions.flat_map(|it| marks(&it.kind, &it.document)).collect()
     }
 
     /// Secrets of the database: the hash of the first event of each case, oldest first. Every backup with one of these cases has

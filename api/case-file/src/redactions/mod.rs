@@ -22,6 +22,7 @@ pub mod restore;
 pub mod review;
 pub mod routes;
 pub mod service;
+mod shared_texts;
 mod store;
 mod store_people;
 mod store_records;

@@ -76,7 +76,25 @@ impl Piece {
         // The event of an attendance names one booking, but its entries are those of the sitting.
         let skips_root = self.kind == "attendance" && !self.is_record();
         let about = if skips_root { self.about } else { owner(&self.document, self.about, own) };
-        if walk(&mut self.document, &mut Vec::new(), about, own, &mut edit) {
+        // A joint discussion is also this child's, wherever it is stored. It is taken out, so that it is visited once.
+        let (shared, mut taken) = (self.sharing_with(own), Vec::new());
+        let items = self.document.pointer_mut("/content/items").and_then(Value::as_array_mut);
+        for (place, item) in
+            items.into_iter().flatten().enumerate().filter(|it| belongs_to(it.1, &shared))
+        {
+            taken.extend(item.get_mut("discussion").map(|it| (place, it.take())));
+        }
+        let mut is_edited = walk(&mut self.document, &mut Vec::new(), about, own, &mut edit);
+        for (place, mut text) in taken {
+            let mut path = ["content", "items", "discussion"].map(str::to_owned).into();
+            is_edited |= walk(&mut text, &mut path, About::Child, own, &mut edit);
+            if let Some(stored) =
+                self.document.pointer_mut(&format!("/content/items/{place}/discussion"))
+            {
+                *stored = text;
+            }
+        }
+        if is_edited {
             self.note_edit();
         }
     }

@@ -34,6 +34,7 @@ impl Gathered {
     /// # Errors
     /// [`ServiceError::ConflictAt`] if other records or rules still depend on the data.
     pub(super) fn plan(&mut self, target: Target, text: &str) -> Result<Texts, ServiceError> {
+        let minutes = self.minutes();
         let texts = match target {
             Target::Text => self.remove_text(text),
             Target::Case => Ok(self.remove_case()),
@@ -57,6 +58,7 @@ impl Gathered {
             }
         };
         self.empty_wrong_papers();
+        self.shared_with = self.other_owners(&minutes);
         texts
     }
 
@@ -164,7 +166,10 @@ impl Gathered {
             _ => ids.contains(&piece.id) && !matches!(piece.about, About::Other(_)),
         });
         let shared = self.pieces.iter_mut().filter(|it| it.about == About::Sitting);
-        shared.for_each(|piece| piece.remove_parts(ids));
+        for piece in shared {
+            piece.leave_discussions(ids);
+            piece.remove_parts(ids);
+        }
     }
 
     pub(super) fn remove_responses(&mut self, naming: &Ids) {

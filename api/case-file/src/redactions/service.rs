@@ -1,5 +1,7 @@
 //! Asks for a redaction, shows what it would do, and lets a second person decide.
 
+use std::collections::BTreeSet;
+
 use itertools::Itertools as _;
 use permanence_cases::disposed;
 use permanence_cases::disposed::text::fingerprint;
@@ -161,18 +163,22 @@ pub async fn decide(
         refuse(unit.tx, &within, unit.caller, case.as_ref(), &redaction).await?;
         let key = all.keys().into_iter().next().unwrap_or_default();
         let texts = all.plan(redaction.target, text.as_deref().unwrap_or_default())?;
+        let fingerprints = |all: &BTreeSet<String>| {
+            (!all.is_empty()).then(|| all.iter().map(|it| fingerprint(&key, it)).join(" "))
+        };
         redaction.fingerprint = match (redaction.target, &case) {
             (Target::Case, Some(case)) => {
                 Some(disposed::fingerprint(unit.tx, unit.council, case).await?)
             }
-            (Target::Record { record_id }, _) => all.source_marks(record_id).map(|marks| {
-                // The texts are recognised too, in case the source gives the record another id.
-                all.only_removed(texts)
-                    .iter()
-                    .chain(&marks)
-                    .map(|it| fingerprint(&key, it))
-                    .join(" ")
-            }),
+            (Target::Record { record_id }, _) => {
+                let mut marks = all.source_marks(record_id);
+                if !marks.is_empty() {
+                    // The texts are recognised too, in case the source gives the record another id.
+                    marks.extend(all.only_removed(texts));
+                }
+                fingerprints(&marks)
+            }
+            (Target::EarlierVersions { .. }, _) => fingerprints(&all.sent_names),
             _ => text.as_ref().map(|text| fingerprint(&key, text)),
         };
         all.refuse_plan(unit.tx, &within, unit.caller, redaction.target).await?;
@@ -352,6 +358,15 @@ impl Gathered {
         target: Target,
     ) -> Result<(), ServiceError> {
         self.refuse_empty(target)?;
+        if !self.shared_with.is_empty()
+            && let Some(hold) =
+                hold_in_force(conn, &caller.council, &self.shared_with, services.today()).await?
+        {
+            let message = format!(
+                "The hold {hold} forbids this: it would change a text in minutes that is also about a child on hold."
+            );
+            return Err(conflict("on_hold", &message));
+        }
         match target.person() {
             Some(id) => self.refuse_named(conn, &caller.council, id).await,
             None => self.refuse_held_papers(conn, &caller.council, services.today()).await,

@@ -112,6 +112,23 @@ pub(super) async fn sittings_naming(
     Ok(sittings)
 }
 
+/// The actions without a case of which a version may have this text.
+pub(super) async fn actions_naming(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    text: &str,
+) -> Result<Vec<AnyId>, StoreError> {
+    let part = format!("%{}%", text.replace(['"', '\\'], "%"));
+    let events = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::subject_kind.eq("action"))
+        .filter(audit_events::case_id.is_null())
+        .filter(audit_events::document.is_not_null())
+        .filter(audit_events::document.like(&part).or(audit_events::why.like(&part)));
+    let ids: Vec<Option<AnyId>> = load!(conn, events.select(audit_events::subject_id))?;
+    Ok(ids.into_iter().flatten().collect())
+}
+
 /// A response that is stored under an idempotency key.
 #[derive(Queryable)]
 pub(super) struct StoredResponse {

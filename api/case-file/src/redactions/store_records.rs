@@ -18,7 +18,7 @@ use permanence_store::schema::{follow_ups, issued_letters};
 use permanence_store::{CaseScope, Conn, Row as _, StoreError, load};
 use serde_json::{Value, json};
 
-use super::piece::{About, Piece, Place, State};
+use super::piece::{About, Ids, Piece, Place, State};
 use crate::tables::store::{Stored, stored};
 use crate::tables::{CaseFile, Table};
 
@@ -92,4 +92,20 @@ pub(super) async fn pieces_of_sitting(
             .push((None, unaudited(Table::Attendance, About::Sitting, "attendance", id, document)));
     }
     Ok(pieces)
+}
+
+/// Those of these actions that belong to the whole council, each with its kind. They are treated like the records of a sitting.
+pub(super) async fn pieces_of_actions(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &Ids,
+) -> Result<Vec<(&'static str, Piece)>, StoreError> {
+    let ids: Vec<AnyId> = ids.iter().copied().collect();
+    let actions = follow_ups::table
+        .filter(follow_ups::council.eq(council.as_str()))
+        .filter(follow_ups::id.eq_any(&ids))
+        .filter(follow_ups::case_id.is_null().and(follow_ups::sitting_id.is_null()));
+    let actions: Vec<FollowUpRow> = load!(conn, actions.select(FollowUpRow::as_select()))?;
+    let shared = |it: Stored| (it.0.kind, piece(Table::FollowUps, About::Sitting, it));
+    FollowUpRow::records(actions).iter().map(|it| Ok(shared(stored(it)?))).collect()
 }

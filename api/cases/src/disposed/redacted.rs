@@ -2,8 +2,9 @@
 
 use std::collections::HashMap;
 
-use chrono::NaiveDate;
+use itertools::Itertools as _;
 use permanence_core::CouncilCode;
+use permanence_service::signs::EPISODE;
 use permanence_store::audit::{AuditFilter, audit_list};
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, Store, StoreError};
@@ -16,9 +17,54 @@ use crate::merged::with_duplicates;
 use crate::record::Case;
 
 /// Marks a care event apart from its id.
+fn kind_and_day(event: &Value) -> String {
+    format!("{}\n{}", text_at(event, "/kind"), text_at(event, "/startedOn"))
+}
+
+fn text_at<'a>(record: &'a Value, pointer: &str) -> &'a str {
+    record.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
+}
+
+/// Says that the content of the event with this key has a mark. Earlier versions made none, and nor does an episode, which
+/// changes when it ends.
+fn has_content(event: &Value) -> String {
+    format!("{}\ncontent", text_at(event, "/sourceKey"))
+}
+
+fn content(event: &Value) -> String {
+    let details = event.get("details").and_then(Value::as_object).into_iter().flatten();
+    let given = details.filter(|(_, it)| !it.is_object() && !it.is_null());
+    format!(
+        "{}\n{}",
+        kind_and_day(event),
+        given.map(|(name, it)| format!("{name} {it}")).sorted().join("\n")
+    )
+}
+
+/// What recognises a record of this kind, in the form of the audit log, when a source sends it again. Empty if none can.
 #[must_use]
-pub fn kind_and_day(kind: &str, day: Option<NaiveDate>) -> String {
-    format!("{kind}\n{}", day.map(|it| it.to_string()).unwrap_or_default())
+pub fn marks(kind: &str, record: &Value) -> Vec<String> {
+    let of = |pointers: &[&str]| {
+        let values = pointers.iter().map(|it| record.pointer(it).unwrap_or(&Value::Null));
+        vec![format!("{kind}\n{}", values.format("\n"))]
+    };
+    match kind {
+        "care_event" if !text_at(record, "/sourceKey").is_empty() => {
+            let mut all = vec![text_at(record, "/sourceKey").to_owned(), kind_and_day(record)];
+            if text_at(record, "/kind") != EPISODE {
+                all.extend([has_content(record), content(record)]);
+            }
+            all
+        }
+        "action" if record.pointer("/details/importedRow").is_some() => {
+            of(&["/details/description"])
+        }
+        "decision" if record.pointer("/details/history").is_some() => {
+            of(&["/decidedOn", "/outcome"])
+        }
+        "case_fact" => of(&["/name", "/value"]),
+        _ => Vec::new(),
+    }
 }
 
 /// The fingerprints of a council's redactions by case, each with a key that it may have been made with.
@@ -51,10 +97,26 @@ impl Redacted {
         store.read(read).await
     }
 
-    /// Whether the record with this key of its source, or this [`kind_and_day`], was removed from a case.
+    /// Whether a record that a source sends was removed from a case, and has not been corrected since.
     #[must_use]
-    pub fn has_record(&self, case: &Case, source_key: &str) -> bool {
-        self.of(case).any(|(key, known)| fingerprint(key, source_key) == *known)
+    pub fn has_record(&self, case: &Case, kind: &str, record: &Value) -> bool {
+        let has = |mark: &str| self.of(case).any(|(key, known)| fingerprint(key, mark) == *known);
+        if kind != "care_event" {
+            return marks(kind, record).iter().any(|it| has(it));
+        }
+        let is_same = || {
+            has(text_at(record, "/sourceKey"))
+                && (!has(&has_content(record)) || has(&content(record)))
+        };
+        let has_text = || {
+            self.remove_from_details(case, &mut record.get("details").cloned().unwrap_or_default())
+        };
+        has(&kind_and_day(record)) && (is_same() || has_text())
+    }
+
+    #[must_use]
+    pub fn has_any(&self, case: &Case) -> bool {
+        self.of(case).next().is_some()
     }
 
     /// Takes the removed texts out of the value of a field. Returns whether it had any.

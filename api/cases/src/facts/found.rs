@@ -3,9 +3,11 @@
 use std::collections::{HashMap, HashSet};
 
 use chrono::NaiveDate;
+use permanence_core::contract::record::NEEDS_PANEL;
 use permanence_core::contract::record::{
     DECISION_ON, FIRST_SAVED_ON, HISTORY, MINUTES_RECEIVED_ON, Record, RecordKind, day,
 };
+use permanence_core::panel::RatificationState;
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, FollowUpDetails};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::records::RecordIds;
@@ -77,6 +79,13 @@ impl Found {
             made.filter_map(|(it, _)| Some((it.booking_id?, it.decided_on))).collect();
         for (decision, details) in decisions {
             let Decision { case_id, booking_id, recommends, decided_on, .. } = decision;
+            let is_ratified = details
+                .ratification
+                .as_ref()
+                .is_some_and(|it| it.state == RatificationState::Ratified);
+            if decision.details.0.get(NEEDS_PANEL).is_some() && !is_ratified {
+                continue;
+            }
             // Nothing is awaited on a booking that has left the list.
             let recommended = booking_id.filter(|id| recommends && self.placed.contains(id));
             let outside_panel = decision.kind == DecisionKind::Urgent.as_str();

@@ -87,6 +87,7 @@ impl From<CaseAccess> for live::CaseAccess {
             version: released.version,
             created_at: released.created_at,
             updated_at: released.updated_at,
+            loan: None,
         }
     }
 }
@@ -124,7 +125,9 @@ pub async fn grant(
     new: NewAccess,
     once: Idempotent<CaseAccess>,
 ) -> Result<Creation<CaseAccess>, ServiceError> {
-    Ok(service::grant(services, caller, case_id, new, once.into_live()).await?.into_released())
+    Ok(service::grant(services, caller, case_id, (new, None), once.into_live())
+        .await?
+        .into_released())
 }
 
 pub async fn take(
@@ -191,5 +194,7 @@ pub async fn case_access_update_in_txn(
     council: &CouncilCode,
     record: CaseAccess,
 ) -> Result<Option<CaseAccess>, StoreError> {
-    Ok(store::case_access_update_in_txn(tx, council, record.into()).await?.map(Into::into))
+    let loan = store::case_access_get(tx, council, record.id).await?.and_then(|it| it.loan);
+    let record = live::CaseAccess { loan, ..record.into() };
+    Ok(store::case_access_update_in_txn(tx, council, record).await?.map(Into::into))
 }

@@ -2,6 +2,7 @@
 
 use actix_web::HttpRequest;
 use permanence_core::CouncilCode;
+use permanence_service::access::chairs::Chairing;
 use permanence_service::access::sealed::withhold;
 use permanence_store::ids::AnyId;
 
@@ -18,7 +19,7 @@ use crate::problem::Problem;
 #[derive(Clone)]
 pub(super) struct Address {
     /// The sitting in the path, or a record of one.
-    of_sitting: Option<AnyId>,
+    pub(super) of_sitting: Option<AnyId>,
     /// The ids in the path and the query.
     all: Vec<AnyId>,
     /// Whether the request only reads, and so cannot change its own access.
@@ -49,6 +50,7 @@ impl Address {
     ) -> Result<Limits, Problem> {
         let mut limits =
             Limits::of(services, council, principal, right, self.of_sitting, list).await?;
+        limits.chairing.iter().for_each(Chairing::apply);
         let is_withheld = withhold(&limits.sealed);
         limits.hide_sealed(|sealed| !is_withheld || self.all.iter().any(|id| sealed.covers(*id)));
         Ok(limits)

@@ -5,6 +5,7 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 
 use permanence_core::CouncilCode;
+use permanence_service::access::chairs::{Chairing, not_in_the_chair};
 
 use permanence_service::access::Limits;
 use permanence_service::rights::{Scope, reach, scope};
@@ -63,21 +64,62 @@ impl<S: Scope> Authz<S> {
     /// The cases that a permission of the caller covers, without those that are hidden from this operation.
     pub fn scope_of(&self, right: Right) -> CaseScope {
         let principal = &self.principal;
-        let reach = if right == S::RIGHT { self.reach } else { principal.reach(right) };
+        let reach = if right == S::RIGHT { self.reach } else { self.reach_of(right) };
         self.limits.scope(principal, reach, right)
+    }
+
+    /// What the caller's roles cover for any permission.
+    pub fn reach_of(&self, right: Right) -> Reach {
+        self.limits.reach(&self.principal, right)
+    }
+
+    /// The business of a caller who has the permission of this operation only as a chair, if that limits them.
+    pub fn chairing(&self) -> Option<&Chairing> {
+        self.limits.chairing.as_deref().filter(|_| !self.reach.council)
+    }
+
+    /// Limits a chair to their business. They change only its sittings, and anything else only while they are in office.
+    pub(super) fn as_chair(mut self) -> Result<Self, Problem> {
+        let Some(own) =
+            self.limits.chairing.clone().filter(|_| !self.principal.reach(S::RIGHT).is_none())
+        else {
+            return Ok(self);
+        };
+        self.reach = self.reach_of(S::RIGHT);
+        if self.reach.is_none() {
+            let detail = "The reports are for a chair in office. Ask the panel administrator to appoint you.";
+            return Err(Problem::new(ProblemCode::Forbidden, detail));
+        }
+        let changes =
+            matches!(S::RIGHT, Right::PanelManage | Right::PanelRecord | Right::PanelDecide);
+        let is_listed = self.operation == "recordAttendanceLists";
+        match self.limits.sitting_id {
+            _ if self.reach.council || !changes => Ok(self),
+            None if S::RIGHT != Right::PanelManage
+                || is_listed
+                || self.address.of_sitting.is_some() =>
+            {
+                Ok(self)
+            }
+            id if own.has(id) => Ok(self),
+            // A refusal would show that the booking exists.
+            Some(id) if self.address.of_sitting != Some(id.untyped()) => Err(Problem::not_found()),
+            _ => Err(not_in_the_chair("").into()),
+        }
     }
 
     /// The permissions to change records that may not cover all cases of this operation.
     pub(super) fn narrower_scopes(&self) -> Vec<(Right, CaseScope)> {
-        let read_only = &self.limits.read_only;
+        let (read_only, differ) = (&self.limits.read_only, self.limits.differ_by_right());
+        let is_alike = |right: Right| !differ && self.reach_of(right) == self.reach;
         let is_narrower = |right: &Right| {
-            let reach = self.principal.reach(*right);
-            !reach.is_none() && (!read_only.is_empty() || (!reach.council && reach != self.reach))
+            let reach = self.reach_of(*right);
+            !reach.is_none() && (!read_only.is_empty() || (!reach.council && !is_alike(*right)))
         };
         let scope = |right: Right| {
             let mut scope = self.scope_of(right);
             // With the same reach, it covers every case that the response can have.
-            scope.all |= self.principal.reach(right) == self.reach;
+            scope.all |= is_alike(right);
             scope.hidden.extend(read_only);
             (right, scope)
         };
@@ -123,14 +165,16 @@ impl<S> Authz<S> {
     /// 403 if the caller does not have the permission.
     pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
         let list = self.limits.list.clone().filter(|_| self.address.is_safe);
+        held(&self.principal, T::RIGHT)?;
+        let limits = self
+            .address
+            .limits(&state.services, &self.council, &self.principal, T::RIGHT, list)
+            .await?;
         Ok(Authz {
-            limits: self
-                .address
-                .limits(&state.services, &self.council, &self.principal, T::RIGHT, list)
-                .await?,
+            reach: limits.reach(&self.principal, T::RIGHT),
+            limits,
             address: self.address.clone(),
             council: self.council.clone(),
-            reach: held(&self.principal, T::RIGHT)?,
             principal: Arc::clone(&self.principal),
             request_id: self.request_id.clone(),
             operation: self.operation,

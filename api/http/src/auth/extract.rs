@@ -79,12 +79,13 @@ impl<S: Scope> PendingAuthz<S> {
             let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
             return Err(Problem::new(ProblemCode::Forbidden, detail));
         }
-        let who = Authz { limits, ..self.who };
+        let who = Authz { limits, ..self.who }.as_chair()?;
         let caller = who.caller();
         let mut permissions = Permissions {
             held: caller.rights,
             narrower: who.narrower_scopes(),
             case_id: self.case_id,
+            chairing: who.limits.chairing.clone(),
         };
         if !has_case {
             permissions.look_up_case(who.services(), who.council()).await?;

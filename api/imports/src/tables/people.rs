@@ -31,6 +31,7 @@ pub(super) fn follow(
             continue;
         }
         let last = imported.last_sent.get(Sender::Table, column);
+        let was_sent = last.is_some();
         let is_edited = is_kept(stored.as_ref(), last, new.as_ref(), || false);
         imported.last_sent.note(Sender::Table, column, new.clone());
         if is_edited {
@@ -38,7 +39,7 @@ pub(super) fn follow(
         } else if stored != new {
             // A worker's allocation can be older than the placement, so its day says nothing about the carers.
             let from = from.filter(|_| column != "carers");
-            set_text(case, role, new.as_deref(), from.unwrap_or(run.today));
+            set_text(case, role, new.as_deref(), from.unwrap_or(run.today), was_sent);
         }
     }
 }

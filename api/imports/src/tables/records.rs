@@ -1,9 +1,12 @@
 //! The records of a case that tables write: how each is stored, logged and undone.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_cases::disposed::redacted::Redacted;
+use permanence_cases::disposed::text::REMOVED;
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::store::case_fact_put_in_txn;
 use permanence_cases::imported::IMPORT_UNDONE;
+use permanence_cases::record::Case;
 use permanence_core::CouncilCode;
 use permanence_panel::decisions::record::Decision;
 use permanence_panel::decisions::store::{decision_create_in_txn, decision_update_in_txn};
@@ -40,6 +43,30 @@ impl Record {
             Self::Decision(decision) => audited(decision),
             Self::Action(action) => audited(action),
         }
+    }
+
+    pub(crate) const fn kind(&self) -> &'static str {
+        match self {
+            Self::Fact(_) => "case_fact",
+            Self::Decision(_) => "decision",
+            Self::Action(_) => "action",
+        }
+    }
+
+    /// Whether it is new, and a redaction has removed it from the case before.
+    pub(crate) fn is_redacted(&self, redacted: &Redacted, case: &Case) -> bool {
+        let record = match self {
+            _ if !redacted.has_any(case) => return false,
+            Self::Fact(it) => json!(it),
+            Self::Decision(it) => json!(it),
+            Self::Action(it) => json!(it),
+        };
+        // The removed text has been taken out of its cell, and was all of it.
+        let is_empty = ["/details/description", "/value"]
+            .iter()
+            .any(|it| record.pointer(it).is_some_and(|it| it == REMOVED));
+        record.get("version").is_some_and(|it| it == 1)
+            && (is_empty || redacted.has_record(case, self.kind(), &record))
     }
 
     /// Fails with [`ServiceError::Stale`] if the record was changed in the meantime.

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
+use permanence_cases::disposed::redacted::Redacted;
+use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::facts::closest_word;
 use permanence_core::rulebook::Policy;
@@ -148,6 +150,19 @@ impl Row {
     pub(crate) fn person<'s>(&mut self, column: &str, staff: &'s Staff) -> Option<&'s Person> {
         let found = staff.find(&self.id(column, 200)?);
         found.map_err(|message| self.refuse(column, "person_unknown", message)).ok()
+    }
+
+    /// Takes the texts that a redaction has removed from the case out of the cells with free text.
+    pub(crate) fn leave_out_redacted(&mut self, redacted: &Redacted, case: &Case) {
+        for column in ["description", "rationale", "note", "value", "carers"] {
+            if self
+                .cells
+                .get_mut(column)
+                .is_some_and(|text| redacted.remove_from(case, column, text))
+            {
+                self.warn(column, "data_redacted", "A redaction has removed a text in this cell, so that was not stored again. Correct the table.");
+            }
+        }
     }
 
     /// Nothing of the row is used for its table.

@@ -205,5 +205,7 @@ fn given(run: &Run, user: &str, row: &mut Row) -> Person {
             number.map(|id| ExternalRef { system: REGISTER.to_owned(), id }),
         ),
         daily_summary: false,
+        covered_by: None,
+        covered_until: None,
     }
 }

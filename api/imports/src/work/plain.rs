@@ -12,7 +12,7 @@ use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_returns::format::Table;
 use permanence_returns::plain::Sheet;
-use permanence_returns::report::{Rule, Section};
+use permanence_returns::report::{Action, Rule, Section};
 use permanence_returns::{Reader, reference_key};
 use permanence_service::access::Limits;
 use permanence_service::rights::{Principal, Right};
@@ -26,6 +26,7 @@ use super::changes::{Changes, Context, for_history, new_case, sent_under};
 use super::ended::Ended;
 use super::matching::{Matcher, child_with};
 use super::writer::Writer;
+use crate::report::redacted;
 use crate::staff::Staff;
 use crate::tables::history::History;
 use crate::tables::ids::RowIds;
@@ -263,6 +264,7 @@ impl Work<'_, '_> {
             if row.day(BORN).zip(case.date_of_birth).is_some_and(|(given, known)| given != known) {
                 row.refuse(BORN, Rule::ChildOther.id(), Rule::ChildOther.text());
             }
+            row.leave_out_redacted(&self.context.redacted, case);
         }
         let mut plan = Plan { run: &self.run, case: case.clone(), history, records: Vec::new() };
         for table in KINDS.iter().map(|kind| kind.table) {
@@ -273,7 +275,10 @@ impl Work<'_, '_> {
                 rows.append(&mut own);
             }
         }
-        let Plan { case: after, records, .. } = plan;
+        let Plan { case: after, mut records, .. } = plan;
+        for record in records.extract_if(.., |it| it.is_redacted(&self.context.redacted, case)) {
+            changes.lines.push(redacted(&case.reference, record.kind(), Action::RowNotUsed));
+        }
         let mut logged = records.iter().map(Record::audited).collect::<Result<Vec<_>, _>>()?;
         logged.iter().for_each(|record| changes.counts.record(record.version));
         if after != *case {

@@ -8,12 +8,11 @@ use permanence_cases::care_events::history::{EPISODE, EventDraft, drafts, histor
 use permanence_cases::care_events::origin::{NOTE, SOURCE};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
-use permanence_cases::disposed::redacted::kind_and_day;
 use permanence_core::care::{CareHistory, Coverage, Episode, EpisodeStart, Teller};
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_store::ids::CareEventId;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::changes::{Update, for_history};
 use crate::report::redacted;
@@ -73,9 +72,8 @@ impl Update<'_> {
         mut draft: EventDraft,
     ) -> Result<Option<&CareEvent>, ServiceError> {
         let (removed, case) = (&self.context.redacted, &self.case);
-        let has_new_id = removed.has_record(case, &kind_and_day(draft.kind, draft.started_on))
-            && removed.remove_from_details(case, &mut draft.details.clone());
-        if has_new_id || removed.has_record(case, &draft.source_key) {
+        let sent = || json!({ "kind": draft.kind, "startedOn": draft.started_on, "sourceKey": draft.source_key, "details": draft.details });
+        if removed.has_any(case) && removed.has_record(case, "care_event", &sent()) {
             self.changes.lines.push(redacted(
                 &self.child.reference,
                 draft.kind,

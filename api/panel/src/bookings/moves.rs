@@ -11,6 +11,7 @@ use permanence_core::panel;
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::of_booking::{follow_place, leave_sitting};
 use permanence_core::{Answer, Capability};
+use permanence_service::access::claims::refuse_only_named;
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -53,6 +54,9 @@ pub async fn withdraw(
     reason: String,
 ) -> Result<Judged, ServiceError> {
     let item = load(context, id).await?;
+    if context.services.is_strict() {
+        refuse_only_named(&context.caller, &item.child.case, context.services.today())?;
+    }
     // A client that closes a case and then withdraws its booking does not expect the server to have changed that.
     let is_by_closure = is_deferred_by_closure(&item.booking);
     let admits: Admits =

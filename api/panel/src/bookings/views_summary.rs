@@ -155,5 +155,6 @@ pub(crate) fn operations(
         ("recordDecision", Right::PanelRecord, decides.and(is_heard())),
     ])
     .of_case(booking.case_id)
+    .at(booking.sitting_id)
     .on(case)
 }

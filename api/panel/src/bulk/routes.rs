@@ -9,6 +9,7 @@ use permanence_http::problem::Problem;
 use permanence_http::values::{code, codes, optional_code};
 use permanence_http::{About, Idempotency, IfMatch, Json, Reply, Routes};
 use permanence_service::CouncilContext;
+use permanence_service::access::chairs::not_in_the_chair;
 use permanence_service::external::record::ExternalRef;
 use serde_json::json;
 use uuid::Uuid;
@@ -185,6 +186,9 @@ async fn record_attendance_lists(
     for entry in body.0.sittings {
         let id = entry.sitting_id;
         let record = async {
+            if who.chairing().is_some_and(|it| !it.has(Some(id.into()))) {
+                return Err(not_in_the_chair("/sittingId").into());
+            }
             let list = entry.attendance.read()?;
             attendance::record(&context, id.into(), admits(IfMatch::of(&entry.etag)), list).await?;
             Ok::<_, Problem>(())

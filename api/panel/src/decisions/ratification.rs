@@ -4,11 +4,13 @@
 //! The case is booked on a sitting as usual. The panel's decision on that booking follows the same rules as any other.
 //! Whichever operation records it, it ratifies or refuses the urgent decision. A decision that only defers the booking leaves the ratification open.
 
-use permanence_cases::facts::stated::Stated;
+use chrono::{Days, NaiveDate};
+use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::contract::code::is_favourable;
 use permanence_core::life_cycle::DecisionMove;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Code};
+use permanence_service::calendar::SittingDays;
 use permanence_service::codes::postpones;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
@@ -63,6 +65,23 @@ pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> 
     let mut asked = all.filter(|one| one.code == *RATIFY).map(Draft::from);
     let mut action = asked.next()?;
     asked.for_each(|other| action.add(other));
+    Some(awaited(action))
+}
+
+/// The same for a decision that needs the panel although the policy says nothing.
+pub(super) async fn at_next_sitting(
+    context: &CouncilContext,
+    panel: &Code,
+    decided_on: NaiveDate,
+) -> Result<Option<(Ratification, Draft)>, ServiceError> {
+    let from = decided_on.max(context.services.today());
+    let days = SittingDays::since(context, from).await?;
+    let next = from.succ_opt().and_then(|day| days.first_from(panel.as_str(), day));
+    let due_on = next.or_else(|| from.checked_add_days(Days::new(28)));
+    Ok(due_on.and_then(|on| Draft::own(RATIFY, PANEL_ADMINISTRATOR, on)).map(awaited))
+}
+
+fn awaited(mut action: Draft) -> (Ratification, Draft) {
     action.details = Map::new();
     let action = action
         .saying("Book the case on that sitting. The panel's decision on it completes this task.");
@@ -72,7 +91,7 @@ pub(super) fn asked_for(answers: [&Answer; 2]) -> Option<(Ratification, Draft)> 
         clauses: action.clauses.clone(),
         decision_id: None,
     };
-    Some((ratification, action))
+    (ratification, action)
 }
 
 /// Records the panel's decision on the booking for an urgent decision, and updates the urgent decision accordingly.
@@ -175,21 +194,19 @@ pub(super) async fn note_ratified(
     outcome: &Code,
 ) -> Result<RatificationState, ServiceError> {
     let policy = context.policy(decision.decided_on)?;
-    if item.child.stated.iter().any(|it| matches!(it, Stated::Decision(it) if it.outside_panel)) {
-        let (case_id, to) = (Some(decision.case_id), Some(decision.decided_on));
-        let filter = DecisionFilter { case_id, to, ..DecisionFilter::default() };
-        let (earlier, _) = list(context, filter, true, None, 200).await?;
-        let is_corrected = |urgent: &Decision| {
-            item.decision_id.is_some()
-                && Ratification::of(urgent).and_then(|it| it.decision_id) == item.decision_id
-        };
-        let urgent = earlier.iter().find(|it| {
-            (is_awaited(it) || is_corrected(it))
-                && it.details().request_type.as_ref() == Some(&item.booking.request_type)
-                && is_its_panel(policy, it, item)
-        });
-        decision.note(|details| details.ratifies = urgent.map(|it| it.id));
-    }
+    let (case_id, to) = (Some(decision.case_id), Some(decision.decided_on));
+    let filter = DecisionFilter { case_id, to, ..DecisionFilter::default() };
+    let (earlier, _) = list(context, filter, true, None, 200).await?;
+    let is_corrected = |urgent: &Decision| {
+        item.decision_id.is_some()
+            && Ratification::of(urgent).and_then(|it| it.decision_id) == item.decision_id
+    };
+    let urgent = earlier.iter().find(|it| {
+        (is_awaited(it) || is_corrected(it))
+            && it.details().request_type.as_ref() == Some(&item.booking.request_type)
+            && is_its_panel(policy, it, item)
+    });
+    decision.note(|details| details.ratifies = urgent.map(|it| it.id));
     Ok(match outcome {
         outcome if postpones(policy, outcome) => RatificationState::Awaited,
         outcome if is_favourable(policy.dictionary(), outcome) => RatificationState::Ratified,

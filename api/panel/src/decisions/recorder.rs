@@ -18,7 +18,7 @@ use crate::bookings::item::Item;
 use crate::bookings::record::recommendation_of;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
-use crate::posts::service::Posts;
+use crate::posts::service::{Posts, THE_CHAIR};
 
 pub use super::record::on_behalf_of;
 
@@ -88,10 +88,15 @@ pub(super) async fn note_posts(
     let ratifier = sent.get(&camel(fact::RATIFIED_BY)).and_then(Value::as_str);
     let ratifier = ratifier.filter(|post| *post != decision.decided_by);
     let named = [Some(decision.decided_by.as_str()), ratifier].into_iter().flatten();
+    let is_correction = item.is_some_and(|it| it.decision_id.is_some());
     let note = |post: Code| match declared.is_some() {
         true => {
             let names_worker = is_worker && post.as_str() != Role::SocialWorker.as_str();
             Some(OnBehalf { names_worker, ..posts.declared(&post) })
+        }
+        // The head of service can correct what the panel decided, but not decide in the place of another post.
+        false if is_correction && THE_CHAIR.contains(&post.as_str()) && posts.is_head() => {
+            posts.overriding(&post, case)
         }
         false => posts.on_behalf(&post, Some(case)),
     };

@@ -7,6 +7,7 @@ use permanence_http::outcome::admits;
 use permanence_http::values::{code, optional_code};
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use permanence_service::CouncilContext;
+use permanence_service::access::chairs::not_in_the_chair;
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
@@ -16,7 +17,7 @@ use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
 use crate::offers::decisions::Origin;
-use crate::posts::service::sent_or_own;
+use crate::posts::service::{THE_CHAIR, sent_or_own};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_urgent_decision).add(ratify_urgent_decision);
@@ -117,18 +118,26 @@ impl UrgentDecisionRecord {
 /// Record a decision outside panel
 ///
 /// For requests that cannot wait for the next sitting. The council's policy determines which requests qualify, who may
-/// decide and for which reasons; any other decision returns 422 with the clause. If the policy does not cover urgent
-/// decisions, the decision is recorded, and the missing topics are stored with it.
+/// decide and for which reasons; any other decision returns 422 with the clause. If the policy names no post for
+/// the request, the head of service decides, and strict mode refuses any other post. Such a decision awaits ratification, and
+/// until then it ends no finding and no postponed request.
 #[op(post "/v1/councils/{council}/urgent-decisions", tag = "Panel", also(409, 503))]
 async fn record_urgent_decision(
     who: Authz<scope::PanelRecord>,
     key: Idempotency,
     body: Json<UrgentDecisionRecord>,
 ) -> Reply<Created<DecisionView>> {
-    let context = who.context()?;
+    let mut context = who.context()?;
+    // The post is the authority, and its holder has no sitting yet that would give them the case.
+    context.caller.scope.all |= who.chairing().is_some() && !who.limits().has_left;
     let names_role = body.0.decided_by.is_some();
     let new = body.0.read(&context)?;
     let new = if names_role { new } else { urgent::in_own_post(&context, new).await? };
+    if THE_CHAIR.contains(&new.decided_by.as_str())
+        && who.chairing().is_some_and(|it| !it.is_in_office())
+    {
+        return Err(not_in_the_chair("/decidedBy").into());
+    }
     let origin = Origin::Urgent(new.case_id, new.request_type.clone());
     let record = |once| urgent::record(&context, new, once);
     record_once(&context, &key, origin, record).await

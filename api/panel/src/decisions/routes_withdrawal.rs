@@ -9,7 +9,6 @@ use permanence_http::values::Reason;
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes, Tagged};
 use permanence_store::ids::DecisionId;
 
-use super::authority::{Authority, is_readable};
 use super::record::Decision;
 use super::routes::{DecisionPath, DecisionRecord, record_once};
 use super::service::get;
@@ -47,8 +46,8 @@ pub struct DecisionCorrection {
 /// open follow-ups are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Follow-ups
 /// that are already completed stay completed.
 ///
-/// In strict mode, you must have recorded it or hold the post that decided; otherwise the response is 422 with `post_not_held`.
-/// A head of service can also withdraw that of a panel or its chair.
+/// In strict mode, you must have recorded it, have chaired its item, hold the post that decided or be the head of service.
+/// Otherwise the response is 422 with `post_not_held`.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
 async fn withdraw_decision(
@@ -60,8 +59,10 @@ async fn withdraw_decision(
     let context = who.context()?;
     let id = path.decision_id.into();
     permitted(&who, id).await?;
-    let decided = withdrawal::withdraw(&context, id, admits(version), body.0.reason).await?;
-    let view = DecisionView::checked(&context, &who.scope_of(Right::CasesRead), &decided).await?;
+    let readable = who.scope_of(Right::CasesRead);
+    let decided =
+        withdrawal::withdraw_as(&context, &readable, id, admits(version), body.0.reason).await?;
+    let view = DecisionView::checked(&context, &readable, &decided).await?;
     Ok(Tagged::computed(view, decided.decision.version))
 }
 
@@ -73,7 +74,8 @@ async fn withdraw_decision(
 /// The correction of a decision that is `history` is history too, and is not checked. It keeps the date, the panel and the type
 /// of request, unless it has `decidedOn`, `facts.panel` or `facts.requestType`.
 ///
-/// In strict mode, you must have recorded it or hold the post that decided; otherwise the response is 422 with `post_not_held`.
+/// In strict mode, you must have recorded it, have chaired its item, hold the post that decided or be the head of service.
+/// Otherwise the response is 422 with `post_not_held`.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/correction", tag = "Panel", also(409, 503))]
 async fn correct_decision(
@@ -87,7 +89,10 @@ async fn correct_decision(
     let (id, DecisionCorrection { reason, decision }) = (path.decision_id.into(), body.0);
     let new = decision.read()?;
     let origin = Origin::Sitting(permitted(&who, id).await?.sitting_id);
-    let record = |once| withdrawal::correct(&context, id, admits(version), reason, new, once);
+    let readable = who.scope_of(Right::CasesRead);
+    let record = |once| {
+        withdrawal::correct_as(&context, &readable, id, admits(version), (reason, new), once)
+    };
     record_once(&context, &key, origin, record).await
 }
 
@@ -99,11 +104,6 @@ async fn permitted(who: &Authz<CorrectsDecisions>, id: DecisionId) -> Reply<Deci
     {
         let detail = "Without the permission panel.decide you can change only a decision that you recorded, until its minutes are approved or a letter is issued. Ask the chair.";
         return Err(Problem::new(ProblemCode::Forbidden, detail));
-    }
-    if !is_readable(&who.scope_of(Right::CasesRead), Some(&decided.case)) {
-        let authority =
-            Authority::load(&context, std::iter::once((&decided.decision, false))).await?;
-        authority.refuse_stranger(&context, &decided.decision, false)?;
     }
     Ok(decided.decision)
 }

@@ -1,17 +1,20 @@
 //! Urgent decisions outside panel. The council's policy determines which requests qualify, who may decide and for which
-//! reasons.
+//! reasons. If it names no post, the head of service decides, and that counts once the panel has agreed.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::child::child_load;
 use permanence_cases::closure::refuse_after_closure;
+use permanence_cases::posts::NO_POST;
 use permanence_cases::record::Case;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
+use permanence_core::contract::record::NEEDS_PANEL;
 use permanence_core::rulebook::Panel;
-use permanence_core::{Capability, Code};
+use permanence_core::{Capability, Code, Effect, Facts, Finding};
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, read_sent};
+use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
@@ -20,14 +23,15 @@ use serde_json::json;
 use super::judgement::{MEMBERS, add_decision, ask, not_ahead};
 use super::outcomes::refuse_unknown;
 use super::preparation::decision;
-use super::ratification::{REQUEST_TYPE, asked_for};
+use super::ratification::{REQUEST_TYPE, asked_for, at_next_sitting};
 use super::record::{Decision, DecisionKind};
 use super::recorder::{note_posts, recorder};
 use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn, decided_by_whom};
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
+use crate::posts::record::NOT_HELD;
 use crate::posts::service::{Posts, THE_CHAIR};
-use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels, refuse};
+use crate::refusal::{Member, NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct NewUrgentDecision {
@@ -131,8 +135,14 @@ async fn plan(
     members.extend([(fact::REQUEST_TYPE, "/requestType"), (fact::REASON, "/reason")]);
     refuse(policy, &[&judged.answer, &outcomes], &members, "/outcome")?;
     refuse_unknown(context, decided_on, &with, &new.decision.outcome)?;
+    let is_named = names_posts(context, (&with, decided_on), &new.decided_by, &members).await?;
+    let mut warnings = Vec::from_iter(refuse_unnamed(context, &new.decided_by, is_named)?);
     let actions = &new.decision.actions;
-    let ratification = asked_for([&judged.answer, &outcomes]);
+    let needs_panel = code.filter(|_| !is_named);
+    let mut ratification = asked_for([&judged.answer, &outcomes]);
+    if let Some(panel) = needs_panel.filter(|_| ratification.is_none()) {
+        ratification = at_next_sitting(context, panel, decided_on).await?;
+    }
     let (ratification, action) = ratification.unzip();
     let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
     // No panel sat, so there are no minutes, and the person who decided does the work of its chair.
@@ -149,7 +159,15 @@ async fn plan(
     let (kind, by_role) = (DecisionKind::Urgent, new.decided_by.to_string());
     let mut decided = decision(context, case_id, kind, &new.decision, decided_on, by_role, &judged);
     decided.operation = Capability::UrgentDecision.as_str().to_owned();
-    let findings: Vec<_> = judged.answer.findings.iter().chain(&outcomes.findings).collect();
+    if needs_panel.is_some() {
+        let message = "The policy names no post that may decide this request outside panel. The decision counts once the panel has agreed.";
+        warnings.extend(
+            Code::new("awaits_panel").map(|code| Finding::new(code, Effect::Flag, message)),
+        );
+        decided.details.as_object_mut().map(|it| it.insert(NEEDS_PANEL.to_owned(), true.into()));
+    }
+    let findings: Vec<_> =
+        judged.answer.findings.iter().chain(&outcomes.findings).chain(&warnings).collect();
     decided.findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     let recorded_by = recorder(context).await?;
     decided.note(|details| {
@@ -164,6 +182,43 @@ async fn plan(
     });
     note_posts(context, &mut decided, &child.case, None).await?;
     Ok((decided, child.case, drafts))
+}
+
+/// Whether the rules name the posts that may make this decision: they refuse another. A rule for all decisions that names the chair
+/// means the panel.
+async fn names_posts(
+    context: &CouncilContext,
+    (facts, on): (&Facts, NaiveDate),
+    decided_by: &Code,
+    members: &[Member],
+) -> Result<bool, ServiceError> {
+    let mut other = FactSheet::from(facts.clone());
+    other.code(fact::DECIDED_BY, Code::new(NO_POST).ok().as_ref());
+    let general = (!THE_CHAIR.contains(&decided_by.as_str())).then_some(Capability::Decision);
+    for capability in [Capability::UrgentDecision].into_iter().chain(general) {
+        let answer = context.ask(capability, on, other.clone().into_facts()).await?;
+        // The same facts were accepted with the caller's post.
+        if refuse(context.policy(on)?, &[&answer], members, "").is_err() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Refuses anyone but the head of service if the rules name no post. Without strict mode it returns a warning.
+fn refuse_unnamed(
+    context: &CouncilContext,
+    decided_by: &Code,
+    is_named: bool,
+) -> Result<Option<Finding>, ServiceError> {
+    let message = "The policy names no post that may decide this request outside panel, so only the head of service can.";
+    match is_named || *decided_by == *Role::HeadOfService.as_str() {
+        true => Ok(None),
+        false if context.services.is_strict() => {
+            Err(ServiceError::invalid("/decidedBy", NOT_HELD, message))
+        }
+        false => Ok(Code::new(NOT_HELD).ok().map(|code| Finding::new(code, Effect::Flag, message))),
+    }
 }
 
 /// The panel whose business the request is. The fact `panel` can choose among those that hear it, as the member does.

@@ -11,9 +11,10 @@ use permanence_service::rights::Right;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, Unit, current,
 };
+use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, DecisionId};
 
-use super::authority::note_change;
+use super::authority::{is_readable, note_change};
 use super::decision_maker::decides_later;
 use super::history::{corrected, is_history};
 use super::judgement::{Planned, judge_item};
@@ -52,7 +53,18 @@ pub async fn withdraw(
     admits: Admits,
     reason: String,
 ) -> Result<Decided, ServiceError> {
-    let (decision, _) = withdrawn(context, id, &admits).await?;
+    withdraw_as(context, &context.caller.scope, id, admits, reason).await
+}
+
+/// The same for a caller who can open only these cases.
+pub(super) async fn withdraw_as(
+    context: &CouncilContext,
+    readable: &CaseScope,
+    id: DecisionId,
+    admits: Admits,
+    reason: String,
+) -> Result<Decided, ServiceError> {
+    let (decision, _) = withdrawn(context, readable, id, &admits).await?;
     let withdrawal = Withdrawal { reason, corrected_by: None };
     context
         .work()
@@ -80,14 +92,26 @@ pub async fn correct(
     new: NewDecision,
     once: Idempotent<Decided>,
 ) -> Result<Creation<Decided>, ServiceError> {
+    correct_as(context, &context.caller.scope, id, admits, (reason, new), once).await
+}
+
+/// The same for a caller who can open only these cases.
+pub(super) async fn correct_as(
+    context: &CouncilContext,
+    readable: &CaseScope,
+    id: DecisionId,
+    admits: Admits,
+    (reason, new): (String, NewDecision),
+    once: Idempotent<Decided>,
+) -> Result<Creation<Decided>, ServiceError> {
     // Errors are returned only after the idempotency check: a repeated request must get its first response, although the
     // decision is already withdrawn.
     let planned = async {
-        let (decision, case) = withdrawn(context, id, &admits).await?;
+        let (decision, case) = withdrawn(context, readable, id, &admits).await?;
         let Some(booking_id) = correctable(&decision)? else {
             let mut past =
                 corrected(context, &decision, new).map_err(|error| error.below("/decision"))?;
-            note_change(context, &mut past, &case).await?;
+            note_change(context, &mut past, (&case, true)).await?;
             let by = recorder(context).await?;
             past.note(|details| (details.corrects, details.recorded_by) = (Some(id), Some(by)));
             return Ok((decision, Replacement::Past(Box::new(past))));
@@ -196,13 +220,14 @@ pub(super) fn refuse_for_siblings(new: &NewDecision) -> Result<(), ServiceError>
 /// Loads a decision within the caller's scope that they can withdraw, and sets today as the date of its withdrawal.
 async fn withdrawn(
     context: &CouncilContext,
+    readable: &CaseScope,
     id: DecisionId,
     admits: &Admits,
 ) -> Result<(Decision, Case), ServiceError> {
     let Decided { decision, case, .. } = get(context, id).await?;
     let mut decision = current(Some(decision), admits)?;
     withdrawable(&decision)?;
-    note_change(context, &mut decision, &case).await?;
+    note_change(context, &mut decision, (&case, is_readable(readable, Some(&case)))).await?;
     decision.withdrawn_on = Some(context.services.today());
     Ok((decision, case))
 }

@@ -5,6 +5,7 @@
 //! council. So no response depends on when the job last ran.
 
 mod bookings;
+mod chairs;
 mod children;
 pub(crate) mod closed;
 mod memory;
@@ -17,6 +18,7 @@ mod syncs;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_service::access::chairs::Chairing;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
@@ -102,9 +104,10 @@ pub async fn catch_up(
             && sitting_id.is_none()
             && filter.booking_id.is_none()
             && filter.decision_id.is_none();
-        if of_council && context.caller.scope.all {
+        if of_council && (context.caller.scope.all || Chairing::request_has(None)) {
             crate::duties::actions::settle(context, as_of).await?;
             Box::pin(syncs::settle(context)).await?;
+            Box::pin(chairs::settle(context)).await?;
         }
         done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
     }
@@ -117,7 +120,7 @@ pub(crate) async fn catch_up_within(
     filter: &FollowUpFilter,
     scopes: Vec<CaseScope>,
 ) -> Result<(), ServiceError> {
-    if filter.case_id.is_some() || scopes.iter().any(|it| it.all) {
+    if filter.case_id.is_some() || scopes.iter().any(|it| it.all) || Chairing::request_has(None) {
         return catch_up(context, About::FollowUps(filter), Extent::All).await.map(drop);
     }
     // The removal of another child can give one of these a place.

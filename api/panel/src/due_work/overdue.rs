@@ -51,7 +51,7 @@ pub(super) async fn notify(
             after = last_if_full(&page).map(|last| (last.due_key, last.id));
             page.retain(|it| is_among(only, it.case_id));
             let read = own_work(context).list(async move |conn, caller| {
-                let page = minutes_once(conn, caller, page, MinutesOf::Sitting).await?;
+                let page = minutes_once(conn, (caller, None), page, MinutesOf::Sitting).await?;
                 let page = reviews_once(conn, caller, page).await?;
                 once(conn, caller, page).await
             });

@@ -11,7 +11,8 @@ use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
 use permanence_store::schema::{bookings, cases, follow_ups, sittings};
 use permanence_store::{
-    CaseScope, Conn, Filters as _, Prepared, Row as _, StoreError, load, of_cases, within_scope,
+    CaseScope, Conn, Filters as _, Moment, Prepared, Row as _, StoreError, load, of_cases,
+    within_scope,
 };
 
 use crate::bookings::record::BookingFilter;
@@ -161,4 +162,30 @@ pub(super) async fn bookings_that_may_end(
             .then_some(id)
     };
     Ok(rows.into_iter().filter_map(leaves).collect())
+}
+
+/// The panels that have a sitting to come.
+pub(super) async fn panels_sitting_from(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    day: NaiveDate,
+) -> Result<Vec<String>, StoreError> {
+    let planned = sittings::table
+        .filter(sittings::council.eq(council.as_str()))
+        .filter(sittings::held_on.ge(day))
+        .filter(sittings::status.eq(SittingStatus::Scheduled.as_str()));
+    load!(conn, planned.select(sittings::panel).distinct())
+}
+
+/// The day of the last change before the upgrade that began to ask about the carers' staff, for those of these cases that are older.
+pub(super) async fn upgrade_days(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+) -> Result<Vec<(CaseId, Moment)>, StoreError> {
+    let older = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(cases::id.eq_any(ids))
+        .filter(cases::upgraded_at.is_not_null());
+    load!(conn, older.select((cases::id, cases::upgraded_at.assume_not_null())))
 }

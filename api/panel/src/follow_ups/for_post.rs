@@ -4,7 +4,9 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::service::get as case;
 use permanence_core::Code;
+use permanence_core::contract::code::is_signed;
 use permanence_core::contract::code::task::SEAL_CASE;
+use permanence_service::access::chairs::Chairing;
 use permanence_service::access::claims::is_only_named;
 use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
@@ -16,7 +18,7 @@ use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 
-/// An action with one of these words in its code stands for a signature. Released rulebooks have no other way to say so.
+/// An action with one of these words in its code stands for a signature, even if its rulebook does not put it in that group.
 const SIGNING: [&str; 6] = ["sign", "signoff", "countersign", "endorse", "approve", "authorise"];
 
 impl Completion {
@@ -34,7 +36,7 @@ impl Completion {
         let assigned_to = task.details().assigned_to.flatten();
         let is_assigned = assigned_to.is_some_and(|post| posts.holds(post.as_str(), case.as_ref()))
             || (task.assignee_id.is_some()
-                && !is_signature(task)
+                && !is_signature(context, task)
                 && file.person(me).map(|it| it.id) == task.assignee_id);
         if !is_assigned {
             let note = posts.on_behalf(post, case.as_ref());
@@ -66,7 +68,7 @@ pub(super) async fn check_closing(
     task: &FollowUp,
     on: NaiveDate,
 ) -> Result<(), ServiceError> {
-    closing(context, task, on, signing_post(task).is_some()).await.map(drop)
+    closing(context, task, on, signing_post(context, task).is_some()).await.map(drop)
 }
 
 /// Returns the case, and with `for_posts` a file with the caller's posts.
@@ -109,7 +111,9 @@ pub(crate) fn may_change(
     if right_to_change(task) == Right::AccessManage && !caller.rights.has(Right::AccessManage) {
         return Err(lacks(Right::AccessManage));
     }
-    if !is_own && case.is_some_and(|it| is_only_named(caller, it, services.today())) {
+    let chairs = |case: &Case| Chairing::of_request().is_some_and(|it| it.has_case(case.id));
+    if !is_own && case.is_some_and(|it| is_only_named(caller, it, services.today()) && !chairs(it))
+    {
         let message =
             "This task belongs to another person, and your post on this case covers only your own.";
         return Err(ServiceError::invalid("", "post_not_held", message));
@@ -133,18 +137,20 @@ pub(crate) fn may_close(
     if let Some(right) = needed.filter(|it| !rights.has(*it)) {
         return Err(lacks(right));
     }
-    let Some(post) = signing_post(task) else { return Ok(()) };
+    let Some(post) = signing_post(context, task) else { return Ok(()) };
     Posts::in_file(context, file, on)?.require(context, post.as_str(), case)
 }
 
 /// The post whose signature a task stands for.
-pub(crate) fn signing_post(task: &FollowUp) -> Option<&Code> {
-    task.responsible_role.as_ref().filter(|_| is_signature(task))
+pub(crate) fn signing_post<'a>(context: &CouncilContext, task: &'a FollowUp) -> Option<&'a Code> {
+    task.responsible_role.as_ref().filter(|_| is_signature(context, task))
 }
 
-fn is_signature(task: &FollowUp) -> bool {
+fn is_signature(context: &CouncilContext, task: &FollowUp) -> bool {
+    let mut editions = context.council.policy().editions().iter();
     task.kind == FollowUpKind::Action
-        && task.code.as_str().split('_').any(|it| SIGNING.contains(&it))
+        && (task.code.as_str().split('_').any(|it| SIGNING.contains(&it))
+            || editions.any(|it| is_signed(it.dictionary().vocabulary(), &task.code)))
 }
 
 /// The permission for the operation that one of the server's own tasks asks for.

@@ -56,11 +56,14 @@ pub(crate) async fn household(
     let stay_together =
         |since: NaiveDate| own_moves.first_after(since) == their_moves.first_after(since);
     let (own, theirs) = (carers(one.0, own_moves), carers(other.0, their_moves));
+    // Equal text can be a note such as "Details withheld".
+    let is_one_home = own.intersection(&theirs).any(|(person, _)| person.is_some())
+        || own_moves.latest.zip(their_moves.latest).is_none_or(|(one, other)| one == other);
     // If each case also names a carer whom the other lacks, the common one may give short breaks to both.
     let named = match own.intersection(&theirs).count() {
         _ if own.is_empty() || theirs.is_empty() => None,
         0 => Some(false),
-        common => (common == own.len().min(theirs.len())).then_some(true),
+        common => (common == own.len().min(theirs.len()) && is_one_home).then_some(true),
     };
     Ok(match (named, stated(one.1, other.1).or_else(|| stated(other.1, one.1))) {
         (Some(false), _) | (_, Some(false)) => Household::Different,

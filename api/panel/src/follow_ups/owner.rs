@@ -7,6 +7,7 @@ use permanence_core::contract::code::{
     PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
 };
 use permanence_core::rulebook::Policy;
+use permanence_service::access::store_chairs::{Wanted, chairs as business};
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
@@ -124,10 +125,18 @@ impl<'a> Owner<'a> {
                 chairs.extend(Chair::in_file(self.policy, &file, Some(id), item).named);
             }
         }
+        let (posts, now) =
+            (context.services.chair_posts(&context.caller.council), context.services.now());
+        let cases = file.case_ids().to_vec();
         let read = context.work().list(async move |conn, caller| {
             let mut accounts = Accounts::default();
+            if let Some(posts) = &posts {
+                accounts.business =
+                    business(conn, &caller.council, posts, Wanted::Cases(&cases), now).await?;
+            }
             for person in distinct(chairs) {
                 let roles = roles_used(conn, &caller.council, &person).await?;
+                accounts.heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));
                 if roles.iter().any(|it| !reach(*it, Right::PanelDecide).is_none()) {
                     accounts.chairs.insert(person);
                 }
@@ -174,11 +183,14 @@ impl List<'_> {
     fn acts_as(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
         let Holders { named, found } = self.holders(post, task, case, [self.me]);
         let can = |person: &String| match is_chair(post) {
-            true => self.staff.can_chair(person, case),
+            true => self.staff.can_chair(person, task, case),
             false => self.staff.can_work(person, case),
         };
-        if named.contains(&self.me.reference) || named.iter().any(can) {
-            return named.contains(&self.me.reference);
+        let is_named = named
+            .iter()
+            .any(|it| self.me.stands_for(it, case.filter(|_| !is_chair(post)), self.staff.today));
+        if is_named || named.iter().any(can) {
+            return is_named;
         }
         // A closed case gets no new social worker.
         let is_vacant =
@@ -221,7 +233,8 @@ impl List<'_> {
             let known = found.iter().filter(|it| it.fit == Fit::Holds);
             let mut known = known.map(|it| &it.person.reference).peekable();
             match (named.is_empty() && post != *SOCIAL_WORKER, is_chair(&post)) {
-                (false, true) => !named.iter().any(|it| staff.can_chair(it, case)),
+                (true, true) if !staff.is_business(None, task) => true,
+                (false, true) => !named.iter().any(|it| staff.can_chair(it, task, case)),
                 (false, false) => !named.iter().any(can),
                 // Only tokens may have the post. That is enough, unless a restriction or the lack of a team keeps them out.
                 _ if known.peek().is_none() => {

@@ -6,6 +6,7 @@ use permanence_cases::store::case_get;
 use permanence_core::panel::Notice;
 use permanence_core::tasks::Returns;
 use permanence_core::{ClauseId, Code, evaluation};
+use permanence_service::access::chairs::Chairing;
 use permanence_service::pages::one_more;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::Conn;
@@ -154,7 +155,10 @@ pub async fn list(
         let (found, next) = seal.page(found, limit, |last| (last.due_key, last.id));
         let found =
             if filter.is_of_one_child() { found } else { once(conn, caller, found).await? };
-        Ok::<_, ServiceError>((minutes_once(conn, caller, found, MinutesOf::Children).await?, next))
+        Ok::<_, ServiceError>((
+            minutes_once(conn, (caller, None), found, MinutesOf::Children).await?,
+            next,
+        ))
     })
     .await
 }
@@ -174,7 +178,7 @@ pub(super) async fn get(
     context.services.store.read(read).await
 }
 
-/// Loads a follow-up if its case is within the caller's scope. One without a case requires the whole council.
+/// Loads a follow-up if its case is within the caller's scope. One without a case is for the whole council, and for a chair.
 pub(super) async fn visible(
     conn: &mut Conn,
     caller: &Caller,
@@ -183,7 +187,7 @@ pub(super) async fn visible(
     let found = follow_up_get(conn, &caller.council, id).await?.ok_or(ServiceError::NotFound)?;
     let seen = match found.case_id {
         Some(case_id) => case_get(conn, &caller.council, &caller.scope, case_id).await?.is_some(),
-        None => caller.scope.all,
+        None => caller.scope.all || Chairing::request_has(found.sitting_id),
     };
     if seen { Ok(found) } else { Err(ServiceError::NotFound) }
 }

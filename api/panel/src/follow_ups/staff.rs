@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
+use permanence_service::access::chairs::Chairs;
 use permanence_service::access::readers::{Access, Ways};
 use permanence_service::case_people::needs_naming;
 use permanence_service::rights::{Right, Role, reach};
@@ -19,6 +20,10 @@ use crate::posts::holders::Candidate;
 pub(crate) struct Accounts {
     /// Those in the chair of a sitting who work in a role that can do a chair's tasks.
     pub(super) chairs: BTreeSet<String>,
+    /// Those of them who are a head of service, and so see every case.
+    pub(super) heads: BTreeSet<String>,
+    /// What the role `panel_chair` covers, unless that is every case.
+    pub(super) business: Option<Chairs>,
     /// The recorded people and the social workers who have never worked here.
     pub(super) missing: BTreeSet<String>,
     /// All recorded people.
@@ -44,8 +49,12 @@ impl Staff<'_> {
         let roles = || person.roles.iter().filter_map(|it| Role::parse(it.as_str()));
         // Their token may have the team that their record lacks.
         let has_team = case.team.is_some() && (person.team.is_none() || person.team == case.team);
-        let mut reaches = roles().map(|it| reach(it, Right::PanelRead));
-        let is_covered = reaches.any(|it| it.council || (it.teams && has_team));
+        let is_lent = self.file.guards.get(&case.id).is_some_and(|it| it.loan(reference).is_some());
+        let is_covered = is_lent
+            || roles().any(|it| {
+                self.covers(it, reference, Some(case))
+                    || (reach(it, Right::PanelRead).teams && has_team)
+            });
         let needs_claim =
             roles().next().is_some() || person.roles.iter().any(|it| needs_naming(it.as_str()));
         let claims = self.file.claims(case.id);
@@ -69,7 +78,7 @@ impl Staff<'_> {
         let roles = self.file.person(person).into_iter().flat_map(|it| &it.roles);
         let mut roles = roles.filter_map(|it| Role::parse(it.as_str()));
         let mut claims = case.into_iter().flat_map(|it| self.file.claims(it.id));
-        roles.any(|it| reach(it, Right::PanelRead).council)
+        roles.any(|it| self.covers(it, person, case))
             || claims.any(|it| it.person == person && it.holds_on(self.today))
     }
 
@@ -79,8 +88,18 @@ impl Staff<'_> {
             && self.is_admitted(chair, case)
     }
 
-    pub(super) fn can_chair(&self, person: &str, case: Option<&Case>) -> bool {
-        self.accounts.chairs.contains(person) && self.is_available(person, case)
+    pub(super) fn can_chair(&self, person: &str, task: &FollowUp, case: Option<&Case>) -> bool {
+        self.accounts.chairs.contains(person)
+            && self.is_available(person, case)
+            && (self.accounts.heads.contains(person) || self.is_business(Some(person), task))
+    }
+
+    /// Whether the role `panel_chair` shows a task to this person; without one, to anyone.
+    pub(super) fn is_business(&self, person: Option<&str>, task: &FollowUp) -> bool {
+        self.accounts
+            .business
+            .as_ref()
+            .is_none_or(|it| it.has(person, task.case_id, task.sitting_id))
     }
 
     /// Whether a person has signed in, or their record gives them a role with which they can.
@@ -96,6 +115,13 @@ impl Staff<'_> {
         let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
         let access = guard.map(|it| it.access(person, Ways::LASTING));
         matches!(access, Some(Access::Without(it)) if it.covers(task.id.untyped()))
+    }
+
+    /// Whether a role covers the whole council, or a case as the business of a chair.
+    fn covers(&self, role: Role, person: &str, case: Option<&Case>) -> bool {
+        let business = self.accounts.business.as_ref().filter(|_| role == Role::PanelChair);
+        reach(role, Right::PanelRead).council
+            && business.is_none_or(|it| it.has(Some(person), case.map(|it| it.id), None))
     }
 
     fn is_admitted(&self, person: &str, case: Option<&Case>) -> bool {

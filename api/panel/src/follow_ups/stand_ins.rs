@@ -3,6 +3,7 @@
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::code::task::{BOOK_AGAIN, CORRECT_MINUTES};
 use permanence_service::Caller;
+use permanence_service::access::chairs::Chairing;
 use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
@@ -20,14 +21,14 @@ pub(crate) enum MinutesOf {
 
 pub(crate) async fn minutes_once(
     conn: &mut Conn,
-    caller: &Caller,
+    (caller, chairing): (&Caller, Option<&Chairing>),
     mut all: Vec<FollowUp>,
     shown: MinutesOf,
 ) -> Result<Vec<FollowUp>, StoreError> {
     let may_yield = |it: &FollowUp| match shown {
-        // Only a caller with all cases sees the sitting's task.
+        // Only its chair and a caller with all cases see the sitting's task.
         MinutesOf::Sitting => {
-            caller.scope.all
+            (caller.scope.all || chairing.is_some_and(|own| own.has(it.sitting_id)))
                 && it.case_id.is_some()
                 && it.assignee_id.is_none()
                 && [MINUTES, CORRECT_MINUTES].contains(&it.code.as_str())

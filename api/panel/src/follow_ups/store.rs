@@ -114,6 +114,18 @@ pub(crate) async fn follow_up_list_of_kinds(
     filter: &FollowUpFilter,
     page: (Option<&(NaiveDate, FollowUpId)>, i64),
 ) -> Result<Vec<FollowUp>, StoreError> {
+    follow_up_list_within(conn, council, Some(scope), kinds, filter, page).await
+}
+
+/// Without a scope, it lists the follow-ups that have no case.
+pub(crate) async fn follow_up_list_within(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: Option<&CaseScope>,
+    kinds: &[FollowUpKind],
+    filter: &FollowUpFilter,
+    page: (Option<&(NaiveDate, FollowUpId)>, i64),
+) -> Result<Vec<FollowUp>, StoreError> {
     use follow_ups::dsl;
     let kinds: Vec<&str> = kinds.iter().map(|kind| kind.as_str()).collect();
     let wanted = |standing: FollowUpStanding, state: FollowUpState| {
@@ -139,8 +151,11 @@ pub(crate) async fn follow_up_list_of_kinds(
             .select(FollowUpRow::as_select())
             .limit(page.1)
             .into_boxed::<Db>();
-        within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        if let Some(scope) = scope {
+            within_scope!(query, council, scope, case: dsl::case_id, sitting: dsl::sitting_id);
+        }
         query = query
+            .filter_if(scope.is_none(), dsl::case_id.is_null())
             .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
             .filter_some(filter.booking_id, |id| dsl::booking_id.eq(id))
             .filter_some(filter.sitting_id, |id| dsl::sitting_id.eq(id))

@@ -9,6 +9,7 @@ use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::rulebook::{About, Form, Policy};
 use permanence_host::plugins::What;
+use permanence_service::access::chairs::Chairing;
 use permanence_service::merge_patch::merged;
 use permanence_service::schema_check::fits;
 use permanence_service::{
@@ -139,7 +140,9 @@ pub async fn list(
     let asking = &context.caller;
     let about = match case_id {
         Some(case_id) => FormsAbout::Case(case_id),
-        None => FormsAbout::Council((!asking.scope.all).then(|| asking.actor.id.clone())),
+        None => FormsAbout::Council(
+            (!asking.scope.all && !Chairing::request_has(None)).then(|| asking.actor.id.clone()),
+        ),
     };
     let key = |submission: &FormSubmission| submission.id;
     let page = context.work().page(limit, key, async move |conn, caller, rows| {
@@ -205,7 +208,7 @@ async fn find(
         let found = form_submission_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
         let seen = match found.case_id {
             Some(case_id) => case_get(conn, council, scope, case_id).await?.is_some(),
-            None => scope.all || found.submitted_by == actor.id,
+            None => scope.all || Chairing::request_has(None) || found.submitted_by == actor.id,
         };
         if seen { Ok(found) } else { Err(ServiceError::NotFound) }
     };

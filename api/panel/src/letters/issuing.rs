@@ -104,23 +104,30 @@ pub(crate) async fn issue_as(
     let mut letter = load(context, (FollowUpKind::Letter, id)).await?;
     done.sent_to(context, &sent_to)?;
     let mut done = done.for_post(context, &letter).await?;
+    let mut theirs = None;
     if draft.is_none() && letter.details().draft.is_none() {
         let siblings = text::siblings(context, &letter).await?;
-        let theirs = siblings.iter().find_map(|it| it.follow_up.details().draft);
-        draft = theirs.map(|DraftedLetter { facts, text, .. }| LetterDraft { facts, text });
+        theirs = siblings.iter().find_map(|it| it.follow_up.details().draft);
+        draft = theirs
+            .clone()
+            .map(for_sibling)
+            .map(|DraftedLetter { facts, text, .. }| LetterDraft { facts, text });
     }
     if let Some(draft) = draft {
         let kept = drafted(context, &letter, draft).await?;
         done.details.extend(FollowUpDetails::members(|details| details.draft = Some(kept)));
         letter.add_details(done.details.clone());
     }
-    let facts = letter.details().draft.unwrap_or_default().facts;
+    // The letter that goes out has what was typed for the sibling.
+    let mut whole = letter.clone();
+    whole.set_details(|details| details.draft = theirs);
+    let facts = whole.details().draft.unwrap_or_default().facts;
     if let Some((answer, lacking)) = ask(context, &letter, &facts).await? {
         refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
     }
     let (work, today) = (context.work(), context.services.today());
     let content = text::letter(context, &letter, &[], today).await?;
-    let (joint, twins) = for_siblings(context, &letter).await?;
+    let (joint, twins) = for_siblings(context, &whole).await?;
     work.write(async move |unit| {
         let mut letter = load_in_txn(unit, id, &admits).await?;
         let sent_to = joined(letter.details().sent_to.unwrap_or_default(), &sent_to);
@@ -168,18 +175,24 @@ async fn for_siblings(
     let mut copies = Vec::new();
     for twin in siblings.into_iter().map(|it| it.follow_up) {
         let mut own = FollowUp { details: letter.details.clone(), ..twin.clone() };
-        // What was typed stays with the child for whom it was typed.
-        if let Some(mut draft) = letter.details().draft {
-            draft.facts.retain(|name, _| !name.starts_with("child"));
-            if twin.details().draft.is_none_or(|it| it.text != draft.text) {
-                let note = "This part of the letter is in the file of a brother or sister.";
-                draft.text = draft.text.map(|_| note.to_owned());
+        if let Some(draft) = letter.details().draft {
+            let text = draft.text.clone();
+            let mut draft = for_sibling(draft);
+            if twin.details().draft.is_some_and(|it| it.text == text) {
+                draft.text = text;
             }
             own.set_details(|details| details.draft = Some(draft));
         }
         copies.push((twin, text::letter(context, &own, &[], today).await?));
     }
     Ok((Some(digest_of(&joint).map_err(StoreError::from)?), copies))
+}
+
+/// A draft as a sibling's file has it. What was typed stays with the child for whom it was typed.
+fn for_sibling(mut draft: DraftedLetter) -> DraftedLetter {
+    let note = "This part of the letter is in the file of a brother or sister.";
+    draft.facts.retain(|name, _| !name.starts_with("child"));
+    DraftedLetter { text: draft.text.map(|_| note.to_owned()), ..draft }
 }
 
 /// Stores the text for a child's file, and notes its digest and that of a `joint` letter.

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
+use permanence_core::Code;
 use permanence_core::Finding;
 use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, Right, scope};
@@ -13,6 +14,7 @@ use permanence_http::{
     Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
     Patch, Path, Query, Reply, Routes, Tagged,
 };
+use permanence_service::ServiceError;
 use uuid::Uuid;
 
 use super::record::{MemberFilter, PanelMember};
@@ -223,6 +225,10 @@ async fn appoint_member(
 ) -> Reply<Created<MemberView>> {
     let context = who.context()?;
     let body = body.0;
+    if who.chairing().is_some() {
+        let panel = context.panel(context.services.today(), body.panel.as_deref())?;
+        refuse_to_chair(&who, &panel.code, &body.role)?;
+    }
     let new = Appointment {
         panel: optional_code("/panel", body.panel.as_ref())?,
         role: code("/role", &body.role)?,
@@ -276,6 +282,10 @@ async fn update_member(
     let (context, id) = (who.context()?, path.member_id.into());
     let stored = async |_: &_| Ok(MemberView::new(&service::get(&context, id).await?, Vec::new()));
     let body = body.read(stored).await?;
+    if who.chairing().is_some() {
+        let member = service::get(&context, id).await?;
+        refuse_to_chair(&who, &member.panel, member.role.as_str())?;
+    }
     let change = MemberChange {
         name: kept("/name", body.name)?,
         person_ref: body.person_ref.into_change().map(|it| it.map(owned_id)),
@@ -288,4 +298,18 @@ async fn update_member(
     let member = service::update(&context, id, admits(version), change).await?;
     let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
     Ok(Tagged::new(MemberView::new(&member, findings), member.version))
+}
+
+/// A chair manages only the other members of their own panels, or they could widen their own access.
+fn refuse_to_chair(
+    who: &Authz<scope::PanelManage>,
+    panel: &Code,
+    post: &str,
+) -> Result<(), ServiceError> {
+    who.chairing().map_or(Ok(()), |it| it.require_panel(panel))?;
+    if who.services().chair_posts(who.council()).is_some_and(|it| it.has(panel.as_str(), post)) {
+        let message = "Only the panel administrator or the head of service can appoint a chair, or change their term.";
+        return Err(ServiceError::invalid("", "post_not_held", message));
+    }
+    Ok(())
 }

@@ -9,6 +9,9 @@ use super::record::{MinutesContent, MinutesItem, MinutesPerson};
 use super::service::Shown;
 use crate::attendance::record::Capacity;
 
+/// What a reader gets in place of a discussion that is also about a child whom they may not see.
+const LEFT_OUT: &str = "[This discussion is left out, because it is also about another child.]";
+
 impl MinutesItem {
     pub(super) fn is_heard_with(&self, other: &Self) -> bool {
         self.booking_id == other.booking_id
@@ -56,7 +59,9 @@ impl MinutesContent {
         // A client may send back what it has read.
         let source =
             self.items.iter().find(|it| it.booking_id == id).and_then(|it| self.source_of(it));
-        if text.is_some() && source.is_some_and(|it| it.discussion.as_ref() == text) {
+        if text.is_some_and(|text| {
+            source.is_some_and(|it| it.discussion.as_ref() == Some(text) || text == LEFT_OUT)
+        }) {
             return;
         }
         for item in &mut self.items {
@@ -69,7 +74,7 @@ impl MinutesContent {
         }
     }
 
-    /// Gives each item the discussion to which it refers, if that is on an unrestricted case within the scope. The copies of version
+    /// Gives each item the discussion to which it refers, if that is on an unrestricted case within the scope, or else a note. The copies of version
     /// 1.0.0 follow the same rule, and stay if the sibling's item is gone.
     pub async fn share_discussions(
         &mut self,
@@ -86,7 +91,8 @@ impl MinutesContent {
             let Some((case_id, text)) = source else { continue };
             let is_shared =
                 case_get(conn, council, scope, case_id).await?.is_some_and(|it| !it.restricted);
-            item.discussion = item.discussion.take().or(text).filter(|_| is_shared);
+            let text = item.discussion.take().or(text);
+            item.discussion = text.map(|text| if is_shared { text } else { LEFT_OUT.to_owned() });
         }
         Ok(())
     }

@@ -216,6 +216,7 @@ fn operations(minutes: &Minutes, lacks_recipients: bool, has_draft: bool) -> Ope
         ),
         ("draftMinutes", Right::PanelRecord, refuse_second_draft(has_draft)),
     ])
+    .at(minutes.sitting_id)
     .without_if(minutes.status == MinutesStatus::Distributed && !is_to_send, "distributeMinutes")
     .without_if(minutes.status == MinutesStatus::Superseded, "draftMinutes")
 }

@@ -23,6 +23,7 @@ use crate::decisions::judgement::not_before_sitting;
 use crate::decisions::outcomes::{outcomes_of, outcomes_of_request};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::papers::service::{Keeping, judge_keeping, keeping_posts};
+use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_get;
 
@@ -259,6 +260,11 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
         let (Ok(requested_by), Ok(decided_by)) = (Code::new(TEAM_MANAGER), Code::new(post)) else {
             continue;
         };
+        let held = OnBehalf::check(
+            context,
+            posts.overriding(&decided_by, &item.child.case).as_slice(),
+            "",
+        );
         let keeping = Keeping { requested_by, decided_by, reason: "Any reason.".to_owned() };
         let allowed = match judge_keeping(context, item, &keeping).await {
             // The caller chooses the other fields.
@@ -269,7 +275,7 @@ async fn keeps(context: &CouncilContext, item: &Item) -> Check {
             }
             other => other.map(drop),
         };
-        tried.push(posts.require(context, post, Some(&item.child.case)).and(allowed));
+        tried.push(held.and(allowed));
     }
     any_of(tried)
 }

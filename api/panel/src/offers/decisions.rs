@@ -2,7 +2,7 @@
 
 use permanence_cases::record::Case;
 use permanence_core::Code;
-use permanence_service::rights::Right;
+use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
@@ -103,7 +103,8 @@ impl DecisionOffers {
 
     pub(crate) fn checks(&self, decision: &Decision, case: Option<&Case>) -> Checks {
         let is_readable = is_readable(&self.readable, case);
-        let changes = self.authority.may_change(&self.context, decision, case, is_readable);
+        let changes =
+            self.authority.may_change(&self.context, decision, case, is_readable).map(drop);
         let decides = |id: BookingId| self.hearings.decides(id);
         let mut ratifying = self.ratifying(decision).map(|it| decides(it.id)).peekable();
         let ratifies = match ratifying.peek() {
@@ -142,7 +143,10 @@ impl DecisionOffers {
     /// only a post can keep them from a correction.
     fn bookings_for(&self, decision: &Decision) -> Vec<(BookingId, SittingId)> {
         let own = correctable(decision).ok().flatten().zip(decision.sitting_id);
-        let own = own.filter(|_| Posts::are_required(&self.context));
+        let own = own.filter(|_| {
+            Posts::are_required(&self.context)
+                && !self.context.caller.rights.has_role(Role::HeadOfService)
+        });
         own.into_iter().chain(self.ratifying(decision).map(|it| (it.id, it.sitting_id))).collect()
     }
 

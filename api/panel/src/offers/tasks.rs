@@ -62,7 +62,7 @@ impl TaskOffers {
         let of_chair = tasks.iter().copied().filter(|it| takes_approval(it));
         let of_chair = of_chair.chain(open().filter(|it| Step::of(it) == Some(Step::Approve)));
         let mut wanted: Vec<Option<SittingId>> = of_chair.map(|it| it.sitting_id).collect();
-        wanted.extend(open().filter_map(signing_post).map(|_| None));
+        wanted.extend(open().filter_map(|it| signing_post(context, it)).map(|_| None));
         let mut offers = Self { own, ..Self::with_posts(context, wanted).await? };
         let depends_on_owner = |task: &&FollowUp| {
             let may = |is_own| offers.closes(task, case(task), is_own).is_ok();

@@ -53,7 +53,7 @@ pub(crate) enum Part {
     Terms,
     /// The appointments of the person with this reference.
     TermsOf(String),
-    /// The record of that person.
+    /// The record of that person, and of those for whom they cover.
     Person(String),
 }
 
@@ -116,6 +116,10 @@ impl PanelFile {
     /// Sets the sittings for which further parts are loaded.
     pub(crate) fn for_sittings(self, ids: impl IntoIterator<Item = SittingId>) -> Self {
         Self { sitting_ids: distinct(ids), ..self }
+    }
+
+    pub(crate) fn case_ids(&self) -> &[CaseId] {
+        &self.case_ids
     }
 
     pub(crate) fn bookings(&self, case: CaseId) -> &[Booking] {

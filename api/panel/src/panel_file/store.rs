@@ -1,7 +1,6 @@
 //! Loads the parts of a file.
 
 use std::collections::HashMap;
-use std::slice::from_ref;
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
@@ -28,6 +27,7 @@ use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_list, panel_member_list_of_person};
 use crate::minutes::store::revisions_of_sittings;
 use crate::people::record::{PersonFilter, PersonKind};
+use crate::people::store::person_list_with_covered;
 use crate::people::store::{person_list, person_list_known};
 use crate::sittings::store::sitting_list_by_ids;
 
@@ -149,7 +149,7 @@ impl PanelFile {
                 self.terms = panel_member_list(conn, council, &all, None, ALL_ROWS).await?;
             }
             Part::Person(reference) => {
-                self.people = person_list_known(conn, council, &[], from_ref(&reference)).await?;
+                self.people = person_list_with_covered(conn, council, &reference).await?;
             }
             Part::TermsOf(reference) => {
                 self.terms = panel_member_list_of_person(conn, council, &reference).await?;

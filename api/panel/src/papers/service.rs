@@ -283,7 +283,7 @@ pub async fn keep_on_list(
     let edition = judge_keeping(context, &item, &keeping).await?;
     let Keeping { requested_by, decided_by, reason } = keeping;
     let posts = keeping_posts(context, &item).await?;
-    let note = posts.on_behalf(&decided_by, Some(&item.child.case));
+    let note = posts.overriding(&decided_by, &item.child.case);
     OnBehalf::check(context, note.as_slice(), "/decidedBy")?;
     let maintained = Maintained { requested_by, decided_by, on: today, edition };
     change(context, item, admits, reason, move |booking| {
@@ -325,10 +325,7 @@ pub(crate) async fn keeping_posts<'a>(
     context: &'a CouncilContext,
     item: &Item,
 ) -> Result<Posts<'a>, ServiceError> {
-    Ok(Posts::of(context, context.services.today())
-        .await?
-        .on_panel(&item.sitting.panel)
-        .chaired_by(item.chairing()))
+    Ok(Posts::of(context, context.services.today()).await?.hearing(item))
 }
 
 audited!(Paper as PAPERWORK, case_id);

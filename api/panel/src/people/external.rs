@@ -10,8 +10,6 @@ use super::record::Person;
 use super::service::{NewPerson, PersonChanges, create, update};
 use super::store::person_find_by_reference;
 
-pub use crate::released::put_person as put;
-
 /// Reads a person by their id in another system.
 pub async fn get(context: &CouncilContext, key: &ExternalRef) -> Result<Person, ServiceError> {
     let id = find(&context.services, &context.caller, ReferredKind::Person, key).await?;

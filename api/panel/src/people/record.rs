@@ -43,6 +43,12 @@ pub struct Person {
     /// Whether they get one message a day instead of each by itself.
     #[serde(default)]
     pub daily_summary: bool,
+    /// The user id of the colleague who covers for them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub covered_by: Option<String>,
+    /// The last day of that cover.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub covered_until: Option<NaiveDate>,
 }
 
 impl Person {

@@ -2,8 +2,8 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
-use permanence_core::identifier::spellings;
-use permanence_http::auth::{Authz, Right, scope};
+use permanence_core::identifier::{owned_id, spellings};
+use permanence_http::auth::{Authz, Right, Role, scope};
 use permanence_http::clearing::{Members, cleared};
 use permanence_http::outcome::{admits, created, naming_duplicate, once};
 use permanence_http::problem::{Problem, ProblemCode};
@@ -12,10 +12,12 @@ use permanence_http::{
     Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
     Patch, Path, Query, Reply, Routes, Tagged,
 };
+use permanence_service::access::chairs::Chairing;
 use permanence_service::external::record::ExternalRef;
 use permanence_service::{CouncilContext, ServiceError};
 use uuid::Uuid;
 
+use super::cover::CoverChanges;
 use super::record::{Person, PersonFilter, PersonKind};
 use super::service;
 use super::service::{NewPerson, PersonChanges};
@@ -157,6 +159,13 @@ pub struct PersonUpdate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub clear: Option<Vec<String>>,
+    /// The colleague who covers for the person's leave, by user id, email address or name.
+    #[rule(len(1, 200))]
+    #[schema(example = json!(null))]
+    pub covered_by: Patch<String>,
+    /// Last day of the cover.
+    #[schema(example = json!(null))]
+    pub covered_until: Patch<NaiveDate>,
 }
 
 impl Clearable for PersonUpdate {
@@ -169,6 +178,8 @@ impl Clearable for PersonUpdate {
             "/note",
             "/leftOn",
             "/dailySummary",
+            "/coveredBy",
+            "/coveredUntil",
         ],
         booleans: &["/dailySummary"],
         generated: &[
@@ -243,6 +254,12 @@ pub struct PersonView {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(person.version).into())]
     pub etag: String,
+    /// The user id of the colleague who covers for the person's leave.
+    #[rule(len(1, 200))]
+    #[schema(example = "sw-105")]
+    pub covered_by: Option<String>,
+    /// Last day of the cover.
+    pub covered_until: Option<NaiveDate>,
 }
 
 /// List people
@@ -321,8 +338,21 @@ fn is_own(context: &CouncilContext, person: &Person) -> bool {
     person.reference.as_ref() == Some(&context.caller.actor.id)
 }
 
+fn is_manager_of(context: &CouncilContext, person: &Person) -> bool {
+    person.team.as_ref().is_some_and(|team| context.caller.scope.teams.contains(team))
+}
+
+/// A chair has the permission only while they are in office.
+fn manages_people(context: &CouncilContext) -> bool {
+    let rights = context.caller.rights;
+    rights.has(Right::PanelManage)
+        && (rights.has_role(Role::PanelAdministrator)
+            || Chairing::of_request().is_none_or(|it| it.is_in_office()))
+}
+
 fn view(context: &CouncilContext, person: &Person) -> PersonView {
-    let may_change = context.caller.rights.has(Right::PanelManage) || is_own(context, person);
+    let may_change =
+        manages_people(context) || is_own(context, person) || is_manager_of(context, person);
     PersonView { operations: operations(may_change), ..PersonView::from(person) }
 }
 
@@ -338,6 +368,9 @@ pub(super) fn shown(context: &CouncilContext, person: &Person) -> Tagged<PersonV
 ///
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. A person who has left keeps their
 /// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record.
+///
+/// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts and tasks. The person, the
+/// manager of their team, the panel administrator and the head of service can set them.
 #[op(patch "/v1/councils/{council}/people/{personId}", tag = "People", also(409))]
 async fn update_person(
     who: Authz<scope::PanelRead>,
@@ -361,16 +394,36 @@ async fn update_person(
         external_key: None,
         daily_summary: body.daily_summary,
     };
-    if !context.caller.rights.has(Right::PanelManage) {
+    let cover = CoverChanges {
+        by: body.covered_by.into_change().map(|it| it.map(owned_id)),
+        until: body.covered_until.into_change(),
+    };
+    let (rights, forbidden) =
+        (context.caller.rights, |detail| Problem::new(ProblemCode::Forbidden, detail));
+    if !(manages_people(&context) && rights.has(Right::CasesWrite) && who.reach().council) {
         let person = service::get(&context, id).await?;
-        let detail = "Without the permission panel.manage you can change only dailySummary, in your own record.";
-        let own = changes.only_own(&person).filter(|_| is_own(&context, &person));
-        changes = own.ok_or_else(|| Problem::new(ProblemCode::Forbidden, detail))?;
+        let (is_own, is_manager) = (is_own(&context, &person), is_manager_of(&context, &person));
+        let covers = cover.changes(&person);
+        if covers && !(is_manager || (is_own && rights.has(Right::CasesWrite))) {
+            return Err(forbidden(
+                "Only the person, the manager of their team, the panel administrator or the head of service can arrange cover.",
+            ));
+        }
+        // A chair's own record gives posts.
+        let is_limited = who.chairing().is_some()
+            && (is_own || changes.reference == Some(Some(context.caller.actor.id.clone())));
+        if !manages_people(&context) || is_limited {
+            let detail = "Without the permission panel.manage you can change only dailySummary, in your own record.";
+            let is_allowed = |own: &PersonChanges| {
+                is_own
+                    || (is_manager && own.daily_summary.is_none_or(|it| it == person.daily_summary))
+            };
+            changes =
+                changes.only_own(&person).filter(is_allowed).ok_or_else(|| forbidden(detail))?;
+        }
     }
-    Ok(shown(
-        &context,
-        &service::update(&context, id, admits(version), changes).await.map_err(naming_reference)?,
-    ))
+    let updated = service::update_with_cover(&context, id, admits(version), changes, cover).await;
+    Ok(shown(&context, &updated.map_err(naming_reference)?))
 }
 
 pub(super) fn naming_reference(error: ServiceError) -> Problem {

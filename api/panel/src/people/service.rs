@@ -13,6 +13,7 @@ use permanence_service::{
 };
 use permanence_store::ids::{AnyId, PersonId};
 
+use super::cover::CoverChanges;
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
 use super::store::{person_find_by_reference, person_get, person_list};
 
@@ -87,6 +88,8 @@ pub async fn create(
         updated_at: work.now,
         external_refs: read_refs(&new.external_refs, &[]),
         daily_summary: false,
+        covered_by: None,
+        covered_until: None,
     };
     work.create(once, async move |unit| {
         checked?;
@@ -167,12 +170,23 @@ pub async fn update(
     admits: Admits,
     changes: PersonChanges,
 ) -> Result<Person, ServiceError> {
+    update_with_cover(context, id, admits, changes, CoverChanges::default()).await
+}
+
+pub(super) async fn update_with_cover(
+    context: &CouncilContext,
+    id: PersonId,
+    admits: Admits,
+    changes: PersonChanges,
+    cover: CoverChanges,
+) -> Result<Person, ServiceError> {
     check_roles(context, changes.roles.as_deref().unwrap_or_default())?;
     let work = context.work();
     work.write(async move |unit| {
         let before = current(person_get(unit.tx, unit.council, id).await?, &admits)?;
         let is_repeated = changes.reference.as_ref() == Some(&before.reference);
         let mut person = changes.applied_to(before.clone());
+        cover.apply_in_txn(unit, &mut person).await?;
         // An earlier release may have stored the reference with padding, and a second record without.
         if let Some(read) = person.reference.as_ref().filter(|_| is_repeated)
             && person.reference != before.reference

@@ -19,7 +19,7 @@ row! {
         key { id }
         fields {
             reference, name, kind, roles, team, email, phone, note, left_on, version, created_at,
-            updated_at, external_refs, daily_summary,
+            updated_at, external_refs, daily_summary, covered_by, covered_until,
         }
         write |person| { name_key: folded(Some(&person.name)) }
     }
@@ -47,6 +47,17 @@ pub async fn person_list_known(
             .filter(people::id.eq_any(ids).or(people::reference.eq_any(references)))
             .select(Person::as_select())
     )
+}
+
+/// The person with this reference, and those for whom they cover or have covered.
+pub(crate) async fn person_list_with_covered(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    reference: &str,
+) -> Result<Vec<Person>, StoreError> {
+    let of_council = people::table.filter(people::council.eq(council.as_str()));
+    let own = people::reference.eq(reference).or(people::covered_by.eq(reference));
+    load!(conn, of_council.filter(own).select(Person::as_select()))
 }
 
 /// The person who has this reference, with any padding.

@@ -23,6 +23,8 @@ pub(crate) struct Candidate {
     pub(crate) reference: String,
     pub(crate) record: Option<Person>,
     pub(crate) terms: Vec<PanelMember>,
+    /// Those whose record has them as cover, also if that has ended.
+    pub(crate) covers: Vec<Person>,
     /// The roles and the teams of their token. The server knows these only for the caller.
     pub(crate) roles: BTreeSet<String>,
     pub(crate) teams: Vec<String>,
@@ -123,10 +125,18 @@ fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
 
 fn fit(person: &Candidate, way: &Way<'_>, at: Setting<'_>) -> Option<Fit> {
     let (me, role) = (&person.reference, Role::parse(way.role));
+    let stands_for = |other: &String| person.stands_for(other, at.case, at.on);
     let is_named = match role {
-        Some(Role::SocialWorker) => at.case.is_some_and(|it| it.social_worker.as_ref() == Some(me)),
+        Some(Role::SocialWorker) => {
+            at.case.and_then(|it| it.social_worker.as_ref()).is_some_and(stands_for)
+        }
+        Some(Role::TeamManager) => person.covered(at.case, at.on).any(|it| {
+            it.roles.iter().any(|own| *own == *way.role)
+                && it.team.is_some()
+                && it.team.as_ref() == at.case.and_then(|it| it.team.as_ref())
+        }),
         _ => false,
-    } || (way.named.contains(me) && !person.is_system());
+    } || (way.named.iter().any(stands_for) && !person.is_system());
     let fit = match (role, at.case) {
         _ if is_named => Fit::Holds,
         _ if !person.roles_on(at.on, at.chair.panel.as_ref()).any(|it| it == way.role) => {
@@ -167,6 +177,12 @@ impl Candidate {
             reference: reference.to_owned(),
             record: file.person(reference).cloned(),
             terms: terms.cloned().collect(),
+            covers: file
+                .people
+                .iter()
+                .filter(|it| it.covered_by.as_deref() == Some(reference))
+                .cloned()
+                .collect(),
             ..Self::default()
         }
     }
@@ -188,6 +204,19 @@ impl Candidate {
         let own: BTreeSet<&str> = self.roles_on(at.on, at.chair.panel.as_ref()).collect();
         let holds = |post: &&str| roles_in_post(at.policy, post).any(|it| own.contains(it));
         held_by_others(at.policy).filter(holds).chain(own.clone()).map(str::to_owned).collect()
+    }
+
+    /// Whether they are this person, or cover for them on a case.
+    pub(crate) fn stands_for(&self, person: &String, case: Option<&Case>, on: NaiveDate) -> bool {
+        self.reference == *person
+            || self.covered(case, on).any(|it| it.reference.as_ref() == Some(person))
+    }
+
+    /// Cover gives no post on a restricted case, and no second post to the child's own worker.
+    fn covered(&self, case: Option<&Case>, on: NaiveDate) -> impl Iterator<Item = &Person> {
+        let counts = case
+            .is_some_and(|it| !it.restricted && it.social_worker.as_ref() != Some(&self.reference));
+        self.covers.iter().filter(move |it| counts && it.covered_until >= Some(on))
     }
 
     /// A system writes the records of people, so it could give itself any post.

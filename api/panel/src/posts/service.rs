@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_cases::posts::records_for_others;
+use permanence_cases::posts::{chairs_of, records_for_others};
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
@@ -144,6 +144,38 @@ impl<'a> Posts<'a> {
             post,
             !self.is_strict || self.records_for_others || self.holds(post.as_str(), None),
         )
+    }
+
+    /// Whether the caller may undo or override the act of a post: as the head of service, or as its holder. For an item, the post of
+    /// its chair is held only by the person who chairs it.
+    pub(crate) fn may_overrule(&self, post: &str, case: Option<&Case>) -> bool {
+        let (chair, chairs) = (&self.chair, || chairs_of(self.policy, self.chair.panel.as_ref()));
+        let is_chair =
+            THE_CHAIR.contains(&post) || (chair.post.is_some() && chairs().any(|it| *it == *post));
+        let own: Vec<&Code> = chairs().filter(|it| self.is_own(it.as_str())).collect();
+        self.is_head()
+            || match &chair.post {
+                _ if !is_chair => self.holds(post, case),
+                _ if !chair.named.is_empty() => self.is_in_the_chair(),
+                Some(planned) if !own.is_empty() => own.contains(&planned),
+                _ => self.holds(PANEL_CHAIR, case),
+            }
+    }
+
+    /// Whether the attendance list has the caller in the chair.
+    pub(crate) fn is_in_the_chair(&self) -> bool {
+        self.chair.named.contains(&self.me.reference)
+    }
+
+    pub(crate) fn is_head(&self) -> bool {
+        self.me.roles.contains(Role::HeadOfService.as_str())
+    }
+
+    /// The note for an override in the name of a post; `None` if the caller gives it themselves.
+    pub(crate) fn overriding(&self, post: &Code, case: &Case) -> Option<OnBehalf> {
+        let may = self.may_overrule(post.as_str(), Some(case));
+        (!may || !self.holds(post.as_str(), Some(case)))
+            .then(|| self.note(post, self.records_for_others || (may && self.is_head())))
     }
 
     /// Every post that the caller holds for some child.

@@ -6,6 +6,7 @@ pub mod days;
 pub mod minutes;
 pub mod minutes_record;
 pub mod papers;
+pub mod people;
 pub(crate) mod store;
 pub mod store_bookings;
 
@@ -13,8 +14,7 @@ use chrono::NaiveDate;
 use permanence_core::panel::Apology;
 use permanence_core::{Code, CouncilCode};
 use permanence_pages::Document;
-use permanence_service::external::record::ExternalRef;
-use permanence_service::{Admits, CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId, LegalAdviceId};
 use permanence_store::{StoreError, Tx};
 
@@ -24,9 +24,6 @@ use crate::follow_ups::store::task_create_in_txn;
 use crate::legal_advice::record::LegalAdvice;
 use crate::legal_advice::service::list_with_case;
 use crate::letters::service::page_with_case;
-use crate::people::external::put_clearing;
-use crate::people::record::Person;
-use crate::people::service::NewPerson;
 use crate::sittings;
 use crate::sittings::record::{Sitting, SittingFilter};
 
@@ -65,16 +62,6 @@ pub async fn list_legal_advice(
 ) -> Result<(Vec<LegalAdvice>, Option<LegalAdviceId>), ServiceError> {
     let (_, advice, next) = list_with_case(context, id, after, limit).await?;
     Ok((advice, next))
-}
-
-/// Creates a person with this id in another system, or updates the one who has it. Members that are `None` keep their value.
-pub async fn put_person(
-    context: &CouncilContext,
-    key: &ExternalRef,
-    admits: Option<Admits>,
-    new: NewPerson,
-) -> Result<Person, ServiceError> {
-    put_clearing(context, key, admits, new, &[]).await
 }
 
 /// Returns the id of the decision that this one corrects.

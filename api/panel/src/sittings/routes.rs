@@ -229,6 +229,9 @@ async fn create_sitting(
         Ok(Created::new(SittingsMadeView::new(made, today), location, 1))
     };
     let new = body.0.read()?;
+    if let Some(own) = who.chairing() {
+        own.require_panel(&context.panel(today, new.panel.as_ref().map(|it| it.as_str()))?.code)?;
+    }
     let made = creation::create(&context, new, once(&key, &context.caller, answer.clone())).await;
     created(made.map_err(|error| with_the_other(error, &context.caller))?, answer)
 }

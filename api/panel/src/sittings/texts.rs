@@ -1,6 +1,7 @@
 //! Text that is typed about a whole sitting can name any child on it. With strict access it is only for callers whose scope is
-//! the council, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
+//! the council, for its chair, and for people who attend the whole sitting. It is filtered when it is read, because events cannot be changed.
 
+use permanence_service::access::chairs::Chairing;
 use permanence_service::{CouncilContext, ServiceError, Services};
 use permanence_store::CaseScope;
 use permanence_store::ids::SittingId;
@@ -33,7 +34,8 @@ impl SittingTexts {
         let me = &caller.actor.id;
         let own =
             context.read(async |conn, council| attendance_whole_sittings(conn, council, me).await);
-        Ok(Self(Some(own.await?)))
+        let chaired = Chairing::of_request().map(|it| it.sittings.clone()).unwrap_or_default();
+        Ok(Self(Some(own.await?.into_iter().chain(chaired).collect())))
     }
 
     pub fn hides(&self, id: SittingId) -> bool {

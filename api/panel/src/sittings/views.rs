@@ -157,6 +157,7 @@ fn operations(sitting: &Sitting, has_draft: bool, today: NaiveDate) -> Operation
         ("draftMinutes", Right::PanelRecord, drafts),
         ("reinstateSitting", Right::PanelManage, reinstatable(sitting)),
     ])
+    .at(sitting.id)
     .without_if(has_nothing_to_minute, "draftMinutes")
 }
 

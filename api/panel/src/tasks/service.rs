@@ -8,9 +8,11 @@ use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::Recorded;
+use permanence_service::access::chairs::Chairing;
 use permanence_service::pages::{one_more, whole_page};
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ALL_ROWS;
 use permanence_store::CaseScope;
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId};
@@ -24,7 +26,7 @@ use crate::follow_ups::record::{
 use crate::follow_ups::siblings::once;
 use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
 use crate::follow_ups::store::{
-    follow_up_list, follow_up_list_of_decision, follow_up_list_of_kinds,
+    follow_up_list, follow_up_list_of_decision, follow_up_list_of_kinds, follow_up_list_within,
 };
 
 /// Number of follow-ups read at a time, at least.
@@ -151,13 +153,20 @@ async fn next_batch(
     let entries = &context.policy(context.services.today())?.rulebook.recorded;
     let twins: Vec<(Code, Value)> =
         entries.iter().filter(|_| merges).flat_map(completed_by_letter).collect();
-    let work = context.work();
+    let (work, chairing) =
+        (context.work(), Chairing::of_request().filter(|_| !context.caller.scope.all));
     work.shown(async move |conn, caller, seal| {
         let (council, scope) = (&caller.council, &caller.scope);
         let rows = (after.as_ref(), one_more(limit));
         let mut all = Vec::new();
         for kinds in filter.read_together(&kinds) {
             all.extend(follow_up_list_of_kinds(conn, council, scope, kinds, &filter, rows).await?);
+            if let Some(own) = &chairing {
+                let later = (after.as_ref(), ALL_ROWS);
+                let without_case =
+                    follow_up_list_within(conn, council, None, kinds, &filter, later).await?;
+                all.extend(without_case.into_iter().filter(|it| own.has(it.sitting_id)));
+            }
         }
         if let Some((managed, filter)) = &managed {
             all.extend(
@@ -171,7 +180,7 @@ async fn next_batch(
         let is_by_child =
             filter.is_of_one_child() || caller.rights.has_role(Role::IntegrationClient);
         let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };
-        let all = minutes_once(conn, caller, all, shown).await?;
+        let all = minutes_once(conn, (caller, chairing.as_deref()), all, shown).await?;
         let all = if merges { reviews_once(conn, caller, all).await? } else { all };
         let mut found = Vec::new();
         for one in if filter.is_of_one_child() { all } else { once(conn, caller, all).await? } {

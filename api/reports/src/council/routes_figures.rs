@@ -125,8 +125,10 @@ async fn calculated(
     };
     let report = calculate(&context, report, period).await?;
     let listed = listed.unwrap_or(report.names_children);
-    let forms =
-        who.if_permitted::<scope::FormsRead>().await?.is_some_and(|it| it.caller().scope.all);
+    let forms = who
+        .if_permitted::<scope::FormsRead>()
+        .await?
+        .is_some_and(|it| it.chairing().map_or(it.reach().council, |it| it.is_in_office()));
     let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
         return Ok((report, Reader { rounded, forms, ..Reader::default() }));
     };

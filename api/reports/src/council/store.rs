@@ -3,6 +3,7 @@
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
+use permanence_core::contract::code::task::{APPOINT_CHAIR, CHECK_CARERS_STAFF};
 use permanence_core::contract::code::task::{
     APPROVE_MINUTES, CHASING, FOR_EACH_POST, SUBMIT_PAPERS,
 };
@@ -67,7 +68,12 @@ pub async fn report_action_list(
             .filter(follow_ups::kind.eq("action"))
             .filter(follow_ups::status.ne("cancelled"))
             .filter(follow_ups::code.ne_all(CHASING))
-            .filter(follow_ups::code.ne_all([APPROVE_MINUTES, SUBMIT_PAPERS]))
+            .filter(follow_ups::code.ne_all([
+                APPROVE_MINUTES,
+                SUBMIT_PAPERS,
+                APPOINT_CHAIR,
+                CHECK_CARERS_STAFF
+            ]))
             .filter(follow_ups::code.ne_all(FOR_EACH_POST))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
             .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::RESTORE_SYNC))

@@ -26,6 +26,8 @@ pub struct Claim {
     pub sitting_id: Option<SittingId>,
     /// Whether a seat follows from attending for another child.
     pub is_for_other_child: bool,
+    /// Whether the person has the post while they cover for its holder.
+    pub is_cover: bool,
     pub from: Option<NaiveDate>,
     /// The last day; `None` until the records have a reason for an end.
     pub to: Option<NaiveDate>,
@@ -55,6 +57,7 @@ pub(super) fn of_named(
         post: post.to_owned(),
         sitting_id: None,
         is_for_other_child: false,
+        is_cover: false,
         from: None,
         to: None,
     };
@@ -69,7 +72,7 @@ pub(super) fn of_named(
     worker.map(|it| claim(it, SOCIAL_WORKER)).into_iter().chain(others).collect()
 }
 
-/// Whether a caller has a case in their scope only through a seat, or through a post other than its worker's or manager's.
+/// Whether a caller has a case in their scope only through a seat, a loan, cover, or a post other than its worker's or manager's.
 #[must_use]
 pub fn is_only_named(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
     let (scope, me) = (&caller.scope, &caller.actor.id);

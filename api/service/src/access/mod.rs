@@ -1,26 +1,34 @@
 //! Works out the scope of a caller: the cases that their roles and claims cover, without those that a restriction or an exclusion
 //! hides.
 
+pub mod chairs;
 pub mod claims;
 pub mod readers;
 pub mod record;
 pub mod sealed;
 pub mod store;
+pub mod store_chairs;
 pub mod store_claims;
+mod store_cover;
 pub mod store_readers;
 
+use std::sync::Arc;
+
 use permanence_core::CouncilCode;
-use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::ids::{AnyId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
 use permanence_store::{CaseScope, Conn, StoreError};
 
+use self::chairs::Chairing;
 use self::claims::Claim;
 use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
+use self::record::Loan;
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
+use self::store_chairs::{Wanted, chairs};
 use self::store_claims::{AsOf, OfPerson, claims_of_person, sitting_of_record, still_heard};
 use self::store_readers::access_list_of;
-use crate::rights::{Principal, Reach, Right, Role};
+use crate::rights::{Principal, Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
 
 /// The limits of one caller in one operation.
@@ -37,8 +45,13 @@ pub struct Limits {
     pub sealed: Vec<Sealed>,
     /// The hidden cases that the caller's roles would cover.
     pub omitted: Vec<CaseId>,
-    /// The cases that they can read and not change, because their access is for an emergency.
+    /// The restricted cases that they can read and not change.
     pub read_only: Vec<CaseId>,
+    lent: Vec<(CaseId, Loan)>,
+    /// `None` unless the caller is a chair whose role does not cover every case.
+    pub chairing: Option<Arc<Chairing>>,
+    /// The sitting that the request is about, if the scope depends on it.
+    pub sitting_id: Option<SittingId>,
     /// The list that they were made from, if the permission needs one.
     pub list: Option<AccessList>,
 }
@@ -54,24 +67,30 @@ impl Limits {
         about: Option<AnyId>,
         list: Option<AccessList>,
     ) -> Result<Self, ServiceError> {
+        let own = Self {
+            chairing: chairing(services, council, principal, right).await?,
+            ..Self::default()
+        };
         if !right.is_about_children() && right != Right::AccessManage {
-            return Ok(Self::default());
+            return Ok(own);
         }
         let (now, person, as_of) = (services.now(), &principal.subject, services.access_as_of());
         // A claim adds nothing to a permission that another role gives for the whole council.
         let narrow =
-            Right::ALL.iter().map(|right| principal.reach(*right)).filter(|it| !it.council);
+            Right::ALL.iter().map(|right| own.reach(principal, *right)).filter(|it| !it.council);
         let (posts, seats) =
             (narrow.clone().any(|it| it.own), narrow.clone().any(|it| it.sittings));
         let read = async |conn: &mut Conn| {
             let post = principal.reach(Right::ImportsWrite).is_none();
-            let ways = Ways { post, emergency: !as_of.is_strict || right.is_for_emergencies() };
+            let changing = Ways { post, emergency: !as_of.is_strict, reading: false };
+            let ways =
+                if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
             let list = match list {
                 Some(list) => list,
                 None => access_list_of(conn, council, person, as_of.today).await?,
             };
-            let Withheld { hidden, sealed, has_left, in_emergency } =
-                withheld_by(conn, council, (person, &list), now, ways).await?;
+            let Withheld { hidden, sealed, has_left, read_only, lent } =
+                withheld_by(conn, council, (person, &list), now, [ways, changing]).await?;
             // A system is not a person, even if a person's record has its id.
             let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
             if right == Right::AccessManage {
@@ -83,12 +102,11 @@ impl Limits {
                 hidden,
                 has_left,
                 sealed,
+                read_only,
+                lent,
                 list: Some(list),
-                ..Self::default()
+                ..own.clone()
             };
-            if as_of.is_strict {
-                limits.read_only = in_emergency;
-            }
             if posts || seats {
                 let sitting_id = match about.filter(|_| seats) {
                     Some(id) => sitting_of_record(conn, council, id).await?,
@@ -100,17 +118,33 @@ impl Limits {
                     .claims
                     .iter()
                     .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
-                let there: Vec<Claim> = there.cloned().collect();
-                limits.heard = Box::pin(still_heard(conn, council, there, as_of.today)).await?;
+                let there =
+                    Box::pin(still_heard(conn, council, there.cloned().collect(), as_of)).await?;
+                (limits.heard, limits.sitting_id) =
+                    (there.iter().map(|it| it.case_id).collect(), sitting_id);
                 limits.claims.retain(|it| it.holds_on(as_of.today));
             }
-            let scope = limits.scope(principal, principal.reach(right), right);
+            let scope = limits.scope(principal, limits.reach(principal, right), right);
             if !scope.all {
                 limits.narrow(conn, council, scope).await?;
             }
             Ok(limits)
         };
         services.store.read(read).await
+    }
+
+    /// What the caller's roles cover for a permission.
+    #[must_use]
+    pub fn reach(&self, principal: &Principal, right: Right) -> Reach {
+        let Some(chairing) = &self.chairing else { return principal.reach(right) };
+        let others = principal.roles.iter().filter(|it| **it != Role::PanelChair);
+        others.fold(chairing.reach(right), |all, role| all.and(reach(*role, right)))
+    }
+
+    /// Whether two permissions with the same reach can cover different cases.
+    #[must_use]
+    pub fn differ_by_right(&self) -> bool {
+        self.chairing.is_some() || self.lent.iter().any(|it| it.1 == Loan::Read)
     }
 
     /// The cases that this reach covers, for the records of a permission.
@@ -120,15 +154,27 @@ impl Limits {
         if self.has_left {
             return CaseScope { hidden, ..CaseScope::default() };
         }
-        let counts = |it: &&Claim| if it.sitting_id.is_some() { reach.sittings } else { reach.own };
-        let keeps = reach.sittings && matches!(right, Right::PanelRead | Right::PrivilegedRead);
-        let heard = self.heard.iter().copied().filter(|_| keeps);
+        let opens_case = matches!(right, Right::CasesRead | Right::PrivilegedRead);
+        let has_seats =
+            reach.sittings && (opens_case || matches!(right, Right::PanelRead | Right::FormsRead));
+        let counts = |it: &&Claim| if it.sitting_id.is_some() { has_seats } else { reach.own };
+        let mut cases: Vec<CaseId> =
+            self.claims.iter().filter(counts).map(|it| it.case_id).collect();
+        if has_seats && matches!(right, Right::PanelRead | Right::PrivilegedRead) {
+            cases.extend(&self.heard);
+        }
+        if let Some(own) = self.chairing.as_ref().filter(|it| it.reach(right).sittings) {
+            cases.extend(own.cases.iter().chain(own.by_role.iter().filter(|_| !opens_case)));
+        }
+        let allows =
+            |loan: Loan| !reach.is_none() && (loan == Loan::Write || right.is_for_emergencies());
+        cases.extend(self.lent.iter().filter(|it| allows(it.1)).map(|it| it.0));
         CaseScope {
             all: reach.council,
             worker: reach.own.then(|| principal.subject.clone()),
             teams: principal.teams.iter().filter(|_| reach.teams).cloned().collect(),
             person: None,
-            cases: distinct(self.claims.iter().filter(counts).map(|it| it.case_id).chain(heard)),
+            cases: distinct(cases),
             hidden,
         }
     }
@@ -163,6 +209,24 @@ impl Limits {
         }
         Ok(())
     }
+}
+
+/// The business of a caller who is a chair, if strict mode limits them to it. A head of service has every permission of a chair.
+async fn chairing(
+    services: &Services,
+    council: &CouncilCode,
+    principal: &Principal,
+    right: Right,
+) -> Result<Option<Arc<Chairing>>, StoreError> {
+    let has = |role: Role| principal.roles.contains(&role);
+    if !has(Role::PanelChair) || has(Role::HeadOfService) || right == Right::PolicyRead {
+        return Ok(None);
+    }
+    let Some(posts) = services.chair_posts(council) else { return Ok(None) };
+    let (person, now) = (&principal.subject, services.now());
+    let read =
+        async |conn: &mut Conn| chairs(conn, council, &posts, Wanted::Person(person), now).await;
+    Ok(Box::pin(services.store.read(read)).await?.map(|it| Arc::new(it.of(person))))
 }
 
 impl Services {

@@ -9,7 +9,7 @@ use permanence_store::ids::CaseId;
 use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
-use super::record::CaseAccess;
+use super::record::{CaseAccess, Loan};
 use super::sealed::Sealed;
 use super::store::with_duplicates;
 use super::store_readers::{access_list_of, all_guarded_case_ids, guards};
@@ -34,14 +34,20 @@ pub enum Access {
 pub struct Ways {
     pub post: bool,
     pub emergency: bool,
+    /// A loan for reading.
+    pub reading: bool,
 }
 
 impl Ways {
-    pub const ALL: Self = Self { post: true, emergency: true };
+    pub const ALL: Self = Self { post: true, emergency: true, reading: true };
     /// Those that last, so that a task can wait for the person.
-    pub const LASTING: Self = Self { post: true, emergency: false };
+    pub const LASTING: Self = Self { post: true, emergency: false, reading: false };
     /// A system writes the people of cases, so it could give itself any post.
-    pub const OF_SYSTEM: Self = Self { post: false, emergency: true };
+    pub const OF_SYSTEM: Self = Self { post: false, ..Self::ALL };
+
+    fn include(self, grant: &CaseAccess) -> bool {
+        (self.emergency || !grant.emergency) && (self.reading || grant.loan != Some(Loan::Read))
+    }
 }
 
 /// What decides who may see one case.
@@ -69,7 +75,7 @@ impl Guard {
         let mut current = self.current().filter(|it| it.person == person);
         if self.gone.contains(person) || current.clone().any(|it| it.excluded) {
             &Access::Hidden
-        } else if !self.is_restricted || current.any(|it| ways.emergency || !it.emergency) {
+        } else if !self.is_restricted || current.any(|it| ways.include(it)) {
             &Access::Whole
         } else if ways.post && self.follows_post(person) {
             &self.by_post
@@ -81,6 +87,13 @@ impl Guard {
     #[must_use]
     pub fn admits(&self, person: &str, ways: Ways) -> bool {
         *self.access(person, ways) != Access::Hidden
+    }
+
+    /// What the person's loans of the case allow.
+    #[must_use]
+    pub fn loan(&self, person: &str) -> Option<Loan> {
+        let own = self.current().filter(|it| it.person == person && self.admits(person, Ways::ALL));
+        own.filter_map(|it| it.loan).max_by_key(|it| *it == Loan::Write)
     }
 
     /// The grants and exclusions that apply now, oldest first.
@@ -104,9 +117,10 @@ impl Guard {
 
     /// If a person has ever had a grant, their grants decide. So a post does not undo a revocation.
     pub(super) fn follows_post(&self, person: &str) -> bool {
+        let is_grant = |it: &CaseAccess| !it.emergency && !it.excluded && it.loan.is_none();
         self.named.contains(person)
             && !self.left_out.contains(person)
-            && !self.grants.iter().any(|it| it.person == person && !it.emergency && !it.excluded)
+            && !self.grants.iter().any(|it| it.person == person && is_grant(it))
     }
 }
 
@@ -137,8 +151,9 @@ pub struct Withheld {
     /// The sealed records of the other cases.
     pub sealed: Vec<Sealed>,
     pub has_left: bool,
-    /// The cases that are open to them only for an emergency.
-    pub in_emergency: Vec<CaseId>,
+    /// The restricted cases that they can read and not change.
+    pub read_only: Vec<CaseId>,
+    pub lent: Vec<(CaseId, Loan)>,
 }
 
 pub async fn withheld(
@@ -149,37 +164,37 @@ pub async fn withheld(
     ways: Ways,
 ) -> Result<Withheld, StoreError> {
     let list = access_list_of(conn, council, person, local_day(now)).await?;
-    withheld_by(conn, council, (person, &list), now, ways).await
+    withheld_by(conn, council, (person, &list), now, [ways; 2]).await
 }
 
+/// `ways` count for this request, and `changing` for one that changes records.
 pub(super) async fn withheld_by(
     conn: &mut Conn,
     council: &CouncilCode,
     (person, AccessList(rows)): (&str, &AccessList),
     now: DateTime<Utc>,
-    ways: Ways,
+    [ways, changing]: [Ways; 2],
 ) -> Result<Withheld, StoreError> {
     let mut hidden: BTreeSet<CaseId> = rows.iter().filter_map(|(id, _)| *id).collect();
     let naming =
         distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
     let has_left = rows.iter().any(|(id, _)| id.is_none());
-    let (mut sealed, mut in_emergency) = (Vec::new(), Vec::new());
+    let (mut sealed, mut read_only, mut lent) = (Vec::new(), Vec::new(), Vec::new());
     for (id, guard) in guards(conn, council, &naming, now).await? {
+        lent.extend(guard.loan(person).map(|it| (id, it)));
         match guard.access(person, ways) {
             Access::Hidden => _ = hidden.insert(id),
             Access::Without(records) => sealed.push(records.clone()),
             Access::Whole => {
                 hidden.remove(&id);
-                in_emergency.extend(
-                    (!guard.admits(person, Ways { emergency: false, ..ways })).then_some(id),
-                );
+                read_only.extend((!guard.admits(person, changing)).then_some(id));
             }
         }
     }
     // The duplicates of a sealed case stay hidden.
     let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
     hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
-    Ok(Withheld { hidden, sealed, has_left, in_emergency })
+    Ok(Withheld { hidden, sealed, has_left, read_only, lent })
 }
 
 /// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.

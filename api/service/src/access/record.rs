@@ -1,4 +1,4 @@
-//! A grant of access to a restricted case, or an exclusion.
+//! A grant of access to a restricted case, a loan of any case, or an exclusion.
 
 use chrono::{DateTime, Utc};
 use permanence_store::ids::{CaseAccessId, CaseId};
@@ -27,6 +27,32 @@ pub struct CaseAccess {
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
+    /// Set if it adds the case to the person's scope. Any other grant only opens a restriction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub loan: Option<Loan>,
+}
+
+/// What a loan allows, as far as the person's roles do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Loan {
+    Read,
+    Write,
+}
+
+impl Loan {
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Read => "read",
+            Self::Write => "write",
+        }
+    }
+
+    #[must_use]
+    pub fn from_code(code: &str) -> Option<Self> {
+        [Self::Read, Self::Write].into_iter().find(|it| it.as_str() == code)
+    }
 }
 
 /// How an access was given. Rows and audit events store it as one text.

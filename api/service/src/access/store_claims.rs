@@ -1,5 +1,7 @@
 //! Loads the dated list of [`Claim`]s, for one person or for some cases.
 
+use std::collections::HashMap;
+
 use chrono::NaiveDate;
 use diesel::pg::Pg;
 use diesel::prelude::*;
@@ -8,16 +10,22 @@ use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::panel::{BookingStatus, SittingStatus};
+use permanence_store::audit::imports::audit_changes_of_cases;
+use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::of_cases::CASES;
 use permanence_store::schema::{
     attendance, bookings, cases, minutes, panel_members, paperwork, people, sittings,
 };
 use permanence_store::{Conn, Document, Row as _, StoreError, among, load_together, on};
+use serde_json::Value;
 
 use super::claims::{Claim, SEAT_LASTS, of_named};
 use super::store::AttendanceRow;
+use super::store_cover::{Covered, of_cover};
+use crate::audit::kinds::CASE;
 use crate::case_people;
+use crate::fact_sheet::local_day;
 use crate::records::Attendance;
 use crate::signs::moves::moves_of_cases;
 use crate::signs::store::signs_of_cases;
@@ -26,14 +34,14 @@ use crate::signs::store::signs_of_cases;
 const STAFF: &str = "staff";
 
 /// A case with its social worker and its details.
-type Naming = (CaseId, Option<String>, Document);
+pub(super) type Naming = (CaseId, Option<String>, Document);
 /// A booking with its item, status and case, the status of that case, and its sitting with the panel, day and status.
 type BookedRow =
     (BookingId, Option<AnyId>, String, CaseId, String, SittingId, String, NaiveDate, String);
 /// An appointment: the person, the panel, the role and the term.
 type Term = (Option<String>, String, String, NaiveDate, Option<NaiveDate>);
-/// A person with their kind and their last day.
-type PersonRow = (Option<String>, String, Option<NaiveDate>);
+/// A person with their kind, their last day, and the last day on which someone covers for them.
+type PersonRow = (Option<String>, String, Option<NaiveDate>, Option<NaiveDate>);
 
 /// The day of a list, and whether access is strict.
 #[derive(Debug, Clone, Copy)]
@@ -93,7 +101,7 @@ macro_rules! rows {
             people: PersonRow = people::table
                 .filter(people::council.eq(council))
                 .filter($people)
-                .select((people::reference, people::kind, people::left_on));
+                .select((people::reference, people::kind, people::left_on, people::covered_until));
         }
         Rows { naming, booked, attending: AttendanceRow::records(attending), terms, people }
     }};
@@ -121,9 +129,13 @@ pub(super) async fn claims_of_person(
         cases::people_key.is_not_null().and(cases::people_key.like(&key)),
         wanted(),
         panel_members::person_ref.eq(person),
-        people::reference.eq(person)
+        people::reference.eq(person).or(people::covered_by.eq(person))
     );
+    let covers = posts && rows.has_cover(as_of.today);
     let mut claims = rows.claims(conn, council, as_of, |it| it == person).await?;
+    if covers {
+        claims.extend(Box::pin(of_cover(conn, council, Covered::By(person), as_of.today)).await?);
+    }
     claims.retain(|it| it.person == person);
     Ok(claims)
 }
@@ -146,29 +158,59 @@ pub async fn claims_on_cases(
             among!(cases::id, ids),
             wanted(),
             panel_members::person_ref.is_not_null(),
-            people::kind.ne(STAFF).or(people::left_on.is_not_null())
+            people::kind.ne(STAFF).or(people::left_on.is_not_null()).or(people::covered_by.is_not_null())
         );
+        if rows.has_cover(as_of.today) {
+            all.extend(Box::pin(of_cover(conn, council, Covered::Cases(ids), as_of.today)).await?);
+        }
         let claims = rows.claims(conn, council, as_of, |_| true).await?;
         all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
     }
     Ok(all)
 }
 
-/// The cases of these seats. An adoption takes a case from a seat that has ended, because the agenda would show the new name.
-pub(super) async fn still_heard(
+/// Those of these seats that still give the papers and minutes of their sitting. After a seat has ended, an adoption takes the case
+/// from it, because the agenda would show the new name. With strict access so does any other change of the name.
+pub async fn still_heard(
     conn: &mut Conn,
     council: &CouncilCode,
-    seats: Vec<Claim>,
-    today: NaiveDate,
-) -> Result<Vec<CaseId>, StoreError> {
-    let mut ids: Vec<CaseId> = seats.iter().map(|it| it.case_id).unique().collect();
-    if seats.iter().any(|it| !it.holds_on(today)) {
-        let signs = signs_of_cases(conn, council, &ids, &[], today).await?;
-        ids.retain(|id| {
-            signs.get(&Some(*id)).into_iter().flatten().all(|it| it.adopted().is_none())
-        });
+    mut seats: Vec<Claim>,
+    AsOf { today, is_strict }: AsOf,
+) -> Result<Vec<Claim>, StoreError> {
+    let ended: Vec<CaseId> =
+        seats.iter().filter(|it| !it.holds_on(today)).map(|it| it.case_id).unique().collect();
+    if ended.is_empty() {
+        return Ok(seats);
     }
-    Ok(ids)
+    let signs = signs_of_cases(conn, council, &ended, &[], today).await?;
+    let is_adopted =
+        |id: CaseId| signs.get(&Some(id)).into_iter().flatten().any(|it| it.adopted().is_some());
+    let renamed = if is_strict { renamed_on(conn, council, &ended).await? } else { HashMap::new() };
+    seats.retain(|it| {
+        it.holds_on(today) || !(is_adopted(it.case_id) || renamed.get(&it.case_id).copied() > it.to)
+    });
+    Ok(seats)
+}
+
+/// The last day on which each child's name was changed.
+async fn renamed_on(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[CaseId],
+) -> Result<HashMap<CaseId, NaiveDate>, StoreError> {
+    let (mut names, mut days) = (HashMap::new(), HashMap::new());
+    for CaseEvent { event, .. } in audit_changes_of_cases(conn, council, ids).await? {
+        let is_case = event.subject_kind == CASE.name;
+        let Some((id, text)) = event.case_id.zip(event.document).filter(|_| is_case) else {
+            continue;
+        };
+        let case: Value = serde_json::from_str(&text)?;
+        let name = ["givenName", "familyName"].map(|it| case.get(it).cloned());
+        if names.insert(id, name.clone()).is_some_and(|before| before != name) {
+            days.insert(id, local_day(event.occurred_at));
+        }
+    }
+    Ok(days)
 }
 
 /// The sitting that this id names, or that has the minutes, the booking or the paper with it.
@@ -194,7 +236,33 @@ pub(super) async fn sitting_of_record(
     Ok(found.pop())
 }
 
+/// The claims of the staff whom these cases name. Only those of the wanted people are sure to have their end.
+pub(super) async fn of_posts(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    naming: &[Naming],
+    today: NaiveDate,
+    is_wanted: impl Fn(&str) -> bool,
+) -> Result<Vec<Claim>, StoreError> {
+    let mut staff: Vec<_> =
+        naming.iter().map(|(id, _, details)| (*id, case_people::stored(&details.0))).collect();
+    for (_, people) in &mut staff {
+        people.retain(|it| it.staff().is_some_and(|it| is_wanted(it)));
+    }
+    let moves = moves_of_cases(conn, council, &staff, today).await?;
+    let each = naming.iter().zip(&moves);
+    Ok(each
+        .flat_map(|((id, worker, details), moves)| {
+            of_named(*id, worker.as_ref(), &details.0, moves)
+        })
+        .collect())
+}
+
 impl Rows {
+    fn has_cover(&self, today: NaiveDate) -> bool {
+        self.people.iter().any(|it| it.3 >= Some(today))
+    }
+
     async fn claims(
         self,
         conn: &mut Conn,
@@ -202,20 +270,9 @@ impl Rows {
         as_of: AsOf,
         is_wanted: impl Fn(&str) -> bool,
     ) -> Result<Vec<Claim>, StoreError> {
-        let mut staff: Vec<_> = self
-            .naming
-            .iter()
-            .map(|(id, _, details)| (*id, case_people::stored(&details.0)))
-            .collect();
-        for (_, people) in &mut staff {
-            people.retain(|it| it.staff().is_some_and(|it| is_wanted(it)));
-        }
-        let moves = moves_of_cases(conn, council, &staff, as_of.today).await?;
         let mut claims = self.seats(as_of);
-        for ((id, worker, details), moves) in self.naming.iter().zip(&moves) {
-            claims.extend(of_named(*id, worker.as_ref(), &details.0, moves));
-        }
-        for (reference, kind, left_on) in &self.people {
+        claims.extend(of_posts(conn, council, &self.naming, as_of.today, is_wanted).await?);
+        for (reference, kind, left_on, _) in &self.people {
             let is_own = |it: &Claim| Some(&it.person) == reference.as_ref();
             // An independent member and an agency's social worker need not be staff.
             let needs_staff = |it: &Claim| it.sitting_id.is_none() && it.post != SOCIAL_WORKER;
@@ -226,7 +283,7 @@ impl Rows {
     }
 
     /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. With strict access
-    /// a seat covers only open cases, and only the items that the person hears.
+    /// a seat covers only open cases whose booking is not withdrawn, and only the items that the person hears.
     fn seats(&self, AsOf { today, is_strict }: AsOf) -> Vec<Claim> {
         let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
         let items =
@@ -239,8 +296,8 @@ impl Rows {
             let withdrawn = BookingStatus::Withdrawn.as_str();
             let is_real =
                 |it: &BookedRow| (it.3, it.5) == (*case_id, *sitting_id) && it.2 != withdrawn;
-            let is_replaced = status == withdrawn && self.booked.iter().any(is_real);
-            if is_replaced || (is_strict && case_status == CaseStatus::Closed.as_str()) {
+            let is_gone = status == withdrawn && (is_strict || self.booked.iter().any(is_real));
+            if is_gone || (is_strict && case_status == CaseStatus::Closed.as_str()) {
                 continue;
             }
             let seat = |person: &String, post: &str| Claim {
@@ -249,6 +306,7 @@ impl Rows {
                 post: post.to_owned(),
                 sitting_id: Some(*sitting_id),
                 is_for_other_child: false,
+                is_cover: false,
                 from: None,
                 to: held_on.checked_add_days(SEAT_LASTS),
             };

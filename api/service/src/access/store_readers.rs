@@ -11,11 +11,11 @@ use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::{AnyId, CaseAccessId, CaseId};
 use permanence_store::of_cases::{CASES, by_case};
 use permanence_store::schema::{case_access, cases, minutes, people};
-use permanence_store::{Conn, Document, StoreError, among, load, of_cases, on, row};
+use permanence_store::{Conn, Document, StoreError, among, code_fields, load, of_cases, on, row};
 
 use super::claims::of_named;
 use super::readers::{Access, AccessList, Guard, Guards, added_while_restricted};
-use super::record::CaseAccess;
+use super::record::{CaseAccess, Loan};
 use super::sealed::by_post;
 use super::store::remaining_cases;
 use crate::case_people;
@@ -29,7 +29,7 @@ row! {
         key { id }
         fields {
             case_id, person, reason, emergency, excluded, until_at, revoked_at, version, created_at,
-            updated_at,
+            updated_at, loan,
         }
         write |access| { granted_by: access.grant.clone().into() }
         read { grant: granted_by.into() }
@@ -38,6 +38,8 @@ row! {
     get case_access_get(CaseAccessId);
     update case_access_update_in_txn;
 }
+
+code_fields!(Loan);
 
 /// The query for a person's [`AccessList`]: that of the council, or its part about one case.
 #[macro_export]
@@ -166,7 +168,7 @@ pub async fn guards(
 }
 
 /// The references of those who have left, and of the others who are not staff.
-async fn not_at_work(
+pub async fn not_at_work(
     conn: &mut Conn,
     council: &CouncilCode,
     today: NaiveDate,

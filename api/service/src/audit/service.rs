@@ -95,6 +95,8 @@ pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
     event.subject_kind != ACCESS
         && !is_sync
         && !event.is_idle_redaction()
+        // A removed case is no longer hidden, so its earlier changes would show.
+        && (is_removal || !event.is_removed())
         && (is_open || is_removal || event.restriction() == Some(true))
 }
 

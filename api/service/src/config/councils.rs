@@ -20,6 +20,9 @@ pub struct CouncilSettings {
     pub steps_tracked_from: Option<NaiveDate>,
     #[serde(default)]
     pub retention: RetentionSettings,
+    /// Whether workers and managers can take emergency access to unrestricted cases outside their scope.
+    #[serde(default)]
+    pub emergency_outside_scope: bool,
 }
 
 /// Whether a key names a council. The name of an environment variable cannot contain a hyphen.
@@ -28,6 +31,12 @@ fn names(key: &str, code: &str) -> bool {
 }
 
 impl Services {
+    #[must_use]
+    pub fn allows_emergency_outside_scope(&self, council: &CouncilCode) -> bool {
+        let mut all = self.council_settings.iter();
+        all.any(|(key, it)| names(key, council.as_str()) && it.emergency_outside_scope)
+    }
+
     /// How long a council keeps its cases, and whether it seals them.
     #[must_use]
     pub fn retention(&self, council: &CouncilCode) -> RetentionSettings {

@@ -79,7 +79,7 @@ impl Right {
         )
     }
 
-    /// Whether access that was taken in an emergency includes it, if access is strict.
+    /// Whether it only reads a case, so that a loan for reading and strict access in an emergency include it.
     pub fn is_for_emergencies(self) -> bool {
         matches!(
             self,
@@ -171,7 +171,8 @@ impl Role {
     }
 }
 
-/// The cases covered by a permission for a role. A permission missing from the table is denied.
+/// The cases covered by a permission for a role. A permission missing from the table is denied. Strict mode limits a chair to
+/// [their business](crate::access::chairs).
 pub fn reach(role: Role, right: Right) -> Reach {
     if right == Right::ExceptionsCount {
         let own = reach(role, Right::ExceptionsRead);

@@ -2,10 +2,10 @@
 
 use std::collections::HashMap;
 
-use chrono::NaiveDate;
+use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
-use permanence_core::care::{CareHistory, Episode, Timeline};
+use permanence_core::care::{CareHistory, Episode, Placement, Timeline};
 use permanence_core::contract::fact::BECAME_LOOKED_AFTER_ON;
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::CASES;
@@ -16,12 +16,17 @@ use super::store::signs_of_cases;
 use super::{EPISODE, Sign};
 use crate::case_people::CasePerson;
 
+/// New staff of carers who are named so shortly before a move are those of the new carers.
+const BEFORE_A_MOVE: Days = Days::new(28);
+
 #[derive(Debug, Clone, Default)]
 pub struct Moves {
     /// The days on which the child left a placement, or came back into care. A temporary stay is not among them.
     homes: Vec<NaiveDate>,
     /// The days of adoption orders, and of the first return to care after each.
     adoptions: Vec<NaiveDate>,
+    /// The first day of the latest placement, and whether it is with a relative or a friend.
+    pub latest: Option<(NaiveDate, bool)>,
 }
 
 impl Moves {
@@ -29,8 +34,26 @@ impl Moves {
     /// with an adoption. Without a first day, any move ends the role.
     #[must_use]
     pub fn end_of(&self, person: &CasePerson) -> Option<NaiveDate> {
-        let homes = self.homes.iter().filter(|_| person.ends_with_placement());
-        homes.chain(&self.adoptions).copied().filter(|day| Some(*day) > person.from).min()
+        let adopted = self.adoptions.iter().copied().filter(|day| Some(*day) > person.from);
+        adopted.chain(self.move_from(person)).min()
+    }
+
+    /// The day of the move that ends a person's role, unless the child has been adopted since they were named.
+    #[must_use]
+    pub fn ended_by_move(&self, person: &CasePerson) -> Option<NaiveDate> {
+        self.move_from(person)
+            .filter(|_| self.adoptions.iter().all(|day| Some(*day) <= person.from))
+    }
+
+    fn move_from(&self, person: &CasePerson) -> Option<NaiveDate> {
+        let later = self
+            .homes
+            .iter()
+            .copied()
+            .filter(|day| person.ends_with_placement() && Some(*day) > person.from);
+        let first = later.clone().min()?;
+        let is_for_it = person.is_change && first.checked_sub_days(BEFORE_A_MOVE) <= person.from;
+        later.filter(|day| !is_for_it || *day > first).min()
     }
 
     /// The day of the first move after a day.
@@ -68,12 +91,25 @@ impl Moves {
         Self {
             homes: left.chain(moved).chain(unread.into_iter().flatten()).collect(),
             adoptions: orders().chain(returns).collect(),
+            latest: times.iter().flat_map(|it| &it.placements).next_back().map(|it| {
+                (
+                    it.started_on,
+                    matches!(
+                        it.code,
+                        Some(
+                            Placement::Relative
+                                | Placement::RelativeLongTerm
+                                | Placement::RelativeEarlyPermanence
+                        )
+                    ),
+                )
+            }),
         }
     }
 }
 
 /// For each case, the moves that can end the roles of these people. Whole histories are read only where they are needed.
-pub(crate) async fn moves_of_cases(
+pub async fn moves_of_cases(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[(CaseId, Vec<CasePerson>)],

@@ -29,6 +29,7 @@ diesel::table! {
         people_key -> Nullable<Text>,
         worker_left_out -> Nullable<Text>,
         people_left_out -> Nullable<Text>,
+        upgraded_at -> Nullable<Stamp>,
     }
 }
 
@@ -185,5 +186,6 @@ diesel::table! {
         created_at -> Stamp,
         updated_at -> Stamp,
         excluded -> Bool,
+        loan -> Nullable<Text>,
     }
 }

@@ -245,6 +245,8 @@ diesel::table! {
         updated_at -> Stamp,
         external_refs -> JsonDoc,
         daily_summary -> Bool,
+        covered_by -> Nullable<Text>,
+        covered_until -> Nullable<Date>,
     }
 }
 

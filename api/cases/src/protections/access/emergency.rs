@@ -1,4 +1,4 @@
-//! Access to a restricted case that a caller takes in an emergency.
+//! Access that a caller takes in an emergency: to a restricted case, or if the council allows it, to one outside their scope.
 
 use chrono::TimeDelta;
 use permanence_service::access::store::excluded_case_ids;
@@ -9,7 +9,7 @@ use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 use serde_json::json;
 
-use super::record::{AccessFilter, CaseAccess};
+use super::record::{AccessFilter, CaseAccess, Loan};
 use super::service::{NewAccess, granted};
 use super::store::case_access_list;
 use crate::store::{case_find_by_reference, case_is_visible};
@@ -34,17 +34,20 @@ pub async fn take(
         let reason = "Only a person can take access in an emergency, not another system.";
         return Err(ServiceError::Conflict(reason.into()));
     }
+    // Only the scope of a social worker or a manager has a worker.
+    let may_borrow =
+        caller.scope.worker.is_some() && services.allows_emergency_outside_scope(&caller.council);
     let taken = services.work(caller).create(once, async move |unit| {
-        let case_id = hidden_case(unit, &reference).await?;
+        let (case_id, loan) = hidden_case(unit, &reference, may_borrow).await?;
         if strict && was_revoked(unit, case_id).await? {
             let reason = "Your access to this case was revoked. Ask for it to be granted.";
             return Err(ServiceError::Conflict(reason.into()));
         }
         let (person, until_at) = (unit.caller.actor.id.clone(), Some(unit.now + DURATION));
         let new = NewAccess { person, reason, until_at, excluded: false };
-        let access = CaseAccess { emergency: true, ..granted(unit, case_id, new) };
+        let access = CaseAccess { emergency: true, loan, ..granted(unit, case_id, new) };
         unit.create(&access, Some(access.reason.clone())).await?;
-        if strict {
+        if strict || loan.is_some() {
             // The notice to review it names no case, so the feed and webhooks have it.
             let id = access.id.untyped();
             let notice = Subject { kind: EMERGENCY_ACCESS.name, id, version: 1, case_id: None };
@@ -55,19 +58,25 @@ pub async fn take(
     taken.await
 }
 
-/// The case with this reference, if only its restriction hides it from the caller.
-async fn hidden_case(unit: &mut Unit<'_>, reference: &str) -> Result<CaseId, ServiceError> {
+/// The case with this reference, if only its restriction hides it from the caller. An unrestricted one outside their scope comes with a loan.
+async fn hidden_case(
+    unit: &mut Unit<'_>,
+    reference: &str,
+    may_borrow: bool,
+) -> Result<(CaseId, Option<Loan>), ServiceError> {
     let found = case_find_by_reference(unit.tx, unit.council, reference).await?;
     let case = found.ok_or(ServiceError::NotFound)?;
     let hidden = excluded_case_ids(unit.tx, unit.council, &unit.caller.actor.id, unit.now).await?;
+    let is_hidden = unit.scope.hidden.contains(&case.id);
     let unrestricted = CaseScope { hidden, ..unit.scope.clone() };
     if !case_is_visible(unit.tx, unit.council, &unrestricted, &case).await? {
-        return Err(ServiceError::NotFound);
+        let is_lent = may_borrow && !is_hidden && !case.restricted;
+        return is_lent.then_some((case.id, Some(Loan::Read))).ok_or(ServiceError::NotFound);
     }
-    if !unit.scope.hidden.contains(&case.id) {
+    if !is_hidden {
         return Err(ServiceError::Conflict("You already have access to this case.".into()));
     }
-    Ok(case.id)
+    Ok((case.id, None))
 }
 
 /// Whether the caller's access was revoked, and none was granted since.

@@ -1,26 +1,35 @@
-//! Who can open a case today, and why.
+//! Who can open a case today, and why. Every way in which a request can show the child's records has an entry.
+
+use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_service::access::chairs::Chairs;
 use permanence_service::access::claims::Claim;
-use permanence_service::access::readers::Ways;
+use permanence_service::access::readers::{Guard, Ways};
 use permanence_service::access::record::CaseAccess;
-use permanence_service::access::store_claims::claims_on_cases;
+use permanence_service::access::store_chairs::{Wanted, chairs};
+use permanence_service::access::store_claims::{claims_on_cases, still_heard};
+use permanence_service::access::store_readers::not_at_work;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{Caller, ServiceError, Services};
-use permanence_store::ids::SittingId;
+use permanence_store::ids::{CaseId, SittingId};
 
 use super::record::ReadingBasis;
-use super::service::guard_of;
+use super::service::{guard_of, user_ids};
 use crate::record::Case;
 
 pub(super) struct Readers {
     /// Those with lasting access to a restricted case.
     pub lasting: Vec<String>,
     pub all: Vec<Reader>,
+    /// The ids in grants and exclusions that no known user has.
+    pub unknown: BTreeSet<String>,
 }
 
 /// A person, or all holders of a role, with one reason.
+#[derive(Clone, PartialEq, Eq)]
 pub(super) struct Reader {
     pub basis: ReadingBasis,
     pub person: Option<String>,
@@ -36,20 +45,58 @@ pub(super) async fn readers(
     case: &Case,
 ) -> Result<Readers, ServiceError> {
     let (id, now, as_of) = (case.id, services.now(), services.access_as_of());
+    let posts = services.chair_posts(&caller.council);
     let read = services.work(caller).list(async move |conn, caller| {
-        let claims = claims_on_cases(conn, &caller.council, &[id], as_of).await?;
-        Ok::<_, ServiceError>((claims, guard_of(conn, &caller.council, id, now).await?))
+        let council = &caller.council;
+        let mut claims = claims_on_cases(conn, council, &[id], as_of).await?;
+        claims.retain(|it| it.holds_on(as_of.today) || it.sitting_id.is_some());
+        let claims = still_heard(conn, council, claims, as_of).await?;
+        let mut in_chair = None;
+        if let Some(posts) = &posts {
+            in_chair = chairs(conn, council, posts, Wanted::Cases(&[id]), now).await?;
+        }
+        let (gone, _) = not_at_work(conn, council, as_of.today).await?;
+        Ok::<_, ServiceError>((claims, in_chair, gone, guard_of(conn, council, id, now).await?))
     });
-    let (mut claims, guard) = read.await?;
-    claims.retain(|it| it.holds_on(as_of.today) && guard.admits(&it.person, Ways::ALL));
-    let mut all: Vec<Reader> = claims.into_iter().map(Reader::from).collect();
-    match case.restricted {
-        true => all.extend(guard.current().filter(|it| !it.grant.ends_with_post).map(Reader::from)),
-        false => all.extend(Role::ALL.iter().filter_map(|role| of_role(*role, case))),
-    }
-    all.retain(|it| it.person.iter().all(|person| guard.admits(person, Ways::ALL)));
+    let (mut claims, chairs, gone, guard) = read.await?;
+    let admits = |person: &String| !gone.contains(person) && guard.admits(person, Ways::ALL);
+    claims.retain(|it| admits(&it.person));
+    let mut all: Vec<Reader> = claims.into_iter().map(|it| of_claim(it, as_of.today)).collect();
+    let opens =
+        |it: &&CaseAccess| it.loan.is_some() || (case.restricted && !it.grant.ends_with_post);
+    all.extend(guard.current().filter(opens).map(Reader::from));
+    all.extend(Role::ALL.iter().filter_map(|role| of_role(*role, case)));
+    all.extend(of_chairs(chairs.as_ref(), id));
+    // A role opens a restricted case only with a grant, which has its own entry.
+    all.retain(|it| it.person.as_ref().map_or(!case.restricted || it.sitting_id.is_some(), admits));
     let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
-    Ok(Readers { lasting, all })
+    let unknown = unknown(services, caller, id, &guard).await?;
+    all.dedup();
+    Ok(Readers { lasting, all, unknown })
+}
+
+async fn unknown(
+    services: &Services,
+    caller: &Caller,
+    id: CaseId,
+    guard: &Guard,
+) -> Result<BTreeSet<String>, ServiceError> {
+    let stored: Vec<String> = guard.current().map(|it| it.person.clone()).unique().collect();
+    let found = user_ids(services, caller, id, stored.clone()).await?;
+    // An earlier version stored a name as it was sent.
+    Ok(stored
+        .into_iter()
+        .zip(found)
+        .filter(|(text, (id, is_known))| !is_known || id != text)
+        .map(|it| it.0)
+        .collect())
+}
+
+impl Reader {
+    fn new(basis: ReadingBasis, person: Option<String>, role: Role) -> Self {
+        let post = Some(role.as_str().to_owned());
+        Self { basis, person, post, sitting_id: None, from_on: None, to_on: None }
+    }
 }
 
 fn of_role(role: Role, case: &Case) -> Option<Reader> {
@@ -58,23 +105,55 @@ fn of_role(role: Role, case: &Case) -> Option<Reader> {
         reach if reach.teams && case.team.is_some() => ReadingBasis::Team,
         _ => return None,
     };
-    let post = Some(role.as_str().to_owned());
-    Some(Reader { basis, person: None, post, sitting_id: None, from_on: None, to_on: None })
+    Some(Reader::new(basis, None, role))
 }
 
-impl From<Claim> for Reader {
-    fn from(Claim { person, post, sitting_id, is_for_other_child, from, to, .. }: Claim) -> Self {
-        let basis = if sitting_id.is_some() { ReadingBasis::Seat } else { ReadingBasis::Post };
-        // Who came for another child is a part of that child's record.
-        let (person, post) = (!is_for_other_child).then_some((person, post)).unzip();
-        Self { basis, person, post, sitting_id, from_on: from, to_on: to }
+/// Without `chairs`, the role covers the papers and minutes of every case.
+fn of_chairs(chairs: Option<&Chairs>, id: CaseId) -> Vec<Reader> {
+    let reader =
+        |basis, person: &Option<String>| Reader::new(basis, person.clone(), Role::PanelChair);
+    let Some(chairs) = chairs else { return vec![reader(ReadingBasis::Role, &None)] };
+    let of_case = chairs.cases.iter().filter(|it| it.of.0 == id).map(|it| match it.person {
+        Some(_) => {
+            Reader { sitting_id: it.of.1, to_on: it.to, ..reader(ReadingBasis::Chair, &it.person) }
+        }
+        None => reader(ReadingBasis::Role, &None),
+    });
+    let in_office = chairs
+        .panels
+        .iter()
+        .map(|it| Reader { to_on: it.to, ..reader(ReadingBasis::WeeklyList, &it.person) });
+    of_case.chain(in_office).collect()
+}
+
+fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
+    let basis = match claim.sitting_id {
+        Some(_) if claim.holds_on(today) => ReadingBasis::Seat,
+        Some(_) => ReadingBasis::Papers,
+        None if claim.is_cover => ReadingBasis::Cover,
+        None => ReadingBasis::Post,
+    };
+    let Claim { person, post, sitting_id, is_for_other_child, from, to, .. } = claim;
+    // Who came for another child is a part of that child's record.
+    let (person, post) = (!is_for_other_child).then_some((person, post)).unzip();
+    Reader {
+        basis,
+        person,
+        post,
+        sitting_id,
+        from_on: from,
+        to_on: to.filter(|_| basis != ReadingBasis::Papers),
     }
 }
 
 impl From<&CaseAccess> for Reader {
     fn from(access: &CaseAccess) -> Self {
         Self {
-            basis: if access.emergency { ReadingBasis::Emergency } else { ReadingBasis::Grant },
+            basis: match access.loan {
+                _ if access.emergency => ReadingBasis::Emergency,
+                Some(_) => ReadingBasis::Loan,
+                None => ReadingBasis::Grant,
+            },
             person: Some(access.person.clone()),
             post: None,
             sitting_id: None,

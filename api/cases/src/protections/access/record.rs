@@ -1,7 +1,7 @@
 //! A person's access to a restricted case.
 
 use permanence_api_macros::dto;
-pub use permanence_service::access::record::{CaseAccess, Grant};
+pub use permanence_service::access::record::{CaseAccess, Grant, Loan};
 use permanence_store::ids::CaseId;
 
 /// Filter for a list of accesses; an empty member does not restrict the list.
@@ -30,6 +30,38 @@ pub enum ReadingBasis {
     Emergency,
     /// They have this role in the child's team.
     Team,
-    /// They have this role, which covers every case.
+    /// They have this role, which covers every case. For `panel_chair` it gives the papers and minutes, and not the case itself.
     Role,
+    /// They chair the panel or the sitting that hears the case, or have lately recorded a decision on it. It counts with the role
+    /// `panel_chair`.
+    Chair,
+    /// They are a chair in office, and read the child's due dates, exception reports and row of the weekly list.
+    WeeklyList,
+    /// Their seat has ended. They still read the papers and minutes of that sitting.
+    Papers,
+    /// The case is lent to them.
+    Loan,
+    /// They cover for the holder of this post.
+    Cover,
+}
+
+/// What a loan allows, as far as the person's roles do.
+#[dto(code)]
+pub enum LoanKind {
+    /// Reading the case and its records.
+    Read,
+    /// Also adding records and papers, as the other people of a case can.
+    Write,
+}
+
+impl From<LoanKind> for Loan {
+    fn from(kind: LoanKind) -> Self {
+        if kind == LoanKind::Read { Self::Read } else { Self::Write }
+    }
+}
+
+impl From<Loan> for LoanKind {
+    fn from(loan: Loan) -> Self {
+        if loan == Loan::Read { Self::Read } else { Self::Write }
+    }
 }

@@ -12,7 +12,7 @@ use permanence_http::{
 use uuid::Uuid;
 
 use super::readers::readers;
-use super::record::{AccessFilter, CaseAccess};
+use super::record::{AccessFilter, CaseAccess, LoanKind};
 use super::service::NewAccess;
 use super::views::{CaseAccessView, CaseRestriction, shown};
 use super::{emergency, service};
@@ -57,7 +57,7 @@ pub struct ListCaseAccess {
 pub struct CaseRestrictionSet {
     /// Whether the case is hidden from everyone without access to it.
     pub restricted: bool,
-    /// People who get access, by the `sub` claim of their tokens. Default: the staff whom the case names. Staff whom
+    /// People who get access, each named as for `grantCaseAccess`. Default: the staff whom the case names. Staff whom
     /// it names later get access with their post.
     #[rule(items(0, 100))]
     #[schema(example = json!(["sw-104"]))]
@@ -68,10 +68,10 @@ pub struct CaseRestrictionSet {
     pub reason: String,
 }
 
-/// New access to a restricted case.
+/// New access to a restricted case, a loan or an exclusion.
 #[dto(input)]
 pub struct CaseAccessGrant {
-    /// The person, by the `sub` claim of their tokens.
+    /// The person: the `sub` claim of their tokens, or the name, the email address or any id in their record.
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub person: String,
@@ -86,6 +86,9 @@ pub struct CaseAccessGrant {
     #[serde(default)]
     #[schema(example = false)]
     pub excluded: bool,
+    /// Lends the case: it is in the person's scope until `untilAt`, whether it is restricted or not.
+    #[schema(example = json!(null))]
+    pub loan: Option<LoanKind>,
 }
 
 /// Request for access in an emergency.
@@ -126,16 +129,18 @@ async fn set_case_restriction(
     body: Json<CaseRestrictionSet>,
 ) -> Reply<Tagged<CaseRestriction>> {
     let CaseRestrictionSet { restricted, people, reason } = body.0;
-    let people = people.map(|all| all.into_iter().map(owned_id).collect());
     let (caller, id, admits) = (who.caller(), path.case_id.into(), admits(version));
+    let texts = people.iter().flatten().map(owned_id).collect();
+    let ids = service::user_ids(who.services(), &caller, id, texts).await?;
+    let people = people.map(|_| ids.into_iter().map(|it| it.0).collect());
     let set = service::set(who.services(), &caller, id, admits, restricted, people, reason).await?;
     Ok(shown(&set, &readers(who.services(), &caller, &set.case).await?))
 }
 
-/// Give access to a restricted case
+/// Give access to a case
 ///
-/// The person can then read and change the case as far as their roles allow it. Giving access to a case that is not
-/// restricted has no effect until it is.
+/// The person can then read and change a restricted case as far as their roles allow it. Giving access to a case that is not
+/// restricted has no effect until it is. With `loan`, any case is added to their scope until `untilAt`.
 ///
 /// With `excluded` the case is hidden from the person instead, whether it is restricted or not. No role, access or emergency
 /// overrides this, and the person cannot revoke it.
@@ -147,11 +152,14 @@ async fn grant_case_access(
     body: Json<CaseAccessGrant>,
 ) -> Reply<Created<CaseAccessView>> {
     let caller = who.caller();
-    let CaseAccessGrant { person, reason, until_at, excluded } = body.0;
-    let new = NewAccess { person: owned_id(person), reason, until_at, excluded };
-    let answer = answer(&caller.council);
+    let CaseAccessGrant { person, reason, until_at, excluded, loan } = body.0;
+    let (id, text) = (path.case_id.into(), owned_id(person));
+    let found = service::user_ids(who.services(), &caller, id, vec![text.clone()]).await?;
+    let (person, is_known) = found.into_iter().next().unwrap_or((text, false));
+    let new = (NewAccess { person, reason, until_at, excluded }, loan.map(Into::into));
+    let answer = answer(&caller.council, is_known);
     let once = once(&key, &caller, answer.clone());
-    let made = service::grant(who.services(), &caller, path.case_id.into(), new, once).await?;
+    let made = service::grant(who.services(), &caller, id, new, once).await?;
     created(made, answer)
 }
 
@@ -199,6 +207,7 @@ async fn revoke_case_access(
 /// of the case.
 ///
 /// If the server has strict access, it allows only reading, and returns 409 to other systems and after a revocation.
+/// With the setting `emergency_outside_scope`, a social worker or team manager can also read an unrestricted case outside their scope.
 #[op(post "/v1/councils/{council}/emergency-access", tag = "Cases", also(404, 409))]
 async fn take_emergency_access(
     who: Authz<scope::CasesRead>,
@@ -208,17 +217,18 @@ async fn take_emergency_access(
     let who = who.without_sealed_cases();
     let caller = who.caller();
     let EmergencyAccess { reference, reason } = body.0;
-    let answer = answer(&caller.council);
+    let answer = answer(&caller.council, true);
     let once = once(&key, &caller, answer.clone());
     created(emergency::take(who.services(), &caller, reference, reason, once).await?, answer)
 }
 
 fn answer(
     council: &permanence_core::CouncilCode,
+    is_known: bool,
 ) -> impl Fn(&CaseAccess) -> Reply<Created<CaseAccessView>> + Clone + Send + Sync + 'static {
     let council = council.clone();
     move |access: &CaseAccess| {
         let location = format!("/v1/councils/{council}/case-access?caseId={}", access.case_id);
-        Ok(Created::new(CaseAccessView::from(access), location, access.version))
+        Ok(Created::new(CaseAccessView::checked(access, is_known), location, access.version))
     }
 }

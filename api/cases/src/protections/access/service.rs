@@ -1,4 +1,4 @@
-//! Restricting a case, giving people access to it, and excluding people from it.
+//! Restricting a case, giving people access to it, lending it, and excluding people from it.
 
 use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
@@ -6,17 +6,18 @@ use permanence_service::access::readers::Guard;
 use permanence_service::access::store_readers::guards;
 use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{
-    Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, current,
+    Admits, Caller, Creation, Idempotent, ServiceError, Services, Unit, case_people, current,
 };
 use permanence_store::Conn;
 use permanence_store::ids::{CaseAccessId, CaseId};
 
-use super::record::{AccessFilter, CaseAccess, Grant};
+use super::record::{AccessFilter, CaseAccess, Grant, Loan};
 use super::store::{case_access_get, case_access_list};
 use crate::merged::unmerged_in_txn;
 use crate::protections::service::logged;
 use crate::record::Case;
-use crate::store::case_of;
+use crate::store::{case_get, case_of};
+use crate::users::user_id;
 
 /// The operation in the audit log that sets or lifts a restriction.
 pub const RESTRICT: &str = "setCaseRestriction";
@@ -102,7 +103,7 @@ pub async fn set(
             wanted.push(with_post);
         }
         for new in wanted.into_iter().filter(|_| restricted) {
-            if access.iter().all(|one| one.person != new.person) {
+            if access.iter().all(|one| one.person != new.person || one.loan.is_some()) {
                 unit.create(&new, None).await?;
                 access.extend(new.is_current(unit.now).then_some(new));
             }
@@ -121,7 +122,7 @@ pub async fn grant(
     services: &Services,
     caller: &Caller,
     case_id: CaseId,
-    new: NewAccess,
+    (new, loan): (NewAccess, Option<Loan>),
     once: Idempotent<CaseAccess>,
 ) -> Result<Creation<CaseAccess>, ServiceError> {
     let granted = services.work(caller).create(once, async move |unit| {
@@ -130,12 +131,22 @@ pub async fn grant(
             let message = "The access must end in the future.";
             return Err(ServiceError::invalid("/untilAt", "in_the_past", message));
         }
+        if loan.is_some() && new.excluded {
+            return Err(ServiceError::invalid(
+                "/loan",
+                "contradiction",
+                "An exclusion cannot be a loan.",
+            ));
+        }
+        if loan.is_some() && new.until_at.is_none() {
+            return Err(ServiceError::invalid("/untilAt", "required", "A loan needs an end."));
+        }
         let others = guard_of(unit.tx, unit.council, case_id, unit.now).await?;
         if !new.excluded && others.current().any(|one| one.excluded && one.person == new.person) {
             let message = "This person is excluded from the case. Revoke the exclusion first.";
             return Err(ServiceError::invalid("/person", "excluded", message));
         }
-        let access = granted(unit, case_id, new);
+        let access = CaseAccess { loan, ..granted(unit, case_id, new) };
         unit.create(&access, None).await?;
         Ok(access)
     });
@@ -195,5 +206,27 @@ pub(crate) fn granted(unit: &Unit<'_>, case_id: CaseId, new: NewAccess) -> CaseA
         version: 1,
         created_at: unit.now,
         updated_at: unit.now,
+        loan: None,
     }
+}
+
+/// The user id for each of these texts, and whether it is known. A text that names no one stays as it is.
+pub(super) async fn user_ids(
+    services: &Services,
+    caller: &Caller,
+    case_id: CaseId,
+    texts: Vec<String>,
+) -> Result<Vec<(String, bool)>, ServiceError> {
+    let today = services.today();
+    let found = services.work(caller).list(async move |conn, caller| {
+        let case = case_get(conn, &caller.council, &caller.scope, case_id).await?;
+        let (named, mut all) = (case.as_ref().map(case_people::of).unwrap_or_default(), Vec::new());
+        for text in texts {
+            let id = user_id(conn, &caller.council, &text, today).await?;
+            let is_known = id.is_some() || named.iter().any(|it| it.staff() == Some(&text));
+            all.push((id.unwrap_or(text), is_known));
+        }
+        Ok::<_, ServiceError>(all)
+    });
+    found.await
 }

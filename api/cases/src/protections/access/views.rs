@@ -2,15 +2,17 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_core::Finding;
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::readers::{Reader, Readers};
-use super::record::{CaseAccess, ReadingBasis};
+use super::record::{CaseAccess, LoanKind, ReadingBasis};
 use super::service::Restriction;
+use crate::users::unknown_person;
 
-/// Access of a person to a restricted case, or their exclusion from a case.
+/// Access of a person to a restricted case, a loan of a case, or their exclusion from a case.
 #[dto(from(access: &CaseAccess))]
 pub struct CaseAccessView {
     /// Unique id.
@@ -53,6 +55,19 @@ pub struct CaseAccessView {
     /// Whether it counts only while the case names the person.
     #[value(access.grant.ends_with_post)]
     pub ends_with_post: bool,
+    /// What it allows, if it is a loan.
+    #[value(access.loan.map(LoanKind::from))]
+    pub loan: Option<LoanKind>,
+    /// The warning `person_unknown` if no known user has this id. `listCaseAccess` does not check that.
+    #[rule(items(0, 10))]
+    #[value(Vec::new())]
+    pub findings: Vec<Finding>,
+}
+
+impl CaseAccessView {
+    pub(super) fn checked(access: &CaseAccess, is_known: bool) -> Self {
+        Self { findings: Vec::from_iter(unknown_person().filter(|_| !is_known)), ..access.into() }
+    }
 }
 
 /// Whether a case is restricted, and who has access to it.
@@ -76,7 +91,7 @@ pub struct CaseRestriction {
     #[rule(items(0, 1000))]
     #[schema(example = json!(["sw-104"]))]
     pub readers: Vec<String>,
-    /// Who can open the case today, once for each reason. A person also needs a role whose scope includes that reason.
+    /// Who can open the case or read any of its records today, once for each reason. A person also needs a role whose scope includes that reason.
     #[rule(items(0, 1000))]
     pub open_to: Vec<CaseReader>,
     /// Version, to send as `If-Match` when changing the restriction.
@@ -109,8 +124,8 @@ pub struct CaseReader {
 
 pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
-    let (exclusions, access) =
-        restriction.access.iter().map(CaseAccessView::from).partition(|one| one.excluded);
+    let view = |it: &CaseAccess| CaseAccessView::checked(it, !readers.unknown.contains(&it.person));
+    let (exclusions, access) = restriction.access.iter().map(view).partition(|one| one.excluded);
     let view = CaseRestriction {
         case_id: case.id.into(),
         reference: case.reference.clone(),

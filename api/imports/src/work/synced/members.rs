@@ -63,7 +63,7 @@ impl Syncing<'_, '_> {
             let new = given.people.iter().find(|(own, _)| *own == name).map(|(_, text)| text);
             let text = self.follow(name, stored.clone(), new, last, &mut sent);
             if text != stored {
-                case_people::set_text(&mut case, role, text.as_deref(), today);
+                case_people::set_text(&mut case, role, text.as_deref(), today, !last.is_empty());
             }
         }
         self.update.case = case;

@@ -7,6 +7,7 @@ use permanence_cases::child::Child;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::Unsealed;
 use permanence_core::rulebook::Policy;
+use permanence_service::case_people::CasePerson;
 use permanence_service::rights::Role;
 use permanence_store::ids::BookingId;
 
@@ -36,6 +37,8 @@ pub(super) struct ChildFile<'a> {
     pub(super) diary: &'a Diary,
     /// The roles in which the readers of a guarded case have lately worked. The server sees a token only during its request.
     pub(super) roles_used: &'a HashMap<String, Vec<Role>>,
+    /// The carers' staff whom the case still names, each with the day of the move that ended their access.
+    pub(super) left_by_move: &'a [(CasePerson, NaiveDate)],
     pub(super) answers: Answers,
 }
 

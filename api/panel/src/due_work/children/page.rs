@@ -6,10 +6,15 @@ use chrono::NaiveDate;
 use permanence_cases::child::{Child, children_load};
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::{Unsealed, unsealed};
+use permanence_core::CouncilCode;
 use permanence_core::contract::tasks::is_due_at_sitting;
 use permanence_core::rulebook::Policy;
+use permanence_service::case_people::{self, CasePerson};
+use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
+use permanence_service::signs::moves::moves_of_cases;
 use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::Conn;
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::distinct;
@@ -21,6 +26,7 @@ use super::verdict::follows_timeline;
 use crate::bookings::record::BookingStatus;
 use crate::decisions::record::REVIEW;
 use crate::due_work::postponed::{Diary, is_postponed};
+use crate::due_work::store::upgrade_days;
 use crate::follow_ups::record::Task;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::people::store_users::roles_used;
@@ -34,7 +40,10 @@ pub(super) struct Page<'a> {
     unsealed: HashMap<CaseId, Unsealed>,
     diary: Diary,
     roles_used: HashMap<String, Vec<Role>>,
+    left_by_move: LeftByMove,
 }
+
+type LeftByMove = HashMap<CaseId, Vec<(CasePerson, NaiveDate)>>;
 
 impl<'a> Page<'a> {
     pub(super) async fn load(
@@ -51,13 +60,16 @@ impl<'a> Page<'a> {
             let file = file.load(conn, &caller.council, [people]).await?;
             let cases: Vec<Case> = file.cases.values().cloned().collect();
             let unsealed = unsealed(conn, &caller.council, &cases, settings, today).await?;
-            Ok::<_, StoreError>((file, unsealed))
+            let moved = left_by_move(conn, &caller.council, &cases, today).await?;
+            Ok::<_, StoreError>((file, unsealed, moved))
         });
-        let (mut panel, unsealed) = first.await?;
+        let (mut panel, unsealed, left_by_move) = first.await?;
         let plans_all = rules_with_occasion(policy).next().is_some() || has_signatures(policy);
         let mut ids: Vec<CaseId> = panel.cases.keys().copied().collect();
         ids.retain(|id| {
-            let is_special = unsealed.contains_key(id) || panel.guards.contains_key(id);
+            let is_special = unsealed.contains_key(id)
+                || left_by_move.contains_key(id)
+                || panel.guards.contains_key(id);
             let lacks_worker =
                 panel.cases.get(id).is_some_and(|it| panel.has_lost_worker(it, today));
             plans_all || is_special || lacks_worker || has_records(&panel, *id)
@@ -91,7 +103,7 @@ impl<'a> Page<'a> {
         let children = children.into_iter().map(|child| (child.case.id, child)).collect();
         let waiting = panel.cases.keys().copied().filter(|id| waits(policy, &panel, *id));
         let diary = Diary::load(context, &panel, waiting).await?;
-        Ok(Self { today, policy, panel, children, unsealed, diary, roles_used })
+        Ok(Self { today, policy, panel, children, unsealed, diary, roles_used, left_by_move })
     }
 
     pub(super) fn files(&self) -> impl Iterator<Item = ChildFile<'_>> {
@@ -106,9 +118,41 @@ impl<'a> Page<'a> {
             panel: &self.panel,
             diary: &self.diary,
             roles_used: &self.roles_used,
+            left_by_move: self.left_by_move.get(&case.id).map_or(&[], Vec::as_slice),
             answers: Answers::default(),
         })
     }
+}
+
+/// The carers' staff of open cases whose access a move has ended. A move before the upgrade raises no question.
+async fn left_by_move(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cases: &[Case],
+    today: NaiveDate,
+) -> Result<LeftByMove, StoreError> {
+    let staff = |case: &Case| {
+        let mut people = case_people::on_day(case_people::stored(&case.details), today);
+        people.retain(|it| it.works_for_carers() && case.status == CaseStatus::Open);
+        (!people.is_empty()).then_some((case.id, people))
+    };
+    let (naming, mut found): (Vec<_>, _) =
+        (cases.iter().filter_map(staff).collect(), LeftByMove::new());
+    let moves = moves_of_cases(conn, council, &naming, today).await?;
+    for ((id, people), moves) in naming.into_iter().zip(moves) {
+        // A child who has left care has no new carers.
+        let has_moved = |on: &NaiveDate| *on <= today && moves.latest.is_some_and(|it| *on <= it.0);
+        let ended = people
+            .into_iter()
+            .filter_map(|it| Some((moves.ended_by_move(&it).filter(has_moved)?, it)));
+        ended.for_each(|(on, person)| found.entry(id).or_default().push((person, on)));
+    }
+    if !found.is_empty() {
+        for (id, at) in upgrade_days(conn, council, &Vec::from_iter(found.keys().copied())).await? {
+            found.entry(id).or_default().retain(|(_, on)| *on > local_day(at.utc()));
+        }
+    }
+    Ok(found)
 }
 
 fn has_records(panel: &PanelFile, id: CaseId) -> bool {

@@ -1,10 +1,12 @@
-//! The task to give access: an open case, or an open task, is hidden from everyone who is responsible for it.
+//! The task to give access: an open case, its booking or an open task is hidden from everyone who is responsible for it.
 
 use std::collections::BTreeSet;
 
 use permanence_core::Code;
 use permanence_core::contract::code::task::{ALLOCATE_WORKER, GIVE_ACCESS};
-use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, TEAM_MANAGER};
+use permanence_core::contract::code::{
+    PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
+};
 use permanence_core::tasks::Returns;
 use permanence_service::access::readers::{Guard, Ways};
 use permanence_service::case_people::staff_in_role;
@@ -14,6 +16,7 @@ use permanence_service::rights::Role;
 use serde_json::json;
 
 use super::{ChildFile, Kind};
+use crate::bookings::record::Booking;
 use crate::follow_ups::owner::List;
 use crate::follow_ups::record::{
     ABOUT_ACCESS, ABOUT_TASKS, FollowUpKind, Task, Wanted, is_for_worker,
@@ -21,7 +24,7 @@ use crate::follow_ups::record::{
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::staff::{Accounts, Staff};
 use crate::posts::chair::Chair;
-use crate::posts::holders::Candidate;
+use crate::posts::holders::{Candidate, holders};
 
 pub(super) const KIND: Kind =
     Kind { codes: &[GIVE_ACCESS], wanted: |file, tasks| Vec::from_iter(wanted(file, tasks)) };
@@ -49,6 +52,16 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
             it.assignee_id.map_or(lacks_reader && is_for_worker(it), |id| excluded.contains(&id))
         });
     }
+    // A sitting cannot hear a child whom its chair and its administrator cannot see.
+    let is_to_come =
+        |it: &&Booking| it.is_listed() && file.panel.held_on(it.sitting_id) >= Some(today);
+    let booked = file.bookings.iter().rfind(is_to_come).filter(|_| case.restricted);
+    let chair = Chair::of_panel(
+        booked.and_then(|it| Some(file.panel.sittings.get(&it.sitting_id)?.panel.clone())),
+        None,
+    );
+    let mut of_panel =
+        Vec::from_iter(booked.into_iter().flat_map(|_| [PANEL_ADMINISTRATOR, PANEL_CHAIR]));
     let staff = Staff { file: file.panel, accounts: &Accounts::default(), today };
     for reader in guard.readers() {
         let known = file.reader(reader);
@@ -59,6 +72,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
             continue;
         }
         let mut posts = known.posts(file.setting(&Chair::default()));
+        of_panel.retain(|post| !holders(post, file.setting(&chair), [&known]).may_act());
         if guard.named.contains(reader) {
             lacks_reader &=
                 !RESPONSIBLE.iter().any(|it| staff_in_role(case, it, today).contains(reader));
@@ -66,6 +80,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
             // Until something is known of a person, the choice of those who manage access is trusted.
             if posts.is_empty() && is_answer {
                 posts = unseen.iter().map(|it| post_of(it).to_owned()).collect();
+                of_panel.pop();
             }
             // A grant adds nothing to the scope of these roles.
             let team = record.and_then(|it| it.team.as_ref());
@@ -81,16 +96,25 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<Wanted> {
         let list = List { policy: file.policy, staff, me: &me };
         unseen.retain(|it| staff.is_sealed_for(reader, it) || !list.has_by_post(it, Some(case)));
     }
-    let posts: BTreeSet<&str> =
-        unseen.into_iter().map(post_of).chain(lacks_reader.then_some(SOCIAL_WORKER)).collect();
-    task(file, &posts).filter(|_| !posts.is_empty())
+    let posts: BTreeSet<&str> = unseen
+        .into_iter()
+        .map(post_of)
+        .chain(lacks_reader.then_some(SOCIAL_WORKER))
+        .chain(of_panel.clone())
+        .collect();
+    task(file, &posts, !of_panel.is_empty()).filter(|_| !posts.is_empty())
 }
 
-fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>) -> Option<Wanted> {
+fn task(file: &ChildFile<'_>, posts: &BTreeSet<&str>, is_booked: bool) -> Option<Wanted> {
     let labels: Vec<String> = posts.iter().map(|post| label(file.policy, post)).collect();
     let description = format!(
-        "This child, or one of their tasks, is hidden from the person who is responsible: {}. Give that person access, or pass the work to a person who has it.",
-        labels.join(", ")
+        "This child, or one of their tasks, is hidden from the person who is responsible: {}. Give that person access, or pass the work to a person who has it.{}",
+        labels.join(", "),
+        if is_booked {
+            " The child is booked on a sitting, so also give access to the members who will hear them."
+        } else {
+            ""
+        }
     );
     let mut draft = Draft::own(GIVE_ACCESS, Role::HeadOfService.as_str(), file.today)?;
     draft.details.insert("posts".to_owned(), json!(posts));

@@ -3,6 +3,7 @@
 
 mod access;
 mod allocation;
+mod carers_staff;
 mod decided_outside;
 mod next_step;
 mod occasions;
@@ -26,6 +27,7 @@ pub(super) const KINDS: &[Kind] = &[
     decided_outside::KIND,
     papers::KIND,
     signatures::KIND,
+    carers_staff::KIND,
     allocation::KIND,
     oversight::KIND,
     access::KIND,

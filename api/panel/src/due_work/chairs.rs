@@ -1,0 +1,64 @@
+//! The administrator's task to appoint the chair of a panel that is going to sit. In strict mode a chair's access follows from that.
+
+use chrono::NaiveDate;
+use permanence_core::contract::code::PANEL_ADMINISTRATOR;
+use permanence_core::contract::code::task::APPOINT_CHAIR;
+use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER, SUBJECT};
+use permanence_service::codes::label;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::Conn;
+use serde_json::json;
+
+use super::store::panels_sitting_from;
+use crate::follow_ups::engine::{self, Lock, own_work};
+use crate::follow_ups::record::{Verdict, Wanted};
+use crate::follow_ups::service::{Draft, Origin};
+use crate::follow_ups::store::actions_with_code;
+use crate::members::record::PanelMember;
+use crate::panel_file::record::{PanelFile, Part};
+
+pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
+    let (today, council) = (context.services.today(), &context.caller.council);
+    let Some(posts) = context.services.chair_posts(council) else { return Ok(()) };
+    let panels = async |conn: &mut Conn| panels_sitting_from(conn, council, today).await;
+    let tasks = async |conn: &mut Conn| actions_with_code(conn, council, APPOINT_CHAIR).await;
+    let (panels, tasks) = context.read(async |conn, _| conn.both(panels, tasks).await).await?;
+    let (file, mut wanted) =
+        (PanelFile::default().fetch(context, [Part::Terms]).await?, Vec::new());
+    for panel in panels {
+        let is_chair = |it: &&PanelMember| {
+            it.panel == *panel && it.person_ref.is_some() && posts.has(&panel, it.role.as_str())
+        };
+        let ends: Option<Vec<NaiveDate>> =
+            file.terms.iter().filter(is_chair).map(|it| it.to_on).collect();
+        let Some(last) = ends.map(|it| it.into_iter().max()).filter(|last| *last < Some(today))
+        else {
+            continue;
+        };
+        wanted.extend(task(&label(context.policy(today)?, &panel), &panel, last, today));
+    }
+    let mut plan = engine::plan(tasks, context.services.now());
+    plan.want(&wanted, |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
+    engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await.map(drop)
+}
+
+/// `last` is the last day of the last chair.
+fn task(name: &str, panel: &str, last: Option<NaiveDate>, today: NaiveDate) -> Option<Wanted> {
+    let until_then = match last {
+        Some(_) => "no chair can read its papers before a sitting",
+        None => "everyone with the role `panel_chair` can read its papers and minutes",
+    };
+    let text = format!(
+        "{name}: appoint its chair, with their user id as `personRef`. Until then, {until_then}."
+    );
+    let mut draft =
+        Draft::own(APPOINT_CHAIR, PANEL_ADMINISTRATOR, today.checked_add_days(A_WEEK)?)?;
+    draft.details.insert(SUBJECT.to_owned(), json!(panel));
+    let mut task = draft
+        .saying(text)
+        .done_by("appointMember")
+        .wanted(Origin::default())
+        .returning(Returns::UnlessCancelled);
+    (task.ended_by, task.since) = (Some(Closer::Server), last);
+    Some(task)
+}

@@ -1,0 +1,187 @@
+//! The business of the role `panel_chair` in strict mode: the panels that a person is appointed to chair, and the sittings that
+//! they chaired. For a panel that has never had an appointed chair, it is that of everyone with the role.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use chrono::NaiveDate;
+use permanence_core::rulebook::Policy;
+use permanence_core::{Code, CouncilCode};
+use permanence_store::ids::{CaseId, SittingId};
+
+use crate::rights::{Reach, Right, Role, reach};
+use crate::{ServiceError, Services};
+
+tokio::task_local! {
+    /// That of the caller of the running request. The released type of a scope has no sittings.
+    static OF_REQUEST: RefCell<Option<Arc<Chairing>>>;
+}
+
+/// The posts that can chair each panel.
+#[derive(Debug, Clone, Default)]
+pub struct ChairPosts(BTreeMap<String, BTreeSet<String>>);
+
+impl ChairPosts {
+    #[must_use]
+    pub fn of(policy: &Policy) -> Self {
+        let holders = |post: &Code| policy.rulebook.holders.get(post).cloned().unwrap_or_default();
+        let panels = policy.rulebook.panels.iter().map(|panel| {
+            let posts = panel.chair.iter().chain(panel.sessions.iter().flat_map(|it| &it.chair));
+            let all = posts.clone().cloned().chain(posts.flat_map(holders));
+            (panel.code.to_string(), all.map(String::from).collect())
+        });
+        Self(panels.collect())
+    }
+
+    /// Also for a general post such as `panel_chair` or `vice_chair`.
+    #[must_use]
+    pub fn has(&self, panel: &str, post: &str) -> bool {
+        post.split('_').any(|word| word == "chair")
+            || self.0.get(panel).is_some_and(|posts| posts.contains(post))
+    }
+}
+
+impl Services {
+    /// `None` without strict mode, where the role covers every case.
+    #[must_use]
+    pub fn chair_posts(&self, council: &CouncilCode) -> Option<ChairPosts> {
+        let council = self.councils.get(council.as_str()).filter(|_| self.is_strict())?;
+        council.policy().on(self.today()).map(ChairPosts::of)
+    }
+}
+
+/// One reason for which something is a chair's business.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Business<T> {
+    /// `None` for everyone with the role.
+    pub person: Option<String>,
+    pub of: T,
+    /// The last day; `None` until the records have a reason for an end.
+    pub to: Option<NaiveDate>,
+}
+
+/// The business of a council's chairs today.
+#[derive(Debug, Clone, Default)]
+pub struct Chairs {
+    pub panels: Vec<Business<String>>,
+    pub sittings: Vec<Business<SittingId>>,
+    /// Each with the sitting that hears it, unless the reason is a decision outside panel.
+    pub cases: Vec<Business<(CaseId, Option<SittingId>)>>,
+}
+
+/// The business of one chair.
+#[derive(Debug, Clone, Default)]
+pub struct Chairing {
+    panels: BTreeSet<String>,
+    pub sittings: BTreeSet<SittingId>,
+    pub(super) cases: BTreeSet<CaseId>,
+    /// Those of a panel without an appointed chair. The role gives their papers and minutes, but not the case itself.
+    pub(super) by_role: BTreeSet<CaseId>,
+}
+
+impl Chairs {
+    #[must_use]
+    pub fn of(&self, person: &str) -> Chairing {
+        fn own<'a, T>(
+            all: &'a [Business<T>],
+            person: &'a str,
+        ) -> impl Iterator<Item = &'a Business<T>> {
+            all.iter().filter(move |it| it.person.as_ref().is_none_or(|it| it == person))
+        }
+        let cases = |is_named: bool| {
+            let all = own(&self.cases, person).filter(|it| it.person.is_some() == is_named);
+            all.map(|it| it.of.0).collect()
+        };
+        Chairing {
+            panels: own(&self.panels, person).map(|it| it.of.clone()).collect(),
+            sittings: own(&self.sittings, person).map(|it| it.of).collect(),
+            cases: cases(true),
+            by_role: cases(false),
+        }
+    }
+
+    /// Whether a record of a case, or else of a sitting or the council, is this person's business; without a person, any chair's.
+    #[must_use]
+    pub fn has(
+        &self,
+        person: Option<&str>,
+        case: Option<CaseId>,
+        sitting: Option<SittingId>,
+    ) -> bool {
+        let is_own =
+            |of: &Option<String>| of.as_deref().zip(person).is_none_or(|(of, it)| of == it);
+        match (case, sitting) {
+            (Some(id), _) => self.cases.iter().any(|it| it.of.0 == id && is_own(&it.person)),
+            (None, Some(id)) => self.sittings.iter().any(|it| it.of == id && is_own(&it.person)),
+            (None, None) => self.panels.iter().any(|it| is_own(&it.person)),
+        }
+    }
+}
+
+impl Chairing {
+    /// `None` unless the caller of the running request is a chair whose role does not cover every case.
+    #[must_use]
+    pub fn of_request() -> Option<Arc<Self>> {
+        OF_REQUEST.try_with(|it| it.borrow().clone()).ok().flatten()
+    }
+
+    /// Makes it that of the running request.
+    pub fn apply(self: &Arc<Self>) {
+        // Outside a request it is not known, and gives nothing.
+        _ = OF_REQUEST.try_with(|it| it.replace(Some(Arc::clone(self))));
+    }
+
+    /// Runs work with this as the business of its caller.
+    pub(crate) async fn over<T>(own: Option<Arc<Self>>, work: impl Future<Output = T>) -> T {
+        OF_REQUEST.scope(RefCell::new(own), work).await
+    }
+
+    /// Whether the caller of the running request has a record without a case: that of a sitting, or of the council.
+    #[must_use]
+    pub fn request_has(sitting: Option<SittingId>) -> bool {
+        Self::of_request().is_some_and(|it| it.has(sitting))
+    }
+
+    #[must_use]
+    pub fn has(&self, sitting: Option<SittingId>) -> bool {
+        sitting.map_or(self.is_in_office(), |id| self.sittings.contains(&id))
+    }
+
+    #[must_use]
+    pub fn has_case(&self, id: CaseId) -> bool {
+        self.cases.contains(&id) || self.by_role.contains(&id)
+    }
+
+    pub fn require_panel(&self, panel: &Code) -> Result<(), ServiceError> {
+        self.panels.contains(panel.as_str()).then_some(()).ok_or_else(|| not_in_the_chair("/panel"))
+    }
+
+    #[must_use]
+    pub fn is_in_office(&self) -> bool {
+        !self.panels.is_empty()
+    }
+
+    /// What the role covers. A chair in office keeps the weekly list and the reports.
+    pub(super) fn reach(&self, right: Right) -> Reach {
+        let widest = reach(Role::PanelChair, right);
+        match right {
+            _ if widest.is_none() => widest,
+            Right::PolicyRead => widest,
+            Right::ExceptionsRead | Right::ExceptionsCount | Right::ReportsRead
+                if self.is_in_office() =>
+            {
+                widest
+            }
+            Right::ReportsRead => Reach::NONE,
+            _ => Reach::SITTINGS,
+        }
+    }
+}
+
+/// The error for a change outside a chair's business.
+#[must_use]
+pub fn not_in_the_chair(pointer: &str) -> ServiceError {
+    let message = "You can change only the panels that you are appointed to chair, and the sittings that you chaired. Ask the panel administrator to appoint you, or to put you on the attendance list.";
+    ServiceError::invalid(pointer, "post_not_held", message)
+}

@@ -1,0 +1,267 @@
+//! Works out the business of [`Chairs`] from appointments, attendance lists, minutes and recent decisions.
+
+use std::collections::HashMap;
+
+use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
+use diesel::pg::Pg;
+use diesel::prelude::*;
+use itertools::Itertools as _;
+use permanence_core::CouncilCode;
+use permanence_core::case::CaseStatus;
+use permanence_core::contract::code::MINUTES;
+use permanence_core::panel::{BookingStatus, Capacity, FollowUpKind, FollowUpState};
+use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
+use permanence_store::of_cases::{CASES, distinct};
+use permanence_store::schema::{
+    attendance, bookings, cases, decisions, follow_ups, minutes, panel_members, sittings,
+};
+use permanence_store::{Conn, Document, Moment, Row as _, StoreError, load, load_together};
+
+use super::chairs::{Business, ChairPosts, Chairs};
+use super::claims::SEAT_LASTS;
+use super::store::AttendanceRow;
+use crate::fact_sheet::local_day;
+use crate::records::Attendance;
+
+/// An appointment: the person, the panel, the post and the term.
+type TermRow = (String, String, String, NaiveDate, Option<NaiveDate>);
+type SittingRow = (SittingId, String, NaiveDate);
+/// A booking with its item, its sitting, its case and the status of that.
+type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
+/// The minutes of a sitting, or a task to write them, with the day of their approval.
+type MinutedRow = (Option<SittingId>, Option<NaiveDate>);
+
+/// The part of the business that is needed.
+#[derive(Debug, Clone, Copy)]
+pub enum Wanted<'a> {
+    Person(&'a str),
+    Cases(&'a [CaseId]),
+}
+
+/// The appointments of chairs that have begun. One without a user id could give no one access, so it does not count.
+async fn terms(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    posts: &ChairPosts,
+    today: NaiveDate,
+) -> Result<Vec<TermRow>, StoreError> {
+    use panel_members::dsl;
+    let begun = dsl::panel_members
+        .filter(dsl::council.eq(council.as_str()))
+        .filter(dsl::person_ref.is_not_null())
+        .filter(dsl::from_on.le(today))
+        .select((
+            dsl::person_ref.assume_not_null(),
+            dsl::panel,
+            dsl::role,
+            dsl::from_on,
+            dsl::to_on,
+        ));
+    let mut all: Vec<TermRow> = load!(conn, begun)?;
+    all.retain(|(_, panel, post, ..)| posts.has(panel, post));
+    Ok(all)
+}
+
+/// `None` if no panel has ever had an appointed chair.
+pub async fn chairs(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    posts: &ChairPosts,
+    wanted: Wanted<'_>,
+    now: DateTime<Utc>,
+) -> Result<Option<Chairs>, StoreError> {
+    let today = local_day(now);
+    let terms = terms(conn, council, posts, today).await?;
+    if terms.is_empty() {
+        return Ok(None);
+    }
+    let (council, recent) = (council.as_str(), now - TimeDelta::days(44));
+    load_together! { conn;
+        held: SittingRow = sittings::table
+            .filter(sittings::council.eq(council))
+            .select((sittings::id, sittings::panel, sittings::held_on));
+        revisions: MinutedRow = minutes::table
+            .filter(minutes::council.eq(council))
+            .select((minutes::sitting_id.nullable(), minutes::approved_on));
+        tasks: MinutedRow = follow_ups::table
+            .filter(follow_ups::council.eq(council))
+            .filter(follow_ups::kind.eq(FollowUpKind::Record.as_str()))
+            .filter(follow_ups::code.eq(MINUTES))
+            .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
+            .select((follow_ups::sitting_id, follow_ups::completed_on));
+        recorded: (CaseId, Moment, Document) = decisions::table
+            .filter(decisions::council.eq(council))
+            .filter(decisions::created_at.ge(Moment::new(recent)))
+            .select((decisions::case_id, decisions::created_at, decisions::details));
+    }
+    // A council can keep its minutes elsewhere, and only complete their tasks.
+    let approved: HashMap<_, _> = last_approvals(tasks).chain(last_approvals(revisions)).collect();
+    let end_of = |(id, _, on): &SittingRow| {
+        approved.get(id)?.map(|it| it.max(*on))?.checked_add_days(SEAT_LASTS)
+    };
+    let mut all = Chairs { panels: panels(&terms, &held, today), ..Chairs::default() };
+    let is_wanted = |person: &Option<String>| match wanted {
+        Wanted::Person(own) => person.as_ref().is_none_or(|it| it == own),
+        Wanted::Cases(_) => true,
+    };
+    all.panels.retain(|it| is_wanted(&it.person));
+    let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
+    let has_chair = |it: &SittingRow| all.panels.iter().any(|panel| panel.of == it.1);
+    let held: Vec<&SittingRow> = held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
+    let (booked, lists) = items(conn, council, &held, is_live, wanted).await?;
+    for row @ (id, panel, on) in held {
+        let (list, agenda) = (part(&lists, id), part(&booked, id));
+        let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
+        let in_office = all.panels.iter().filter(|it| it.of == *panel);
+        chairs.extend(in_office.map(|it| (it.person.clone(), it.to)));
+        let appointed = chairs.len();
+        if is_live(row) {
+            let chaired = in_the_chair(posts, (panel, *on), list, &terms).into_iter();
+            chairs.extend(chaired.map(|it| (Some(it), end_of(row))));
+        }
+        for (place, (person, to)) in chairs.into_iter().enumerate().filter(|it| is_wanted(&it.1.0))
+        {
+            let own: Vec<&Attendance> =
+                list.iter().filter(|it| person.is_some() && it.person() == person).collect();
+            // Minutes must be approved whole, so a case stays for that after it is closed.
+            let counts = |it: &&BookedRow| is_live(row) || it.4 != CaseStatus::Closed.as_str();
+            let is_left_out = |one: &BookedRow| {
+                let item =
+                    agenda.iter().filter(|it| it.0 == one.0 || (it.1.is_some() && it.1 == one.1));
+                let item: Vec<BookingId> = item.map(|it| it.0).collect();
+                let is_for_others =
+                    |it: &&Attendance| it.booking_id.is_some_and(|id| !item.contains(&id));
+                // Details that cannot be read may say that the person stood down.
+                own.iter().any(|it| it.read_details().is_err() || it.stands_down_for(&item))
+                    || (place >= appointed && !own.is_empty() && own.iter().all(is_for_others))
+            };
+            let cases = agenda.iter().filter(counts).filter(|it| !is_left_out(it));
+            all.cases.extend(cases.map(|it| Business {
+                person: person.clone(),
+                of: (it.3, Some(*id)),
+                to,
+            }));
+            all.sittings.push(Business { person, of: *id, to });
+        }
+    }
+    // The person who recorded a decision can put it right.
+    for (case_id, at, Document(details)) in recorded {
+        let by = |member: &str| details.get("recordedBy")?.get(member)?.as_str().map(str::to_owned);
+        let (person, to) = (by("id"), local_day(at.utc()).checked_add_days(SEAT_LASTS));
+        let is_chair = by("role").is_some_and(|it| it == crate::rights::Role::PanelChair.as_str());
+        if is_chair && person.is_some() && is_wanted(&person) && to >= Some(today) {
+            all.cases.push(Business { person, of: (case_id, None), to });
+        }
+    }
+    Ok(Some(all))
+}
+
+/// For each sitting, the day of the last approval; `None` while one is awaited.
+fn last_approvals(rows: Vec<MinutedRow>) -> impl Iterator<Item = (SittingId, Option<NaiveDate>)> {
+    let each = rows.into_iter().filter_map(|(id, on)| Some((id?, on))).into_group_map();
+    each.into_iter().map(|(id, days)| {
+        (id, days.iter().min().and_then(|it| it.and(days.iter().flatten().max().copied())))
+    })
+}
+
+/// The chairs in office, and the panels that sit and have never had one.
+fn panels(terms: &[TermRow], held: &[SittingRow], today: NaiveDate) -> Vec<Business<String>> {
+    let in_office = terms.iter().filter(|it| it.4.is_none_or(|to| today <= to));
+    let in_office =
+        in_office.map(|it| Business { person: Some(it.0.clone()), of: it.1.clone(), to: it.4 });
+    let sitting = held.iter().map(|it| &it.1).unique();
+    let without = sitting.filter(|panel| terms.iter().all(|it| it.1 != **panel));
+    in_office
+        .chain(without.map(|panel| Business { person: None, of: panel.clone(), to: None }))
+        .collect()
+}
+
+/// Those whom the list has in a post that chairs. If it names no one there, those who were appointed on that day and not absent.
+fn in_the_chair(
+    posts: &ChairPosts,
+    (panel, on): (&str, NaiveDate),
+    list: &[Attendance],
+    terms: &[TermRow],
+) -> Vec<String> {
+    let chairs = |it: &&Attendance| {
+        matches!(it.capacity, Capacity::Member | Capacity::Substitute)
+            && !it.is_absent()
+            && it
+                .substitute_for
+                .iter()
+                .chain([&it.role])
+                .any(|post| posts.has(panel, post.as_str()))
+    };
+    let named = distinct(list.iter().filter(chairs).filter_map(|it| it.person_ref.clone()));
+    let is_absent = |person: &String| {
+        list.iter().any(|it| it.is_absent() && it.person().as_ref() == Some(person))
+    };
+    let appointed =
+        terms.iter().filter(|it| it.1 == panel && it.3 <= on && it.4.is_none_or(|to| on <= to));
+    match named.is_empty() {
+        true => distinct(appointed.map(|it| it.0.clone()).filter(|it| !is_absent(it))),
+        false => named,
+    }
+}
+
+fn part<'a, T>(all: &'a HashMap<SittingId, Vec<T>>, id: &SittingId) -> &'a [T] {
+    all.get(id).map_or(&[], Vec::as_slice)
+}
+
+/// The agendas and the attendance lists. Of a sitting whose work is over, only what concerns the wanted person or cases is read.
+async fn items(
+    conn: &mut Conn,
+    council: &str,
+    held: &[&SittingRow],
+    is_live: impl Fn(&SittingRow) -> bool,
+    wanted: Wanted<'_>,
+) -> Result<(HashMap<SittingId, Vec<BookedRow>>, HashMap<SittingId, Vec<Attendance>>), StoreError> {
+    let (mut booked, mut lists) = (Vec::new(), Vec::new());
+    for held in held.chunks(CASES) {
+        let ids: Vec<SittingId> = held.iter().map(|it| it.0).collect();
+        let agendas = bookings::table
+            .inner_join(
+                cases::table
+                    .on(cases::council.eq(bookings::council).and(cases::id.eq(bookings::case_id))),
+            )
+            .filter(bookings::council.eq(council))
+            .filter(bookings::sitting_id.eq_any(&ids))
+            .filter(bookings::status.ne(BookingStatus::Withdrawn.as_str()))
+            .select((
+                bookings::id,
+                bookings::item_id,
+                bookings::sitting_id,
+                cases::id,
+                cases::status,
+            ));
+        let mut rows: Vec<BookedRow> = load!(conn, agendas)?;
+        let mut whole: Vec<SittingId> =
+            held.iter().filter(|it| is_live(it)).map(|it| it.0).collect();
+        let person = match wanted {
+            Wanted::Person(person) => Some(person),
+            Wanted::Cases(cases) => {
+                let hearing =
+                    distinct(rows.iter().filter(|it| cases.contains(&it.3)).map(|it| it.2));
+                rows.retain(|it| hearing.contains(&it.2));
+                whole.extend(hearing);
+                None
+            }
+        };
+        let entries = attendance::table
+            .filter(attendance::council.eq(council))
+            .filter(attendance::sitting_id.eq_any(&ids))
+            .filter(
+                attendance::person_ref
+                    .eq(person)
+                    .or(attendance::sitting_id.eq_any(&whole).nullable()),
+            )
+            .select(<AttendanceRow as Selectable<Pg>>::construct_selection());
+        let entries: Vec<AttendanceRow> = load!(conn, entries)?;
+        lists.extend(AttendanceRow::records(entries));
+        booked.extend(rows);
+    }
+    Ok((
+        booked.into_iter().into_group_map_by(|it| it.2),
+        lists.into_iter().into_group_map_by(|it| it.sitting_id),
+    ))
+}

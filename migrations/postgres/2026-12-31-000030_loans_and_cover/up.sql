@@ -1,0 +1,11 @@
+-- Earlier grants are no loans, so those on unrestricted cases stay without effect.
+ALTER TABLE case_access ADD COLUMN loan text;
+
+ALTER TABLE people ADD COLUMN covered_by text;
+ALTER TABLE people ADD COLUMN covered_until date;
+
+-- No one is asked about the carers' staff after a move that is older than this.
+ALTER TABLE cases ADD COLUMN upgraded_at timestamptz;
+UPDATE cases SET upgraded_at = (
+  SELECT occurred_at FROM audit_events WHERE audit_events.council = cases.council ORDER BY seq DESC LIMIT 1
+) WHERE people_key IS NOT NULL;

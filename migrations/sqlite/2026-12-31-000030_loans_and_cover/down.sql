@@ -1,0 +1,4 @@
+ALTER TABLE cases DROP COLUMN upgraded_at;
+ALTER TABLE people DROP COLUMN covered_until;
+ALTER TABLE people DROP COLUMN covered_by;
+ALTER TABLE case_access DROP COLUMN loan;
