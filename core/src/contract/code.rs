@@ -58,6 +58,8 @@ pub mod task {
     pub const SEND_COPIES: &str = "send_letter_copies";
     /// A post has to attend for an item, and the records do not show whom to invite.
     pub const INVITE_POST: &str = "invite_post";
+    /// A booking needs legal advice. Reports do not count it.
+    pub const GIVE_ADVICE: &str = "record_legal_advice";
     /// A panel sits, and has no appointed chair. Reports do not count it.
     pub const APPOINT_CHAIR: &str = "appoint_chair";
     /// A case still names the staff of carers whom the child has left. Reports do not count it.

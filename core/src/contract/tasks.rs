@@ -39,6 +39,13 @@ pub fn is_done_by_booking(policy: &Policy, task: &Code) -> bool {
         .any(|it| it.from == RecordKind::Booking && it.completes.contains(task))
 }
 
+/// The type of request whose booking completes a task, if the rulebook names one.
+pub fn request_to_book<'a>(policy: &'a Policy, task: &Code) -> Option<&'a str> {
+    let mut entries = policy.rulebook.recorded.iter();
+    let entry = entries.find(|it| it.from == RecordKind::Booking && it.completes.contains(task))?;
+    entry.only.iter().find(|(name, _)| *name == super::fact::REQUEST_TYPE)?.1.as_str()
+}
+
 /// Whether a clause on minutes is met once the chair has them.
 pub fn is_met_with_chair(policy: &Policy, clause: &ClauseId) -> bool {
     policy.rules_of(clause).any(|rule| {

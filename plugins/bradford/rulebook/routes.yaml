@@ -386,13 +386,21 @@ rules:
         earliest: {last_before: decision_making_review_date}
         returns: {target: last_sitting_before_review_on}
 
-  - clauses: [BRA-ROUTE-08]
+  - &undecided_part
+    clauses: [BRA-ROUTE-08]
     also: [exceptions]
     responsible: social_worker
     message: The panel has decided only one part of the special guardianship request.
     matter: special_guardianship_support
-    next_step: Bring the other part, support plan or financial package, to the Permanence Panel.
-    book_as: [sgo_financial_assessment, special_guardianship_support]
+    next_step: Bring the support plan to the Permanence Panel.
+    book_as: [special_guardianship_support]
     when: {all: [*child, {fact: sgo_part_decided_on, known: true}, {not: {fact: looked_after, is: false}}]}
     rule:
-      checklist: {given: *parts, required: [sgo_support_plan, sgo_financial_package], flag: sgo_part_undecided}
+      checklist: {given: *parts, required: [sgo_support_plan], flag: sgo_part_undecided}
+
+  - <<: *undecided_part
+    matter: sgo_financial_assessment
+    next_step: Bring the financial package to the Permanence Panel.
+    book_as: [sgo_financial_assessment]
+    rule:
+      checklist: {given: *parts, required: [sgo_financial_package], flag: sgo_part_undecided}

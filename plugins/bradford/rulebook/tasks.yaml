@@ -6,8 +6,8 @@ facts:
   last_report_booked_on: {type: date, means: Day on which an exception report was last booked on a sitting.}
 
 recorded:
-  - {fact: last_report_signed_off_on, from: exception_report, member: signed_off_on}
-  - {fact: signed_report_written_on, from: exception_report, unless: {signed_off_on: null}, member: date}
+  - {fact: last_report_signed_off_on, from: exception_report, where: &report {accepted_until: null}, member: signed_off_on}
+  - {fact: signed_report_written_on, from: exception_report, where: *report, unless: {signed_off_on: null}, member: date}
   - {fact: last_report_booked_on, from: booking, where: {request_type: exception_report}, member: date}
   - {completes: [book_exception_report], from: booking, where: {request_type: exception_report}}
 

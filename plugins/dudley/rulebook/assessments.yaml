@@ -62,7 +62,7 @@ clauses:
     responsible: social_worker
     message: The permanence plan is not linked to an earlier assessment.
     matter: plan_assessments
-    next_step: Name the assessments on which the plan is based.
+    next_step: Name an assessment from the day of the plan or earlier. If there was none, assess now and then record the plan again.
     since: permanence_plan_on
     long:
       if_unknown: ignore

@@ -50,7 +50,7 @@ clauses:
       concerns: *match_reviewed
       when: *match_reviewed
       otherwise: { status: null }
-      next_step: Take the further steps that the panel set, and record the match.
+      next_step: Take the further steps that the panel set. Record the match, or the end of the placement order.
       book_as: []
 
     # The proposed item and its sitting.

@@ -17,7 +17,7 @@ const LISTS: [&str; 4] = ["overdue", "missing_data", "questions", "waiting_longe
 
 /// The steps that only follow other work: a signature is also a task, and the others wait for the panel or for the child's life.
 const FOLLOWING: [&str; 3] =
-    ["Sign the exception report", "Wait for the panel", "Carry out what the panel decided"];
+    ["Sign the exception report", "Wait for the ", "Record the decision of the panel"];
 
 fn reasons(row: &Value) -> impl Iterator<Item = &Value> {
     [&row["reason"]].into_iter().chain(items(&row["furtherReasons"]))
@@ -69,8 +69,16 @@ impl Pilot {
         }
         self.report.rows.push(work.len());
         // A question and its missing data are one piece of work.
-        let (earlier, mut seen) = (self.taken.clone(), BTreeSet::new());
+        let mut seen = BTreeSet::new();
         work.retain(|(_, row, reason)| seen.insert(key(row, reason)));
+        // A row that has gone can come again, such as for the next quarter's report.
+        self.taken.retain(|it| !it.starts_with('[') || seen.contains(it));
+        let earlier = self.taken.clone();
+        // Nothing else is done for a child until it is known whether they are in care.
+        let is_in_doubt = |reason: &Value| reason["code"] == "end_does_not_fit";
+        let in_doubt: Vec<Value> =
+            work.iter().filter(|it| is_in_doubt(&it.2)).map(|it| it.1["caseId"].clone()).collect();
+        work.retain(|(_, row, reason)| is_in_doubt(reason) || !in_doubt.contains(&row["caseId"]));
         for (owner, row, reason) in work {
             let (code, key) = (text(&reason["code"]), key(&row, &reason));
             if earlier.contains(&key) && self.still_counts(&row, &reason).await? {
@@ -121,6 +129,9 @@ impl Pilot {
                 200 | 201 => Ok(Some(Ok(Value::Null))),
                 _ => self.attempt_with(Method::PUT, owner, &path, body).await.map(Some),
             };
+        }
+        if step.starts_with("The panel ") {
+            return Ok(None);
         }
         if asks_for_report(reason) {
             return self.write_report(owner, case_id, &reason["code"]).await.map(Some);
@@ -190,6 +201,7 @@ impl Pilot {
         let until = self.today + Days::new(84);
         let body = json!({ "code": code, "clause": reason["clauses"][0], "reasons": "It takes time.", "plan": "Go on.", "acceptedUntil": until });
         let path = format!("/cases/{}/exception-reports", text(case_id));
+        self.report.used.insert("acceptedUntil".to_owned());
         let (problem, why) = match self.attempt(manager, &path, body).await? {
             Err(refusal) => (Problem::Impossible, refusal.why),
             Ok(_) if self.is_listed(row, reason).await? => {

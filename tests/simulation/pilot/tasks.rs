@@ -103,10 +103,17 @@ impl Pilot {
         let minutes = format!("/minutes/{}", text(&details["minutesId"]));
         Ok(Some(match text(&row["nextOperation"]) {
             "completeTask" => self.complete(owner, row).await?,
+            "submitPaperwork" if task["code"] == "approve_paper" && self.random.below(2) == 0 => {
+                self.complete(owner, row).await?
+            }
             "submitPaperwork" if task["code"] == "approve_paper" => {
                 self.approve_papers(owner, &booking, task).await?
             }
             "submitPaperwork" => self.hand_in(owner, &booking).await?,
+            "recordLegalAdvice" => {
+                let advice = json!({ "givenBy": task["responsibleRole"], "kind": "lawyer_says_not_required" });
+                self.attempt(owner, &format!("{booking}/legal-advice"), advice).await?
+            }
             "moveBooking" => self.move_booking(owner, &booking).await?,
             "withdrawBooking" => {
                 self.attempt(

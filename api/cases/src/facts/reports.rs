@@ -29,6 +29,8 @@ impl Child {
     pub fn current_reports(&self, as_of: NaiveDate) -> Vec<CurrentReport> {
         let from = as_of.checked_sub_months(CURRENT_FOR);
         let all = self.records_of(RecordKind::ExceptionReport).map(|it| &it.record);
+        // An accepted delay needs no signature, and does not go to the panel.
+        let all = all.filter(|it| it.members.get("acceptedUntil").and_then(day).is_none());
         let recent = all.filter(|it| Some(it.date) > from && it.date <= as_of).filter_map(|it| {
             Some(CurrentReport {
                 id: it.text("id")?.to_owned(),

@@ -13,7 +13,8 @@ pub(super) fn give_to_readers(now: &mut Assessment, policy: &Policy) {
         roles.all(|role| reach(role, right).is_none())
     };
     for reason in now.overdue.iter_mut().chain(&mut now.due_soon).chain(&mut now.accepted) {
-        if let Some(post) = reason.owner.take_if(|it| lacks(it, Right::ExceptionsRead)) {
+        let post = reason.owner.take_if(|it| lacks(it, Right::ExceptionsRead));
+        if let Some(post) = post.filter(|_| !reason.next_step.starts_with("Wait for ")) {
             let post = label(policy, post.as_str());
             reason.next_step = format!("{} Do this with: {post}.", reason.next_step);
         }

@@ -8,6 +8,7 @@ use permanence_core::Finding;
 use permanence_core::care::{CareState, Doubt};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
+use permanence_core::rulebook::Step;
 use permanence_core::weekly::Reason;
 
 const SYNC_PLANS: &str = "Send every plan in the sync and name `permanence_plan` in `completeKinds`, or record the plan here.";
@@ -35,7 +36,8 @@ impl Remedies {
     /// The next step for a finding that cannot be known; `None` if it names no missing fact.
     pub(super) fn next_step(self, reason: &Reason) -> Option<String> {
         let (mut steps, mut others) = (Vec::new(), Vec::new());
-        for name in &reason.missing {
+        // That is a setting of the server, and no fact of the case.
+        for name in reason.missing.iter().filter(|it| snake(it) != Step::TRACKED_FROM) {
             match self.remedy(name, reason.known_to) {
                 Some(step) => steps.push(step.to_owned()),
                 None => others.push(format!("`{name}`")),
@@ -86,6 +88,7 @@ impl Remedies {
                 Source::Sync if !is_synced(reviews) => SYNC_REVIEWS,
                 _ => "Record the earlier reviews of this time in care.",
             },
+            ("option_chosen_on", _) => "Record the plan with its day and its option.",
             (fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION, source) => {
                 match source {
                     Source::Files if plans.is_none() => {

@@ -1,13 +1,17 @@
-//! The next step of a row follows the work that is under way: write the report, sign it, book it, wait for the sitting.
+//! The next step of a row follows the work that is under way: write the report, sign it, book it, wait for the sitting, act on
+//! the decision.
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 use permanence_cases::child::Child;
 use permanence_cases::facts::reports::CurrentReport;
 use permanence_core::Code;
-use permanence_core::contract::code::postpones;
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER, postpones};
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Reason, long_date};
+use permanence_core::vocabulary::CodeEntry;
+use permanence_core::weekly::{Reason, Stage, long_date};
+
+use super::tracked::Tracked;
 
 /// The type of request with which an exception report goes to a panel.
 const REPORT: &str = "exception_report";
@@ -22,37 +26,116 @@ pub(super) fn follow(reasons: &mut [Reason], child: &Child, policy: &Policy, as_
             reason.next_step =
                 format!("Sign the exception report of {}.", long_date(report.written_on));
             reason.owner.clone_from(&report.awaits);
-        } else if let Some(on) = booked_for(child, requests, as_of)
-            && (report.is_some() || requests.iter().all(|it| *it != *REPORT))
+        } else if (report.is_some() || requests.iter().all(|it| *it != *REPORT))
+            && let Some(step) = at_panel(child, |it| is_among(it, requests), as_of)
         {
-            reason.next_step =
-                format!("Wait for the panel on {}: the child is booked.", long_date(on));
+            step.replace(reason);
         } else if let Some(report) = report.filter(|it| it.is_signed_off)
             && requests.iter().any(|it| *it == *REPORT)
         {
-            reason.next_step = after_signing(report, child, policy, as_of);
+            after_signing(report, child, policy, as_of).replace(reason);
+        } else if let Some(on) = refused_on(child, requests, policy, as_of) {
+            reason.next_step = format!(
+                "The panel did not agree on {}. Record the new plan or placement, or book the child again once its reasons are met.",
+                long_date(on)
+            );
         }
     }
+}
+
+/// The same for the stage of a child whose plan is unknown to the council, or whose match is before the panel.
+pub(super) fn follow_stage(
+    tracked: &mut Tracked,
+    child: &Child,
+    policy: &Policy,
+    as_of: NaiveDate,
+) {
+    let Some(progress) = tracked.progress.as_ref().filter(|it| it.stage == Stage::LookingForFamily)
+    else {
+        return;
+    };
+    let is_unknown =
+        progress.option.as_ref().is_some_and(|it| entry(policy, "options", it).is_none());
+    let is_match = |it: &Record| it.text("requestType").is_some_and(|it| it.ends_with("_match"));
+    for reason in tracked
+        .stage
+        .iter_mut()
+        .chain(tracked.waiting.iter_mut().filter(|it| it.code == *"long_wait_for_family"))
+    {
+        if is_unknown {
+            "Correct the option of the plan: its code is not in the list `options`."
+                .clone_into(&mut reason.next_step);
+        } else if let Some(step) = at_panel(child, is_match, as_of) {
+            step.replace(reason);
+        }
+    }
+}
+
+/// A step, with its owner if that is not the row's.
+struct Step(String, Option<&'static str>);
+
+impl Step {
+    fn replace(self, reason: &mut Reason) {
+        reason.next_step = self.0;
+        reason.owner = self.1.and_then(|it| Code::new(it).ok()).or(reason.owner.take());
+    }
+}
+
+fn entry<'a>(policy: &'a Policy, list: &str, code: &Code) -> Option<&'a CodeEntry> {
+    policy.dictionary().vocabulary().list(&Code::new(list).ok()?)?.codes.get(code)
+}
+
+fn is_among(record: &Record, requests: &[Code]) -> bool {
+    requests.iter().any(|it| is_request(record, it.as_str()))
 }
 
 fn is_request(record: &Record, request: &str) -> bool {
     record.text("requestType") == Some(request)
 }
 
-/// The day of the next sitting that has the child on its list for one of these requests.
-fn booked_for(child: &Child, requests: &[Code], as_of: NaiveDate) -> Option<NaiveDate> {
-    let bookings = child.records_of(RecordKind::Booking).map(|it| &it.record);
-    let listed = bookings.filter(|it| it.date <= as_of && it.text("status") == Some("listed"));
-    let own = listed.filter(|it| requests.iter().any(|request| is_request(it, request.as_str())));
-    own.filter_map(|it| day(it.members.get("panelDate")?)).filter(|on| *on >= as_of).min()
+/// The step while a booking is on the list of a sitting. One that is still to come counts before one that had no decision.
+fn at_panel(child: &Child, is_wanted: impl Fn(&Record) -> bool, as_of: NaiveDate) -> Option<Step> {
+    let is_listed =
+        |it: &Record| it.date <= as_of && it.text("status") == Some("listed") && is_wanted(it);
+    let listed = child.records_of(RecordKind::Booking).filter(|it| is_listed(&it.record));
+    let days =
+        listed.filter_map(|it| Some((day(it.record.members.get("panelDate")?)?, it.booking_id)));
+    let (on, booking) = days.min_by_key(|(on, _)| (*on < as_of, (*on - as_of).abs()))?;
+    let (is_recommended, date) = (
+        child.records_of(RecordKind::Recommendation).any(|it| it.booking_id == booking),
+        long_date(on),
+    );
+    Some(match on >= as_of {
+        _ if is_recommended => {
+            Step(format!("Wait for the decision on the panel's recommendation of {date}."), None)
+        }
+        true => Step(format!("Wait for the panel on {date}: the child is booked."), None),
+        false => Step(
+            format!(
+                "Record the decision of the panel on {date}, or move the item to another sitting."
+            ),
+            Some(PANEL_ADMINISTRATOR),
+        ),
+    })
 }
 
-fn after_signing(
-    report: &CurrentReport,
+/// The day of the last decision on one of these requests, if it was a refusal in the last six months.
+fn refused_on(
     child: &Child,
+    requests: &[Code],
     policy: &Policy,
     as_of: NaiveDate,
-) -> String {
+) -> Option<NaiveDate> {
+    let decisions = child.records_of(RecordKind::Decision).map(|it| &it.record);
+    let last = decisions
+        .filter(|it| it.date <= as_of && is_among(it, requests))
+        .max_by_key(|it| it.date)?;
+    let outcome = entry(policy, "outcomes", &Code::new(last.text("outcome")?).ok()?)?;
+    let is_recent = last.date.checked_add_months(Months::new(6)) > Some(as_of);
+    (is_recent && *outcome.group.as_ref()? == *"unfavourable").then_some(last.date)
+}
+
+fn after_signing(report: &CurrentReport, child: &Child, policy: &Policy, as_of: NaiveDate) -> Step {
     let settles = |it: &&Record| {
         let outcome = it.text("outcome").and_then(|code| Code::new(code).ok());
         is_request(it, REPORT)
@@ -61,12 +144,10 @@ fn after_signing(
     };
     let decisions = child.records_of(RecordKind::Decision).map(|it| &it.record);
     match decisions.filter(settles).map(|it| it.date).max() {
-        Some(on) => format!(
-            "Carry out what the panel decided on {}, or ask a manager to accept the delay.",
-            long_date(on)
-        ),
-        None => {
-            format!("Book the exception report of {} on the panel.", long_date(report.written_on))
-        }
+        Some(on) => at_panel(child, |it| it.date >= on, as_of).unwrap_or_else(|| {
+            let step = format!("The panel heard the exception report on {}. See that its plan is followed, and accept the delay until the next report.", long_date(on));
+            Step(step, Some(TEAM_MANAGER))
+        }),
+        None => Step(format!("Book the exception report of {} on the panel.", long_date(report.written_on)), None),
     }
 }

@@ -1,4 +1,4 @@
-//! Adds to a row's step where to record it, if only one fact or one form ends the row. Nothing else would show its name.
+//! Adds to a row's step where to record it, if a fact or a form ends the row. Nothing else would show its name.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -36,6 +36,7 @@ fn met_by(rule: &Rule) -> Option<FactName> {
             it.met_by.first().cloned().or_else(|| first_fact(&json!(it.met_when)))
         }
         Mechanism::MustBeRecorded(it) => first_fact(&json!(it.requires)),
+        Mechanism::Checklist(it) => it.given.first().cloned(),
         _ => None,
     }
 }
@@ -57,9 +58,10 @@ fn place_of(fact: &FactName, policy: &Policy) -> Option<String> {
         && policy.dictionary().get(fact.as_str()).is_some();
     match records_giving(policy, fact).as_slice() {
         [] if is_day => Some(format!("The day goes in the fact `{}`.", fact.camel())),
-        [RecordKind::Form] => {
+        kinds if kinds.contains(&RecordKind::Form) && !kinds.contains(&RecordKind::CareEvent) => {
             let forms = policy.rulebook.forms.iter().filter(|form| gives(form, fact, policy));
-            Some(format!("Use the form \"{}\".", forms.exactly_one().ok()?.title))
+            let titles = forms.map(|it| format!("\"{}\"", it.title)).join(" or ");
+            (!titles.is_empty()).then(|| format!("Use the form {titles}."))
         }
         _ => None,
     }

@@ -46,6 +46,9 @@ pub struct ChecklistEntryView {
     #[schema(value_type = Option<Object>, example = json!({"type": "object", "required": ["document"]}))]
     #[value(None)]
     pub schema: Option<Value>,
+    /// Whether the entry needs nothing more. A paper that was received does not count while it `awaits` an approval, is too old, or lacks a part.
+    #[value(entry.received_at.is_some() && awaits(entry, judged).is_none() && !judged.judgement.missing_papers.iter().flatten().any(|it| *it == entry.document))]
+    pub counts: bool,
 }
 
 /// Status of a paper.

@@ -1,6 +1,7 @@
 //! The decision maker of a panel that only recommends: when they receive a recommendation and decide on it, and whether they are a member.
 
 use chrono::NaiveDate;
+use permanence_cases::posts::THE_CHAIR;
 use permanence_core::Code;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::record::RecordKind;
@@ -8,6 +9,7 @@ use permanence_core::rulebook::{Panel, Part};
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
+use super::outcomes::outcomes_of;
 use super::record::DecisionKind;
 use super::service::NewDecision;
 use super::store::decision_get;
@@ -64,10 +66,19 @@ pub(super) fn decides_later(
     new: &NewDecision,
 ) -> Result<bool, ServiceError> {
     let panel = context.policy(item.sitting.held_on)?.panel(Some(item.sitting.panel.as_str()));
-    Ok(panel.and_then(|panel| panel.recommends.as_ref()).is_some_and(|recommends| {
-        recommendation_of(&item.booking).is_some()
-            || new.decided_by.as_ref().is_some_and(|role| recommends.to.contains(role))
-    }))
+    let is_recommended = recommendation_of(&item.booking).is_some();
+    if let Some(recommends) = panel.and_then(|panel| panel.recommends.as_ref()) {
+        return Ok(is_recommended
+            || new.decided_by.as_ref().is_some_and(|role| recommends.to.contains(role)));
+    }
+    // Other rulebooks say only which post gives an outcome.
+    let outcomes = if is_recommended { outcomes_of(context, item)? } else { Vec::new() };
+    let posts = outcomes
+        .into_iter()
+        .filter(|it| it.code == new.outcome)
+        .flat_map(|it| it.decided_by)
+        .collect::<Vec<_>>();
+    Ok(!posts.is_empty() && posts.iter().all(|it| !THE_CHAIR.contains(&it.as_str())))
 }
 
 /// Completes the task that the decision maker has had since they received the recommendation.

@@ -38,25 +38,30 @@ pub use super::record::Ratification;
 /// The detail of the task to ratify a decision that has its type of request.
 pub(super) const REQUEST_TYPE: &str = "requestType";
 
-/// The open ones among these tasks that ask for a ratification whose request is on no agenda yet.
-pub(crate) async fn not_booked(
+/// Of the open tasks to ratify a decision: those whose request is on no agenda, and those whose sitting is still to come.
+pub(crate) async fn steps_to_ratify(
     context: &CouncilContext,
     tasks: &[FollowUp],
-) -> Result<Vec<FollowUpId>, ServiceError> {
+) -> Result<(Vec<FollowUpId>, Vec<FollowUpId>), ServiceError> {
     let open = tasks.iter().filter(|it| it.code == *RATIFY && it.status == FollowUpState::Open);
     let cases: Vec<CaseId> = open.clone().filter_map(|it| it.case_id).collect();
     if cases.is_empty() {
-        return Ok(Vec::new());
+        return Ok(Default::default());
     }
-    let file = PanelFile::of_cases(cases).read(context, [Part::Bookings]).await?;
-    let is_booked = |task: &FollowUp| {
+    let file = PanelFile::of_cases(cases).read(context, [Part::Bookings, Part::Sittings]).await?;
+    let heard_on = |task: &FollowUp| {
         // Tasks of earlier versions do not have the type.
         let request = task.details.get(REQUEST_TYPE);
-        let mut bookings = task.case_id.into_iter().flat_map(|id| file.bookings(id));
-        bookings
-            .any(|it| it.is_active() && request.is_none_or(|own| own == it.request_type.as_str()))
+        let bookings = task.case_id.into_iter().flat_map(|id| file.bookings(id));
+        let own = bookings.filter(|it| {
+            it.is_active() && request.is_none_or(|own| own == it.request_type.as_str())
+        });
+        own.filter_map(|it| file.held_on(it.sitting_id)).max()
     };
-    Ok(open.filter(|it| !is_booked(it)).map(|it| it.id).collect())
+    let with = |is_it: &dyn Fn(Option<NaiveDate>) -> bool| {
+        open.clone().filter(|it| is_it(heard_on(it))).map(|it| it.id).collect()
+    };
+    Ok((with(&|on| on.is_none()), with(&|on| on > Some(context.services.today()))))
 }
 
 /// Returns the ratification that the policy requires, with the action for it, if any.

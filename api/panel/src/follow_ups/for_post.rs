@@ -157,6 +157,7 @@ fn is_signature(context: &CouncilContext, task: &FollowUp) -> bool {
 fn right_for_work(task: &FollowUp) -> Option<Right> {
     Some(match task.details().operation?.as_str() {
         "updateCase" => Right::CasesWrite,
+        "recordLegalAdvice" => Right::LegalAdvice,
         "signOffExceptionReport" => Right::ExceptionsWrite,
         "createBooking" | "withdrawBooking" | "submitPaperwork" => Right::PanelBook,
         "recordDecision" | "draftMinutes" | "approveSittingMinutes" | "distributeMinutes" => {

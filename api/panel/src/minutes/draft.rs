@@ -117,7 +117,17 @@ pub(super) async fn drafted(
             name: attended.names.get(&entry.id).cloned(),
         });
     let references = sitting.apologies().into_iter().filter_map(|one| one.person_ref);
+    // `onBehalfOf` can be a user id.
+    let mut items: Vec<MinutesItem> = items.collect();
+    let made = items.iter_mut().flat_map(|it| it.decision.iter_mut().chain(&mut it.recommendation));
+    let deciders: Vec<&mut String> =
+        made.filter_map(|it| it.decided_by.as_mut()?.name.as_mut()).collect();
+    let references: Vec<String> =
+        references.chain(deciders.iter().map(|it| (**it).clone())).collect();
     let away = Names::load(context, [], [], references).await?;
+    for name in deciders {
+        *name = away.by_reference(name).unwrap_or(name).to_owned();
+    }
     let apologies = sitting.apologies().into_iter().map(|one| {
         let name = one.person_ref.and_then(|who| away.by_reference(&who).map(str::to_owned));
         MinutesPerson { role: one.role, name, booking_id: None, capacity: None }
@@ -127,7 +137,7 @@ pub(super) async fn drafted(
         present: present.collect(),
         apologies: apologies.collect(),
         opening: before.and_then(|before| before.opening.clone()),
-        items: items.collect(),
+        items,
         closing: before.and_then(|before| before.closing.clone()),
     })
 }

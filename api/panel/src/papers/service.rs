@@ -2,6 +2,7 @@
 //! papers.
 
 use chrono::{DateTime, NaiveDate, Utc};
+use permanence_core::contract::code::task::APPROVE_PAPER;
 use permanence_core::contract::fact;
 use permanence_core::life_cycle::BookingMove;
 use permanence_core::panel::{Due, Maintained};
@@ -17,6 +18,7 @@ use permanence_service::{
 };
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, PaperworkId};
+use serde::Deserialize as _;
 use serde_json::json;
 
 use super::approval::approve;
@@ -28,6 +30,7 @@ use crate::bookings::item::Item;
 use crate::bookings::moves::change;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::{Judged, load, load_as_stored};
+use crate::follow_ups::record::{FollowUp, FollowUpState};
 use crate::posts::record::OnBehalf;
 use crate::posts::service::Posts;
 use crate::refusal::{Member, refuse};
@@ -88,6 +91,39 @@ pub async fn submit(
     let work = context.work();
     let planned = plan(context, id, new.into(), work.now).await;
     work.create(once, async move |unit| store_in_txn(unit, planned?).await).await
+}
+
+/// The approvals that completing a task to approve papers gives, once it is checked that the caller may give them. So a holder of
+/// the post needs no permission to submit papers.
+pub(crate) async fn approvals_of(
+    context: &CouncilContext,
+    task: &FollowUp,
+) -> Result<Vec<(BookingId, NewPaper)>, ServiceError> {
+    let is_approval = task.code == *APPROVE_PAPER && task.status == FollowUpState::Open;
+    let Some((id, post)) =
+        task.booking_id.zip(task.responsible_role.as_ref()).filter(|_| is_approval)
+    else {
+        return Ok(Vec::new());
+    };
+    let (documents, mut all) = (
+        task.details.get("documents").and_then(|it| Vec::<Code>::deserialize(it).ok()),
+        Vec::new(),
+    );
+    for document in documents.unwrap_or_default() {
+        let paper = NewPaper {
+            document,
+            approvals: vec![post.clone()],
+            received_at: None,
+            submitted_by: None,
+            contents: Vec::new(),
+            reference: None,
+            link: None,
+            external_refs: Vec::new(),
+        };
+        Box::pin(plan(context, id, paper.clone().into(), context.services.now())).await?;
+        all.push((id, paper));
+    }
+    Ok(all)
 }
 
 /// An item as it is after a change of its papers, and what is then due for it.

@@ -3,6 +3,8 @@
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::task::GIVE_ADVICE;
+use permanence_core::contract::tasks::{is_done_by_booking, request_to_book};
 use permanence_core::rulebook::Policy;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -14,7 +16,7 @@ use uuid::Uuid;
 use super::service;
 use super::service::Task;
 use super::views_schema::schema;
-use crate::decisions::ratification::not_booked;
+use crate::decisions::ratification::steps_to_ratify;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     CHECK_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -163,7 +165,7 @@ async fn list_tasks(
     let policy = context.policy(today)?;
     let offers =
         TaskOffers::with_owner(&context, &follow_ups, |id| names.case(id), owner.as_ref()).await?;
-    let to_book = not_booked(&context, &follow_ups).await?;
+    let (to_book, waiting) = steps_to_ratify(&context, &follow_ups).await?;
     let view = |task: &Task| {
         let mut view = TaskView::new(policy, task, today, &names, &offers);
         if to_book.contains(&task.follow_up.id) {
@@ -171,7 +173,9 @@ async fn list_tasks(
         }
         let only_completes = !completes_all
             && task.follow_up.status == FollowUpState::Open
-            && offers.is_own(&task.follow_up);
+            && offers.is_own(&task.follow_up)
+            && !(task.follow_up.code == *GIVE_ADVICE
+                && context.caller.rights.has(Right::LegalAdvice));
         // A person who cannot give access arranges for another one to act.
         if only_completes || (task.follow_up.code == *CASE_HIDDEN && !grants_access) {
             (view.operation, view.next_operation) = (COMPLETE.to_owned(), COMPLETE.to_owned());
@@ -191,7 +195,9 @@ async fn list_tasks(
         }
         view
     };
-    listing.complete(who.sees_all()).page(found.iter().map(view), next)
+    // A ratification that waits for its sitting is no one's work today.
+    let shown = found.iter().filter(|it| !query.mine || !waiting.contains(&it.follow_up.id));
+    listing.complete(who.sees_all()).page(shown.map(view), next)
 }
 
 impl TaskView {
@@ -205,10 +211,17 @@ impl TaskView {
         let case = case.as_ref();
         let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
         let step = follow_up.details().operation.or_else(ratifies);
+        let books = is_done_by_booking(policy, &follow_up.code).then(|| "createBooking".to_owned());
+        let mut view = FollowUpView::listed(follow_up, today, names, offers);
+        if let Some((details, request)) =
+            view.details.as_object_mut().zip(request_to_book(policy, &follow_up.code))
+        {
+            details.entry("requestType").or_insert(request.into());
+        }
         Self {
-            follow_up: FollowUpView::listed(follow_up, today, names, offers),
+            follow_up: view,
             operation: step.clone().unwrap_or_else(|| completed_by(follow_up.kind).to_owned()),
-            next_operation: step.unwrap_or_else(|| COMPLETE.to_owned()),
+            next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
             reference: case.map(|case| case.reference.clone()),
             given_name: case.and_then(|case| case.given_name.clone()),
             family_name: case.and_then(|case| case.family_name.clone()),

@@ -8,7 +8,7 @@ use permanence_http::outcome::admits;
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::codes;
 use permanence_http::{IfMatch, Json, Operations, Path, Reply, Routes, Tagged};
-use permanence_service::{CouncilContext, ServiceError};
+use permanence_service::{CouncilContext, Idempotent, ServiceError};
 use permanence_store::ids::FollowUpId;
 use serde_json::{Map, Value, json};
 
@@ -24,6 +24,7 @@ use crate::follow_ups::routes_notices::FollowUpPath;
 use crate::follow_ups::views::FollowUpView;
 use crate::letters::issuing::{LetterDraft, issue_as};
 use crate::minutes::sign_off::take_step;
+use crate::papers::service::{approvals_of, submit};
 
 pub(super) fn configure(routes: &mut Routes) {
     routes.add(complete_task);
@@ -103,6 +104,7 @@ async fn complete_task(
     if let Some(task) = Box::pin(take_step(&context, &task, &admits, (&done, &sent_to))).await? {
         return shown(&context, &task).await;
     }
+    let approvals = approvals_of(&context, &task).await?;
     let task = match task.kind {
         FollowUpKind::Action => completion::complete_action(&context, id, admits, done).await,
         FollowUpKind::Record => {
@@ -121,6 +123,9 @@ async fn complete_task(
         }
     };
     let task = task?;
+    for (booking, paper) in approvals {
+        Box::pin(submit(&context, booking, paper, Idempotent::unkeyed())).await?;
+    }
     // Those who manage access learn only the reference of a hidden child.
     if task.case_id.is_some_and(|id| who.limits().hidden.contains(&id)) {
         return Ok(Tagged::computed(

@@ -3,7 +3,7 @@
 use diesel::{BoolExpressionMethods as _, ExpressionMethods as _, JoinOnDsl as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
-use permanence_core::contract::code::task::{APPOINT_CHAIR, CHECK_CARERS_STAFF};
+use permanence_core::contract::code::task::{APPOINT_CHAIR, CHECK_CARERS_STAFF, GIVE_ADVICE};
 use permanence_core::contract::code::task::{
     APPROVE_MINUTES, CHASING, FOR_EACH_POST, SUBMIT_PAPERS,
 };
@@ -71,6 +71,7 @@ pub async fn report_action_list(
             .filter(follow_ups::code.ne_all([
                 APPROVE_MINUTES,
                 SUBMIT_PAPERS,
+                GIVE_ADVICE,
                 APPOINT_CHAIR,
                 CHECK_CARERS_STAFF
             ]))

@@ -85,8 +85,10 @@ fn seats(panel: &Panel) -> Vec<Seat<'_>> {
 
 /// The posts that a person has without a seat. The head of service decides where a panel only recommends.
 fn posts<'a>(policy: &'a Policy, id: &str) -> Vec<&'a str> {
-    if id != Role::HeadOfService.as_str() {
-        return Vec::new();
+    match Role::parse(id) {
+        Some(Role::HeadOfService) => {}
+        Some(role @ (Role::SocialWorker | Role::TeamManager)) => return vec![role.as_str()],
+        _ => return Vec::from_iter((id == OTHER.0).then_some(Role::SocialWorker.as_str())),
     }
     let deciding =
         policy.rulebook.panels.iter().filter_map(|it| it.recommends.as_ref()?.to.first());

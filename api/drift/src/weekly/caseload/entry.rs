@@ -111,6 +111,7 @@ pub(super) async fn entries(
                 owners::give_to_readers(&mut now, policy);
                 now.unknown.extend(sources::not_used(&child, situation));
                 tracked = Tracked::of(&seen, &now, window, &reports);
+                under_way::follow_stage(&mut tracked, &child, policy, window.as_of);
             }
             let is_reportable =
                 seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);

@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use permanence_cases::care_events::history::history;
+use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
@@ -21,9 +22,11 @@ use permanence_cases::merged::Duplicate;
 use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
+use permanence_core::Code;
 use permanence_core::care::{
     CareHistory, Coverage, Doubt, Episode, Evidence, SourceState, Teller, Timeline,
 };
+use permanence_core::rulebook::Policy;
 use permanence_returns::report::{Action, Severity};
 use permanence_returns::{Behind, Refresh, check_history};
 use permanence_service::case_people;
@@ -94,10 +97,17 @@ pub(crate) async fn compare(
         },
         staff: Arc::default(),
     };
-    let sent = Arc::clone(sent);
+    let (sent, council) =
+        (Arc::clone(sent), services.councils.get(caller.council.as_str()).cloned());
     let compared = tokio::task::spawn_blocking(move || {
         let children = sent.children.iter().zip(found);
-        children.map(|(given, found)| child(&context, &sent, given, found)).collect()
+        let compare = |(given, found)| {
+            let mut compared = child(&context, &sent, given, found)?;
+            let policy = council.as_ref().and_then(|it| it.policy().on(context.today));
+            compared.result.issues.extend(policy.and_then(|it| unknown_option(given, it)));
+            Ok(compared)
+        };
+        children.map(compare).collect()
     });
     compared.await.map_err(|_| READING)?
 }
@@ -184,6 +194,21 @@ fn child(
         is_hidden,
         restricts,
     })
+}
+
+/// A current plan whose option the council does not know.
+fn unknown_option(given: &SentChild, policy: &Policy) -> Option<SyncIssue> {
+    let plans =
+        given.events.iter().map(|it| &it.1).filter(|it| it.kind == CareEventKind::PermanencePlan);
+    let option =
+        Code::new(plans.max_by_key(|it| it.started_on)?.details.get("option")?.as_str()?).ok()?;
+    let message = "The option of the latest plan is not a code of the list `options`. It was stored as it is, and no rule for a kind of plan applies.";
+    policy
+        .dictionary()
+        .vocabulary()
+        .list(&Code::new("options").ok()?)
+        .is_some_and(|all| !all.codes.contains_key(&option))
+        .then(|| SyncIssue::warning("code_unknown", "careEvents", message))
 }
 
 /// The people whom no record has, and a case that may be the same child's.

@@ -5,22 +5,27 @@ use permanence_cases::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::stated::Stated;
 use permanence_cases::merged::entered_at;
+use permanence_cases::posts::THE_CHAIR;
 use permanence_core::care::Timeline;
 use permanence_core::contract::Papers;
 use permanence_core::evaluation::FollowUp as Asked;
+use permanence_core::evaluation::Severity;
 use permanence_core::mechanism::{Due, Mechanism};
 use permanence_core::rulebook::{Creates, Policy, Rule, Step};
 use permanence_core::tasks::Returns;
 use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
 use permanence_core::{Capability, Code, Effect};
+use permanence_service::case_people::is_same_post;
 use permanence_service::fact_sheet::local_day;
+use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
 use permanence_store::ids::BookingId;
 
 use super::file::ChildFile;
 use crate::bookings::item::Item;
-use crate::bookings::record::Booking;
+use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
+use crate::decisions::outcomes::outcomes_of_request;
 use crate::due_work::postponed::overdue_requests;
 use crate::follow_ups::record::Wanted;
 use crate::follow_ups::service::{Draft, Origin};
@@ -43,6 +48,8 @@ pub(super) struct Answers {
     pub(super) decided_outside: Vec<(BookingId, NaiveDate)>,
     /// The tasks that a sibling's form about the same carers has made unnecessary, with the day of that form.
     pub(super) done_by_sibling: Vec<(Code, NaiveDate)>,
+    /// The post that decides on the recommendation of a booking.
+    pub(super) deciders: Vec<(BookingId, Code)>,
     /// Asked only for a restricted case.
     pub(super) is_overdue: bool,
 }
@@ -55,6 +62,8 @@ pub(super) struct MissingPapers {
     /// Each paper that awaits an approval, with the post that has to give it.
     pub(super) approvals: Vec<(Code, Code)>,
     pub(super) due_on: Option<NaiveDate>,
+    /// The lawyer's post, if the item has a finding for it.
+    pub(super) advice_from: Option<Code>,
 }
 
 impl Answers {
@@ -94,6 +103,19 @@ impl Answers {
                 item => Box::pin(answers.add_item(context, file, &item?)).await?,
             }
         }
+        for booking in
+            file.bookings.iter().filter(|it| it.is_listed() && recommendation_of(it).is_some())
+        {
+            let Some(sitting) = file.panel.sittings.get(&booking.sitting_id) else { continue };
+            let outcomes = outcomes_of_request(context, sitting, booking)?
+                .into_iter()
+                .filter(|it| it.favourable);
+            let post = outcomes
+                .flat_map(|it| it.decided_by)
+                .next()
+                .filter(|it| !THE_CHAIR.contains(&it.as_str()));
+            answers.deciders.extend(post.map(|it| (booking.id, it)));
+        }
         Ok(answers)
     }
 
@@ -108,12 +130,23 @@ impl Answers {
         let (mut documents, approvals) =
             (said.missing_papers.unwrap_or_default(), said.awaited_approvals);
         documents.retain(|entry| !approvals.iter().any(|(paper, _)| Papers::serves(paper, entry)));
-        self.papers.push(MissingPapers {
-            booking_id,
-            documents,
-            approvals,
-            due_on: said.papers_due_on,
-        });
+        let open = said
+            .findings
+            .iter()
+            .filter(|it| it.effect == Effect::Flag && it.severity != Severity::Information);
+        let advice_from = open
+            .filter_map(|it| it.responsible_role.clone())
+            .find(|it| is_same_post(it.as_str(), Role::LegalAdviser.as_str()));
+        // Papers do not bring back an item that was removed. It has the task to find another sitting.
+        if item.booking.status != BookingStatus::RemovedFromList {
+            self.papers.push(MissingPapers {
+                booking_id,
+                documents,
+                approvals,
+                due_on: said.papers_due_on,
+                advice_from,
+            });
+        }
         self.decided_outside
             .extend(item.decided_outside_on(file.policy).map(|on| (booking_id, on)));
         let Some(child) = file.child.filter(|_| !self.occasions.is_empty()) else { return Ok(()) };

@@ -75,6 +75,16 @@ fn next_step(
             }
             (task::OBTAIN_DECISION, "recordDecision", listed_since(booking, held_on))
         }
+        BookingStatus::Listed if is_over && request.successors().next().is_some() => {
+            let draft = own(
+                task::NOT_REACHED,
+                PANEL_ADMINISTRATOR,
+                "withdrawBooking",
+                listed_since(booking, held_on),
+            )?;
+            let text = "This item has no decision, and its request has been booked again. Withdraw it, or record its decision if it was heard.";
+            return Some((draft.saying(text), Returns::AfterAWeek));
+        }
         BookingStatus::Listed if is_over => {
             (task::NOT_REACHED, "moveBooking", listed_since(booking, held_on))
         }
@@ -84,7 +94,7 @@ fn next_step(
         // A later booking has taken over the request.
         _ if request.successors().next().is_some() => return None,
         _ if !booking.is_active() && request.ended_on().is_some() => return None,
-        BookingStatus::RemovedFromList if is_over => (task::FIND_SITTING, "moveBooking", held_on),
+        BookingStatus::RemovedFromList => (task::FIND_SITTING, "moveBooking", held_on),
         BookingStatus::Deferred if is_deferred_by_closure(booking) => {
             (task::FIND_SITTING, "moveBooking", local_day(file.case.updated_at))
         }
@@ -111,7 +121,10 @@ fn next_step(
     };
     let withdrawn = later(booking, file).filter(|it| it.status == BookingStatus::Withdrawn);
     let since = withdrawn.map(|it| local_day(it.updated_at)).fold(since, NaiveDate::max);
-    let draft = own(code, responsible(policy, code), operation, since)?;
+    let decider =
+        file.answers.deciders.iter().find(|it| it.0 == booking.id && code == task::OBTAIN_DECISION);
+    let post = responsible(policy, code).or(decider.map(|it| it.1.as_str()));
+    let draft = own(code, post.unwrap_or(PANEL_ADMINISTRATOR), operation, since)?;
     let can_end = booking.is_active() || code == task::OBTAIN_DECISION;
     let returns = if can_end { Returns::AfterAWeek } else { Returns::UnlessCancelled };
     Some((draft, returns))
@@ -144,10 +157,10 @@ fn later<'a>(booking: &'a Booking, file: &'a ChildFile<'_>) -> impl Iterator<Ite
 }
 
 /// A policy that creates the same task says whose it is.
-fn responsible<'a>(policy: &'a Policy, code: &str) -> &'a str {
-    let Ok(code) = Code::new(code) else { return PANEL_ADMINISTRATOR };
+fn responsible<'a>(policy: &'a Policy, code: &str) -> Option<&'a str> {
+    let code = Code::new(code).ok()?;
     let mut rules = policy.rulebook.rules.iter().filter(|rule| rule.can_create(&code));
-    rules.find_map(|rule| rule.responsible.as_ref()).map_or(PANEL_ADMINISTRATOR, Code::as_str)
+    rules.find_map(|rule| rule.responsible.as_ref()).map(Code::as_str)
 }
 
 /// Whether the decision only recommends, and a user closed the policy's task to obtain the next one a week ago.

@@ -1,10 +1,11 @@
-//! The tasks for what the papers of a booking lack: the social worker submits them, and the holder of a post approves them.
+//! The tasks for what the papers of a booking lack: the social worker submits them, the holder of a post approves them, and the
+//! lawyer gives advice.
 
 use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::Output;
 use permanence_core::contract::code::SOCIAL_WORKER;
-use permanence_core::contract::code::task::{APPROVE_PAPER, SUBMIT_PAPERS};
+use permanence_core::contract::code::task::{APPROVE_PAPER, GIVE_ADVICE, SUBMIT_PAPERS};
 use permanence_core::tasks::Returns;
 use serde_json::json;
 
@@ -13,13 +14,14 @@ use crate::due_work::children::answers::MissingPapers;
 use crate::follow_ups::record::{Task, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 
-pub(super) const KIND: Kind = Kind { codes: &[SUBMIT_PAPERS, APPROVE_PAPER], wanted };
+pub(super) const KIND: Kind = Kind { codes: &[SUBMIT_PAPERS, APPROVE_PAPER, GIVE_ADVICE], wanted };
 
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
     let mut all = Vec::new();
     for missing in &file.answers.papers {
         let to_submit = (Output::MissingPapers.name(), missing.documents.iter().collect());
         all.extend(task(file, missing, (SUBMIT_PAPERS, SOCIAL_WORKER), to_submit));
+        all.extend(advice(file, missing));
         for post in missing.approvals.iter().map(|(_, post)| post).unique() {
             let own = missing.approvals.iter().filter(|(_, it)| it == post);
             let to_approve = ("documents", own.map(|(paper, _)| paper).collect());
@@ -27,6 +29,15 @@ fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
         }
     }
     all
+}
+
+/// Advice can be given at the sitting itself.
+fn advice(file: &ChildFile<'_>, missing: &MissingPapers) -> Option<Wanted> {
+    let booking = file.booking(Some(missing.booking_id))?;
+    let held_on = file.panel.held_on(booking.sitting_id)?;
+    let draft = Draft::own(GIVE_ADVICE, missing.advice_from.as_ref()?.as_str(), held_on)?
+        .done_by("recordLegalAdvice");
+    Some(draft.since(held_on, Origin::from(booking), Returns::UnlessCancelled))
 }
 
 /// The task has the papers in its details, under `member`. There is none without papers.

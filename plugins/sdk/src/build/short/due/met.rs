@@ -79,7 +79,11 @@ impl Expansion<'_> {
                     counting.push(self.counting(&name, Some(&hearings), due, anchor, source));
                     facts.push(name);
                     let flag = format!("not_{kind}_at_{panel}");
-                    first = first.or(Some((flag, Some(self.booking_step(panel)), types.to_vec())));
+                    first = first.or(Some((
+                        flag,
+                        Some(self.booking_step(panel, types)),
+                        types.to_vec(),
+                    )));
                 }
             }
         }
@@ -87,15 +91,30 @@ impl Expansion<'_> {
             return self
                 .refuse(source, "met_by names nothing, so the deadline could never be met.");
         };
+        let next_step = next_step.or_else(|| match due.met_by.first()? {
+            Either::Word(fact) if *fact == *"planning_meetings" => Some(
+                "Hold a planning meeting, and record it as a care event `planning_meeting`."
+                    .to_owned(),
+            ),
+            Either::Word(fact) if *fact == *"reviews" => {
+                Some("Hold the review, and record it.".to_owned())
+            }
+            _ => None,
+        });
         let flag = Code::new(flag.chars().take(MAX_NAME).collect::<String>()).ok()?;
         Some(Met { facts, counting, recurs, flag, next_step, book_as })
     }
 
     /// The next step for a child whom this panel has not heard.
-    fn booking_step(&self, panel: &Code) -> String {
+    fn booking_step(&self, panel: &Code, types: &[Code]) -> String {
         let mut files = self.files.iter();
         let name = files.find_map(|it| it.get("panels")?.get(panel.as_str())?.get("name")?.word());
-        format!("Book the child onto the {}.", name.unwrap_or(&panel.label().to_lowercase()))
+        let request = types.first().map(|it| format!(", for: {}", it.label().to_lowercase()));
+        format!(
+            "Book the child onto the {}{}.",
+            name.unwrap_or(&panel.label().to_lowercase()),
+            request.unwrap_or_default()
+        )
     }
 
     fn check_meets(&mut self, fact: &FactName, anchor: &FactName, source: &Node) {
