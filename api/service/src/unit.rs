@@ -43,8 +43,9 @@ impl Work {
         let Self { store, caller, seal, now } = self;
         let chairing = Chairing::of_request();
         let noting = async move |tx: &mut Tx| {
-            let done =
-                seal.over(Chairing::over(chairing, work(&mut Unit::new(tx, &caller, now)))).await?;
+            let done = seal
+                .over(Chairing::over(chairing, Box::pin(work(&mut Unit::new(tx, &caller, now)))))
+                .await?;
             let changed = audit_cases_changed_in_txn(tx, &caller.actor, caller.operation);
             Ok::<_, ServiceError>((done, caller, changed))
         };

@@ -21,6 +21,7 @@ pub struct CodeEntry {
     #[serde(default)]
     pub label: String,
     /// An outcome is `favourable`, `unfavourable` or `postponed`. A type of request in the group `carers` is an item about a carer.
+    /// An action in the group `signatures` is completed only by the holder of its post.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub group: Option<Code>,
 }

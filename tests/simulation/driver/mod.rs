@@ -84,6 +84,7 @@ impl Driver {
             folder,
         };
         driver.send_staff().await?;
+        driver.appoint_and_cover().await?;
         Ok(driver)
     }
 

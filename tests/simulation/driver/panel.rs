@@ -1,7 +1,7 @@
 //! Sittings, bookings and hearings. Under the law alone there is no panel, and only the time passes.
 
 use base64::prelude::{BASE64_STANDARD, Engine as _};
-use chrono::Datelike as _;
+use chrono::{Datelike as _, Days};
 use permanence_tests::support::pdf;
 use serde_json::{Value, json};
 
@@ -9,6 +9,7 @@ use super::Driver;
 use super::server::{items, text};
 use crate::fault::Outcome;
 use crate::model::staff::Person::{Administrator, Chair, Member};
+use crate::model::staff::Person::{Head, Inspector, Locum, Manager, Worker};
 use crate::model::step::{CHILDREN, Child};
 
 /// The statuses with which a policy may refuse to book or to approve.
@@ -43,6 +44,9 @@ impl Driver {
             .json();
         let Some(id) = booked["booking"]["id"].as_str() else { return Ok(()) };
         self.records.bookings.insert(child, format!("/bookings/{id}"));
+        let until = format!("{}T12:00:00Z", self.world.today + Days::new(10));
+        let loan = json!({ "person": Inspector.subject(), "loan": "read", "untilAt": until, "reason": "A sample." });
+        self.server.post(Head, &(self.path(child) + "/access"), loan).send().await?;
         self.hand_in(child, items(&booked["checklist"])).await
     }
 
@@ -62,6 +66,26 @@ impl Driver {
             self.records.documents.push(path);
         }
         Ok(())
+    }
+
+    /// Appoints the chair, and arranges cover for the first worker.
+    pub(super) async fn appoint_and_cover(&self) -> Outcome {
+        if let Some(panel) = &self.server.council.panel {
+            let term = json!({ "panel": panel.code, "role": panel.members[0], "name": "Example chair", "personRef": Chair.subject() });
+            self.server.post(Administrator, "/members", term).send().await?;
+        }
+        let locum =
+            json!({ "reference": Locum.subject(), "name": "Example locum", "kind": "staff" });
+        self.server.post(Administrator, "/people", locum).send().await?;
+        let found = self
+            .server
+            .list(Administrator, &format!("/people?reference={}", Worker(0).subject()))
+            .await?;
+        let cover = json!({ "coveredBy": "Example locum", "coveredUntil": self.world.today + Days::new(150) });
+        self.server
+            .patch(Manager(0), &format!("/people/{}", text(&found[0]["id"])), cover)
+            .await
+            .map(drop)
     }
 
     pub(super) async fn move_sitting(&self) -> Outcome {

@@ -3,11 +3,13 @@
 mod children;
 pub mod copies;
 pub mod damage;
+mod open_to;
 pub mod privacy;
 mod quiet;
 pub mod tasks;
 pub mod undo;
 
+use chrono::Days;
 use serde_json::Value;
 
 use self::copies::Copies;
@@ -34,6 +36,12 @@ pub async fn check(driver: &mut Driver, copies: &mut Copies, is_thorough: bool) 
         privacy::read_everything(driver).await?;
     }
     check_responses(driver, false);
+    if is_thorough
+        || driver.world.stored.agenda != driver.before.stored.agenda
+        || driver.world.today > driver.before.today + Days::new(14)
+    {
+        open_to::is_exact(driver).await?;
+    }
     Ok(())
 }
 

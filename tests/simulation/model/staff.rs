@@ -13,6 +13,12 @@ pub enum Person {
     Chair,
     /// Observes every sitting, and has no other work.
     Member,
+    /// Has the role of a chair, and is appointed to no panel.
+    OtherChair,
+    /// Is lent each booked case for ten days.
+    Inspector,
+    /// Covers for the first worker in the first months.
+    Locum,
     ReviewingOfficer,
     Lawyer,
     /// The job that syncs and imports.
@@ -35,12 +41,12 @@ pub const TRUSTED: [Person; 3] = [Person::Clerk, Person::Officer, Person::Second
 impl Person {
     pub fn role(self) -> Role {
         match self {
-            Self::Worker(_) => Role::SocialWorker,
+            Self::Worker(_) | Self::Locum => Role::SocialWorker,
             Self::Manager(_) => Role::TeamManager,
             Self::Administrator | Self::Clerk => Role::PanelAdministrator,
             Self::Head => Role::HeadOfService,
-            Self::Member | Self::InSeat(_) => Role::PanelMember,
-            Self::Chair | Self::InChair(_) => Role::PanelChair,
+            Self::Member | Self::Inspector | Self::InSeat(_) => Role::PanelMember,
+            Self::Chair | Self::OtherChair | Self::InChair(_) => Role::PanelChair,
             Self::ReviewingOfficer => Role::IndependentReviewingOfficer,
             Self::Lawyer => Role::LegalAdviser,
             Self::System => Role::IntegrationClient,

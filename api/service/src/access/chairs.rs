@@ -133,8 +133,11 @@ impl Chairing {
     }
 
     /// Runs work with this as the business of its caller.
-    pub(crate) async fn over<T>(own: Option<Arc<Self>>, work: impl Future<Output = T>) -> T {
-        OF_REQUEST.scope(RefCell::new(own), work).await
+    pub(crate) fn over<F: Future>(
+        own: Option<Arc<Self>>,
+        work: F,
+    ) -> impl Future<Output = F::Output> {
+        OF_REQUEST.scope(RefCell::new(own), work)
     }
 
     /// Whether the caller of the running request has a record without a case: that of a sitting, or of the council.

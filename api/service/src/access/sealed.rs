@@ -99,8 +99,8 @@ impl Seal {
     }
 
     /// Runs work with this as the seal of its request.
-    pub(crate) async fn over<T>(self, work: impl Future<Output = T>) -> T {
-        OF_REQUEST.scope(RefCell::new(self), work).await
+    pub(crate) fn over<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
+        OF_REQUEST.scope(RefCell::new(self), work)
     }
 
     fn any(&self, is_it: impl Fn(&Sealed) -> bool) -> bool {

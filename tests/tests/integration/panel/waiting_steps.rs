@@ -237,3 +237,50 @@ async fn a_late_approval_is_no_second_paper_on_the_agenda() {
     day.by(Role::TeamManager).post(&format!("{path}/papers"), approval).created().await;
     assert_eq!(day.get(Role::PanelAdministrator, &agenda).await.expect(200).text, before);
 }
+
+#[tokio::test]
+async fn a_row_asks_for_the_decision_of_an_item_that_has_none() {
+    let database = TestDatabase::sqlite();
+    let steps =
+        async |day: &Day| day.get(Role::SocialWorker, "/overdue-children").ok().await.to_string();
+    let day = Day::at(&database, "bradford", "2026-03-02T09:30:00Z").await;
+    let child = in_care(&day, "U6", "permanent_fostering").await;
+    let discharge = json!({ "value": "2026-02-23" });
+    let worker = day.by(Role::SocialWorker);
+    worker
+        .put(&format!("/cases/{child}/facts/dischargeApplicationIssuedOn"), discharge)
+        .success()
+        .await;
+    let sitting = day.by(Role::PanelAdministrator).sitting("2026-03-24").id().await;
+    let booking = worker.booking(&child, &sitting, "care_order_discharge").id().await;
+
+    let day = Day::at(&database, "bradford", "2026-03-25T09:30:00Z").await;
+    assert!(steps(&day).await.contains("Record the decision of the panel on 24 March 2026"));
+    let present = ["head_of_service", "social_work_service_manager", "court_consultant"]
+        .map(|role| json!({ "role": role, "capacity": "member" }));
+    attend(&day, &sitting, &json!({ "chair": "head_of_service", "present": present })).await;
+    let decision = json!({ "outcome": "approved", "rationale": "The family has done well.", "consensus": "reached" });
+    let chair = day.by(Role::PanelChair).any_version();
+    chair.post(&format!("/bookings/{booking}/decision"), decision).created().await;
+    assert!(!steps(&day).await.contains("Record the decision"));
+}
+
+#[tokio::test]
+async fn a_sync_warns_of_a_plan_whose_option_is_unknown() {
+    let day = Day::at(&TestDatabase::sqlite(), "bradford", "2026-03-02T09:30:00Z").await;
+    let events = json!([
+        { "id": "1", "kind": "episode", "startedOn": "2025-01-06", "details": { "start": "S", "legalStatus": "C2", "placement": "U6" } },
+        { "id": "2", "kind": "permanence_plan", "startedOn": "2025-04-10", "details": { "option": "ltf" } },
+    ]);
+    let child = json!({ "id": "1", "reference": "CH-1", "dateOfBirth": "2016-01-05", "careEvents": events });
+    let system = day.by(Role::IntegrationClient);
+    let synced = system.post("/external/lcs/cases", json!({ "cases": [child] })).ok().await;
+    let issues = synced["results"][0]["issues"].as_array().unwrap();
+    assert!(issues.iter().any(|it| it["code"] == "code_unknown"), "{synced}");
+    let row =
+        day.get(Role::HeadOfService, "/overdue-children?list=tracker").items().await.remove(0);
+    assert!(
+        text(&row["reason"]["nextStep"]).starts_with("Correct the option of the plan"),
+        "{row}"
+    );
+}

@@ -1,10 +1,13 @@
 //! Access ends with its reason, a post decides what its holder may do, and nothing is shared or brought back on an assumption.
 
+mod chairs;
 mod ends;
 mod households;
+mod loans;
 mod posts;
 mod removals;
 mod restricted;
+mod shared_texts;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -92,6 +95,20 @@ impl Derby {
             .ok()
             .await;
         path
+    }
+
+    /// The reasons for which `openTo` has a person; for `""`, the roles that it has.
+    async fn open_to(&self, case: &str, person: &str) -> Vec<String> {
+        let listed = self.head.get(&format!("/cases/{case}/restriction")).ok().await;
+        let own = listed["openTo"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|it| it["person"].as_str().unwrap_or_default() == person);
+        let mut all: Vec<String> =
+            own.map(|it| text(&it[if person.is_empty() { "post" } else { "basis" }])).collect();
+        all.dedup();
+        all
     }
 
     async fn restrict(&self, case: &str) {

@@ -1,6 +1,11 @@
 //! Being named on a case, or being able to tick a task, gives no more than the post needs.
 
+use std::path::Path;
+use std::sync::Arc;
+
 use permanence_api::auth::Role;
+use permanence_api::plugins::from_document;
+use permanence_api::stories::{self, Book};
 use serde_json::json;
 
 use super::{Derby, admission, tasks};
@@ -26,9 +31,12 @@ on_both_databases!(
         };
         let episode = id(&ssw.all(&format!("{path}/care-events")).await[0]);
         let closure = json!({ "reason": "The carers have resigned." });
+        let sitting = day.clerk.sitting("2026-03-25").id().await;
+        let booking = day.book(&case, &sitting, json!({})).await;
         let own = day.child("Ash", json!({ "socialWorker": "ssw" })).await;
         for request in [
             ssw.post("/case-merges", json!({ "caseId": own, "duplicateId": case, "reason": "One child.", "confirm": true })),
+            ssw.post(&format!("/bookings/{booking}/withdrawal"), &closure),
             ssw.patch(&path, json!({ "dateOfBirth": "2006-05-04" })),
             ssw.put(&format!("{path}/closure"), &closure),
             ssw.patch(&path, json!({ "socialWorker": "ssw" })),
@@ -58,3 +66,13 @@ on_both_databases!(
         day.head.post(&format!("{task}/cancellation"), &reason).ok().await;
     }
 );
+
+#[test]
+fn a_rulebook_can_mark_an_action_as_a_signature() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("data/policies/signatures/rulebook");
+    let document = permanence_plugin::build::compile(&folder).unwrap();
+    let book = Book::of(&Arc::new(from_document(&document).unwrap()));
+    let outcomes = stories::run(&[book], false).unwrap().remove(0).outcomes;
+    assert!(!outcomes.is_empty());
+    assert_eq!(outcomes.iter().find_map(|it| it.failure.as_deref()), None);
+}

@@ -7,7 +7,7 @@ use super::{Derby, admission};
 use crate::on_both_databases;
 use crate::support::id;
 
-async fn redact(day: &Derby, case: &str, mut request: Value) {
+pub(super) async fn redact(day: &Derby, case: &str, mut request: Value) {
     (request["caseId"], request["reason"]) = (json!(case), json!("wrong_child"));
     let asked = day
         .user("officer", Role::DataProtectionOfficer)

@@ -1,0 +1,245 @@
+//! A chair has the business of their own panel and sittings, and decides nothing else.
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use super::{CHAIR, Derby, MATCH, tasks};
+use crate::databases::TestDatabase;
+use crate::on_both_databases;
+use crate::support::{TestApp, councils, id, text};
+
+async fn appoint(day: &Derby, person: &str, from: &str, to: Option<&str>) {
+    let term = json!({ "role": CHAIR, "name": "Rowan Ashdown", "personRef": person, "fromOn": from, "toOn": to });
+    day.clerk.post("/members", term).created().await;
+}
+
+/// Books a child on 2 March, and has the person `chair` approve the match on 25 March. Returns the case, the sitting, the booking
+/// and the decision.
+async fn heard(database: &TestDatabase) -> [String; 4] {
+    let day = Derby::on(database, "2026-03-02").await;
+    let (case, sitting) =
+        (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+    let booking = day.book(&case, &sitting, json!({})).await;
+    day.report_on_carers(&case, "Robin Heath").await;
+    let day = Derby::on(database, "2026-03-25").await;
+    day.attend(&sitting, &[]).await;
+    let decision = id(&day.approve(&booking, "She is settled.").await);
+    [case, sitting, booking, decision]
+}
+
+on_both_databases!(
+    async fn the_role_covers_every_child_until_a_chair_is_appointed(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let (case, sitting) =
+            (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+        let (unbooked, booking) = (
+            day.child("Ash", json!({})).await,
+            format!("/bookings/{}", day.book(&case, &sitting, json!({})).await),
+        );
+        let [chair, other] = ["chair", "other"].map(|it| day.user(it, Role::PanelChair));
+        other.get(&booking).ok().await;
+        assert!(day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
+        assert_eq!(tasks(&day.clerk, "appoint_chair").await.len(), 1);
+
+        appoint(&day, "chair", "2026-03-02", None).await;
+        assert!(tasks(&day.clerk, "appoint_chair").await.is_empty());
+        assert!(!day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
+        assert_eq!(day.open_to(&case, "chair").await, ["seat", "chair", "weekly_list"]);
+        assert_eq!(day.open_to(&unbooked, "chair").await, ["weekly_list"]);
+        chair.get(&booking).ok().await;
+        chair.get(&format!("/cases/{unbooked}")).await.expect(404);
+        assert_eq!(chair.all("/overdue-children?list=tracker").await.len(), 2);
+
+        other.get(&booking).await.expect(404);
+        assert!(other.all("/overdue-children?list=tracker").await.is_empty());
+        // They cannot give themselves the business either.
+        let own = json!({ "role": CHAIR, "name": "Kit Harrow", "personRef": "other" });
+        other.post("/members", &own).await.expect(422);
+        chair.post("/members", &own).await.expect(422);
+        let seat =
+            json!({ "present": [{ "role": CHAIR, "capacity": "member", "personRef": "other" }] });
+        other.put(&format!("/sittings/{sitting}/attendance"), seat).await.expect(422);
+        assert_eq!(
+            other.get(&format!("/sittings/{sitting}")).ok().await["sitting"]["operations"],
+            json!([])
+        );
+    }
+
+    async fn a_chair_keeps_their_sitting_until_six_weeks_after_its_minutes(
+        database: &TestDatabase,
+    ) {
+        appoint(
+            &Derby::on(database, "2026-03-01").await,
+            "chair",
+            "2026-01-01",
+            Some("2026-03-31"),
+        )
+        .await;
+        let [case, sitting, booking, _] = heard(database).await;
+
+        let day = Derby::on(database, "2026-06-01").await;
+        appoint(&day, "next", "2026-04-01", None).await;
+        let later = day.clerk.sitting("2026-06-24").id().await;
+        let theirs = day.book(&day.child("Ash", json!({})).await, &later, json!({})).await;
+        let (chair, minutes) = (
+            day.user("chair", Role::PanelChair),
+            day.minute(&sitting, &booking, "Heard in full.").await,
+        );
+        chair.get(&format!("/bookings/{theirs}")).await.expect(404);
+        let send = tasks(&day.clerk, "minutes").await.remove(0);
+        day.clerk.post(&format!("/follow-ups/{}/completion", id(&send)), json!({})).ok().await;
+        let task = tasks(&chair, "approve_minutes").await.remove(0);
+        chair.post(&format!("/follow-ups/{}/completion", id(&task)), json!({})).ok().await;
+        assert_eq!(day.clerk.get(&minutes).ok().await["minutes"]["status"], "approved");
+
+        for (on, status, reasons) in
+            [("2026-07-13", 200, &["papers", "chair"][..]), ("2026-07-14", 404, &["papers"])]
+        {
+            let day = Derby::on(database, on).await;
+            day.user("chair", Role::PanelChair).get(&format!("/cases/{case}")).await.expect(status);
+            assert_eq!(day.open_to(&case, "chair").await, reasons);
+        }
+    }
+
+    async fn only_the_chair_of_the_item_or_the_head_of_service_changes_its_decision(
+        database: &TestDatabase,
+    ) {
+        let [.., decision] = heard(database).await;
+        let day = Derby::on(database, "2026-07-03").await;
+        appoint(&day, "next", "2026-07-01", None).await;
+        let (path, reason) = (format!("/decisions/{decision}"), "The wrong outcome was entered.");
+        let next = day.user("next", Role::PanelChair);
+        assert_eq!(next.get(&path).ok().await["operations"], json!([]));
+        let refused = next.post(&format!("{path}/withdrawal"), json!({ "reason": reason })).await;
+        assert_eq!(refused.faults(), [("".into(), "post_not_held".into())]);
+        let right = json!({ "reason": reason, "decision": { "outcome": "rejected", "rationale": "It is too soon." } });
+        let made = day.head.post(&format!("{path}/correction"), right).created().await;
+        assert_eq!([&made["outcome"], &made["decidedOn"]], ["rejected", "2026-03-25"]);
+    }
+
+    async fn the_chair_of_another_sitting_cannot_keep_an_item_on_the_list(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        appoint(&day, "chair", "2026-03-02", None).await;
+        let sitting = day.clerk.sitting("2026-03-25").id().await;
+        let booking =
+            day.clerk.booking(&day.child("Wren", json!({})).await, &sitting, MATCH).id().await;
+
+        let day = Derby::on(database, "2026-03-19").await;
+        let path = format!("/bookings/{booking}/removal-override");
+        let body = json!({ "requestedBy": "team_manager", "decidedBy": CHAIR, "reason": "The papers come on Friday." });
+        day.user("other", Role::PanelChair).post(&path, &body).await.expect(404);
+        let kept = day.user("chair", Role::PanelChair).post(&path, &body).ok().await;
+        assert_eq!(kept["booking"]["status"], "listed");
+    }
+
+    async fn a_withdrawn_booking_and_a_new_name_end_what_a_seat_shows(database: &TestDatabase) {
+        let [case, sitting, booking, _] = heard(database).await;
+        let day = Derby::on(database, "2026-03-25").await;
+        let wrong = day.child("Ash", json!({})).await;
+        let booked = day.clerk.booking(&wrong, &sitting, MATCH).id().await;
+        let member = day.user("member", Role::PanelMember);
+        member.get(&format!("/cases/{wrong}")).ok().await;
+        day.clerk
+            .post(
+                &format!("/bookings/{booked}/withdrawal"),
+                json!({ "reason": "The wrong child." }),
+            )
+            .ok()
+            .await;
+        member.get(&format!("/cases/{wrong}")).await.expect(404);
+        assert!(day.open_to(&wrong, "member").await.is_empty());
+
+        let day = Derby::on(database, "2026-10-12").await;
+        let (member, path) =
+            (day.user("member", Role::PanelMember), format!("/bookings/{booking}"));
+        member.get(&path).ok().await;
+        assert_eq!(day.open_to(&case, "member").await, ["papers"]);
+        day.sync("Wren", json!({ "familyName": "Newname" })).await;
+        member.get(&path).await.expect(404);
+        assert!(day.open_to(&case, "member").await.is_empty());
+    }
+
+    async fn an_urgent_decision_without_a_named_post_waits_for_the_panel(database: &TestDatabase) {
+        let on = async |day: &str| {
+            let (now, strict) = (format!("{day}T15:00:00Z"), [("PERMANENCE__STRICT", "true")]);
+            TestApp::with(database.clone(), councils(), &now, &strict).await
+        };
+        let overdue = async |app: &TestApp| {
+            let rows = app
+                .client("bradford", Role::HeadOfService)
+                .all("/exceptions?code=postponed_request_overdue")
+                .await;
+            !rows.is_empty()
+        };
+        let app = on("2026-03-02").await;
+        let clerk = app.client("bradford", Role::PanelAdministrator).any_version();
+        let case = clerk.case("CH-1").id().await;
+        let [first, _, third] = [
+            clerk.sitting("2026-03-10").id().await,
+            clerk.sitting("2026-03-17").id().await,
+            clerk.sitting("2026-04-07").id().await,
+        ];
+        let booking = clerk.booking(&case, &first, MATCH).id().await;
+        app.client("bradford", Role::HeadOfService)
+            .any_version()
+            .post(&format!("/bookings/{booking}/deferral"), json!({ "reason": "No report." }))
+            .ok()
+            .await;
+
+        let app = on("2026-04-01").await;
+        assert!(overdue(&app).await);
+        let urgent = json!({ "caseId": case, "requestType": MATCH, "outcome": "approved", "rationale": "It cannot wait." });
+        let refused =
+            app.client("bradford", Role::PanelChair).post("/urgent-decisions", &urgent).await;
+        assert_eq!(refused.faults(), [("/decidedBy".into(), "post_not_held".into())]);
+        let made = app
+            .client("bradford", Role::HeadOfService)
+            .post("/urgent-decisions", &urgent)
+            .created()
+            .await;
+        assert!(
+            made["findings"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .any(|it: &Value| it["code"] == "awaits_panel")
+        );
+        assert!(overdue(&app).await);
+        let clerk = app.client("bradford", Role::PanelAdministrator).any_version();
+        assert_eq!(text(&tasks(&clerk, "ratify_urgent_decision").await[0]["dueOn"]), "2026-04-07");
+        clerk
+            .post(
+                &format!("/bookings/{booking}/relocation"),
+                json!({ "sittingId": third, "reason": "It is ready." }),
+            )
+            .ok()
+            .await;
+        assert!(!overdue(&app).await && tasks(&clerk, "ratify_urgent_decision").await.is_empty());
+    }
+
+    async fn booking_a_restricted_child_asks_at_once_to_admit_the_panel(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        appoint(&day, "chair", "2026-03-02", None).await;
+        day.clerk
+            .person("clerk", "Ellis Marlow")
+            .set("roles", ["panel_administrator"])
+            .create()
+            .await;
+        let (case, sitting) =
+            (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+        day.restrict(&case).await;
+        day.worker("sw-Wren").booking(&case, &sitting, MATCH).create().await;
+        for (person, post) in [("chair", "panel_chair"), ("Ellis Marlow", "panel_administrator")] {
+            let task = tasks(&day.head, "give_case_access").await.remove(0);
+            assert!(task["details"]["posts"].as_array().unwrap().contains(&json!(post)), "{task}");
+            day.head
+                .post(
+                    &format!("/cases/{case}/access"),
+                    json!({ "person": person, "reason": "Hears the child." }),
+                )
+                .created()
+                .await;
+        }
+        assert!(tasks(&day.head, "give_case_access").await.is_empty());
+    }
+);
