@@ -26,6 +26,8 @@ pub struct Operations {
     all: Vec<(&'static str, Right, Option<Cow<'static, str>>)>,
     case: Option<Allocation>,
     sitting: Option<SittingId>,
+    /// An operation that being named on the case does not allow, with the managers whom the case names.
+    for_staff: Option<(&'static str, Vec<String>)>,
 }
 
 /// What decides whether a permission covers a case.
@@ -78,6 +80,12 @@ impl Operations {
     #[must_use]
     pub fn at(self, sitting: SittingId) -> Self {
         Self { sitting: Some(sitting), ..self }
+    }
+
+    /// Keeps an operation for the child's worker, for these or the team's managers, and for a role that covers every case.
+    #[must_use]
+    pub fn for_staff(self, name: &'static str, managers: Vec<String>) -> Self {
+        Self { for_staff: Some((name, managers)), ..self }
     }
 
     /// Leaves an operation out of both lists, if it has no use for this record.
@@ -187,6 +195,10 @@ pub struct Permissions {
     /// The case in the path of the request, for records that do not name theirs.
     pub(crate) case_id: Option<CaseId>,
     pub(crate) chairing: Option<Arc<Chairing>>,
+    /// The caller's id, in strict mode.
+    pub(crate) strict_for: Option<String>,
+    /// The cases that the caller can book as their worker or through their team.
+    pub(crate) allocated: CaseScope,
 }
 
 impl Permissions {
@@ -235,6 +247,12 @@ pub trait Restrict {
 
 impl Restrict for Operations {
     fn restrict(&mut self, rights: &Permissions) {
+        if let Some(((name, managers), case)) = self.for_staff.as_ref().zip(self.case.as_ref())
+            && rights.strict_for.as_ref().is_some_and(|me| !managers.contains(me))
+            && !covers(&rights.allocated, case.id, case.worker.as_ref(), case.team.as_ref())
+        {
+            self.refuse(name, "Only the child's social worker or their manager can do this.");
+        }
         for (_, right, reason) in &mut self.all {
             if !rights.held.has(*right) {
                 *reason = Some("None of your roles has the permission for it.".into());

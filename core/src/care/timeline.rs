@@ -27,7 +27,7 @@ pub use seen::EarlierSpan;
 
 use super::spells::{is_admission, starts_time_in_care};
 use super::state::Reading;
-use super::{ADULT_AGE, CareHistory, Doubt, EndReason, Episode, LegalStatus};
+use super::{ADULT_AGE, CareHistory, Doubt, EndReason, Episode, LegalStatus, Placement};
 use crate::scope::Scope;
 
 /// A plan or a match that is older than this at an admission was not made for it.
@@ -281,6 +281,14 @@ impl Timeline {
 }
 
 impl TimeInCare {
+    /// The first day from which every foster placement is coded as long-term.
+    pub fn long_term_since(&self) -> Option<NaiveDate> {
+        let coded = self.episodes.iter().rev().filter_map(|it| {
+            Some((it.started_on, it.placement.and_then(Placement::is_long_term_fostering)?))
+        });
+        coded.take_while(|(_, is_long_term)| *is_long_term).last().map(|(day, _)| day)
+    }
+
     fn leave(&mut self, on: NaiveDate) {
         self.ended_on = Some(on);
         self.placements.last_mut().into_iter().for_each(|last| last.ended_on = Some(on));

@@ -71,6 +71,7 @@ names! {
     STEPS_UNKNOWN_UNTIL = "steps_unknown_until",
     PLANS_COMPLETE = "plans_complete",
     LEGAL_STATUS_STARTED_ON = "legal_status_started_on",
+    LONG_TERM_SINCE = "long_term_since",
     SPAN_CHANGES = "span_changes",
     SHORT_BREAK_PLACEMENT_TYPE = "short_break_placement_type",
     SHORT_BREAK_PLACED_ON = "short_break_placed_on",

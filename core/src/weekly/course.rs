@@ -190,11 +190,7 @@ impl Course<'_> {
 
     /// The first of the latest episodes that are coded as long-term.
     pub(super) fn long_term_since(&self) -> Option<NaiveDate> {
-        let episodes = self.timeline.in_care()?.episodes.iter().rev();
-        let coded = episodes.filter_map(|it| {
-            Some((it.started_on, it.placement.and_then(Placement::is_long_term_fostering)?))
-        });
-        coded.take_while(|(_, is_long_term)| *is_long_term).last().map(|(day, _)| day)
+        self.timeline.in_care()?.long_term_since()
     }
 
     /// The days of the last twelve months on which the child moved to another carer.

@@ -633,7 +633,7 @@ rules:
     step: once
     message: The child has been in residential care for over six months, and permanence there has not been discussed.
     matter: residential_permanence
-    next_step: Discuss whether the placement should be permanent, and record the day.
+    next_step: Discuss whether the placement should be permanent. The day goes in the fact `permanenceDiscussion`.
     when:
       all:
         - &in_residential_care
@@ -648,12 +648,12 @@ rules:
 
   - <<: *residential_step
     message: The child has been in residential care for over six months, and the Challenge Panel has not reviewed it.
-    next_step: Take the placement to the Challenge Panel, and record the day.
+    next_step: Take the placement to the Challenge Panel. The day goes in the fact `challengePanelReview`.
     when: {all: [*in_residential_care, *discussed, {not: &challenged {fact: residential_is_challenged, is: true}}]}
 
   - <<: *residential_step
     message: The Challenge Panel has reviewed the residential placement, and the Permanence Panel has not.
-    next_step: Book the placement on the Permanence Panel, or record that this is not appropriate.
+    next_step: Book the placement on the Permanence Panel, or set the fact `permanencePanelAppropriate` to false.
     book_as: [residential_match]
     when: {all: [*in_residential_care, *discussed, *challenged, {not: {fact: permanence_panel_appropriate, is: false}}]}
 

@@ -129,6 +129,12 @@ forms:
         escalatedOn: {type: string, format: date, description: On which day}
         response: {type: string, maxLength: 20000, description: The response}
 
+derived:
+  match_needed_from:
+    means: The day from which the placement is long-term, or else its first day.
+    first_of: [long_term_since, placement_started_on]
+    if_unknown: ignore
+
 rules:
   # The agenda that is asked about is the Permanence Panel's unless the question names the other panel.
   - clauses: [BRA-ROUTE-01]
@@ -317,7 +323,7 @@ rules:
       must_be_recorded:
         requires: {fact: match_approved_on, known: true}
         flag: match_not_approved
-        since: placement_started_on
+        since: match_needed_from
 
   - &residential_approval
     clauses: [BRA-ROUTE-04]

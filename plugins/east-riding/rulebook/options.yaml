@@ -115,7 +115,7 @@ clauses:
     Adoption is not appropriate for this child, and there is no record of whether the council would support the carer's
     application for Special Guardianship or Child Arrangements.
   matter: carers_order
-  next_step: Consider whether to support an application by the carer, and record why.
+  next_step: Consider whether to support an application by the carer. Use the form `carers_order_consideration`.
   long:
     if_unknown: ignore
     also: [checkpoints, exceptions]

@@ -66,7 +66,9 @@ impl Pilot {
             });
             let is_in_care = self.system.child(&report["caseId"]).is_some_and(|it| it.is_in_care());
             let Some(holder) = self.holder(post, &report["caseId"]) else { continue };
-            if is_in_care && !is_asked && self.taken.insert(format!("{id} {post}")) {
+            // An accepted delay needs no signature.
+            let is_needed = is_in_care && report["acceptedUntil"].is_null();
+            if is_needed && !is_asked && self.taken.insert(format!("{id} {post}")) {
                 self.report.add(Problem::NoOneIsAsked, "signature", id, text(post));
                 self.sign(holder, id, text(post)).await?.ok();
             }

@@ -33,7 +33,9 @@ impl Pilot {
             let listed = owners.remove(id).unwrap_or_default();
             let people: Vec<Person> = listed.iter().map(|(person, _)| *person).collect();
             let Some((owner, row)) = listed.first() else {
-                self.report.add(Problem::NoOwner, code, id, &task["responsibleRole"]);
+                if !self.waits_for_sitting(task).await? {
+                    self.report.add(Problem::NoOwner, code, id, &task["responsibleRole"]);
+                }
                 continue;
             };
             // The administrator covers for a holder until that person has first worked here.
@@ -89,6 +91,16 @@ impl Pilot {
         self.check_approvals(&open).await
     }
 
+    /// A ratification whose request is booked waits for its sitting. If the item was removed, another task asks for a new one.
+    async fn waits_for_sitting(&self, task: &Value) -> Outcome<bool> {
+        if task["code"] != "ratify_urgent_decision" {
+            return Ok(false);
+        }
+        let path = format!("/bookings?caseId={}", text(&task["caseId"]));
+        let all = self.server.list(Administrator, &path).await?;
+        Ok(all.iter().any(|it| it["status"] == "listed" || it["status"] == "removed_from_list"))
+    }
+
     /// An earlier step of the day can have ended a task, or passed it to another person.
     async fn is_open(&self, owner: Person, id: &str) -> Outcome<bool> {
         let own = self.server.list(owner, "/tasks?mine=true").await?;
@@ -113,6 +125,12 @@ impl Pilot {
             "recordLegalAdvice" => {
                 let advice = json!({ "givenBy": task["responsibleRole"], "kind": "lawyer_says_not_required" });
                 self.attempt(owner, &format!("{booking}/legal-advice"), advice).await?
+            }
+            "appointMember" => {
+                let role = text(&details["description"]).split('`').nth(3);
+                let chair = Person::Chair;
+                let term = json!({ "panel": details["subject"], "role": role, "name": name(chair), "personRef": chair.subject() });
+                self.attempt(owner, "/members", term).await?
             }
             "moveBooking" => self.move_booking(owner, &booking).await?,
             "withdrawBooking" => {

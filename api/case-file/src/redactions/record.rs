@@ -178,6 +178,9 @@ pub struct RedactionPreview {
     /// too, or with another child. Each needs a redaction of its own.
     #[rule(items(0, 100000))]
     pub remaining: Vec<RemainingText>,
+    /// The siblings who keep a joint discussion of a disposed child. Their staff then read it, even if that child was restricted.
+    #[rule(items(0, 1000))]
+    pub discussion_left_to: Vec<Uuid>,
 }
 
 /// What happens to a record.

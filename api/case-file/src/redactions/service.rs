@@ -295,6 +295,9 @@ async fn preview(
     redaction: &Redaction,
     mut all: Gathered,
 ) -> Result<RedactionPreview, ServiceError> {
+    let siblings = all.heard_jointly().into_iter().filter(|_| redaction.target == Target::Case);
+    let discussion_left_to =
+        siblings.filter(|it| !caller.scope.hidden.contains(it)).map(Into::into).collect();
     let texts = all.plan(redaction.target, redaction.text.as_deref().unwrap_or_default())?;
     all.refuse_plan(conn, services, caller, redaction.target).await?;
     let (reference, retain_until) = match case {
@@ -309,6 +312,7 @@ async fn preview(
         text: redaction.text.clone(),
         records: all.affected(),
         remaining: all.remaining(&texts, &caller.scope.hidden),
+        discussion_left_to,
     })
 }
 

@@ -64,6 +64,22 @@ impl Gathered {
         owners.filter(|id| !self.cases.contains(id)).collect()
     }
 
+    /// The other children who share a discussion with these cases.
+    pub(super) fn heard_jointly(&self) -> BTreeSet<CaseId> {
+        let case = |item: &Value| id_at(item, "/caseId").map(|id| CaseId::from(*id.as_uuid()));
+        let stored_with = |item: &Value| id_at(item, WITH).or_else(|| id_at(item, "/bookingId"));
+        let mut all = BTreeSet::new();
+        for minutes in self.pieces.iter().filter(|it| it.kind == "minutes") {
+            let (own, others): (Vec<_>, Vec<_>) = items(&minutes.document)
+                .iter()
+                .partition(|it| case(it).is_some_and(|id| self.cases.contains(&id)));
+            let is_joint =
+                |other: &&Value| own.iter().any(|it| stored_with(it) == stored_with(other));
+            all.extend(others.into_iter().filter(is_joint).filter_map(case));
+        }
+        all
+    }
+
     /// The versions of minutes, for [`Self::other_owners`].
     pub(super) fn minutes(&self) -> Vec<Value> {
         self.pieces.iter().filter(|it| it.kind == "minutes").map(|it| it.document.clone()).collect()

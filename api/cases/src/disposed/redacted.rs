@@ -41,6 +41,12 @@ fn content(event: &Value) -> String {
     )
 }
 
+/// What another source would also say about the event. Sources differ in the details of a review, and in the end of an episode.
+fn essence(event: &Value) -> String {
+    let codes = ["/details/legalStatus", "/details/placement", "/details/option"];
+    format!("{}\nessence\n{}", kind_and_day(event), codes.map(|it| text_at(event, it)).join("\n"))
+}
+
 /// What recognises a record of this kind, in the form of the audit log, when a source sends it again. Empty if none can.
 #[must_use]
 pub fn marks(kind: &str, record: &Value) -> Vec<String> {
@@ -50,7 +56,11 @@ pub fn marks(kind: &str, record: &Value) -> Vec<String> {
     };
     match kind {
         "care_event" if !text_at(record, "/sourceKey").is_empty() => {
-            let mut all = vec![text_at(record, "/sourceKey").to_owned(), kind_and_day(record)];
+            let mut all = vec![
+                text_at(record, "/sourceKey").to_owned(),
+                kind_and_day(record),
+                essence(record),
+            ];
             if text_at(record, "/kind") != EPISODE {
                 all.extend([has_content(record), content(record)]);
             }
@@ -104,9 +114,10 @@ impl Redacted {
         if kind != "care_event" {
             return marks(kind, record).iter().any(|it| has(it));
         }
-        let is_same = || {
-            has(text_at(record, "/sourceKey"))
-                && (!has(&has_content(record)) || has(&content(record)))
+        let is_same = || match has(text_at(record, "/sourceKey")) {
+            true => !has(&has_content(record)) || has(&content(record)),
+            // A note of its own shows that it is another record.
+            false => has(&essence(record)) && text_at(record, "/details/note").is_empty(),
         };
         let has_text = || {
             self.remove_from_details(case, &mut record.get("details").cloned().unwrap_or_default())

@@ -46,6 +46,7 @@ impl Sheet<'_> {
         wanted.first_review();
         wanted.panel();
         wanted.legal_status();
+        wanted.long_term();
         wanted.span_changes();
         wanted.accounts
     }
@@ -186,6 +187,14 @@ impl<'a> Wanted<'a> {
             let (by, known_on) = self.source(fact::LEGAL_STATUS);
             let told = Told { value: json!(on), known_on, may_be_earlier };
             self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), told)]) });
+        }
+    }
+
+    fn long_term(&mut self) {
+        let time = self.sheet.timeline.in_care();
+        let coded = time.and_then(|it| it.long_term_since());
+        if let Some(on) = coded.and(coded.max(self.day(fact::PLACEMENT_STARTED_ON))) {
+            self.set(fact::LONG_TERM_SINCE, json!(on), self.source(fact::PLACEMENT_STARTED_ON));
         }
     }
 

@@ -43,15 +43,17 @@ pub struct Tracked {
 }
 
 impl Tracked {
-    /// `now` is the assessment under the law and the policy.
+    /// `now` is the assessment under the law and the policy. `follow` can change the steps of the warnings.
     pub(crate) fn of(
         seen: &Evaluated,
         now: &Assessment,
         window: Window,
         reports: &[ReportOn],
+        follow: impl FnOnce(&mut [Reason]),
     ) -> Self {
         let Assessment { overdue: mut warnings, mut accepted, .. } =
             assess_warnings(seen, window, reports);
+        follow(&mut warnings);
         for reasons in [&mut warnings, &mut accepted] {
             reasons
                 .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));

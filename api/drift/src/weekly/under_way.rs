@@ -15,6 +15,8 @@ use super::tracked::Tracked;
 
 /// The type of request with which an exception report goes to a panel.
 const REPORT: &str = "exception_report";
+const MATCH: &str = "permanent_fostering_match";
+const DISCHARGE: &str = "care_order_discharge";
 
 /// Replaces the step that a rule names, if it has been taken. The reasons themselves stay.
 pub(super) fn follow(reasons: &mut [Reason], child: &Child, policy: &Policy, as_of: NaiveDate) {
@@ -34,11 +36,46 @@ pub(super) fn follow(reasons: &mut [Reason], child: &Child, policy: &Policy, as_
             && requests.iter().any(|it| *it == *REPORT)
         {
             after_signing(report, child, policy, as_of).replace(reason);
-        } else if let Some(on) = refused_on(child, requests, policy, as_of) {
-            reason.next_step = format!(
-                "The panel did not agree on {}. Record the new plan or placement, or book the child again once its reasons are met.",
-                long_date(on)
-            );
+        } else if let Some(step) = after_refusal(child, requests, policy, as_of) {
+            step.replace(reason);
+        }
+    }
+}
+
+/// The same for a warning of drift whose step needs the panel's agreement under this policy.
+pub(super) fn follow_warnings(
+    warnings: &mut [Reason],
+    (child, option): (&Child, Option<&Code>),
+    policy: &Policy,
+    as_of: NaiveDate,
+) {
+    for reason in warnings {
+        let (request, step) = match reason.code.as_str() {
+            "long_with_same_carer" => {
+                (MATCH, "Book the match with these carers on the panel, or find a permanent home.")
+            }
+            "long_wait_for_family" if option.is_some_and(|it| *it == *"permanent_fostering") => (
+                MATCH,
+                "Find permanent carers, or ask the present ones. Then book the match on the panel.",
+            ),
+            "long_at_home_under_care_order" => (
+                DISCHARGE,
+                "Book the discharge of the care order on the panel, or accept the delay while the order is needed.",
+            ),
+            _ => continue,
+        };
+        let mut heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
+        let Some(requests) = heard.find(|it| **it == *request).map(std::slice::from_ref) else {
+            continue;
+        };
+        let is_agreed = last_decision(child, requests, policy, as_of)
+            .is_some_and(|(_, it)| *it == *"favourable");
+        let first = (!is_agreed).then(|| Step(step.to_owned(), None));
+        let under_way = at_panel(child, |it| is_among(it, requests), as_of);
+        if let Some(step) =
+            under_way.or_else(|| after_refusal(child, requests, policy, as_of)).or(first)
+        {
+            step.replace(reason);
         }
     }
 }
@@ -57,10 +94,11 @@ pub(super) fn follow_stage(
     let is_unknown =
         progress.option.as_ref().is_some_and(|it| entry(policy, "options", it).is_none());
     let is_match = |it: &Record| it.text("requestType").is_some_and(|it| it.ends_with("_match"));
+    let searches = ["long_wait_for_family", "long_without_permanent_home"];
     for reason in tracked
         .stage
         .iter_mut()
-        .chain(tracked.waiting.iter_mut().filter(|it| it.code == *"long_wait_for_family"))
+        .chain(tracked.waiting.iter_mut().filter(|it| searches.contains(&it.code.as_str())))
     {
         if is_unknown {
             "Correct the option of the plan: its code is not in the list `options`."
@@ -119,20 +157,34 @@ fn at_panel(child: &Child, is_wanted: impl Fn(&Record) -> bool, as_of: NaiveDate
     })
 }
 
-/// The day of the last decision on one of these requests, if it was a refusal in the last six months.
-fn refused_on(
+/// The day of the last decision on one of these requests and the group of its outcome, if it was in the last six months.
+fn last_decision<'a>(
     child: &Child,
     requests: &[Code],
-    policy: &Policy,
+    policy: &'a Policy,
     as_of: NaiveDate,
-) -> Option<NaiveDate> {
+) -> Option<(NaiveDate, &'a Code)> {
     let decisions = child.records_of(RecordKind::Decision).map(|it| &it.record);
     let last = decisions
         .filter(|it| it.date <= as_of && is_among(it, requests))
         .max_by_key(|it| it.date)?;
     let outcome = entry(policy, "outcomes", &Code::new(last.text("outcome")?).ok()?)?;
     let is_recent = last.date.checked_add_months(Months::new(6)) > Some(as_of);
-    (is_recent && *outcome.group.as_ref()? == *"unfavourable").then_some(last.date)
+    is_recent.then_some(last.date).zip(outcome.group.as_ref())
+}
+
+fn after_refusal(
+    child: &Child,
+    requests: &[Code],
+    policy: &Policy,
+    as_of: NaiveDate,
+) -> Option<Step> {
+    let (on, group) = last_decision(child, requests, policy, as_of)?;
+    let step = format!(
+        "The panel did not agree on {}. Record the new plan or placement, or book the child again once its reasons are met.",
+        long_date(on)
+    );
+    (*group == *"unfavourable").then_some(Step(step, None))
 }
 
 fn after_signing(report: &CurrentReport, child: &Child, policy: &Policy, as_of: NaiveDate) -> Step {

@@ -9,6 +9,7 @@ use actix_web::dev::Payload;
 use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
+use permanence_store::CaseScope;
 use permanence_store::ids::CaseId;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{ParameterBuilder, ParameterIn};
@@ -18,7 +19,7 @@ use permanence_host::plugins::Councils;
 use permanence_service::Services;
 use permanence_service::access::Limits;
 use permanence_service::access::readers::AccessList;
-use permanence_service::rights::Scope;
+use permanence_service::rights::{Right, Scope};
 
 use super::address::Address;
 use super::authz::held;
@@ -86,6 +87,12 @@ impl<S: Scope> PendingAuthz<S> {
             narrower: who.narrower_scopes(),
             case_id: self.case_id,
             chairing: who.limits.chairing.clone(),
+            strict_for: who.services().is_strict().then(|| caller.actor.id.clone()),
+            allocated: CaseScope {
+                cases: Vec::new(),
+                hidden: Vec::new(),
+                ..who.scope_of(Right::PanelBook)
+            },
         };
         if !has_case {
             permissions.look_up_case(who.services(), who.council()).await?;

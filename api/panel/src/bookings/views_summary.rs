@@ -5,9 +5,11 @@ use permanence_api_macros::dto;
 use permanence_cases::closure::refuse_closed;
 use permanence_cases::record::Case;
 use permanence_cases::views::ChildName;
+use permanence_core::contract::code::TEAM_MANAGER;
 use permanence_core::life_cycle::BookingMove;
 use permanence_http::values::time_text;
 use permanence_http::{ETag, Operations};
+use permanence_service::case_people::staff_in_role;
 use permanence_service::external::record::{ExternalRef, refs_in};
 use permanence_service::rights::Right;
 use uuid::Uuid;
@@ -157,4 +159,8 @@ pub(crate) fn operations(
     .of_case(booking.case_id)
     .at(booking.sitting_id)
     .on(case)
+    .for_staff(
+        "withdrawBooking",
+        case.map(|it| staff_in_role(it, TEAM_MANAGER, today)).unwrap_or_default(),
+    )
 }

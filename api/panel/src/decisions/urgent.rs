@@ -6,6 +6,7 @@ use itertools::Itertools as _;
 use permanence_cases::child::child_load;
 use permanence_cases::closure::refuse_after_closure;
 use permanence_cases::posts::NO_POST;
+use permanence_cases::posts::roles_in_post;
 use permanence_cases::record::Case;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::fact;
@@ -212,7 +213,9 @@ fn refuse_unnamed(
     is_named: bool,
 ) -> Result<Option<Finding>, ServiceError> {
     let message = "The policy names no post that may decide this request outside panel, so only the head of service can.";
-    match is_named || *decided_by == *Role::HeadOfService.as_str() {
+    let mut heads =
+        roles_in_post(context.policy(context.services.today())?, Role::HeadOfService.as_str());
+    match is_named || heads.any(|it| *decided_by == *it) {
         true => Ok(None),
         false if context.services.is_strict() => {
             Err(ServiceError::invalid("/decidedBy", NOT_HELD, message))

@@ -189,9 +189,9 @@ pub(super) async fn is_own_slip(
             || (it.kind == FollowUpKind::Letter
                 && (it.details().sent_to.is_some() || Marks::of(it).issued_sha256.is_some()))
     };
-    let Some(id) = decision.sitting_id.filter(|_| is_own && !follow_ups.iter().any(is_known))
-    else {
-        return Ok(false);
+    let is_slip = is_own && !follow_ups.iter().any(is_known);
+    let Some(id) = decision.sitting_id.filter(|_| is_slip) else {
+        return Ok(is_slip && decision.kind == DecisionKind::Urgent);
     };
     let revisions = context
         .read(async |conn, council| minutes_list_of_sitting(conn, council, id).await)

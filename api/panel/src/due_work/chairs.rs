@@ -1,8 +1,8 @@
 //! The administrator's task to appoint the chair of a panel that is going to sit. In strict mode a chair's access follows from that.
 
 use chrono::NaiveDate;
-use permanence_core::contract::code::PANEL_ADMINISTRATOR;
 use permanence_core::contract::code::task::APPOINT_CHAIR;
+use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER, SUBJECT};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
@@ -35,7 +35,11 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
         else {
             continue;
         };
-        wanted.extend(task(&label(context.policy(today)?, &panel), &panel, last, today));
+        let policy = context.policy(today)?;
+        let mut members = policy.panel(Some(&panel)).into_iter().flat_map(|it| &it.members);
+        let post = members.find(|it| posts.has(&panel, it.role.as_str()));
+        let post = post.map_or(PANEL_CHAIR, |it| it.role.as_str());
+        wanted.extend(task((&label(policy, &panel), post), &panel, last, today));
     }
     let mut plan = engine::plan(tasks, context.services.now());
     plan.want(&wanted, |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
@@ -43,13 +47,18 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
 }
 
 /// `last` is the last day of the last chair.
-fn task(name: &str, panel: &str, last: Option<NaiveDate>, today: NaiveDate) -> Option<Wanted> {
+fn task(
+    (name, post): (&str, &str),
+    panel: &str,
+    last: Option<NaiveDate>,
+    today: NaiveDate,
+) -> Option<Wanted> {
     let until_then = match last {
         Some(_) => "no chair can read its papers before a sitting",
         None => "everyone with the role `panel_chair` can read its papers and minutes",
     };
     let text = format!(
-        "{name}: appoint its chair, with their user id as `personRef`. Until then, {until_then}."
+        "{name}: appoint its chair, with a `role` such as `{post}` and their user id as `personRef`. Until then, {until_then}."
     );
     let mut draft =
         Draft::own(APPOINT_CHAIR, PANEL_ADMINISTRATOR, today.checked_add_days(A_WEEK)?)?;

@@ -169,8 +169,9 @@ pub(super) async fn get(
     id: FollowUpId,
 ) -> Result<FollowUp, ServiceError> {
     let (council, scope) = (&context.caller.council, &context.caller.scope);
-    let read = async |conn: &mut Conn| {
-        follow_up_get_within(conn, council, scope, id).await?.ok_or(ServiceError::NotFound)
+    let read = async |conn: &mut Conn| match follow_up_get_within(conn, council, scope, id).await? {
+        None if Chairing::of_request().is_some() => visible(conn, &context.caller, id).await,
+        found => found.ok_or(ServiceError::NotFound),
     };
     let FollowUp { case_id, sitting_id, .. } = context.services.store.read(read).await?;
     let filter = FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() };

@@ -119,8 +119,7 @@ pub(crate) async fn issue_as(
         letter.add_details(done.details.clone());
     }
     // The letter that goes out has what was typed for the sibling.
-    let mut whole = letter.clone();
-    whole.set_details(|details| details.draft = theirs);
+    let whole = with_draft(&letter, theirs);
     let facts = whole.details().draft.unwrap_or_default().facts;
     if let Some((answer, lacking)) = ask(context, &letter, &facts).await? {
         refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
@@ -186,6 +185,13 @@ async fn for_siblings(
         copies.push((twin, text::letter(context, &own, &[], today).await?));
     }
     Ok((Some(digest_of(&joint).map_err(StoreError::from)?), copies))
+}
+
+/// A copy of a letter with another draft, if there is one.
+pub(super) fn with_draft(letter: &FollowUp, draft: Option<DraftedLetter>) -> FollowUp {
+    let mut copy = letter.clone();
+    copy.set_details(|details| details.draft = draft);
+    copy
 }
 
 /// A draft as a sibling's file has it. What was typed stays with the child for whom it was typed.

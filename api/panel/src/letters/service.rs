@@ -8,6 +8,7 @@ use permanence_service::{Admits, CouncilContext, ServiceError, audited};
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId, TemplateId};
 
+use super::issuing::with_draft;
 use super::record::{LetterTemplate, digest_of};
 use super::store::{
     issued_letter_get_last, letter_template_get, letter_template_list, letter_template_put_in_txn,
@@ -144,11 +145,15 @@ async fn as_written(
         Some(lead) => (lead, text::siblings(context, lead).await?),
         None => (letter, siblings.clone()),
     };
-    if !others.is_empty()
-        && let Ok(joint) = text::letter(context, lead, &others, local_day(issued.issued_at)).await
-        && digest_of(&joint).ok() == Marks::of(letter).joint_sha256
-    {
-        return Ok((all, joint));
+    // The letter that went out can have what was typed for any of the children.
+    let typed_for = [lead].into_iter().chain(others.iter().map(|it| &it.follow_up));
+    for draft in typed_for.map(|it| it.details().draft).filter(|_| !others.is_empty()) {
+        let lead = with_draft(lead, draft);
+        if let Ok(joint) = text::letter(context, &lead, &others, local_day(issued.issued_at)).await
+            && digest_of(&joint).ok() == Marks::of(letter).joint_sha256
+        {
+            return Ok((all, joint));
+        }
     }
     let mut page = issued.content;
     if Marks::of(letter).joint_sha256.is_some() {

@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Panel;
 use permanence_service::{
     Admits, CouncilContext, Creation, Fault, Idempotent, ServiceError, audited, current,
@@ -102,7 +103,10 @@ pub(super) fn plan(
 }
 
 fn no_post(panel: &Panel, pointer: &str, role: &Code) -> Option<Fault> {
-    let there = panel.members.iter().any(|post| post.role == *role);
+    // A policy that names no post for its chair lets anyone be appointed.
+    let has_chair = !panel.chair.is_empty() || panel.sessions.iter().any(|it| !it.chair.is_empty());
+    let there = panel.members.iter().any(|post| post.role == *role)
+        || (*role == *PANEL_CHAIR && !has_chair);
     (!there).then(|| Fault::new(pointer, "unknown_code", "The panel does not have this post."))
 }
 

@@ -60,7 +60,7 @@ impl MinutesContent {
         let source =
             self.items.iter().find(|it| it.booking_id == id).and_then(|it| self.source_of(it));
         if text.is_some_and(|text| {
-            source.is_some_and(|it| it.discussion.as_ref() == Some(text) || text == LEFT_OUT)
+            text == LEFT_OUT || source.is_some_and(|it| it.discussion.as_ref() == Some(text))
         }) {
             return;
         }
@@ -74,8 +74,9 @@ impl MinutesContent {
         }
     }
 
-    /// Gives each item the discussion to which it refers, if that is on an unrestricted case within the scope, or else a note. The copies of version
-    /// 1.0.0 follow the same rule, and stay if the sibling's item is gone.
+    /// Gives each item the discussion to which it refers, if that is on an unrestricted case within the scope, or else a note. The item
+    /// that stores it gets the note if a sibling is hidden, or is restricted and has the text. The copies of version 1.0.0 follow the
+    /// same rule, and stay if the sibling's item is gone.
     pub async fn share_discussions(
         &mut self,
         conn: &mut Conn,
@@ -85,14 +86,26 @@ impl MinutesContent {
         let sources: Vec<_> = self
             .items
             .iter()
-            .map(|it| self.source_of(it).map(|it| (it.case_id, it.discussion.clone())))
+            .map(|it| {
+                self.source_of(it).map(|it| (it.booking_id, it.case_id, it.discussion.clone()))
+            })
             .collect();
+        let mut withheld = Vec::new();
         for (item, source) in self.items.iter_mut().zip(sources) {
-            let Some((case_id, text)) = source else { continue };
+            let Some((booking_id, case_id, text)) = source else { continue };
             let is_shared =
                 case_get(conn, council, scope, case_id).await?.is_some_and(|it| !it.restricted);
             let text = item.discussion.take().or(text);
             item.discussion = text.map(|text| if is_shared { text } else { LEFT_OUT.to_owned() });
+            let own = case_get(conn, council, scope, item.case_id).await?;
+            if scope.hidden.contains(&item.case_id)
+                || (is_shared && own.is_some_and(|it| it.restricted))
+            {
+                withheld.push(booking_id);
+            }
+        }
+        for item in self.items.iter_mut().filter(|it| withheld.contains(&it.booking_id)) {
+            item.discussion = item.discussion.as_ref().map(|_| LEFT_OUT.to_owned());
         }
         Ok(())
     }

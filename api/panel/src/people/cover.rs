@@ -1,11 +1,13 @@
 //! Cover for leave: a colleague has a person's unrestricted cases, posts and tasks until a day.
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 use permanence_cases::users::{PERSON_UNKNOWN, user_id};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{ServiceError, Unit};
 
 use super::record::Person;
+
+const LONGEST: Months = Months::new(12);
 
 /// `None` keeps a field, and `Some(None)` clears it.
 #[derive(Debug, Clone, Default)]
@@ -46,6 +48,13 @@ impl CoverChanges {
                     "/coveredUntil",
                     "in_the_past",
                     "The last day must not be in the past. To end cover now, clear `coveredBy`.",
+                );
+            }
+            day if day > today.checked_add_months(LONGEST) => {
+                return refused(
+                    "/coveredUntil",
+                    "in_the_future",
+                    "Cover lasts for at most a year. For longer, reallocate the cases.",
                 );
             }
             day => day,

@@ -404,7 +404,8 @@ async fn update_person(
         let person = service::get(&context, id).await?;
         let (is_own, is_manager) = (is_own(&context, &person), is_manager_of(&context, &person));
         let covers = cover.changes(&person);
-        if covers && !(is_manager || (is_own && rights.has(Right::CasesWrite))) {
+        let is_at_work = is_own && !person.has_left(context.services.today());
+        if covers && !(is_manager || (is_at_work && rights.has(Right::CasesWrite))) {
             return Err(forbidden(
                 "Only the person, the manager of their team, the panel administrator or the head of service can arrange cover.",
             ));

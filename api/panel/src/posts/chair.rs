@@ -52,15 +52,15 @@ impl Chair {
     pub(crate) fn of_sitting(policy: &Policy, sitting: &Sitting, list: &[Attendance]) -> Self {
         let there: Vec<&Attendance> = list.iter().filter(|it| !it.is_absent()).collect();
         let sessions = sitting.sessions.iter().map(|it| Some(&it.session));
-        let each: Vec<Vec<String>> = sessions
+        let all: Vec<&Attendance> = sessions
             .chain(sitting.sessions.is_empty().then_some(None))
-            .map(|session| references(&in_chair(policy, sitting, session, &there)))
+            .flat_map(|session| in_chair(policy, sitting, session, &there))
             .collect();
         Self {
             panel: Some(sitting.panel.clone()),
             post: sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1),
-            is_known: each.iter().all(|it| !it.is_empty()),
-            named: each.concat(),
+            is_known: !references(&all).is_empty(),
+            named: all.iter().filter_map(|it| it.person_ref.clone()).collect(),
         }
     }
 

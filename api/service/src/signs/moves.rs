@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use chrono::{Days, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
-use permanence_core::care::{CareHistory, Episode, Placement, Timeline};
+use permanence_core::care::{CareHistory, Episode, Placement, PlacementGroup, Timeline};
 use permanence_core::contract::fact::BECAME_LOOKED_AFTER_ON;
 use permanence_store::ids::CaseId;
 use permanence_store::of_cases::CASES;
@@ -23,6 +23,8 @@ const BEFORE_A_MOVE: Days = Days::new(28);
 pub struct Moves {
     /// The days on which the child left a placement, or came back into care. A temporary stay is not among them.
     homes: Vec<NaiveDate>,
+    /// Those on which the child left a children's home, parents or another placement that has no supervising social worker.
+    unsupervised: Vec<NaiveDate>,
     /// The days of adoption orders, and of the first return to care after each.
     adoptions: Vec<NaiveDate>,
     /// The first day of the latest placement, and whether it is with a relative or a friend.
@@ -52,7 +54,9 @@ impl Moves {
             .copied()
             .filter(|day| person.ends_with_placement() && Some(*day) > person.from);
         let first = later.clone().min()?;
-        let is_for_it = person.is_change && first.checked_sub_days(BEFORE_A_MOVE) <= person.from;
+        let is_new =
+            person.is_change || (person.works_for_carers() && self.unsupervised.contains(&first));
+        let is_for_it = is_new && first.checked_sub_days(BEFORE_A_MOVE) <= person.from;
         later.filter(|day| !is_for_it || *day > first).min()
     }
 
@@ -88,7 +92,12 @@ impl Moves {
             .filter(|day| Some(*day) > starts().min());
         let orders = || signs.iter().filter_map(|it| it.adopted()?.day());
         let returns = orders().filter_map(|order| starts().filter(|day| *day > order).min());
+        let homes = times.iter().flat_map(|it| &it.placements);
+        let others = homes.filter(|it| {
+            !it.is_foster_care() && it.group.is_some_and(|it| it != PlacementGroup::Adoptive)
+        });
         Self {
+            unsupervised: others.filter_map(|it| it.ended_on).collect(),
             homes: left.chain(moved).chain(unread.into_iter().flatten()).collect(),
             adoptions: orders().chain(returns).collect(),
             latest: times.iter().flat_map(|it| &it.placements).next_back().map(|it| {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::{attend, case};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers, Client, Day, id, text};
+use crate::support::{Callers, Client, Day, TestApp, id, own_councils, text};
 
 const MATCH: &str = "permanent_fostering_match";
 
@@ -255,7 +255,8 @@ async fn a_row_asks_for_the_decision_of_an_item_that_has_none() {
     let booking = worker.booking(&child, &sitting, "care_order_discharge").id().await;
 
     let day = Day::at(&database, "bradford", "2026-03-25T09:30:00Z").await;
-    assert!(steps(&day).await.contains("Record the decision of the panel on 24 March 2026"));
+    let listed = steps(&day).await;
+    assert!(listed.contains("Record the decision of the panel on 24 March 2026"), "{listed}");
     let present = ["head_of_service", "social_work_service_manager", "court_consultant"]
         .map(|role| json!({ "role": role, "capacity": "member" }));
     attend(&day, &sitting, &json!({ "chair": "head_of_service", "present": present })).await;
@@ -276,11 +277,44 @@ async fn a_sync_warns_of_a_plan_whose_option_is_unknown() {
     let system = day.by(Role::IntegrationClient);
     let synced = system.post("/external/lcs/cases", json!({ "cases": [child] })).ok().await;
     let issues = synced["results"][0]["issues"].as_array().unwrap();
-    assert!(issues.iter().any(|it| it["code"] == "code_unknown"), "{synced}");
+    assert!(issues.iter().any(|it| it["rule"] == "code_unknown"), "{synced}");
     let row =
         day.get(Role::HeadOfService, "/overdue-children?list=tracker").items().await.remove(0);
     assert!(
         text(&row["reason"]["nextStep"]).starts_with("Correct the option of the plan"),
         "{row}"
     );
+}
+
+#[tokio::test]
+async fn a_warning_asks_for_the_panel_and_a_new_code_does_not_replace_it() {
+    let (database, tracked) = (TestDatabase::sqlite(), "2026-03-02");
+    let on = async |day: &str| {
+        let settings = [("PERMANENCE__COUNCILS__BRADFORD__STEPS_TRACKED_FROM", tracked)];
+        TestApp::with(database.clone(), own_councils(), &format!("{day}T09:30:00Z"), &settings)
+            .await
+    };
+    let sync = async |app: &TestApp, episodes: Value| {
+        let mut events = episodes.as_array().unwrap().clone();
+        events.push(json!({ "id": "p", "kind": "permanence_plan", "startedOn": "2024-02-05", "details": { "option": "permanent_fostering" } }));
+        let child = json!({ "id": "1", "reference": "CH-1", "dateOfBirth": "2015-04-05", "careEvents": events });
+        let system = app.client("bradford", Role::IntegrationClient);
+        system.post("/external/lcs/cases", json!({ "cases": [child] })).ok().await;
+    };
+    let list = async |app: &TestApp, name: &str| {
+        let head = app.client("bradford", Role::HeadOfService);
+        head.get(&format!("/overdue-children?list={name}")).ok().await["items"].to_string()
+    };
+    let mut first = json!({ "id": "1", "kind": "episode", "startedOn": "2024-01-08", "details": { "start": "S", "legalStatus": "C2", "placement": "U6" } });
+    let app = on("2026-03-02").await;
+    sync(&app, json!([first])).await;
+    assert!(
+        list(&app, "questions").await.contains("Book the match with these carers on the panel")
+    );
+
+    let app = on("2026-03-23").await;
+    (first["endedOn"], first["details"]["end"]) = (json!("2026-03-16"), json!("X1"));
+    let second = json!({ "id": "2", "kind": "episode", "startedOn": "2026-03-16", "details": { "start": "T", "legalStatus": "C2", "placement": "U4" } });
+    sync(&app, json!([first, second])).await;
+    assert!(list(&app, "overdue").await.contains("match_not_approved"));
 }

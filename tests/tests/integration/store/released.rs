@@ -62,11 +62,11 @@ const FORMAT_19: Release = Release {
     commit: "9dffcb37",
     format: 19,
     later_work: &[
-        ("actions give_case_access", 1),
+        ("actions give_case_access", 2),
         ("actions submit_missing_papers", 3),
-        ("history runJobs", 1),
+        ("history runJobs", 2),
         ("records minutes", 1),
-        ("tasks give_case_access", 1),
+        ("tasks give_case_access", 2),
         ("tasks minutes", 1),
         ("tasks submit_missing_papers", 3),
     ],
@@ -78,7 +78,11 @@ const FORMAT_19: Release = Release {
 const FORMAT_23: Release = Release {
     commit: "82cf19d6",
     format: 23,
-    later_work: &[],
+    later_work: &[
+        ("actions give_case_access", 1),
+        ("history runJobs", 1),
+        ("tasks give_case_access", 1),
+    ],
     corrected_last_days: 6,
     ..FORMAT_16
 };
@@ -117,6 +121,14 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
         (Value::Array(then), Value::Array(now)) if at.ends_with("/operations") => {
             let gone = then.iter().filter(|one| !now.contains(one));
             gone.for_each(|one| lost(one, &Value::Null, at, found));
+        }
+        // The list now has the role of a chair too, if that gives the child's papers.
+        (Value::Array(then), Value::Array(now))
+            if at.ends_with("/openTo") && now.len() > then.len() =>
+        {
+            let others =
+                now.iter().filter(|it| it["basis"] != "role" || it["post"] != "panel_chair");
+            lost(&json!(then), &others.cloned().collect(), &format!("{at}/others"), found);
         }
         // More facts follow from the records than before; those that were listed must still be there.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/facts/items") => {

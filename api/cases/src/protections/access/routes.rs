@@ -86,8 +86,8 @@ pub struct CaseAccessGrant {
     #[serde(default)]
     #[schema(example = false)]
     pub excluded: bool,
-    /// Lends the case: it is in the person's scope until `untilAt`, whether it is restricted or not.
-    #[schema(example = json!(null))]
+    /// `read` or `write` lends the case: it is in the person's scope until `untilAt`, whether it is restricted or not.
+    #[schema(value_type = Option<String>, pattern = "^(read|write)$", example = json!(null))]
     pub loan: Option<LoanKind>,
 }
 

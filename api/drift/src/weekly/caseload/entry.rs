@@ -110,7 +110,10 @@ pub(super) async fn entries(
                 }
                 owners::give_to_readers(&mut now, policy);
                 now.unknown.extend(sources::not_used(&child, situation));
-                tracked = Tracked::of(&seen, &now, window, &reports);
+                let option = seen.progress.as_ref().and_then(|it| it.option.as_ref());
+                tracked = Tracked::of(&seen, &now, window, &reports, |warnings| {
+                    under_way::follow_warnings(warnings, (&child, option), policy, window.as_of)
+                });
                 under_way::follow_stage(&mut tracked, &child, policy, window.as_of);
             }
             let is_reportable =

@@ -8,14 +8,17 @@ use permanence_cases::merged::entered_at;
 use permanence_cases::posts::THE_CHAIR;
 use permanence_core::care::Timeline;
 use permanence_core::contract::Papers;
+use permanence_core::contract::fact;
 use permanence_core::evaluation::FollowUp as Asked;
 use permanence_core::evaluation::Severity;
 use permanence_core::mechanism::{Due, Mechanism};
+use permanence_core::outcomes::allowed;
 use permanence_core::rulebook::{Creates, Policy, Rule, Step};
 use permanence_core::tasks::Returns;
 use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
 use permanence_core::{Capability, Code, Effect};
 use permanence_service::case_people::is_same_post;
+use permanence_service::fact_sheet::FactSheet;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
@@ -25,10 +28,10 @@ use permanence_store::ids::BookingId;
 use super::file::ChildFile;
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus, recommendation_of};
-use crate::decisions::outcomes::outcomes_of_request;
 use crate::due_work::postponed::overdue_requests;
 use crate::follow_ups::record::Wanted;
 use crate::follow_ups::service::{Draft, Origin};
+use crate::sittings::record::Sitting;
 use crate::sittings::record::SittingStatus;
 
 const LOG_TARGET: &str = "permanence_api::panel::follow_ups::settle";
@@ -107,13 +110,7 @@ impl Answers {
             file.bookings.iter().filter(|it| it.is_listed() && recommendation_of(it).is_some())
         {
             let Some(sitting) = file.panel.sittings.get(&booking.sitting_id) else { continue };
-            let outcomes = outcomes_of_request(context, sitting, booking)?
-                .into_iter()
-                .filter(|it| it.favourable);
-            let post = outcomes
-                .flat_map(|it| it.decided_by)
-                .next()
-                .filter(|it| !THE_CHAIR.contains(&it.as_str()));
+            let post = decider(context, sitting, booking)?;
             answers.deciders.extend(post.map(|it| (booking.id, it)));
         }
         Ok(answers)
@@ -268,4 +265,21 @@ async fn is_overdue(context: &CouncilContext, file: &ChildFile<'_>) -> Result<bo
     Ok(!Assessment::with_reports(&outlook, Window { as_of: today, weeks: 0 }, |_| None)
         .overdue
         .is_empty())
+}
+
+/// The post that can grant what the panel has recommended, unless that is the panel itself.
+fn decider(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    booking: &Booking,
+) -> Result<Option<Code>, ServiceError> {
+    let (mut sheet, on) = (FactSheet::default(), sitting.held_on);
+    sheet
+        .code(fact::PANEL, Some(&sitting.panel))
+        .code(fact::FORUM, Some(&sitting.panel))
+        .code(fact::REQUEST_TYPE, Some(&booking.request_type))
+        .day(fact::DECIDED_ON, Some(on));
+    let question = context.council.ask(on, sheet.into_facts()).question;
+    let granting = allowed(context.policy(on)?, &question).into_iter().filter(|it| it.favourable);
+    Ok(granting.flat_map(|it| it.decided_by).next().filter(|it| !THE_CHAIR.contains(&it.as_str())))
 }

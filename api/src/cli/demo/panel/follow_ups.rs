@@ -8,8 +8,9 @@ use super::{Panel, at, offers, text};
 use crate::cli::Failure;
 
 /// Operations on one thing that follows from a decision, with its kind, if it matters, and the parameter that names it.
-const OPERATIONS: [(&str, Option<&str>, &str); 7] = [
+const OPERATIONS: [(&str, Option<&str>, &str); 8] = [
     ("completeAction", None, "actionId"),
+    ("completeTask", Some("action"), "followUpId"),
     ("draftLetter", None, "letterId"),
     ("approveMinutes", Some("record"), "recordId"),
     ("completeRecord", None, "recordId"),

@@ -114,8 +114,7 @@ on_both_databases!(
 
         let (path, reason) =
             (format!("/decisions/{}/withdrawal", id(&made)), json!({ "reason": "A slip." }));
-        successor.post(&path, &reason).await.expect(422);
-        clerk.person("successor", "Sam Invented").set("roles", [POST]).create().await;
+        clerk.post(&path, &reason).await.expect(403);
         successor.post(&path, &reason).ok().await;
 
         // An appointment to a panel gives a post too.
@@ -126,6 +125,8 @@ on_both_databases!(
             .app
             .client_with("derby", &office.app.mint("chair", &["derby"], &reader, &[], 3600));
         let case = child(&clerk, "CH-1").await;
+        let sitting = clerk.sitting("2026-03-25").id().await;
+        clerk.booking(&case, &sitting, "special_guardianship_support").create().await;
         assert!(!is_offered(&reader, &case).await);
         let term = json!({ "role": "head_of_service_specialist_services", "name": "Sam Invented", "personRef": "chair" });
         clerk.post("/members", term).created().await;

@@ -40,7 +40,10 @@ on_both_databases!(
         office.on("04-07");
         let (clerk, chair) = (office.clerk(), office.chair());
         assert_eq!(steps(&office).await, ["action 2026-04-09"]);
-        assert!(own(&clerk, "overdue").await.is_empty());
+        // This office has appointed no chair.
+        assert!(
+            own(&clerk, "overdue").await.iter().all(|it| it["details"]["code"] == "appoint_chair")
+        );
         assert!(
             !clerk
                 .get(&format!("/cases/{case}/checkpoints"))

@@ -89,7 +89,7 @@ fn wanted(
         let own = |one: &&Decided| months.contains(&one.on.month());
         for decided in child.decisions.iter().filter(own) {
             if decided.is_urgent {
-                count("urgent_final".to_owned(), child);
+                count("urgent_awaited".to_owned(), child);
             } else {
                 count(format!("outcome_{}", decided.outcome), child);
                 count("request_permanent_fostering_match".to_owned(), child);

@@ -37,7 +37,10 @@ on_both_databases!(
         let grant = async |person, excluded| {
             day.post(HEAD, &format!("{case}/access"), access(person, excluded)).await
         };
-        let exclusion = grant("test-panel_chair", true).await.expect(201).json();
+        let mut exclusion = grant("test-panel_chair", true).await.expect(201).json();
+        // Only the response to the request warns that no record has this id.
+        assert_eq!(exclusion["findings"][0]["code"], "person_unknown");
+        exclusion["findings"] = json!([]);
         assert_eq!(
             grant("test-panel_chair", false).await.faults(),
             [("/person".to_owned(), "excluded".to_owned())]
@@ -179,7 +182,7 @@ on_both_databases!(
         let reason = json!({ "reason": "He has moved." });
         sitting
             .day
-            .change(HEAD, &booking, &format!("{booking}/withdrawal"), &reason)
+            .change(HEAD, &booking, &format!("{booking}/deferral"), &reason)
             .await
             .expect(200);
         sitting.day.get(MEMBER, &case).await.expect(200);

@@ -89,6 +89,7 @@ on_both_databases!(
         let send = tasks(&day.clerk, "minutes").await.remove(0);
         day.clerk.post(&format!("/follow-ups/{}/completion", id(&send)), json!({})).ok().await;
         let task = tasks(&chair, "approve_minutes").await.remove(0);
+        chair.get(&format!("/follow-ups/{}", id(&task))).ok().await;
         chair.post(&format!("/follow-ups/{}/completion", id(&task)), json!({})).ok().await;
         assert_eq!(day.clerk.get(&minutes).ok().await["minutes"]["status"], "approved");
 
@@ -115,6 +116,52 @@ on_both_databases!(
         let right = json!({ "reason": reason, "decision": { "outcome": "rejected", "rationale": "It is too soon." } });
         let made = day.head.post(&format!("{path}/correction"), right).created().await;
         assert_eq!([&made["outcome"], &made["decidedOn"]], ["rejected", "2026-03-25"]);
+    }
+
+    async fn a_deputy_who_was_absent_cannot_approve_the_minutes(database: &TestDatabase) {
+        let [_, sitting, booking, _] = heard(database).await;
+        let day = Derby::on(database, "2026-03-26").await;
+        let term = json!({ "role": "deputy_head_of_service_fieldwork", "name": "Kit Harrow", "personRef": "deputy", "fromOn": "2026-01-01" });
+        day.clerk.post("/members", term).created().await;
+        let approval = format!("{}/approval", day.minute(&sitting, &booking, "Heard.").await);
+        day.user("deputy", Role::PanelChair).post(&approval, json!({})).await.expect(422);
+        day.user("chair", Role::PanelChair).post(&approval, json!({})).ok().await;
+    }
+
+    async fn the_administrator_can_withdraw_an_urgent_decision_that_she_entered(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let urgent = json!({ "caseId": day.child("Wren", json!({})).await, "requestType": "special_guardianship_support",
+            "decidedBy": "head_of_service", "onBehalfOf": "Harper Example", "outcome": "approved", "rationale": "It suits.", "reason": "The court sits first." });
+        let made = day.clerk.post("/urgent-decisions", urgent).created().await;
+        let offers =
+            day.clerk.get(&format!("/decisions/{}", id(&made))).ok().await["operations"].take();
+        assert!(offers.as_array().unwrap().contains(&json!("withdrawDecision")));
+        day.clerk
+            .post(
+                &format!("/decisions/{}/withdrawal", id(&made)),
+                json!({ "reason": "The wrong child." }),
+            )
+            .ok()
+            .await;
+    }
+
+    async fn a_panel_without_a_post_for_its_chair_can_appoint_one(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let clerk = day.app.client("somerset", Role::PanelAdministrator);
+        clerk.sitting("2026-03-26").create().await;
+        assert!(
+            tasks(&clerk, "appoint_chair").await[0].to_string().contains("such as `panel_chair`")
+        );
+        clerk
+            .post(
+                "/members",
+                json!({ "role": "panel_chair", "name": "Rowan Ashdown", "personRef": "chair" }),
+            )
+            .created()
+            .await;
+        assert!(tasks(&clerk, "appoint_chair").await.is_empty());
     }
 
     async fn the_chair_of_another_sitting_cannot_keep_an_item_on_the_list(database: &TestDatabase) {

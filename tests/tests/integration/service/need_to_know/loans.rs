@@ -174,6 +174,40 @@ on_both_databases!(
         assert!(tasks(&worker, "check_carers_staff").await.is_empty());
     }
 
+    async fn the_first_supervising_worker_keeps_a_child_who_leaves_a_childrens_home(
+        database: &TestDatabase,
+    ) {
+        let home = |end| episode("2025-12-01", "S", "K2", end);
+        let named =
+            |events: Value| json!({ "supervisingSocialWorker": "new", "careEvents": events });
+        let case =
+            Derby::on(database, "2026-04-10").await.child("Wren", named(json!([home(None)]))).await;
+        let day = Derby::on(database, "2026-04-21").await;
+        day.sync(
+            "Wren",
+            named(json!([
+                home(Some(("2026-04-20", "X1"))),
+                episode("2026-04-20", "P", "U6", None)
+            ])),
+        )
+        .await;
+        day.worker("new").get(&format!("/cases/{case}")).ok().await;
+    }
+
+    async fn a_worker_who_has_left_cannot_arrange_cover(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        day.clerk.person("friend", "Kit Harrow").create().await;
+        let path = format!(
+            "/people/{}",
+            day.clerk.person("sw-Wren", "Sam Invented").set("leftOn", "2026-03-06").id().await
+        );
+        let cover = |until: &str| json!({ "coveredBy": "friend", "coveredUntil": until });
+        day.worker("sw-Wren").patch(&path, cover("2036-03-20")).await.expect(422);
+        let day = Derby::on(database, "2026-03-09").await;
+        day.worker("sw-Wren").patch(&path, cover("2026-03-20")).await.expect(403);
+        day.clerk.patch(&path, cover("2026-03-20")).ok().await;
+    }
+
     async fn a_workers_new_case_gets_their_team(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         day.clerk.person("sw-1", "Sam Example").set("team", "north").create().await;

@@ -7,7 +7,7 @@ use super::removals::redact;
 use super::{Derby, admission, episode};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Answered, id};
+use crate::support::{Answered, Client, id};
 
 const DISCUSSION: &str = "Wren Example and her brother like their school.";
 
@@ -83,6 +83,7 @@ on_both_databases!(
 
         let asked = ask(&day, &her, json!({ "scope": "case" })).await.json();
         assert!(asked["preview"]["remaining"].to_string().contains(&him), "{asked}");
+        assert_eq!(asked["preview"]["discussionLeftTo"], json!([him]));
         let second = day.user("second", Role::DataProtectionOfficer);
         second
             .post(&format!("/redactions/{}/decision", id(&asked)), json!({ "status": "approved" }))
@@ -100,6 +101,30 @@ on_both_databases!(
             "{:?}",
             hers.collect::<Vec<_>>()
         );
+    }
+
+    async fn hiding_either_sibling_withholds_a_joint_text(database: &TestDatabase) {
+        let (day, [_, him, minutes]) = minuted(database).await;
+        let reads =
+            async |user: &Client| user.get(&minutes).ok().await.to_string().contains(DISCUSSION);
+        let lawyer = day.user("lawyer", Role::LegalAdviser);
+        assert!(reads(&lawyer).await && reads(&day.worker("sw-Wren")).await);
+        let access = format!("/cases/{him}/access");
+        day.head
+            .post(&access, json!({ "person": "lawyer", "reason": "His aunt.", "excluded": true }))
+            .created()
+            .await;
+        assert!(!reads(&lawyer).await && reads(&day.clerk).await);
+        day.restrict(&him).await;
+        assert!(!reads(&day.clerk).await && !reads(&day.worker("sw-Wren")).await);
+        day.head
+            .post(
+                &access,
+                json!({ "person": "test-panel_administrator", "reason": "Takes the minutes." }),
+            )
+            .created()
+            .await;
+        assert!(reads(&day.clerk).await);
     }
 
     async fn either_sibling_can_have_a_joint_text_removed(database: &TestDatabase) {
@@ -161,6 +186,14 @@ on_both_databases!(
             async || day.clerk.all(&format!("/cases/{case}/care-events?kind=review")).await;
         redact(&day, &case, json!({ "scope": "record", "recordId": id(&reviews().await[0]) }))
             .await;
+        let again =
+            json!([admission(None), { "id": "r2", "kind": "review", "startedOn": "2025-12-20" }]);
+        assert!(
+            day.sync("Wren", json!({ "careEvents": again }))
+                .await
+                .to_string()
+                .contains("data_redacted")
+        );
         for (on, count) in [("2025-12-20", 0), ("2025-12-22", 1)] {
             day.sync("Wren", with(on)).await;
             assert_eq!(reviews().await.len(), count);
