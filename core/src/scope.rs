@@ -85,6 +85,11 @@ impl Scope {
         Self::deserialize(code).ok()
     }
 
+    /// Whether it is a kind of placement, whose approval can be recorded before the child moves in.
+    pub fn follows_carers(self) -> bool {
+        (Self::AdoptivePlacement..=Self::ResidentialPlacement).contains(&self)
+    }
+
     /// Its code, such as `time_in_care`.
     pub fn code(self) -> String {
         serde_json::json!(self).as_str().unwrap_or_default().to_owned()

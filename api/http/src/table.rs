@@ -14,13 +14,14 @@ const LEFT_OUT: [&str; 4] = ["etag", "operations", "notOffered", "nextOperation"
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 8] = [
+const APPENDED: [(&str, &str); 9] = [
     ("BookingSummary", "heldOn"),
     ("CareEventView", "counts"),
     ("CareEventView", "warnings"),
     ("CaseFactView", "warnings"),
     ("CaseView", "people"),
     ("CaseView", "warnings"),
+    ("RedactionView", "preview.discussionLeftTo"),
     ("TaskView", "schema"),
     ("TaskView", "openDays"),
 ];

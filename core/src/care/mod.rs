@@ -32,8 +32,10 @@ pub use measures::{FromAdmission, Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
 pub use state::{CareState, Doubt, Evidence, Involvement, SourceState};
 pub(crate) use timeline::is_adoption_option;
+pub(crate) use timeline::is_same_plan;
 pub use timeline::{
-    EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare, Timeline,
+    About, EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare,
+    Timeline,
 };
 
 /// The age at which a child stops being looked after.

@@ -16,6 +16,7 @@ mod changes;
 mod moves;
 mod plans;
 mod seen;
+mod subjects;
 
 use chrono::{Months, NaiveDate};
 
@@ -24,6 +25,8 @@ pub use moves::Home;
 pub(crate) use plans::is_adoption_option;
 pub use plans::{Plan, PlanEntry, PlanSource};
 pub use seen::EarlierSpan;
+pub use subjects::About;
+pub(crate) use subjects::is_same_plan;
 
 use super::spells::{is_admission, starts_time_in_care};
 use super::state::Reading;

@@ -108,6 +108,11 @@ pub fn is_favourable(dictionary: &Dictionary, outcome: &Code) -> bool {
     is_in_group(dictionary, outcome, "favourable")
 }
 
+/// Whether an outcome refuses the request.
+pub fn is_unfavourable(dictionary: &Dictionary, outcome: &Code) -> bool {
+    is_in_group(dictionary, outcome, "unfavourable")
+}
+
 /// Whether a role, a paper, a form or a task is in the group `carers`. Siblings with the same carers share these.
 pub fn is_about_carers(vocabulary: &Vocabulary, code: &str) -> bool {
     is_in_carers_group(vocabulary, code, |_| true)

@@ -72,6 +72,7 @@ names! {
     PLANS_COMPLETE = "plans_complete",
     LEGAL_STATUS_STARTED_ON = "legal_status_started_on",
     LONG_TERM_SINCE = "long_term_since",
+    MATCH_ENDED_ON = "match_ended_on",
     SPAN_CHANGES = "span_changes",
     SHORT_BREAK_PLACEMENT_TYPE = "short_break_placement_type",
     SHORT_BREAK_PLACED_ON = "short_break_placed_on",
@@ -100,6 +101,7 @@ names! {
     OF_BOOKING:
         REQUEST_TYPE = "request_type",
         REQUESTED_BY = "requested_by",
+        HEARING_ABOUT = "hearing_about",
         BOOKED_ON = "booked_on",
         SLOT_STARTS_AT = "slot_starts_at",
         SLOT_ENDS_AT = "slot_ends_at",

@@ -6,6 +6,7 @@ pub mod code;
 mod days;
 mod effects;
 pub mod fact;
+pub mod hearings;
 mod origin;
 mod output;
 mod paper_form;

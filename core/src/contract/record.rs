@@ -24,6 +24,9 @@ pub const DECISION_ON: &str = "decision_on";
 /// The member that is true for a decision from before the council kept its panels here. It has no booking and no follow-ups.
 pub const HISTORY: &str = "history";
 
+/// The member of a decision that was stored before a booking could say what it is about.
+pub const UPGRADED: &str = "upgraded";
+
 /// The field of the details of a decision outside panel that counts only once the panel has ratified it.
 pub const NEEDS_PANEL: &str = "needsPanel";
 

@@ -1,13 +1,14 @@
 //! The names and types of facts: the shared vocabulary, and the facts of a council's own clauses.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::OlderForms;
 use crate::code::{Code, FactName};
-use crate::rulebook::Recorded;
+use crate::rulebook::{Policy, Recorded};
 use crate::scope::{Scope, Scoped};
 use crate::vocabulary::Vocabulary;
 
@@ -138,6 +139,8 @@ pub struct Dictionary {
     fallbacks: BTreeMap<FactName, Vec<FactType>>,
     pub(crate) wanted: BTreeSet<FactName>,
     pub(crate) after_care: BTreeSet<FactName>,
+    /// Its policy, if a fact depends on what a rule said on an earlier day. The dictionary of this copy has none.
+    pub(crate) of_policy: Option<Arc<Policy>>,
 }
 
 /// A fact with the older forms in which it is also accepted.

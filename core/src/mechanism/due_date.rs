@@ -155,7 +155,29 @@ impl Status {
     }
 }
 
+/// What a deadline waits for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Waiting {
+    /// Nothing has met it yet.
+    First,
+    /// It repeats, and is overdue after this day.
+    Overdue { last: NaiveDate },
+}
+
 impl DueDate {
+    /// `None` unless its rule is known to apply, and its clock runs.
+    pub(crate) fn waiting(&self, context: &Context<'_>, rule: &Rule) -> Option<Waiting> {
+        let has_ended = self.ends_when.as_ref().is_some_and(|it| it.holds(context));
+        let (due, ..) = self
+            .due(context, rule)
+            .filter(|_| !has_ended && rule.applies(context) == Some(true))?;
+        match self.met_days(context).map(|(day, _)| day).max() {
+            None => Some(Waiting::First),
+            Some(last) => (self.then_every.is_some() && due < context.as_of())
+                .then_some(Waiting::Overdue { last }),
+        }
+    }
+
     fn anchors(&self) -> impl Iterator<Item = &FactName> {
         self.from.iter().map(|anchor| &anchor.fact)
     }

@@ -43,6 +43,7 @@ pub use context::Context;
 pub use count::Count;
 pub use create_actions::{ActionSpec, CreateActions, Due};
 pub use cut_off::CutOffRule;
+pub(crate) use due_date::Waiting;
 pub use due_date::{Anchor, DueDate};
 pub use every_month::EveryMonth;
 pub use late_papers::LatePapers;

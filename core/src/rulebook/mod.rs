@@ -18,6 +18,7 @@ mod reads;
 mod recorded;
 mod records;
 mod released;
+mod unheard;
 mod unmet;
 
 use std::collections::BTreeMap;
@@ -39,7 +40,7 @@ pub use mistakes::{Mistake, mistakes, periods_in};
 pub use panel::{Panel, PapersDue, Session};
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
 pub use policy::{CouncilPolicy, Policy};
-pub use recorded::{Recorded, Take, current_facts};
+pub use recorded::{Hearings, Recorded, Take, current_facts};
 pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
 pub use released::recorded_facts;
 pub use unmet::Unmet;

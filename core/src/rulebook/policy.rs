@@ -1,6 +1,7 @@
 //! One edition of a policy, checked and indexed for the evaluator.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::sync::Arc;
 
 use chrono::NaiveDate;
 
@@ -178,6 +179,9 @@ impl Policy {
             names: Names::default(),
         };
         policy.names = Names::new(&policy);
+        if policy.looks_past_moves() {
+            policy.dictionary.of_policy = Some(Arc::new(policy.clone()));
+        }
         Ok(policy)
     }
 

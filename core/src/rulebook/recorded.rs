@@ -4,6 +4,7 @@
 //! also apply to the next.
 
 mod check;
+mod hearings;
 
 use std::collections::BTreeMap;
 
@@ -13,11 +14,13 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 pub(super) use check::check;
+pub use hearings::Hearings;
 
 use super::Policy;
-use crate::care::{Timeline, Told};
+use crate::care::{About, Timeline, Told};
 use crate::code::{Code, FactName};
 use crate::contract::fact;
+use crate::contract::hearings::{Part, is_agreement, is_hearing};
 use crate::contract::record::{DATE, Record, RecordKind, day};
 use crate::facts::{Dictionary, FactType};
 use crate::scope::{Scope, Scoped};
@@ -130,9 +133,7 @@ impl Recorded {
             .iter()
             .any(|it| self.only.contains_key(*it));
         // The short format gives `since` to every hearing, also in files that are already built. A match still ends with its carers.
-        let is_hearing = self.fact.as_ref().is_some_and(|name| {
-            ["heard_at_", "agreed_at_"].iter().any(|start| name.as_str().starts_with(start))
-        });
+        let is_hearing = self.fact.as_ref().is_some_and(|name| is_hearing(name.as_str()));
         (is_named || self.from == RecordKind::Form)
             && (is_hearing
                 || self.since.as_ref().is_none_or(|it| it != fact::BECAME_LOOKED_AFTER_ON))
@@ -200,12 +201,21 @@ pub fn current_facts<'a>(
 ) -> BTreeMap<String, Told> {
     let mut facts: BTreeMap<String, Told> = BTreeMap::new();
     let records: Vec<&Record> = records.collect();
+    let hearings = Hearings::new(&records, dictionary, timeline, as_of);
     for (first, entries) in dictionary.recorded_by_fact() {
         let Some(name) = first.fact.as_ref().filter(|name| !facts.contains_key(name.as_str()))
         else {
             continue;
         };
-        let mut all: Vec<(NaiveDate, Value, (Scope, NaiveDate))> = Vec::new();
+        if let Some(part) = Part::of(name.as_str()) {
+            let start = first.since.as_ref().and_then(|it| day(&known(it)?));
+            let told = |value| Told { value, known_on: as_of, may_be_earlier: false };
+            facts.extend(
+                hearings.value(part, entries, start).map(|it| (name.to_string(), told(it))),
+            );
+            continue;
+        }
+        let mut all: Vec<(NaiveDate, Value, (Scope, NaiveDate, About<'_>))> = Vec::new();
         for entry in entries.filter(|entry| records.iter().any(|it| it.kind == entry.from)) {
             let since = entry.since.as_ref().and_then(|start| {
                 let derived = facts.get(start.as_str()).map(|told| told.value.clone());
@@ -225,13 +235,18 @@ pub fn current_facts<'a>(
                     None if entry.gives_last_change() => record.day_in_timeline(dictionary, as_of),
                     None => own,
                 };
-                (Some(date) >= since).then_some((date, value, (scope, on)))
+                let is_taken_back = is_agreement(name.as_str())
+                    && entry.only.contains_key("favourable")
+                    && hearings.taken_back_on(record).is_some();
+                (Some(date) >= since && !is_taken_back)
+                    .then(|| (date, value, (scope, on, About::of(record))))
             }));
         }
-        let counts = |(scope, on): (Scope, NaiveDate)| {
-            let mut others = all.iter().map(|(.., (_, other))| *other);
-            timeline.counts(scope, on)
-                || others.any(|first| timeline.is_for_next_placement(scope, first, on))
+        let counts = |(scope, on, about): (Scope, NaiveDate, About<'_>)| {
+            let mut others = all.iter().map(|(.., (_, other, _))| *other);
+            timeline.ended_on(scope, on, about).is_none()
+                || (about != About::PresentCarers
+                    && others.any(|first| timeline.is_for_next_placement(scope, first, on)))
         };
         let current = all.iter().filter(|(.., place)| counts(*place));
         let mut found: Vec<(NaiveDate, Value)> =

@@ -10,10 +10,11 @@ steps:
 - day: 2026-03-03
 - panel_administrator createPerson: { reference: panel_chair, name: Morgan Example, kind: staff, roles: [head_of_service, service_manager] }
 # Example 10
-- panel_chair recordUrgentDecision: &urgent
+- panel_chair recordUrgentDecision:
     { requestType: admission_to_care, decidedBy: service_manager, outcome: approved, rationale: The child is not safe tonight. }
   refused: { FEL-GATEWAY-URGENT: decision_maker_not_authorised }
-- panel_chair recordUrgentDecision: { <<: *urgent, decidedBy: head_of_service }
+- panel_chair recordUrgentDecision: &urgent
+    { requestType: admission_to_care, decidedBy: head_of_service, outcome: approved, rationale: The child is not safe tonight. }
   clears: [FEL-GATEWAY-URGENT]
 # Example 12
 - panel_chair recordUrgentDecision: { <<: *urgent, requestType: legal_action, outcome: interim_order_application }

@@ -9,3 +9,7 @@ ALTER TABLE cases ADD COLUMN upgraded_at INTEGER;
 UPDATE cases SET upgraded_at = (
   SELECT occurred_at FROM audit_events WHERE audit_events.council = cases.council ORDER BY seq DESC LIMIT 1
 ) WHERE people_key IS NOT NULL;
+
+-- These decisions could not say which plan or carers they were about, so their day decides.
+ALTER TABLE decisions ADD COLUMN upgraded INTEGER NOT NULL DEFAULT 0;
+UPDATE decisions SET upgraded = 1;

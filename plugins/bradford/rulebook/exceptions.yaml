@@ -4,6 +4,9 @@
 # The setting exception_threshold_source says which limit triggers the report: policy_body (26 weeks, the default) or
 # terms_of_reference (40 weeks). The 40-week flags are computed either way and only escalate.
 
+values:
+  time_with_parents: 12 calendar_months
+
 clauses:
   - id: BRA-EXCEPTION-01
     at: '4.11; App. 1 s3 (1); App. 4; differs from Terms of Reference (App. 5), Purpose'
@@ -58,7 +61,7 @@ clauses:
     at: '4.11; App. 1 s3 (1d); App. 4; Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: An exception report is needed if a child has been placed with parents under a care order for more than 12 months.
+    says: An exception report is needed if a child has been placed with parents under a care order for more than {time_with_parents.amount} months.
     reading: The period restarts with each new placement at home, and stops when the order ends. If the type of placement,
       its start date or the order is missing, the finding is raised and says that it cannot be known.
   - id: BRA-EXCEPTION-08
@@ -348,7 +351,7 @@ rules:
       threshold:
         anchor: placement_started_on
         started_when: *with_parents
-        limit: 12 calendar_months
+        limit: time_with_parents
         comparison: more_than
         flag: placed_with_parents_over_12_months
         returns: {due: due, due_from: due_from}

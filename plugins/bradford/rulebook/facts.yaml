@@ -187,7 +187,7 @@ facts:
     means: Steps that were taken before a plan changes, or after six months in residential care, with their days.
   endorsed_by_role: { type: { code: null }, scope: early_permanence_placement, means: "Who endorsed the placement." }
   endorsed_on: { type: date, means: "Day on which the placement was endorsed." }
-  approved_prospective_adopter: { type: answer, means: "Whether the carers are approved as adopters." }
+  approved_prospective_adopter: { type: answer, scope: early_permanence_placement, means: "Whether the carers are approved as adopters." }
   requirements_met: { type: { list: { code: null } }, means: "Requirements of the placement that are met." }
   decision_source: { type: { code: null }, means: "Who decided that the threshold for the PLO is met." }
   urgent: { type: boolean, means: "Whether the decision was taken as an urgent one." }
@@ -433,7 +433,7 @@ facts:
   meeting_kind: { type: { code: null }, means: "Whether the planning meeting is the first one or a review." }
   lcs_number: { type: text, scope: child, means: "The child's number in the case system." }
   cass_number: { type: text, scope: child, means: "The child's number in the system that the exception report names." }
-  early_permanence_carer_kind: { type: { code: carer_kinds }, means: "Kind of early permanence carer." }
+  early_permanence_carer_kind: { type: { code: carer_kinds }, scope: early_permanence_placement, means: "Kind of early permanence carer." }
   early_permanence_situations:
     type: { list: { code: early_permanence_situations } }
     means: Situations that point to early permanence.

@@ -1,5 +1,41 @@
 # The panel, its seats and its calendar.
 
+values:
+  quorum_size: 3
+
+panels:
+  permanence_panel:
+    id: BRA-PANEL
+    stated_in: [BRA-FREQUENCY-01, BRA-SLOT-01, BRA-SLOT-02, BRA-DEADLINE-01]
+    sits: { weekly: tuesday, from: "12:00" }
+    chair: [head_of_service, through_care_service_manager]
+    members:
+      - head_of_service
+      - through_care_service_manager
+      - iro_manager
+      - social_work_service_manager
+      - { role: court_consultant, clauses: [BRA-MEMBERSHIP-01, BRA-ROLE-11] }
+      - placement_finding_hub
+      - connected_persons_team_manager
+      - { role: social_worker, part: invited, clauses: [BRA-ATTENDANCE-01] }
+      - { role: team_manager, part: invited, clauses: [BRA-ATTENDANCE-01] }
+      - { role: local_authority_lawyer, part: support, clauses: [BRA-MEMBERSHIP-02] }
+      - { role: panel_administrator, part: support, clauses: [BRA-MEMBERSHIP-02, BRA-ROLE-10] }
+    hears:
+      - permanent_fostering_match
+      - residential_match
+      - care_order_discharge
+      - special_guardianship_support
+      - sgo_financial_assessment
+      - final_care_plan
+      - exception_report
+      - connected_person_placement_review
+      - care_planning_advice
+      - obstacle_resolution
+      - drift_escalation
+    papers: { by: { weekday: thursday, time: "13:00:00" } } # of the week before
+    long: { starts_before: "18:00:00" }
+
 clauses:
   - id: BRA-MEMBERSHIP-01
     at: Terms of Reference (App. 5), Membership
@@ -49,40 +85,6 @@ clauses:
     kind: rule
     says: The panel does not sit on a Tuesday that is a bank holiday. The sitting is shown as skipped and is not moved.
     reading: The policy does not cover bank holidays. The chair may add a sitting on another day.
-
-panels:
-  - code: permanence_panel
-    clauses: [BRA-FREQUENCY-01, BRA-SLOT-01, BRA-SLOT-02, BRA-DEADLINE-01]
-    sits: {every_week: tuesday}
-    on_bank_holiday: skip
-    starts_from: "12:00:00"
-    starts_before: "18:00:00"
-    papers: {at: {weekday: thursday, time: "13:00:00"}}
-    chair: [head_of_service, through_care_service_manager]
-    request_types:
-      - permanent_fostering_match
-      - residential_match
-      - care_order_discharge
-      - special_guardianship_support
-      - sgo_financial_assessment
-      - final_care_plan
-      - exception_report
-      - connected_person_placement_review
-      - care_planning_advice
-      - obstacle_resolution
-      - drift_escalation
-    members:
-      - {role: head_of_service, clauses: [BRA-MEMBERSHIP-01]}
-      - {role: through_care_service_manager, clauses: [BRA-MEMBERSHIP-01]}
-      - {role: iro_manager, clauses: [BRA-MEMBERSHIP-01]}
-      - {role: social_work_service_manager, clauses: [BRA-MEMBERSHIP-01]}
-      - {role: court_consultant, clauses: [BRA-MEMBERSHIP-01, BRA-ROLE-11]}
-      - {role: placement_finding_hub, clauses: [BRA-MEMBERSHIP-01]}
-      - {role: connected_persons_team_manager, clauses: [BRA-MEMBERSHIP-01]}
-      - {role: social_worker, part: invited, clauses: [BRA-ATTENDANCE-01]}
-      - {role: team_manager, part: invited, clauses: [BRA-ATTENDANCE-01]}
-      - {role: local_authority_lawyer, part: support, clauses: [BRA-MEMBERSHIP-02]}
-      - {role: panel_administrator, part: support, clauses: [BRA-MEMBERSHIP-02, BRA-ROLE-10]}
 
 rules:
   - clauses: [BRA-FREQUENCY-01, BRA-SLOT-02]

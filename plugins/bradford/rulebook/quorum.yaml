@@ -62,7 +62,7 @@ rules:
           - {seat: court_consultant}
           - {seat: placement_finding_hub}
           - {seat: connected_persons_team_manager}
-        minimum: 3
+        minimum: quorum_size
         too_few: fewer_than_three_members
         chair: [head_of_service, through_care_service_manager]
         no_chair: no_eligible_chair

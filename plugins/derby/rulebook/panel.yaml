@@ -1,5 +1,51 @@
 # The Permanence Panel: when it sits, in which sessions, who belongs to it and who chairs.
 
+values:
+  papers_notice: 7 calendar_days
+
+panels:
+  permanence_panel:
+    id: DER-PANEL
+    stated_in: [DER-FREQUENCY-01, DER-FREQUENCY-02]
+    sits: { monthly: last wednesday, on_bank_holiday: keep }
+    members:
+      - { role: deputy_head_of_service_fieldwork, clauses: [DER-MEMBERSHIP-01, DER-CHAIR-02] }
+      - { role: head_of_service_specialist_services, clauses: [DER-MEMBERSHIP-01, DER-CHAIR-01] }
+      - deputy_head_of_service_specialist_services
+      - iro_representative
+      - fostering_team_manager
+      - { role: panel_administrator, part: support, clauses: [DER-MINUTES-01, DER-DISTRIBUTION-01] }
+    hears: &requests [permanent_fostering_match, special_guardianship_support, staying_put]
+    papers: { before: papers_notice }
+    long:
+      sessions:
+        - code: permanent_fostering
+          clauses: [DER-SLOT-01, DER-SLOT-03, DER-CHAIR-01]
+          request_types: [permanent_fostering_match]
+          chair: [head_of_service_specialist_services]
+        - code: sgo_morning
+          clauses: [DER-SLOT-01, DER-SLOT-02, DER-CHAIR-02]
+          request_types: [special_guardianship_support]
+          services: [locality_fieldwork]
+          chair: [deputy_head_of_service_fieldwork]
+          slot_minutes: &sgo_minutes 30
+          starts_before: '12:00:00'
+        - code: sgo_afternoon
+          clauses: [DER-SLOT-01, DER-SLOT-02, DER-CHAIR-03]
+          request_types: [special_guardianship_support]
+          services: [children_in_care, idcs]
+          chair: [head_of_service_specialist_services, deputy_head_of_service_specialist_services]
+          chair_assumed: true
+          slot_minutes: *sgo_minutes
+          starts_from: '12:00:00'
+        - code: staying_put
+          clauses: [DER-SLOT-01, DER-SLOT-02, DER-SLOT-04, DER-CHAIR-03]
+          request_types: [staying_put]
+          chair: [head_of_service_specialist_services, deputy_head_of_service_specialist_services,
+            deputy_head_of_service_fieldwork]
+          chair_assumed: true
+          slot_minutes: &staying_put_minutes 30
+
 clauses:
 - id: DER-ROLE-02
   at: Permanency Panel
@@ -183,7 +229,7 @@ clauses:
   reading: >-
     A slot may start at the time when another ends. An item's slot is checked against the slots that are already booked.
   values:
-    slot_minutes: &slot_minutes { special_guardianship_support: &sgo_minutes 30, staying_put: &staying_put_minutes 30 }
+    slot_minutes: &slot_minutes { special_guardianship_support: *sgo_minutes, staying_put: *staying_put_minutes }
 
 - id: DER-SLOT-03
   at: "Appendix 3, item 1"
@@ -270,48 +316,6 @@ clauses:
         - deputy_head_of_service_specialist_services
         - deputy_head_of_service_fieldwork
       assumed: true
-
-panels:
-  - code: permanence_panel
-    clauses: [DER-FREQUENCY-01, DER-FREQUENCY-02]
-    sits: { last_of_month: wednesday }
-    on_bank_holiday: keep # and marked
-    papers: { on: -7 calendar_days }
-    request_types: [permanent_fostering_match, special_guardianship_support, staying_put]
-    members:
-      - { role: deputy_head_of_service_fieldwork, clauses: [DER-MEMBERSHIP-01, DER-CHAIR-02] }
-      - { role: head_of_service_specialist_services, clauses: [DER-MEMBERSHIP-01, DER-CHAIR-01] }
-      - { role: deputy_head_of_service_specialist_services, clauses: [DER-MEMBERSHIP-01] }
-      - { role: iro_representative, clauses: [DER-MEMBERSHIP-01] }
-      - { role: fostering_team_manager, clauses: [DER-MEMBERSHIP-01] }
-      - { role: panel_administrator, part: support, clauses: [DER-MINUTES-01, DER-DISTRIBUTION-01] }
-    sessions:
-      - code: permanent_fostering
-        clauses: [DER-SLOT-01, DER-SLOT-03, DER-CHAIR-01]
-        request_types: [permanent_fostering_match]
-        chair: [head_of_service_specialist_services]
-      - code: sgo_morning
-        clauses: [DER-SLOT-01, DER-SLOT-02, DER-CHAIR-02]
-        request_types: [special_guardianship_support]
-        services: [locality_fieldwork]
-        chair: [deputy_head_of_service_fieldwork]
-        slot_minutes: *sgo_minutes
-        starts_before: '12:00:00'
-      - code: sgo_afternoon
-        clauses: [DER-SLOT-01, DER-SLOT-02, DER-CHAIR-03]
-        request_types: [special_guardianship_support]
-        services: [children_in_care, idcs]
-        chair: [head_of_service_specialist_services, deputy_head_of_service_specialist_services]
-        chair_assumed: true
-        slot_minutes: *sgo_minutes
-        starts_from: '12:00:00'
-      - code: staying_put
-        clauses: [DER-SLOT-01, DER-SLOT-02, DER-SLOT-04, DER-CHAIR-03]
-        request_types: [staying_put]
-        chair: [head_of_service_specialist_services, deputy_head_of_service_specialist_services,
-          deputy_head_of_service_fieldwork]
-        chair_assumed: true
-        slot_minutes: *staying_put_minutes
 
 rules:
   # Who must be there, by session. An absence does not block a decision.
@@ -410,7 +414,7 @@ rules:
     rule:
       closed_list:
         fact: request_type
-        allowed: [permanent_fostering_match, staying_put, special_guardianship_support]
+        allowed: *requests
         error: request_type_not_panel_business
         returns: { accepted: accepted, error: error }
 

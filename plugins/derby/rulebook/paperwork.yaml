@@ -6,7 +6,7 @@ clauses:
   topic: deadline
   kind: rule
   capability: paperwork
-  says: Papers are due one week before panel, for every permanence option.
+  says: Papers are due {papers_notice} before panel, for every permanence option.
   reading: >-
     Papers that arrive on the due date are on time. "Within 1 week of panel" in Appendix 3 is read as the same deadline.
   values:
@@ -245,7 +245,7 @@ clauses:
   at: "Appendix 3, booking process, step 3"
   topic: paperwork
   kind: rule
-  says: One week before panel, Panel Support collates the papers and sends them to the Chair.
+  says: Panel Support collates the papers {papers_notice} before panel, and sends them to the Chair.
   values:
     deadline: { anchor: panel_date, offset: -7, unit: calendar_days }
     sent_by: panel_administrator
@@ -256,7 +256,7 @@ clauses:
   topic: removal
   kind: rule
   says: >-
-    If the required papers have not arrived one week before panel, the case is removed from the list and Panel Support
+    If the required papers have not arrived {papers_notice} before panel, the case is removed from the list and Panel Support
     informs the team manager.
   reading: >-
     Papers that arrive on the due date are on time, and the case is removed from the next day. Missing life story work
@@ -294,7 +294,7 @@ rules:
     responsible: social_worker
     rule:
       due_date:
-        from: [{ fact: panel_date, offset: -7 calendar_days }]
+        from: [{ fact: panel_date, offset: -papers_notice }]
         returns: { due: paperwork_due_on, non_working_day: non_working_day }
 
   # Papers are late if they arrived after the due date, or are still missing after it.
@@ -416,7 +416,7 @@ rules:
     creates: { kind: notice, code: papers_to_chair, due: send_to_chair_on, to: sent_to }
     rule:
       due_date:
-        from: [{ fact: panel_date, offset: -7 calendar_days }]
+        from: [{ fact: panel_date, offset: -papers_notice }]
         returns: { due: send_to_chair_on, non_working_day: non_working_day }
 
   # Removal from the list and return to it are code (src/rules/removal_from_list.rs, return_to_list.rs).

@@ -37,7 +37,7 @@ derived:
 
 # The panel hears a child together with their carers.
 scopes:
-  facts: { placement: [presented_at_panel_on] }
+  facts: { placement: [presented_at_panel_on, current_carer_assessed_unable, current_carer_offers_permanence, meets_long_term_needs] }
   forms: { placement: [carer_exploration, sgo_interest, supervision_record], long_term_placement: [agency_ssw_report] }
   requests: { placement: [special_guardianship_support] }
 

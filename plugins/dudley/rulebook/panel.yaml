@@ -1,5 +1,30 @@
 # The early permanence panel: who sits on it, and when.
 
+panels:
+  early_permanence_panel:
+    id: DUD-PANEL
+    stated_in: [DUD-SLOT-01, DUD-DEADLINE-02]
+    sits: { weekly: monday }
+    members: &members
+      - service_manager_fostering_adoption
+      - service_manager_children_in_care_care_leavers
+      - panel_administrator
+      - fostering_team_manager
+      - sgo_team_manager
+      - court_progression_manager
+      - adoption_team_manager
+      - permanency_coordinator
+    hears: [early_permanence_consideration]
+    papers: { by: { weekday: wednesday, time: "17:00:00" } } # of the week before
+
+  # It recommends matches; the guide does not say when it sits or when its papers are due.
+  fostering_panel:
+    id: DUD-FOSTERING-PANEL
+    stated_in: [DUD-ATTENDANCE-02, DUD-PAPERWORK-02, DUD-DECISION-04]
+    sits: { on_bank_holiday: keep }
+    members: [{ role: fostering_permanency_worker, part: invited, clauses: [DUD-ATTENDANCE-02] }]
+    hears: [permanent_fostering_match]
+
 clauses:
   - id: DUD-SLOT-01
     at: Achieving early permanence panel
@@ -30,18 +55,9 @@ clauses:
     held_in:
       - posts:
           panel: early_permanence_panel
-          roles: [service_manager_fostering_adoption, service_manager_children_in_care_care_leavers, panel_administrator,
-            fostering_team_manager, sgo_team_manager, court_progression_manager, adoption_team_manager, permanency_coordinator]
+          roles: *members
     values:
-      representation: &members
-        - service_manager_fostering_adoption
-        - service_manager_children_in_care_care_leavers
-        - panel_administrator
-        - fostering_team_manager
-        - sgo_team_manager
-        - court_progression_manager
-        - adoption_team_manager
-        - permanency_coordinator
+      representation: *members
 
   - id: DUD-QUORUM-01
     at: Achieving early permanence panel (silent)
@@ -71,29 +87,3 @@ clauses:
 
 derived:
   represented_by_deputy: {means: The roles for which a deputy came., all: substitute_for, of: present, if_unknown: ignore}
-
-panels:
-  - code: early_permanence_panel
-    clauses: [DUD-SLOT-01, DUD-DEADLINE-02]
-    sits: {every_week: monday}
-    on_bank_holiday: skip
-    papers: {at: {weekday: wednesday, time: "17:00:00"}}
-    request_types: [early_permanence_consideration]
-    members:
-      - {role: service_manager_fostering_adoption, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: service_manager_children_in_care_care_leavers, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: panel_administrator, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: fostering_team_manager, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: sgo_team_manager, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: court_progression_manager, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: adoption_team_manager, clauses: [DUD-MEMBERSHIP-01]}
-      - {role: permanency_coordinator, clauses: [DUD-MEMBERSHIP-01]}
-  # It recommends matches; the guide does not say when it sits or when its papers are due.
-  - code: fostering_panel
-    clauses: [DUD-ATTENDANCE-02, DUD-PAPERWORK-02, DUD-DECISION-04]
-    sits: as_called
-    on_bank_holiday: keep
-    papers: not_said
-    request_types: [permanent_fostering_match]
-    members:
-      - {role: fostering_permanency_worker, part: invited, clauses: [DUD-ATTENDANCE-02]}

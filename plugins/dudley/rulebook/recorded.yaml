@@ -1,6 +1,9 @@
 # Which record gives which fact, from the admission to the actions of the plan.
 
 scopes:
+  facts:
+    plan: [financial_package, carer_identified, sgo_recommendation, sgo_recommendations, sgo_recommendation_review_number]
+    prepared_plan: [arp_considered_on, internal_search_result_on, no_internal_resource, permission_on, written_permission_on, permission_oral]
   forms: {long_term_placement: [carer_talk, matching_meeting_report], plan: [family_finding_record]}
   tasks:
     plan: [allocate_family_finder, complete_initial_sections, allocate_sgo_worker, recommend_at_second_review, send_sgo_referral_form,

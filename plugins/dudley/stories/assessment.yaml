@@ -21,3 +21,10 @@ steps:
         links_and_contact_wider_family]
 - team_manager listExceptions: {}
   clears: [DUD-ASSESSMENT-01]
+
+# The package of another plan needs its own approval.
+- day: 2026-09-01
+- social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-09-01, details: { option: special_guardianship } }
+- social_worker putCaseFact: { fact: financialPackage, value: true }
+- team_manager listExceptions: {}
+  finds: { DUD-ROUTE-01: financial_package_not_considered_by_arp }

@@ -1,5 +1,28 @@
 # The Permanency Panel: its business, its people and its meetings.
 
+panels:
+  # Meetings have no fixed dates, and there is no deadline for papers.
+  permanence_panel:
+    id: ERY-PANEL
+    stated_in: [ERY-FREQUENCY-02, ERY-FREQUENCY-03, ERY-ROLE-04]
+    sits: { on_bank_holiday: keep }
+    chair: [chair, deputy_chair]
+    # Membership is not fixed: each meeting draws on the central list.
+    members:
+      - { role: chair, clauses: [ERY-CHAIR-01, ERY-CHAIR-02] }
+      - { role: deputy_chair, clauses: [ERY-CHAIR-01, ERY-MEMBERSHIP-02] }
+      - { role: independent_member, clauses: [ERY-CHAIR-02] }
+      - adoption_social_worker
+      - medical_adviser
+      - specialist_member
+      - adoption_experience_member
+    hears: &requests
+      - special_guardianship_application
+      - special_guardianship_support
+      - child_arrangements_application
+      - child_arrangements_support
+      - permanence_option_advice
+
 facts:
   permanence_panel_meeting_members:
     means: The members named with the meeting of the Permanency Panel, if there is no separate list.
@@ -261,23 +284,13 @@ clauses:
     It does not hear Staying Put, placement moves or fostering matches. Advice on the option is available for every
     looked-after child.
   values:
-    request_types:
-      - special_guardianship_application
-      - special_guardianship_support
-      - child_arrangements_application
-      - child_arrangements_support
-      - permanence_option_advice
+    request_types: *requests
   rules:
     - also: [booking]
       rule:
         closed_list:
           fact: request_type
-          allowed:
-            - special_guardianship_application
-            - special_guardianship_support
-            - child_arrangements_application
-            - child_arrangements_support
-            - permanence_option_advice
+          allowed: *requests
           error: request_type_not_panel_business
           returns: { accepted: accepted, error: error }
 
@@ -348,27 +361,3 @@ clauses:
             - adoption_panel_on
             - adoption_panel_starts_at
             - adoption_panel_ends_at
-
-panels:
-  # Meetings have no fixed dates, and there is no deadline for papers.
-  - code: permanence_panel
-    clauses: [ERY-FREQUENCY-02, ERY-FREQUENCY-03, ERY-ROLE-04]
-    sits: as_called
-    on_bank_holiday: keep
-    papers: not_said
-    chair: [chair, deputy_chair]
-    # Membership is not fixed: each meeting draws on the central list.
-    members:
-      - { role: chair, clauses: [ERY-CHAIR-01, ERY-CHAIR-02] }
-      - { role: deputy_chair, clauses: [ERY-CHAIR-01, ERY-MEMBERSHIP-02] }
-      - { role: independent_member, clauses: [ERY-CHAIR-02] }
-      - { role: adoption_social_worker, clauses: [ERY-MEMBERSHIP-02] }
-      - { role: medical_adviser, clauses: [ERY-MEMBERSHIP-02] }
-      - { role: specialist_member, clauses: [ERY-MEMBERSHIP-02] }
-      - { role: adoption_experience_member, clauses: [ERY-MEMBERSHIP-02] }
-    request_types:
-      - special_guardianship_application
-      - special_guardianship_support
-      - child_arrangements_application
-      - child_arrangements_support
-      - permanence_option_advice

@@ -1,15 +1,18 @@
 # The permanence plan: when it is due, what it contains, and who endorses it.
 
+values:
+  assessment_limit: 35 working_days
+
 clauses:
 - id: ERY-DEADLINE-02
   at: "List D (procedure), step 1"
   topic: deadline
-  says: The social worker completes or updates the Single Assessment within 35 working days of the child coming into care.
+  says: The social worker completes or updates the Single Assessment within {assessment_limit} of the child coming into care.
   values:
-    deadline: { anchor: became_looked_after_on, offset: 35, unit: working_days }
+    deadline: { anchor: became_looked_after_on, offset: assessment_limit.amount, unit: assessment_limit.unit }
     responsible: social_worker
   due:
-    within: 35 working_days
+    within: assessment_limit
     of: became_looked_after_on
     met_by: single_assessment_completed_on
     earlier_counts: true
@@ -17,7 +20,7 @@ clauses:
   flag: single_assessment_overdue
   <<: &single_assessment
     responsible: social_worker
-    message: The Single Assessment has not been completed or updated, over 35 working days after the child came into care.
+    message: The Single Assessment has not been completed or updated, over {assessment_limit} after the child came into care.
     matter: single_assessment
     next_step: Complete or update the Single Assessment.
   long:
@@ -35,7 +38,7 @@ clauses:
         all: [ &stored { fact: has_social_worker, absent: false }, { fact: looked_after, is: true }, { fact: single_assessment_completed_on, before: became_looked_after_on } ]
       rule:
         due_date:
-          from: [{ fact: became_looked_after_on, offset: 35 working_days }]
+          from: [{ fact: became_looked_after_on, offset: assessment_limit }]
           flag: single_assessment_overdue
 
 - id: ERY-CHECKPOINT-01

@@ -155,8 +155,8 @@ clauses:
     responsible: social_worker
 
   - id: ANY-LEAVING-01
-    says: The panel hears each young person within {within} of the seventeenth birthday.
-    due: { within: 3 calendar_months, of: seventeen_on, met_by: { heard_at: permanence_panel } }
+    says: The panel hears each young person {after} after the seventeenth birthday, within {within}.
+    due: { after: 1 weeks, within: 3 calendar_months, of: seventeen_on, met_by: { heard_at: permanence_panel } }
 
 facts:
   life_story_on: { type: date, per: child, means: When life story work began. }

@@ -1,5 +1,33 @@
 # The Permanence Panel: what it hears, when and where it sits, its members, and their substitutes.
 
+values:
+  time_between_sittings: 14 calendar_days
+  papers_notice: 14 calendar_days
+  usual_venue: County Hall, Taunton
+
+panels:
+  permanence_panel:
+    id: SOM-PANEL
+    stated_in: [SOM-FREQUENCY-01, SOM-PAPERWORK-01]
+    sits: { every: time_between_sittings, weekly: thursday, on_bank_holiday: keep }
+    venue: usual_venue
+    members:
+      - operations_manager_cla
+      - family_finding_social_worker
+      - iro_manager
+      - childrens_finance_manager
+      - virtual_school_head
+      - foster_carer_representative
+      - operations_manager_leaving_care
+      - { role: placements_team_manager, part: optional, clauses: [SOM-MEMBERSHIP-02] }
+      - { role: operations_manager_other, part: optional, clauses: [SOM-MEMBERSHIP-02] }
+      - { role: p2i_coordinator, part: optional, clauses: [SOM-MEMBERSHIP-02] }
+      - { role: social_worker, part: invited, clauses: [SOM-ATTENDANCE-03] }
+      - { role: team_manager, part: invited, clauses: [SOM-ATTENDANCE-03] }
+      - { role: panel_administrator, part: support, clauses: [SOM-MINUTES-01, SOM-BOOKING-01] }
+    hears: panel_business
+    papers: { before: papers_notice }
+
 clauses:
 - id: SOM-ROLE-01
   at: "3. The Purpose of the Permanence Panel, item 2"
@@ -86,12 +114,12 @@ clauses:
 - id: SOM-FREQUENCY-01
   at: "9. Meeting Frequency"
   topic: frequency
-  says: The panel usually sits every {days_between_sittings} days, on a Thursday.
+  says: The panel usually sits every {time_between_sittings.amount} days, on a Thursday.
   reading: >-
     The policy gives no first date, so this is a setting, which must be a Thursday. Sittings are counted forwards and
     backwards from it. Another day is accepted and flagged, because the policy only says what is usual. A sitting on a
     bank holiday is marked, and is not moved.
-  values: { weekday: thursday, every: days_between_sittings, unit: calendar_days }
+  values: { weekday: thursday, every: time_between_sittings.amount, unit: time_between_sittings.unit }
   rules:
     - rule:
         sitting_calendar:
@@ -184,26 +212,3 @@ clauses:
   - operation: { operation: updateSitting, member: /chairRole }
   - values: { names: [must_be_recorded] }
   values: { chair: recorded per meeting, must_be_recorded: true }
-
-panels:
-  - code: permanence_panel
-    clauses: [SOM-FREQUENCY-01, SOM-PAPERWORK-01]
-    sits: { every_days: { days: days_between_sittings, weekday: thursday } }
-    on_bank_holiday: keep # and marked
-    papers: { on: -papers_notice }
-    venue: usual_venue
-    request_types: panel_business
-    members:
-      - { role: operations_manager_cla, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: family_finding_social_worker, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: iro_manager, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: childrens_finance_manager, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: virtual_school_head, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: foster_carer_representative, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: operations_manager_leaving_care, clauses: [SOM-MEMBERSHIP-01] }
-      - { role: placements_team_manager, part: optional, clauses: [SOM-MEMBERSHIP-02] }
-      - { role: operations_manager_other, part: optional, clauses: [SOM-MEMBERSHIP-02] }
-      - { role: p2i_coordinator, part: optional, clauses: [SOM-MEMBERSHIP-02] }
-      - { role: social_worker, part: invited, clauses: [SOM-ATTENDANCE-03] }
-      - { role: team_manager, part: invited, clauses: [SOM-ATTENDANCE-03] }
-      - { role: panel_administrator, part: support, clauses: [SOM-MINUTES-01, SOM-BOOKING-01] }

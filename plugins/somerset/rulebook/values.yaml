@@ -7,10 +7,7 @@ values:
   application_limit: 6 calendar_months
   monitoring_interval: 3 calendar_months
 
-  # Sittings
-  days_between_sittings: 14
-  usual_venue: County Hall, Taunton
-  papers_notice: 14 calendar_days
+  # Before and after a sitting
   invitation_notice: 7 working_days
   notes_limit: 5 working_days
   form_f_age_limit: 24 calendar_months # SOM-PAPERWORK-08 also publishes this in words, under `required`

@@ -128,7 +128,11 @@ impl Pilot {
             }
             "appointMember" => {
                 let role = text(&details["description"]).split('`').nth(3);
-                let chair = Person::Chair;
+                let mut panels =
+                    self.office.panels.iter().filter(|it| details["subject"] == it.code.as_str());
+                // A panel without members is chaired by the head of service.
+                let first = panels.next().and_then(|it| self.office.members(it).into_iter().next());
+                let chair = first.map_or(Head, |it| it.1);
                 let term = json!({ "panel": details["subject"], "role": role, "name": name(chair), "personRef": chair.subject() });
                 self.attempt(owner, "/members", term).await?
             }

@@ -122,6 +122,12 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
                 }
             }
         }
+        // These ids lead to a sibling's records.
+        "booking" => {
+            if let Some(Value::Object(details)) = document.get_mut("details") {
+                details.shift_remove("formerlyWith");
+            }
+        }
         "decision" => {
             let facts = document.get_mut("facts").and_then(Value::as_object_mut);
             // This text is from the legal advice, where its readers find it.

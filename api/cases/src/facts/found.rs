@@ -3,10 +3,11 @@
 use std::collections::{HashMap, HashSet};
 
 use chrono::NaiveDate;
-use permanence_core::contract::record::NEEDS_PANEL;
+use permanence_core::contract::fact;
 use permanence_core::contract::record::{
     DECISION_ON, FIRST_SAVED_ON, HISTORY, MINUTES_RECEIVED_ON, Record, RecordKind, day,
 };
+use permanence_core::contract::record::{NEEDS_PANEL, UPGRADED};
 use permanence_core::panel::RatificationState;
 use permanence_core::panel::{BookingStatus, DecisionDetails, DecisionKind, FollowUpDetails};
 use permanence_service::fact_sheet::local_day;
@@ -21,11 +22,16 @@ use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
 };
 
+/// The facts of a booking or a decision that say what it is about.
+const SUBJECT: [&str; 2] = ["hearingAbout", fact::OPTION];
+
 /// The records that have been read. Add bookings before the records that belong to them.
 #[derive(Default)]
 pub(super) struct Found {
     all: Vec<(CaseId, Stated)>,
     bookings: HashMap<BookingId, Heard>,
+    /// What a booking says that it is about, and the option that it names.
+    subjects: HashMap<BookingId, [Option<Value>; 2]>,
     /// The bookings that are listed or decided.
     placed: HashSet<BookingId>,
     /// The earliest due date among the open actions that the panel set on a booking.
@@ -60,6 +66,7 @@ impl Found {
             let (request_type, panel) = (code(booking.request_type)?, code(booking.panel)?);
             let heard = Heard { id, request_type, panel, booked_on, held_on, at: at.utc() };
             self.bookings.insert(id, heard.clone());
+            self.subjects.insert(id, SUBJECT.map(|name| booking.facts.0.get(name).cloned()));
             if matches!(status, BookingStatus::Listed | BookingStatus::Decided) {
                 let record = Record::new(RecordKind::Booking, booked_on).with("status", status);
                 self.record(case_id, Some(id), at, record.with_content(object(booking.facts)));
@@ -104,7 +111,14 @@ impl Found {
                 .with(MINUTES_RECEIVED_ON, recommended.and(details.minutes_received_on))
                 .with(DECISION_ON, recommended.and_then(|id| decided.get(&id)))
                 .with("request_type", &details.request_type)
+                .with(UPGRADED, decision.upgraded.then_some(true))
                 .with_content(details.facts.unwrap_or_default());
+            let [about, option] =
+                booking_id.and_then(|id| self.subjects.get(&id)).cloned().unwrap_or_default();
+            let [own, own_option] = SUBJECT.map(|name| record.members.get(name).cloned());
+            let about =
+                [own, about, own_option, option].into_iter().flatten().find(Value::is_string);
+            let record = record.with(fact::HEARING_ABOUT, about);
             self.record(case_id, booking_id, decision.updated_at, record);
             if !recommends {
                 let outcome = Outcome {

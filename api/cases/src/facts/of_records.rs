@@ -7,10 +7,10 @@ use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::care::{ADULT_AGE, Account, GROUPS, Teller, Told};
 use permanence_core::code::camel;
-use permanence_core::contract::code::{is_favourable, is_request_about_carers};
+use permanence_core::contract::code::is_request_about_carers;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{RecordKind, day};
-use permanence_core::rulebook::Recorded;
+use permanence_core::rulebook::{Hearings, Recorded};
 use permanence_core::scope::Scoped;
 use permanence_service::codes::postpones_in;
 use serde_json::{Map, Value, json};
@@ -69,7 +69,7 @@ pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
 /// The hearings and outcomes so far, the match that the last decision on one has approved, and the sitting on which the child is booked.
 pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     let mut facts = Collected::new(sheet, Teller::Panel);
-    let (mut heard, mut on_match) = (Vec::new(), None);
+    let mut heard = Vec::new();
     for named in sheet.child.records_of(RecordKind::Decision) {
         let record = &named.record;
         let is_heard =
@@ -81,20 +81,16 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
         heard.push((held_on, Value::Object(hearing)));
         // A panel that only postpones an item has not considered the child yet.
         let outcome = record.text(fact::OUTCOME).and_then(|it| Code::new(it).ok());
-        let Some(outcome) = outcome.filter(|it| !postpones_in(sheet.dictionary, it)) else {
-            continue;
-        };
-        fact::heard_by(forum).iter().for_each(|name| facts.last(name, held_on));
-        if record.text(&camel(fact::REQUEST_TYPE)) == Some(MATCH)
-            && on_match.is_none_or(|(on, _)| on <= record.date)
-        {
-            on_match = Some((record.date, is_favourable(sheet.dictionary, &outcome)));
+        if outcome.is_some_and(|it| !postpones_in(sheet.dictionary, &it)) {
+            fact::heard_by(forum).iter().for_each(|name| facts.last(name, held_on));
         }
     }
     // A rulebook can say in its own way which decision is the match.
     let is_own = |it: &Recorded| it.fact.as_ref().is_some_and(|name| *name == *MATCH_APPROVED_ON);
-    if let Some((on, true)) = on_match.filter(|_| !sheet.dictionary.recorded().iter().any(is_own)) {
-        facts.set(MATCH_APPROVED_ON, json!(on), on);
+    if let Some(on) = sheet.of_hearings(|it| it.matched_on(MATCH))
+        && !sheet.dictionary.recorded().iter().any(is_own)
+    {
+        facts.insert(MATCH_APPROVED_ON, json!(on), on);
     }
     facts.list(fact::PANEL_HEARINGS, heard);
     facts.list(fact::PANEL_DECISIONS, sheet.decisions());
@@ -143,6 +139,12 @@ impl<'a> Sheet<'a> {
         };
         let made = self.child.records_of(RecordKind::Decision);
         made.filter(|named| named.record.date <= self.as_of).map(entry).collect()
+    }
+
+    pub(super) fn of_hearings<T>(&self, ask: impl FnOnce(&Hearings<'_>) -> T) -> T {
+        let decisions: Vec<_> =
+            self.child.records_of(RecordKind::Decision).map(|it| &it.record).collect();
+        ask(&Hearings::new(&decisions, self.dictionary, &self.timeline, self.as_of))
     }
 
     /// The care events of a kind so far, in the order of their days.

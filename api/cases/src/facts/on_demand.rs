@@ -191,6 +191,10 @@ impl<'a> Wanted<'a> {
     }
 
     fn long_term(&mut self) {
+        if self.sheet.dictionary.wants(fact::MATCH_ENDED_ON) {
+            let lost_on = self.sheet.of_hearings(|it| it.match_ended_on());
+            self.set(fact::MATCH_ENDED_ON, json!(lost_on), (Teller::Api, self.sheet.as_of));
+        }
         let time = self.sheet.timeline.in_care();
         let coded = time.and_then(|it| it.long_term_since());
         if let Some(on) = coded.and(coded.max(self.day(fact::PLACEMENT_STARTED_ON))) {

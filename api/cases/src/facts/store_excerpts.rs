@@ -47,7 +47,7 @@ excerpts! {
     Decision in decisions {
         id: DecisionId, booking_id: Option<BookingId>, kind: String, recommends: bool,
         outcome: String, decided_by: String, decided_on: NaiveDate, timescale: Option<String>,
-        details: Document,
+        details: Document, upgraded: bool,
     }
 
     Paper in paperwork {

@@ -79,7 +79,7 @@ impl<S: Scope> Authz<S> {
     }
 
     /// Limits a chair to their business. They change only its sittings, and anything else only while they are in office.
-    pub(super) fn as_chair(mut self) -> Result<Self, Problem> {
+    pub(super) fn into_chair(mut self) -> Result<Self, Problem> {
         let Some(own) =
             self.limits.chairing.clone().filter(|_| !self.principal.reach(S::RIGHT).is_none())
         else {

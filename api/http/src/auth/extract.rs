@@ -80,7 +80,7 @@ impl<S: Scope> PendingAuthz<S> {
             let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
             return Err(Problem::new(ProblemCode::Forbidden, detail));
         }
-        let who = Authz { limits, ..self.who }.as_chair()?;
+        let who = Authz { limits, ..self.who }.into_chair()?;
         let caller = who.caller();
         let mut permissions = Permissions {
             held: caller.rights,

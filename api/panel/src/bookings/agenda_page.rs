@@ -101,10 +101,12 @@ fn row(
         let document = label(policy, document.as_str());
         papers.push(format!("Approval not confirmed: {document}. {}", note.sentence(policy)));
     }
+    let mut request = label(policy, booking.request_type.as_str());
+    request.extend(booking.about().map(|it| format!("\nAbout: {}", label(policy, it.as_str()))));
     vec![
         Text::bold(&format!("{}\n{time}", item.number)),
         format!("{}\n{}", item.case.full_name(), item.case.reference).into(),
-        label(policy, booking.request_type.as_str()).into(),
+        request.into(),
         presenters.join("\n").into(),
         if papers.is_empty() { "None yet".into() } else { papers.join("\n").into() },
     ]

@@ -8,6 +8,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, LegalAdviceId, PaperworkId};
 
 use super::item::Item;
+use super::record::ABOUT;
 use super::record::{Booking, BookingStatus};
 use super::service::{load_as_stored, unknown_booking_at};
 use crate::legal_advice::record::LegalAdvice;
@@ -28,7 +29,7 @@ pub(crate) struct Carried {
 pub(super) async fn carried_over(
     context: &CouncilContext,
     earlier: BookingId,
-    booking: &Booking,
+    booking: &mut Booking,
 ) -> Result<Carried, ServiceError> {
     let pointer = "/continuesId";
     let loaded = load_as_stored(context, earlier).await;
@@ -46,6 +47,9 @@ pub(super) async fn carried_over(
         let message =
             "The panel has not postponed this booking. Use moveBooking for one without a decision.";
         return Err(ServiceError::conflict_at(pointer, "not_postponed", message));
+    }
+    if let Some(about) = before.facts.get(ABOUT) {
+        booking.facts.entry(ABOUT).or_insert_with(|| about.clone());
     }
     let again = |mut paper: Paper| -> Result<Paper, StoreError> {
         let earlier = paper.id;

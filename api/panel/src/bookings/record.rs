@@ -5,6 +5,7 @@ use std::sync::OnceLock;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
+use permanence_core::contract::fact;
 pub use permanence_core::panel::BookingStatus;
 use permanence_core::panel::{Adjournment, Target};
 use permanence_service::records::RecordIds;
@@ -12,7 +13,7 @@ use permanence_service::{Audited, Subject};
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
@@ -23,6 +24,9 @@ pub type Columns = permanence_service::records::Booking;
 const CARERS: &str = "siblingCarers";
 const FORMERLY_WITH: &str = "formerlyWith";
 const DEADLINE_FOR: &str = "papersDueAsFor";
+
+/// The fact that says what a booking is about.
+pub(crate) const ABOUT: &str = "hearingAbout";
 
 /// A booking of a case on a sitting. It has the fields of [`Columns`], and can get further ones. The audit log stores its JSON form.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -84,6 +88,11 @@ impl Booking {
                 papers_due_as_for: self.detail(DEADLINE_FOR),
             })
         })
+    }
+
+    /// The option or the carers that it is about, if it says so.
+    pub(crate) fn about(&self) -> Option<Code> {
+        about_in(&Map::new(), &self.facts)
     }
 
     /// The ids of the bookings of its item among those of its sitting, its own first.
@@ -192,4 +201,14 @@ pub(crate) fn is_deferred_by_closure(booking: &Booking) -> bool {
 
 pub(crate) fn recommendation_of(booking: &Booking) -> Option<DecisionId> {
     booking.noted().recommendation_id
+}
+
+/// What a hearing is about, from the facts of its decision or else those of its booking.
+pub(crate) fn about_in(
+    decision: &Map<String, Value>,
+    booking: &Map<String, Value>,
+) -> Option<Code> {
+    let mut said =
+        [ABOUT, fact::OPTION].into_iter().flat_map(|it| [decision.get(it), booking.get(it)]);
+    Code::new(said.find_map(|it| it?.as_str())?).ok()
 }

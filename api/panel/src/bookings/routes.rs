@@ -19,6 +19,7 @@ use serde_json::{Map, Value};
 use uuid::Uuid;
 
 use super::lists::DatedBooking;
+use super::record::ABOUT;
 use super::record::{BookingFilter, BookingStatus};
 use super::service::NewBooking;
 use super::views::BookingView;
@@ -128,6 +129,12 @@ pub struct BookingCreate {
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub papers: Option<Vec<String>>,
+    /// What the hearing is about: a code of the list `options`, `present_carers` or `next_carers`. It is stored as the fact
+    /// `hearingAbout`, which a decision can replace. Default: the plan in force; for a match the present carers, or the next ones if
+    /// the child moves to them within three months.
+    #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
+    #[schema(example = json!(null))]
+    pub about: Option<String>,
 }
 
 impl BookingCreate {
@@ -231,13 +238,16 @@ async fn create_booking(
     BookingView::created_by(&context, &key, Arc::clone(&checks), create).await
 }
 
-pub(super) fn new_booking(caller: &Caller, body: BookingCreate) -> Reply<NewBooking> {
+pub(super) fn new_booking(caller: &Caller, mut body: BookingCreate) -> Reply<NewBooking> {
     // A system books for a person, and has to say for whom.
     let own = caller.actor.role.as_ref().filter(|role| *role != Role::IntegrationClient.as_str());
     let Some(requested_by) = body.requested_by.as_ref().or(own) else {
         let message = "Your token has no role of a person, so the role that requests the booking is required.";
         return Err(ServiceError::invalid("/requestedBy", "missing_member", message).into());
     };
+    if let Some(about) = body.about.take() {
+        body.facts.insert(ABOUT.to_owned(), about.into());
+    }
     Ok(NewBooking {
         case_id: body.case_id.into(),
         place: Place {

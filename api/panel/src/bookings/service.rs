@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_cases::child::Child;
+use permanence_core::care::About;
 use permanence_core::contract::Output;
 use permanence_core::panel::Due;
 use permanence_core::rulebook::{Panel, Policy};
@@ -22,6 +23,7 @@ use super::continuation::{Carried, carried_over, carry_over_in_txn};
 use super::due::{complete_in_txn, due};
 use super::item::Item;
 use super::judgement::Judgement;
+use super::record::ABOUT;
 use super::record::{Booking, BookingStatus, Columns};
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
@@ -151,6 +153,18 @@ async fn plan(
     let policy = context.policy(today)?;
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/requestedBy", &new.requested_by)?;
+    if let Some(about) = new.facts.get(ABOUT).and_then(|it| Code::new(it.as_str()?).ok())
+        && matches!(About::from_code(about.as_str()), About::Plan(_))
+        && policy
+            .dictionary()
+            .vocabulary()
+            .lists()
+            .get("options")
+            .is_none_or(|it| !it.codes.contains_key(&about))
+    {
+        let message = "Send a code of the list `options`, `present_carers` or `next_carers`.";
+        return Err(ServiceError::invalid("/about", "unknown_code", message));
+    }
     read_sent("/facts", &new.facts, policy.dictionary())?;
     let mut details = json!({});
     set_refs(&mut details, read_refs(&new.external_refs, &[]));
@@ -183,7 +197,7 @@ async fn plan(
         booking.note_carers(sibling, is_same);
     }
     let mut carried = match new.continues {
-        Some(earlier) => carried_over(context, earlier, &booking).await?,
+        Some(earlier) => carried_over(context, earlier, &mut booking).await?,
         None => Carried::default(),
     };
     for (index, document) in with.papers.iter().enumerate().unique_by(|(_, it)| *it) {

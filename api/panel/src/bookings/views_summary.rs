@@ -46,6 +46,10 @@ pub struct BookingSummary {
     #[rule(len(1, 80))]
     #[schema(example = "permanent_fostering_match")]
     pub request_type: String,
+    /// The option or the carers that the hearing is about; null if the booking does not say.
+    #[rule(len(1, 80))]
+    #[schema(example = "next_carers")]
+    pub about: Option<String>,
     /// Status of the booking.
     pub status: BookingStatus,
     /// Id of the decision, for `getDecision`; null until the booking is decided.
@@ -110,6 +114,7 @@ impl BookingSummary {
             slot_start_time: time_text(booking.slot_starts_at),
             slot_end_time: time_text(booking.slot_ends_at),
             request_type: booking.request_type.to_string(),
+            about: booking.about().map(String::from),
             status: booking.status,
             decision_id: decision_id.map(Uuid::from),
             status_reason: booking.status_reason.clone(),

@@ -20,6 +20,7 @@ use super::record::{
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
 use crate::bookings::lists::decisions_of;
+use crate::bookings::record::about_in;
 use crate::bookings::record::{Booking, BookingStatus, is_deferred_by_closure, recommendation_of};
 use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, on_behalf_of};
@@ -210,6 +211,8 @@ fn item(
         chair_of(policy, (&attended.sitting, booking.session.as_ref()), &there, &attended.names);
     let chair =
         chair.map(|(role, name)| MinutesPerson { role, name, booking_id: None, capacity: None });
+    let sent = heard.decision.as_ref().and_then(|it| it.0.details().facts).unwrap_or_default();
+    let about = about_in(&sent, &booking.facts);
     let minuted = |one: Made| made(policy, one, chair.as_ref());
     let mut recommendation = heard.recommendation.map(minuted);
     let decision = heard.decision.map(minuted).or_else(|| recommendation.take());
@@ -232,6 +235,7 @@ fn item(
         recommendation,
         postponed: booking.status_reason.clone().filter(|_| deferred),
         privileged: known.and_then(|known| known.privileged.clone()),
+        about,
         discussed_with: known.and_then(|known| known.discussed_with),
         earlier_wordings: Vec::new(),
     }

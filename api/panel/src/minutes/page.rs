@@ -55,7 +55,9 @@ pub(crate) fn minutes(
     let all: Vec<&MinutesItem> = items(shown, restricted).collect();
     let is_restricted = |item: &MinutesItem| shown.restricted.contains(&item.case_id);
     let is_one_item = |one: &&MinutesItem, next: &&MinutesItem| {
-        one.is_heard_with(next) && !restricted && one.request_type == next.request_type
+        one.is_heard_with(next)
+            && !restricted
+            && (&one.request_type, &one.about) == (&next.request_type, &next.about)
     };
     let mut number = 0;
     for together in all.chunk_by(is_one_item) {
@@ -136,6 +138,7 @@ fn people(document: &mut Document, policy: &Policy, title: &str, people: &[Minut
 fn heard(document: &mut Document, policy: &Policy, together: &[&MinutesItem], names_chair: bool) {
     let Some(first) = together.first() else { return };
     let mut lines = vec![format!("Request: {}", label(policy, first.request_type.as_str()))];
+    lines.extend(first.about.as_ref().map(|it| format!("About: {}", label(policy, it.as_str()))));
     lines.extend(first.starts_at.map(|time| format!("Time: {}", time.format("%H:%M"))));
     let chair = first.chair.as_ref().filter(|_| names_chair);
     lines.extend(chair.map(|chair| format!("Chair: {}", named(policy, chair))));

@@ -140,6 +140,9 @@ pub struct MinutesItem {
     pub postponed: Option<String>,
     /// Legally privileged text.
     pub privileged: Option<String>,
+    /// The option or the carers that the hearing was about, if its booking or decision says so.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) about: Option<Code>,
     /// The booking of the sibling for which the discussion was typed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) discussed_with: Option<BookingId>,

@@ -173,6 +173,11 @@ pub struct MinutesItemView {
     #[rule(len(1, 80))]
     #[schema(example = "permanent_fostering_match")]
     pub request_type: String,
+    /// The option or the carers that the hearing is about; null if the booking does not say.
+    #[rule(len(1, 80))]
+    #[schema(example = "next_carers")]
+    #[value(item.about.as_ref().map(ToString::to_string))]
+    pub about: Option<String>,
     /// Start of the slot, in local time.
     #[rule(len(5, 5))]
     #[schema(example = "13:30")]

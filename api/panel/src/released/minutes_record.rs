@@ -179,6 +179,7 @@ impl From<MinutesItem> for live::MinutesItem {
             recommendation: released.recommendation,
             postponed: released.postponed,
             privileged: released.privileged,
+            about: None,
             discussed_with: None,
             earlier_wordings: Vec::new(),
         }

@@ -88,6 +88,10 @@ pub struct AgendaEntry {
     #[rule(len(1, 80))]
     #[schema(example = "permanent_fostering_match")]
     pub request_type: String,
+    /// The option or the carers that the hearing is about; null if the booking does not say.
+    #[rule(len(1, 80))]
+    #[schema(example = "next_carers")]
+    pub about: Option<String>,
     /// Outcome; null until the booking is decided.
     #[rule(len(1, 80))]
     #[schema(example = "approved")]
@@ -151,6 +155,7 @@ impl AgendaEntry {
             slot_start_time: time_text(booking.slot_starts_at),
             slot_end_time: time_text(booking.slot_ends_at),
             request_type: booking.request_type.to_string(),
+            about: booking.about().map(String::from),
             outcome: booking.status_reason.clone().filter(|_| decided),
             decision_id: listed.decision_id.map(Uuid::from),
             operations,

@@ -14,6 +14,7 @@ use permanence_panel::letters::sample::rulebook_errors;
 use permanence_plugin::build::Compiled;
 
 use super::clauses::{Shown, try_clauses};
+use super::trial::errors_of_code;
 use super::{counted, listed, read};
 use crate::cli::Failure;
 use crate::cli::rulebooks::library;
@@ -108,6 +109,15 @@ pub(super) fn prove(
     };
     if !examples.failures.is_empty() {
         return Err(listed(&examples.failures, "failed example"));
+    }
+    for policy in compiled.policy.editions().iter().filter(|_| !lacks_code) {
+        let errors = errors_of_code(policy, |clause, question| {
+            let asked = Asked { edition: policy.rulebook.edition.id.clone(), question };
+            council.evaluate_clause_here(clause, &asked).map(drop).map_err(|it| it.to_string())
+        })?;
+        if !errors.is_empty() {
+            return Err(listed(&errors, "failed clause"));
+        }
     }
     if lacks_code {
         let (passed, left) =

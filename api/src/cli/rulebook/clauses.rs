@@ -12,7 +12,7 @@ use permanence_core::{Code, FactName};
 use permanence_plugin::build::Compiled;
 
 use super::counted;
-use super::trial::{Trial, is_technical, never_known};
+use super::trial::{Trial, is_technical, never_known, table};
 use crate::cli::Failure;
 
 /// How much is said about the clauses.
@@ -31,7 +31,7 @@ pub(super) fn try_clauses(
     out: &mut impl Write,
 ) -> Result<Vec<String>, Failure> {
     let (mut seen, mut warnings, mut with_returns) = (BTreeSet::new(), Vec::new(), Vec::new());
-    let (proved, mut left_out) = (compiled.shown_by_stories(), 0);
+    let (proved, mut left_out, mut rows) = (compiled.shown_by_stories(), 0, Vec::new());
     for policy in compiled.policy.editions().iter().rev() {
         let clauses: Vec<&Clause> =
             policy.rulebook.clauses.iter().filter(|it| seen.insert(&it.id)).collect();
@@ -52,6 +52,13 @@ pub(super) fn try_clauses(
             with_returns.extend(works_with_returns(policy, clause).then(|| id.as_str()));
             let mut lines = Vec::new();
             if place.is_some() && shown != Shown::Nothing {
+                let row = trial.row(clause)?;
+                let has_row = row.is_some();
+                rows.extend(row);
+                if has_row && shown == Shown::Sentences {
+                    writeln!(out, "\n{id}: {}", clause.says.trim())?;
+                    continue;
+                }
                 lines = trial.sentences(clause, shown == Shown::Details)?;
             }
             match shown {
@@ -61,6 +68,13 @@ pub(super) fn try_clauses(
             }
             lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
         }
+    }
+    if !rows.is_empty() {
+        writeln!(
+            out,
+            "\nAn invented child meets each clause, and then their life goes on:\n\n{}",
+            table(&rows).join("\n")
+        )?;
     }
     if shown == Shown::Details {
         let own = if with_returns.is_empty() { "none".to_owned() } else { with_returns.join(", ") };

@@ -167,6 +167,7 @@ diesel::table! {
         updated_at -> Stamp,
         withdrawn_on -> Nullable<Date>,
         recommends -> Bool,
+        upgraded -> Bool,
     }
 }
 

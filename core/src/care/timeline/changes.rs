@@ -1,6 +1,7 @@
 //! When one plan, placement or legal status follows another, and which records were made for the new one.
 //!
-//! No record says what it was made for, so its day decides: it belongs to the span whose first day is nearer.
+//! A meeting or a date does not say what it was for, so it belongs to the span whose first day is nearer. A hearing
+//! [does say](super::About).
 
 use chrono::{Days, NaiveDate};
 

@@ -36,6 +36,8 @@ pub struct Home {
     pub code: Option<Placement>,
     /// Whether it is recorded as long-term foster care.
     pub is_long_term: bool,
+    /// Whether the child came because the placement before it broke down.
+    pub follows_breakdown: bool,
 }
 
 /// How the child came to a placement.
@@ -100,6 +102,7 @@ impl Timeline {
                 group: group(episode),
                 code,
                 is_long_term: code.and_then(Placement::is_long_term_fostering) == Some(true),
+                follows_breakdown: false,
             };
             self.place(home, change(before, episode, was_away));
             (before, was_away) = (Some(episode), false);
@@ -112,11 +115,13 @@ impl Timeline {
         match time.placements.last_mut() {
             Some(_) if change == Change::None && home.group.is_none() => return,
             Some(last) if change == Change::None => {
-                *last = Home { started_on: last.started_on, ..home };
+                let Home { started_on, follows_breakdown, .. } = *last;
+                *last = Home { started_on, follows_breakdown, ..home };
             }
             last => {
                 last.into_iter().for_each(|last| last.ended_on = Some(on));
-                time.placements.push(home);
+                time.placements
+                    .push(Home { follows_breakdown: change == Change::Breakdown, ..home });
             }
         }
         let mut ended = before.scopes();

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use serde_json::{Value, json};
 
-use super::Timeline;
+use super::{Timeline, is_same_plan};
 use crate::care::{PlacementGroup, Settled, Teller, Told};
 use crate::contract::fact;
 use crate::scope::Scope;
@@ -96,9 +96,10 @@ impl Plan {
     }
 
     fn is_continued_by(&self, entry: &PlanEntry) -> bool {
-        let is_same = self.option().zip(entry.option.as_deref()).is_none_or(|(own, other)| {
-            own == other || (self.is_for_adoption() && is_adoption_option(other))
-        });
+        let is_same = self
+            .option()
+            .zip(entry.option.as_deref())
+            .is_none_or(|(own, other)| is_same_plan(own, other));
         is_same && self.ended_on.is_none_or(|end| entry.on.pred_opt() <= Some(end))
     }
 

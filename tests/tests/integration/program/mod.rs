@@ -6,6 +6,7 @@ mod coverage;
 mod evaluate;
 pub(crate) mod faults;
 mod first_use;
+mod included_councils;
 mod installing;
 mod operating;
 mod plugin_authors;

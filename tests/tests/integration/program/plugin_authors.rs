@@ -133,4 +133,36 @@ fn a_new_plugin_builds_from_what_the_command_wrote() {
     let printed = follow(&tutorial, &written);
     assert!(printed.contains("1 story passed") && !printed.contains("warning"), "{printed}");
     assert!(printed.ends_with(&blocks(&tutorial, "text")), "{printed}");
+
+    add_threshold_with_misspelt_value(&written);
+    cargo(&["build"]);
+    let mut check = Command::new(library("permanence"));
+    check.current_dir(&written).args(["rulebook", "check", "rulebook", "--library"]).arg(file);
+    let printed = String::from_utf8(check.output().unwrap().stderr).unwrap();
+    assert!(
+        printed.contains("would stop the weekly list") && printed.contains("young_limit"),
+        "{printed}"
+    );
+}
+
+/// The clause has no example, and the code reads the value only for some children.
+fn add_threshold_with_misspelt_value(plugin: &Path) {
+    let code = r#"
+fn young(child: &typed::Child, values: &typed::Values) -> typed::Outcome<typed::Threshold> {
+    if !child.is_under(typed::LegalStatus::Section20)? {
+        return Ok(typed::Threshold::DoesNotApply);
+    }
+    let limit = values.period(if child.age()? < 5 { "young_limit" } else { "limit" })?;
+    Ok(typed::Threshold::After(child.legal_status_started_on()?, limit))
+}"#;
+    let clause = "clauses:
+  - id: ANY-YOUNG-01
+    says: No child stays long under section 20.
+    coded: { threshold: young }
+    values: { yong_limit: 3 calendar_months, limit: 6 calendar_months }
+";
+    let source = fs::read_to_string(plugin.join("src/lib.rs")).unwrap();
+    let source = source.replace("_ =>", r#""young" => typed::answer(context, rule, young), _ =>"#);
+    fs::write(plugin.join("src/lib.rs"), source + code).unwrap();
+    fs::write(plugin.join("rulebook/young.yaml"), clause).unwrap();
 }

@@ -108,12 +108,12 @@ fn the_blocks_of_the_tutorial_are_a_rulebook_without_mistakes() {
         fs::write(&file, &text).unwrap();
         permanence_plugin::build::compile(&file).unwrap();
     }
-    text.extend(blocks("rulebook-guide.md", "anytown.yaml"));
+    text.extend(blocks("rulebook-developers.md", "anytown.yaml"));
     text.push_str("stories: stories\n");
     fs::write(&file, text).unwrap();
     let story = "stories/meeting.yaml";
     fs::create_dir(folder.path().join("stories")).unwrap();
-    fs::write(folder.path().join(story), blocks("rulebook-guide.md", story).concat()).unwrap();
+    fs::write(folder.path().join(story), blocks("rulebook-developers.md", story).concat()).unwrap();
     let checked = run(folder.path(), "check anytown.yaml").unwrap();
     assert!(checked.contains("ANY-MOVES-01: After 2 moves in 12 calendar months"), "{checked}");
     assert!(!checked.contains("warning"), "{checked}");
@@ -148,6 +148,7 @@ fn the_stories_of_the_short_format_pass_on_postgres_in_strict_mode() {
         "examples/spiretown.yaml",
         "../tests/data/policies/short/anytown.yaml",
         "../tests/data/policies/spans/anytown.yaml",
+        "../tests/data/policies/hearings/anytown.yaml",
         "../plugins/sdk/example/anytown.yaml",
     ];
     let books = files.map(|file| {
@@ -200,6 +201,25 @@ fn a_trial_tells_clauses_that_cannot_act_from_those_for_rare_cases() {
 fn only_the_records_of_its_span_meet_a_clause() {
     let checked = run(&docs(), "check ../tests/data/policies/spans/anytown.yaml --quiet").unwrap();
     assert!(checked.contains("5 stories passed") && !checked.contains("warning"), "{checked}");
+}
+
+#[test]
+fn a_hearing_counts_for_what_it_is_about() {
+    let checked = run(&docs(), "check ../tests/data/policies/hearings/anytown.yaml").unwrap();
+    assert!(checked.contains("9 stories passed") && !checked.contains("warning"), "{checked}");
+    let row = checked.lines().find(|it| it.starts_with("ANY-YEAR ")).unwrap();
+    assert!(row.contains("not due     due again"), "{checked}");
+}
+
+#[test]
+fn an_example_with_the_four_weeks_of_earlier_versions_passes_with_a_warning() {
+    let folder = tempdir().unwrap();
+    let text = fs::read_to_string(docs().join("../tests/data/policies/hearings/anytown.yaml"));
+    let text = text.unwrap().replace("stories: stories\n", "");
+    let text = text.replace("status: overdue, due_on", "status: completed_on_time, due_on");
+    fs::write(folder.path().join("anytown.yaml"), text).unwrap();
+    let checked = run(folder.path(), "check anytown.yaml --quiet").unwrap();
+    assert!(checked.contains("this example counts a hearing from before the span"), "{checked}");
 }
 
 #[test]

@@ -87,7 +87,7 @@ pub struct CaseAccessGrant {
     #[schema(example = false)]
     pub excluded: bool,
     /// `read` or `write` lends the case: it is in the person's scope until `untilAt`, whether it is restricted or not.
-    #[schema(value_type = Option<String>, pattern = "^(read|write)$", example = json!(null))]
+    #[schema(value_type = Option<String>, pattern = "^(read|write)$", max_length = 5, example = json!(null))]
     pub loan: Option<LoanKind>,
 }
 

@@ -20,14 +20,17 @@ use permanence_core::contract::{fact, never_supplied};
 use permanence_core::evaluator::{Survey, Verdict};
 use permanence_core::mechanism::Context;
 use permanence_core::rulebook::{Clause, Policy};
-use permanence_core::{FactName, Facts, Question};
+use permanence_core::{ClauseId, FactName, Facts, Question};
 
 use crate::cli::Failure;
 use cases::{Cases, Mode};
+pub(super) use named::{Row, table};
 use values::worded;
 use warnings::{always_unknown, fault, mostly_unknown, names};
 
 const CHILDREN: u64 = 100;
+/// Code has branches that no condition shows.
+const CHILDREN_FOR_CODE: u64 = 500;
 /// Maximum number of rounds with rarer lives for one clause.
 const MAX_ROUNDS: usize = 8;
 const MAX_PEOPLE_SHOWN: usize = 8;
@@ -46,9 +49,7 @@ type Results = [(Question, Verdict)];
 
 impl<'a> Trial<'a> {
     pub fn new(policy: &'a Policy) -> Result<Self, Failure> {
-        let first_day = policy.rulebook.edition.effective_from;
-        let a_year_on = first_day.and_then(|it| it.checked_add_months(Months::new(12)));
-        let as_of = DAY.max(a_year_on).unwrap_or_default();
+        let as_of = day_of_trial(policy);
         let children = (0..CHILDREN).map(|seed| lives::usual(policy, as_of, seed)).try_collect()?;
         Ok(Self { policy, survey: Survey::new(policy), as_of, children })
     }
@@ -79,20 +80,47 @@ impl<'a> Trial<'a> {
         }
     }
 
-    /// What the clause does, in an officer's words. Without `is_detailed`, one in the long form gets none.
+    /// What a deadline or a requirement does when the child's life changes.
+    pub fn row(&self, clause: &Clause) -> Result<Option<Row>, Failure> {
+        let cases = Cases::new(self, clause);
+        if cases.can_be_tried() { named::row(&cases) } else { Ok(None) }
+    }
+
+    /// What the clause does in random cases. Without `is_detailed`, one in the long form gets no sentence.
     pub fn sentences(&self, clause: &Clause, is_detailed: bool) -> Result<Vec<String>, Failure> {
         let mut cases = Cases::new(self, clause);
         if !cases.can_be_tried() || !(cases.is_short || is_detailed) {
             return Ok(Vec::new());
         }
-        let mut lines = named::sentences(&cases)?;
-        if lines.is_empty() || is_detailed {
-            let results = cases.round(Mode::Usual)?;
-            lines.push(format!("of {CHILDREN} invented {}: {}", cases.noun(), counts(&results)));
-            lines.extend(example(&results));
-        }
-        Ok(lines)
+        let results = cases.round(Mode::Usual)?;
+        let counted = format!("of {CHILDREN} invented {}: {}", cases.noun(), counts(&results));
+        Ok([counted].into_iter().chain(example(&results)).collect())
     }
+}
+
+/// Asks each coded clause about invented children, as the weekly list would, and returns the first error of each.
+pub(super) fn errors_of_code(
+    policy: &Policy,
+    ask: impl Fn(&ClauseId, Question) -> Result<(), String>,
+) -> Result<Vec<String>, Failure> {
+    let rules = policy.rules_about_children().into_iter().filter(|it| it.rule.coded().is_some());
+    let clauses: BTreeSet<&ClauseId> = rules.flat_map(|it| &it.clauses).collect();
+    let as_of = day_of_trial(policy);
+    let seeds = (0..CHILDREN_FOR_CODE).filter(|_| !clauses.is_empty());
+    let children: Vec<Facts> = seeds.map(|seed| lives::usual(policy, as_of, seed)).try_collect()?;
+    let first_error = |id: &ClauseId| {
+        let reads = policy.facts_of(id);
+        let error = children
+            .iter()
+            .find_map(|it| ask(id, Question { as_of, facts: it.only(&reads) }).err())?;
+        Some(format!("clause {id} would stop the weekly list. For an invented child: {error}"))
+    };
+    Ok(clauses.into_iter().filter_map(first_error).collect())
+}
+
+fn day_of_trial(policy: &Policy) -> NaiveDate {
+    let first_day = policy.rulebook.edition.effective_from;
+    DAY.max(first_day.and_then(|it| it.checked_add_months(Months::new(12)))).unwrap_or_default()
 }
 
 /// Whether a fact only says which sitting is meant or how far the data reaches, or is a step of an expansion.
@@ -106,7 +134,8 @@ pub(super) fn is_technical(name: &FactName) -> bool {
         fact::DEFERRED_ON,
         "asked_at",
     ];
-    const PARTS: [&str; 7] = [
+    const PARTS: [&str; 8] = [
+        fact::MATCH_ENDED_ON,
         fact::SPAN_CHANGES,
         "_also_before_care",
         "tracked_from",

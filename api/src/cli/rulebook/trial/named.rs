@@ -1,11 +1,11 @@
-//! A few named lives, and whether a clause lists the child in each. An officer can judge these sentences, but not a count.
+//! A few named lives, and whether a clause lists the child in each. An officer can judge these, but not a count.
 
 use chrono::{NaiveDate, TimeDelta};
 use itertools::{Itertools as _, iproduct};
 use permanence_cases::child::Child;
 use permanence_core::care::{LegalStatus, Placement};
 use permanence_core::mechanism::Mechanism;
-use permanence_core::{Code, FactName, PermanenceOption, Question};
+use permanence_core::{ClauseId, Code, FactName, PermanenceOption, Question};
 use serde_json::json;
 
 use super::cases::Cases;
@@ -22,6 +22,8 @@ const DONE: i64 = 131;
 const GOES_HOME: i64 = 200;
 const CHANGE: i64 = 300;
 const ASKED: [i64; 3] = [360, 700, 1_400];
+/// The days from [`DONE`] on come so much later in a second try, for a step that does not count before its time.
+const DELAYS: [i64; 2] = [0, 730];
 /// The age in days at that admission, and whether the child moves often: two schoolchildren, a baby and three teenagers.
 const CHILDREN: [(i64, bool); 6] =
     [(2_200, false), (2_200, true), (30, false), (4_800, false), (5_750, false), (6_120, false)];
@@ -35,16 +37,18 @@ enum Life {
     Returns,
     NewPlan,
     NewStatus,
+    Refused,
 }
 
-/// The lives in which the step was taken.
-const AFTER_THE_STEP: [(Life, &str); 6] = [
-    (Life::Stays, "nothing changes"),
-    (Life::Breakdown, "the placement breaks down"),
-    (Life::Returns, "the child goes home and comes back"),
-    (Life::NewPlan, "the plan changes"),
-    (Life::NewStatus, "the legal status changes"),
-    (Life::PlannedMove, "a planned move follows three days after it was repeated"),
+/// The lives in which the step was taken, each with the title of its column.
+const AFTER_THE_STEP: [(Life, &str); 7] = [
+    (Life::Stays, "no change"),
+    (Life::PlannedMove, "planned move"),
+    (Life::Breakdown, "breakdown"),
+    (Life::Returns, "back in care"),
+    (Life::NewPlan, "new plan"),
+    (Life::NewStatus, "new status"),
+    (Life::Refused, "refused later"),
 ];
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -55,6 +59,31 @@ enum Fate {
     NotListed,
 }
 
+/// What a clause does in each life.
+pub(in crate::cli::rulebook) struct Row(ClauseId, Vec<Option<Fate>>);
+
+/// The lines of a table of clauses and lives.
+pub(in crate::cli::rulebook) fn table(rows: &[Row]) -> Vec<String> {
+    let width = rows.iter().map(|it| it.0.as_str().len()).max().unwrap_or_default();
+    let line = |first: &str, cells: Vec<&str>| {
+        let padded = cells
+            .iter()
+            .zip(AFTER_THE_STEP)
+            .map(|(cell, (_, title))| format!("{cell:0$}", title.len().max("next round".len())));
+        format!("{first:width$}  {}", padded.format("  ")).trim_end().to_owned()
+    };
+    let word = |fate: &Option<Fate>| match fate {
+        Some(Fate::Listed) => "due again",
+        Some(Fate::Unknown) => "unknown",
+        Some(Fate::NextRound) => "next round",
+        Some(Fate::NotListed) => "not due",
+        None => "-",
+    };
+    let rows =
+        rows.iter().map(|Row(id, fates)| line(id.as_str(), fates.iter().map(word).collect()));
+    std::iter::once(line("", AFTER_THE_STEP.map(|it| it.1).to_vec())).chain(rows).collect()
+}
+
 /// A child to whom the clause may apply.
 struct Setting<'a> {
     cases: &'a Cases<'a>,
@@ -62,6 +91,7 @@ struct Setting<'a> {
     steps: &'a [Step<'a>],
     /// Those that it needs in order to apply.
     others: &'a [Step<'a>],
+    delay: i64,
     age: i64,
     has_moved: bool,
     status: LegalStatus,
@@ -69,8 +99,8 @@ struct Setting<'a> {
     option: &'a str,
 }
 
-/// What a clause does in each life. Empty if no child is found whom it lists until the step is taken.
-pub(super) fn sentences(cases: &Cases<'_>) -> Result<Vec<String>, Failure> {
+/// `None` if no child is found whom the clause lists until the step is taken.
+pub(super) fn row(cases: &Cases<'_>) -> Result<Option<Row>, Failure> {
     let (policy, values) = (cases.trial.policy, &cases.values);
     let sources = |name: FactName| {
         policy.dictionary().derived_from(name.as_str()).map_or(vec![name], <[_]>::to_vec)
@@ -82,7 +112,7 @@ pub(super) fn sentences(cases: &Cases<'_>) -> Result<Vec<String>, Failure> {
         names.filter_map(|name| Step::giving(policy, name)).collect()
     });
     if !cases.is_about_children || !cases.is_short || steps.is_empty() {
-        return Ok(Vec::new());
+        return Ok(None);
     }
     let named = values.named(Some("options"));
     let options = named
@@ -97,13 +127,16 @@ pub(super) fn sentences(cases: &Cases<'_>) -> Result<Vec<String>, Failure> {
         .chain([LegalStatus::InterimCareOrder, LegalStatus::PlacementOrder]);
     let placements =
         values.placements().pop().into_iter().chain([Placement::Foster, Placement::FosterLongTerm]);
-    for (option, status, placement, (age, has_moved)) in
-        iproduct!(options.dedup(), statuses, placements, CHILDREN)
+    // The other records can also be those that end the clause.
+    let others = [&others[..], &[]].into_iter().dedup();
+    for (delay, others, option, status, placement, (age, has_moved)) in
+        iproduct!(DELAYS, others, options.dedup(), statuses, placements, CHILDREN)
     {
         let setting = Setting {
             cases,
             steps: &steps,
-            others: &others,
+            others,
+            delay,
             age,
             has_moved,
             status,
@@ -113,41 +146,32 @@ pub(super) fn sentences(cases: &Cases<'_>) -> Result<Vec<String>, Failure> {
         if setting.fate(Life::NotDone)? == Fate::Listed
             && setting.fate(Life::Stays)? > Fate::Unknown
         {
-            return setting.sentences();
+            return setting.row().map(Some);
         }
     }
-    Ok(Vec::new())
+    Ok(None)
 }
 
 impl Setting<'_> {
-    fn sentences(&self) -> Result<Vec<String>, Failure> {
-        let mut lives = Vec::new();
-        for (life, words) in AFTER_THE_STEP {
-            lives.push((self.fate(life)?, words));
-        }
-        lives.sort_by_key(|(fate, _)| *fate);
-        let sentence = |same: &[(Fate, &str)]| {
-            let fate = match same.first()?.0 {
-                Fate::Listed => "it is due again",
-                Fate::Unknown => "the child is under missing data",
-                Fate::NextRound => "only the next round is due",
-                Fate::NotListed => "the child is not listed",
-            };
-            Some(format!(
-                "Once it is done, {fate} if: {}.",
-                same.iter().map(|(_, words)| words).join("; ")
-            ))
-        };
-        Ok(lives.chunk_by(|one, next| one.0 == next.0).filter_map(sentence).collect())
+    fn row(&self) -> Result<Row, Failure> {
+        let can_be_lived = |life: Life| life != Life::Refused || self.refusals().next().is_some();
+        let fates =
+            AFTER_THE_STEP.map(|(life, _)| can_be_lived(life).then(|| self.fate(life)).transpose());
+        Ok(Row(self.cases.clause.id.clone(), fates.into_iter().try_collect()?))
+    }
+
+    fn refusals(&self) -> impl Iterator<Item = Step<'_>> {
+        self.steps.iter().filter_map(|it| it.refused(self.cases.trial.policy))
     }
 
     fn day(&self, number: i64) -> NaiveDate {
-        self.cases.trial.as_of + TimeDelta::days(number)
+        self.cases.trial.as_of
+            + TimeDelta::days(number + if number >= DONE { self.delay } else { 0 })
     }
 
     fn fate(&self, life: Life) -> Result<Fate, Failure> {
         let (Cases { trial, rules, clause, .. }, child) = (self.cases, self.child(life)?);
-        let last_done = self.day(if life == Life::PlannedMove { CHANGE - 3 } else { DONE });
+        let last_done = self.day(if life == Life::Refused { CHANGE } else { DONE });
         let next_round = rules.iter().find_map(|rule| match &rule.rule {
             Mechanism::DueDate(due) if life != Life::NotDone => due.then_every?.from(last_done),
             _ => None,
@@ -199,8 +223,8 @@ impl Setting<'_> {
         if life != Life::NotDone {
             take(self.steps, DONE);
         }
-        if life == Life::PlannedMove {
-            take(self.steps, CHANGE - 3);
+        if life == Life::Refused {
+            take(&Vec::from_iter(self.refusals()), CHANGE);
         }
         Ok(child)
     }
@@ -211,10 +235,6 @@ impl Setting<'_> {
         let status = statuses
             .find(|it| life == Life::NewStatus && *it != self.status)
             .unwrap_or(self.status);
-        let is_for_good = self.placement == Placement::Foster
-            && self.steps.iter().any(|it| matches!(it, Step::Hearing(..)))
-            && self.option == PermanenceOption::PERMANENT_FOSTERING.code();
-        let planned = if is_for_good { Placement::FosterLongTerm } else { self.placement };
         // Each has its first day, its start, the reason of a move to it, and its placement.
         let mut episodes = vec![(0, "S", None, self.placement)];
         episodes.extend(
@@ -225,10 +245,10 @@ impl Setting<'_> {
         );
         episodes.extend(match life {
             Life::Breakdown => Some((CHANGE, "P", Some("CREQB"), self.placement)),
-            Life::PlannedMove => Some((CHANGE, "P", Some("CARPL"), planned)),
+            Life::PlannedMove => Some((CHANGE, "P", Some("CARPL"), self.placement)),
             Life::Returns => Some((CHANGE, "S", None, self.placement)),
             Life::NewStatus => Some((CHANGE, "L", None, self.placement)),
-            Life::NotDone | Life::Stays | Life::NewPlan => None,
+            Life::NotDone | Life::Stays | Life::NewPlan | Life::Refused => None,
         });
         for (index, (first, start, _, placement)) in episodes.iter().copied().enumerate() {
             let next = episodes.get(index + 1);

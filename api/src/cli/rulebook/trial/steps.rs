@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use itertools::iproduct;
 use permanence_cases::child::Child;
+use permanence_core::contract::code::is_unfavourable;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::{fact, origin};
 use permanence_core::facts::FactType;
@@ -60,6 +61,14 @@ impl<'a> Step<'a> {
             }
             _ => None,
         }
+    }
+
+    /// The same hearing with a refusal, if this is one and its panel can refuse.
+    pub fn refused(self, policy: &'a Policy) -> Option<Self> {
+        let Self::Hearing(code, request, _) = self else { return None };
+        let outcomes = allowed(policy, policy.panel(Some(code.as_str()))?, fact::OUTCOME);
+        let outcome = outcomes.into_iter().find(|it| is_unfavourable(policy.dictionary(), it))?;
+        Some(Self::Hearing(code, request, outcome))
     }
 
     pub fn take(self, child: &mut Child, day: NaiveDate) {

@@ -25,13 +25,13 @@ before_facts: |
 
 facts: [
   age, date_of_birth, service, looked_after, became_looked_after_on, left_care_on, legal_status, legal_status_started_on, interim_care_order_on, eligible_child_on,
-  placement_type, provider_type, placement_started_on, placement_moves, matched, permanence_achieved,
+  placement_type, provider_type, placement_started_on, placement_moves, matched, long_term_since, match_ended_on, permanence_achieved,
   reviews, first_statutory_review_on, second_statutory_review_on,
   shobpa_decision_on, placement_order_on, placement_order_revoked_on, matched_on, placed_for_adoption_on, returned_from_adopters_on,
   adoption_order_on, special_guardianship_order_on, child_arrangements_order_on,
   has_permanence_plan, option, option_chosen_on, permanence_plan_on, fallback_options,
   planning_meetings, single_assessment_completed_on, panel_decisions, recommended_on,
-  panel_date, chair, present, request_type, requested_by, booked_on, documents, legal_advice, outcome, decided_on, decided_by,
+  panel_date, chair, present, request_type, hearing_about, requested_by, booked_on, documents, legal_advice, outcome, decided_on, decided_by,
   decided_outside_panel,
   ]
 

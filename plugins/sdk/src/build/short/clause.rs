@@ -291,6 +291,8 @@ impl Expansion<'_> {
 impl ShortClause {
     /// Starts each clock that names no date on the first day of the span.
     fn start_with_span(&mut self) {
+        let conditions = read_by(self.when.iter().chain(&self.until));
+        self.due.iter_mut().for_each(|due| due.conditions = Vec::from_iter(conditions.clone()));
         let Some(per) = self.per else { return };
         self.due.iter_mut().for_each(|due| due.set_per(per));
         if self.about == Subject::Child {

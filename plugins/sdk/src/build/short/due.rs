@@ -2,12 +2,14 @@
 
 mod hearings;
 mod met;
+mod need;
 mod window;
 
 use permanence_core::FactName;
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::condition::{Condition, Test};
 use permanence_core::contract::fact;
+use permanence_core::contract::hearings::Part;
 use permanence_core::rulebook::Step;
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -20,6 +22,9 @@ pub(super) use hearings::{Hearings, Reach};
 use met::{Hearing, Met};
 pub(super) use window::NUMBERED_REVIEWS;
 
+/// What a fact of the server says about some hearings, with the first day of its span.
+pub(super) type Asked = (Hearings, Part, Option<FactName>);
+
 /// A deadline: `within`, `before` or `by`. With none of them it is due on the first day of the span under `per`. It is met by anything on or before its day, and is not moved
 /// for weekends or bank holidays.
 #[derive(Deserialize, JsonSchema)]
@@ -28,6 +33,8 @@ pub(super) use window::NUMBERED_REVIEWS;
 pub(super) struct Due {
     /// It is due this long after `of`, such as `10 working_days`.
     within: Option<Offset>,
+    /// Nothing counts until this long after `of`, such as `12 calendar_months`. It is due on that day, or `within` counts from it.
+    after: Option<Offset>,
     /// It is due this long before `of`.
     before: Option<Offset>,
     /// The date to count from. Nothing is due while there is none. Default: the first day of the span under `per`.
@@ -38,7 +45,7 @@ pub(super) struct Due {
     then_every: Option<Offset>,
     /// What meets it: a date, a list of dates such as `planning_meetings`, or a hearing. One of several is enough.
     met_by: Many<Either<FactName, Hearing>>,
-    /// How long before `of` or `by` something can have been [done for it](rulebook.md#what-was-done-beforehand), or `none`. Default before a span: 4 weeks.
+    /// How long before `of` or `by` something can have been [done for it](rulebook.md#what-was-done-beforehand), or `none`. Default before a span: 4 weeks, but a hearing counts by what it is about.
     #[schemars(with = "Option<String>")]
     beforehand: Option<Beforehand>,
     /// Long form: without `per`, whether it is also met by something before the day of `of`. Default: yes, but with `within` not by a hearing or an entry of a list.
@@ -53,6 +60,9 @@ pub(super) struct Due {
     /// That of its clause.
     #[serde(skip)]
     per: Option<Per>,
+    /// The facts that `when` and `until` of its clause read.
+    #[serde(skip)]
+    pub conditions: Vec<FactName>,
 }
 
 /// A period, which can be `none`.
@@ -98,7 +108,7 @@ impl Due {
     /// Makes it a deadline of each such span.
     pub fn set_per(&mut self, per: Per) {
         self.per = Some(per);
-        match self.within.or(self.before) {
+        match self.within.or(self.before).or(self.after) {
             _ if self.anchor().is_some() => {}
             Some(_) => self.of = per.start(),
             None => self.by = per.start(),
@@ -115,7 +125,7 @@ impl Due {
 
     /// The last lawful day for the review that it is due by or before.
     pub fn at_the_latest(&self) -> Option<FactName> {
-        england::at_the_latest(self.anchor().filter(|_| self.within.is_none())?)
+        england::at_the_latest(self.anchor().filter(|_| self.within.or(self.after).is_none())?)
     }
 }
 
@@ -123,10 +133,20 @@ impl Expansion<'_> {
     pub(super) fn deadline(&mut self, due: &Due, source: &Node) -> Option<Deadline> {
         let (within, before) =
             (self.positive(due.within, source), self.positive(due.before, source));
-        let (anchor, offset) = match (within, before, &due.of, &due.by) {
+        let (after, no_days) =
+            (self.positive(due.after, source), Offset { amount: 0, unit: Unit::CalendarDays });
+        if after.is_some()
+            && (due.before.or(due.not_earlier_than).is_some()
+                || due.by.is_some()
+                || due.beforehand.is_some())
+        {
+            return self.refuse(source, "after does not go with before, by or beforehand.");
+        }
+        let (anchor, offset) = match (within.or(after.and(Some(no_days))), before, &due.of, &due.by)
+        {
             (Some(within), None, Some(of), None) => (of, within),
             (None, Some(before), Some(of), None) => (of, backwards(before)),
-            (None, None, None, Some(by)) => (by, Offset { amount: 0, unit: Unit::CalendarDays }),
+            (None, None, None, Some(by)) => (by, no_days),
             _ => {
                 return self.refuse(source, "due needs within and of, before and of, or by alone. With per on the clause, of can be left out.");
             }
@@ -143,7 +163,13 @@ impl Expansion<'_> {
         }
         let met = self.met_by(due, anchor, source)?;
         let then_every = self.positive(due.then_every, source);
-        let mut from = vec![json!({ "fact": anchor, "offset": offset })];
+        let mut from = vec![json!({ "fact": anchor, "offset": after.unwrap_or(offset) })];
+        if let Some((after, within)) = after.zip(within) {
+            let day = json!({ "first_of": [{ "when": { "fact": anchor, "known": true }, "fact": anchor }], "offset": after, "planned": true, "if_unknown": "ignore" });
+            from.insert(0, json!({ "fact": self.step(day, source), "offset": within }));
+        } else if after.is_none() {
+            from.splice(..0, self.before_moves(due, &met, offset, source));
+        }
         if let Some(lawful) = due.at_the_latest() {
             // `by` the second review was released with this start. Without a first review its child is under missing data.
             from.push(match due.by.as_ref().is_some_and(|it| it == fact::SECOND_STATUTORY_REVIEW_ON) {
@@ -174,8 +200,9 @@ impl Expansion<'_> {
             "from": from,
             "started_when": due.started_when.clone().or_else(|| self.started_when(anchor)),
             "met_by": met.counting,
-            "since_start": !due.earlier_counts.unwrap_or(looks_back || !met.recurs || within.is_none() || due.not_earlier_than.is_some()),
+            "since_start": after.is_none() && !due.earlier_counts.unwrap_or(looks_back || !met.recurs || within.is_none() || due.not_earlier_than.is_some()),
             "then_every": then_every,
+            "not_before": self.after_loss(due, &met, source),
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
         let is_step = !met.facts.iter().all(|fact| self.is_imported(fact));

@@ -62,7 +62,9 @@ impl Expansion<'_> {
     fn warn_of_clock(&mut self, clause: &Node, clock: &Node) {
         if let Some(met) = clock.get("then_every").and(clock.get("met_by"))
             && met.word().is_some_and(|it| {
-                self.own_fact(it).is_none() && self.is_imported(it) && !self.recurs(it)
+                self.own_fact(it).is_none()
+                    && (self.is_imported(it) || it == fact::PERMANENCE_PLAN_ON)
+                    && !self.recurs(it)
             })
         {
             let text = "this happens only once, so the deadline would then stay overdue. With then_every write a list, such as reviews or planning_meetings.";
@@ -90,6 +92,15 @@ impl Expansion<'_> {
         {
             let text = "say how old a hearing or a meeting may be, or an old one also meets each later date. Add beforehand with a period.";
             self.draft.report.warn(&met.at, text);
+        }
+        if let Some(hearing) = clock
+            .get("met_by")
+            .filter(|it| it.get("agreed_at").is_some() && it.get("for").is_none())
+            && says(clause, &["match", "matches", "matched"])
+            && per(clause) != Some(Per::Placement)
+        {
+            let text = "any agreement meets this, and it outlives a breakdown. Name the match under for, such as permanent_fostering_match.";
+            self.draft.report.warn(&hearing.at, text);
         }
         self.warn_of_span(clause, clock);
         let tested = clause.get("when").map(Node::all).unwrap_or_default();

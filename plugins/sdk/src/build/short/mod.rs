@@ -28,7 +28,7 @@ use super::examples::Example;
 use super::report::Report;
 use super::yaml::{At, Content, Node, suggestion};
 use forms::Either;
-pub(super) use per::Per;
+pub(super) use per::{BY_DATE, Per};
 use values::Values;
 
 /// The keys that only this format has.
@@ -140,12 +140,19 @@ pub(super) fn editions(
             new_codes: Vec::new(),
             new_facts: BTreeMap::new(),
             of_panels: BTreeSet::new(),
+            of_hearings: Vec::new(),
         };
         // The texts of a panel use the labels of the council's codes.
         let entries = files.iter().flat_map(Node::entries);
         let (codes, others): (Vec<_>, Vec<_>) =
             entries.partition(|(key, _)| key.word() == Some("codes"));
-        for (key, content) in codes.into_iter().chain(others) {
+        let lists =
+            codes.into_iter().flat_map(|(_, it)| expansion.draft.report.entries("codes", it));
+        let mut lists: Vec<_> = lists.collect();
+        // Codes can be added to a list that another file has written out.
+        lists.sort_by_key(|(_, list)| list.get("codes").is_none());
+        lists.into_iter().for_each(|(name, list)| expansion.codes(name, list));
+        for (key, content) in others {
             expansion.add(key, content);
         }
         editions.push(expansion.finish(start));
@@ -177,6 +184,8 @@ struct Expansion<'a> {
     new_facts: BTreeMap<String, Node>,
     /// The ids that panels gave to their clauses, each with the entry that it is about.
     of_panels: BTreeSet<(ClauseId, String)>,
+    /// The facts on hearings that clauses share, each after what it is for.
+    of_hearings: Vec<(due::Asked, String)>,
 }
 
 impl Expansion<'_> {
@@ -205,11 +214,6 @@ impl Expansion<'_> {
             "practice" => {
                 for (name, limit) in self.draft.report.entries("practice", content) {
                     self.practice(name, limit);
-                }
-            }
-            "codes" => {
-                for (name, list) in self.draft.report.entries("codes", content) {
-                    self.codes(name, list);
                 }
             }
             _ => self.draft.add(key, content, &KEYS),
@@ -257,12 +261,19 @@ impl Expansion<'_> {
             };
             (code.clone(), entry)
         });
+        let entries: Vec<(Node, Node)> = entries.collect();
+        if let Some(own) = self.draft.rulebook.codes.get_mut(word) {
+            for (code, entry) in &entries {
+                let read = self.draft.report.read(code).zip(self.draft.report.read(entry));
+                if read.is_some_and(|(code, entry)| own.codes.insert(code, entry).is_some()) {
+                    self.draft.report.error(&code.at, format!("this code is in {word} twice."));
+                }
+            }
+            return;
+        }
         let mut long =
             Node::from_json(json!({ "title": known.title, "open": known.open }), &list.at);
-        long.set_default(
-            "codes",
-            Node { at: list.at.clone(), content: Content::Map(entries.collect()) },
-        );
+        long.set_default("codes", Node { at: list.at.clone(), content: Content::Map(entries) });
         self.draft.define("codes", name, &long);
     }
 
@@ -300,6 +311,7 @@ impl Expansion<'_> {
     }
 
     fn finish(mut self, start: &At) -> Rulebook {
+        self.check_stated_deadlines();
         let known = Vocabulary::shared().with_lists(&self.draft.rulebook.codes);
         for (name, fact) in std::mem::take(&mut self.new_facts) {
             if !known.facts().contains_key(&*name)

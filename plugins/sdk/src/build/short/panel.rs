@@ -12,12 +12,13 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use permanence_core::calendar::Offset;
 use permanence_core::mechanism::QuorumNeed;
+use permanence_core::rulebook::Post;
 use permanence_core::vocabulary::{CodeEntry, Vocabulary};
 use permanence_core::{ClauseId, Code};
 use schemars::JsonSchema;
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::clause::{all_of, extend};
 use super::example::ShortExample;
@@ -57,8 +58,8 @@ pub(super) struct ShortPanel {
     chair: Many<Code>,
     /// The first of these roles must be independent. Otherwise the attendance has a finding, and the panel can still decide.
     independent_chair: bool,
-    /// The roles of its other members; list a role twice if it has two seats. Only members count for the quorum.
-    members: Many<Code>,
+    /// The roles of its other members; list a role twice if it has two seats. Only members count for the quorum. In the long form, an entry is a post with its `part`.
+    members: Many<Either<Code, Post>>,
     /// Who must be present. Without them the panel can only postpone an item.
     quorum: Many<QuorumNeed>,
     /// Who should also be present. Without them the attendance has a finding, and the panel can still decide.
@@ -81,6 +82,11 @@ pub(super) struct ShortPanel {
     effective_to: Option<NaiveDate>,
     /// The policy's own ids and words for the clauses that these entries become, by the last word of their ids.
     clauses: BTreeMap<Part, Wording>,
+    /// Long form: your own clauses on when it sits. Your clauses then also state and enforce its chair, its members, its types of
+    /// request and its deadline for papers, so these entries become no clause.
+    stated_in: Many<ClauseId>,
+    /// Long form: further keys of the panel, such as `starts_before`.
+    long: Map<String, Value>,
 }
 
 /// A clause of a panel. Its id ends in this word in capitals.
@@ -172,11 +178,12 @@ impl Expansion<'_> {
         }
         let shared = Vocabulary::shared();
         let label = panel.name.clone().unwrap_or_else(|| shared.label(&code));
-        if let Some(panels) = self.own_codes("panels_and_meetings") {
+        let is_stated = !panel.stated_in.is_empty();
+        if !is_stated && let Some(panels) = self.own_codes("panels_and_meetings") {
             panels.entry(code.clone()).or_insert(CodeEntry { label: label.clone(), group: None });
         }
         // A child's hearings outlast the panel.
-        self.hearings_of(&code, key);
+        self.hearings_of(&code, !is_stated, key);
         if !self.is_in_force(panel.effective_from, panel.effective_to, &node.at) {
             return;
         }
@@ -203,7 +210,8 @@ impl Expansion<'_> {
         writer.urgent();
         writer.recommends();
         writer.minutes();
-        let Writer { long, written, .. } = writer;
+        let Writer { mut long, written, .. } = writer;
+        extend(&mut long, Value::Object(panel.long.clone()));
         self.push("panels", long, &node);
         let is_whole = errors == self.draft.report.count;
         for part in panel.clauses.keys().filter(|part| is_whole && !written.contains(part)) {
@@ -262,6 +270,11 @@ impl ShortPanel {
 impl<'a> Writer<'a, '_> {
     fn source(&self, key: &str) -> &'a Node {
         self.node.get(key).unwrap_or(self.node)
+    }
+
+    /// Whether the rulebook's own clauses state the entries that make up the panel in the long form.
+    fn is_stated(&self) -> bool {
+        !self.panel.stated_in.is_empty()
     }
 
     /// Labels in running text, joined by "and" or "or".

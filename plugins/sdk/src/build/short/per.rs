@@ -7,6 +7,7 @@ use permanence_core::calendar::{Offset, Unit};
 use permanence_core::care::SpanChange;
 use permanence_core::condition::Condition;
 use permanence_core::contract::fact;
+use permanence_core::contract::hearings::Part;
 use permanence_core::facts::FactType;
 use permanence_core::rulebook::Derived;
 use permanence_core::scope::{Scope, Scoped};
@@ -19,6 +20,9 @@ use super::Expansion;
 use super::clause::extend;
 use super::due::{Hearings, Reach, backwards};
 use crate::build::yaml::Node;
+
+/// A fact with which a question reads its hearings as the examples of earlier versions expect.
+pub(in crate::build) const BY_DATE: &str = "hearings_that_count_by_date";
 
 /// What a clause or a fact is for.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -44,6 +48,8 @@ pub(super) struct Window {
     pub beforehand: Option<Offset>,
     /// The time from the first day of a span to its deadline.
     pub due_after: Option<Offset>,
+    /// Whether the deadline falls on or before that day.
+    pub is_by_first_day: bool,
 }
 
 impl Per {
@@ -89,11 +95,6 @@ fn day_member(kind: &FactType) -> Option<String> {
     }
 }
 
-/// Whether the timeline itself knows to which carers a record of this scope belongs, as it does for a match.
-fn follows_carers(scope: Scope) -> bool {
-    (Scope::AdoptivePlacement..=Scope::ResidentialPlacement).contains(&scope)
-}
-
 impl Expansion<'_> {
     /// The fact with those days of a date or a list that belong to the span.
     pub(super) fn days_in(&mut self, window: Window, name: &str, source: &Node) -> String {
@@ -105,7 +106,7 @@ impl Expansion<'_> {
                 is_history || name == fact::PERMANENCE_PLAN_ON || scope > Some(Scope::TimeInCare)
             }
             Per::Plan if scope == Some(Scope::Plan) => true,
-            _ => scope.is_some_and(follows_carers),
+            _ => scope.is_some_and(Scope::follows_carers),
         };
         let Some(day) = self.day_of(name).filter(|_| !is_of_span) else { return name.to_owned() };
         // A review or an order is not made for a coming span.
@@ -134,18 +135,40 @@ impl Expansion<'_> {
         let wider =
             self.step(json!({ "all": "date", "of": wider, "if_unknown": "ignore" }), source);
         let mut days = json!({ "all": "date", "of": [in_care, wider], "distinct": true });
-        let is_match = !hearings.types.is_empty()
-            && matches!(window.per, Per::Placement | Per::TimeInCare)
-            && window.beforehand.is_none()
-            && hearings
-                .types
-                .iter()
-                .all(|it| self.scope_of_request(it).is_some_and(follows_carers));
-        if window.per != Per::Child && !is_match {
-            let first = self.first_day(window, source);
-            extend(&mut days, json!({ "where": [belongs(window, "date", &first)] }));
+        let Some(start) = window.per.start() else { return self.step(days, source) };
+        let is_match = self.are_matches(hearings) && window.beforehand.is_none();
+        let first = self.first_day(window, source);
+        let mut by_date = vec![belongs(window, "date", &first)];
+        by_date.retain(|_| !is_match || !matches!(window.per, Per::Placement | Per::TimeInCare));
+        if window.beforehand.is_some() {
+            extend(&mut days, json!({ "where": by_date }));
+            return self.step(days, source);
         }
-        self.step(days, source)
+        // The server knows what each hearing was about. A question has only days, as had the decisions of earlier versions.
+        let part = if window.is_by_first_day { Part::AlsoBefore } else { Part::InSpan };
+        let own = self.stored_hearings(hearings, part, Some(&start), source);
+        let upgraded = self.stored_hearings(hearings, Part::Upgraded, None, source);
+        let mut asked = vec![json!({ "fact": own, "absent": true })];
+        if !is_match || window.per == Per::LegalStatus {
+            asked.extend(by_date.clone());
+        }
+        if !is_match
+            && !window.is_by_first_day
+            && !(hearings.is_agreement() && window.per == Per::TimeInCare)
+        {
+            let fact = json!({ "type": "boolean", "means": "A hearing shortly before a span counts for it." });
+            self.implied_fact(BY_DATE, Node::from_json(fact, &source.at));
+            let is_old = json!({ "fact": BY_DATE, "absent": false });
+            asked.push(json!({ "any": [is_old, belongs(window, "date", start.as_str())] }));
+        }
+        extend(&mut days, json!({ "where": asked }));
+        let lists = [
+            days,
+            json!({ "all": "date", "of": own, "if_unknown": "ignore" }),
+            json!({ "all": "date", "of": upgraded, "where": by_date, "if_unknown": "ignore" }),
+        ];
+        let lists = lists.map(|it| self.step(it, source));
+        self.step(json!({ "all": "date", "of": lists, "distinct": true }), source)
     }
 
     /// A requirement that only the steps of the span can meet.
@@ -172,7 +195,7 @@ impl Expansion<'_> {
 
     /// `None` for a fact that is not the day of a step, or that ends with this span anyway.
     fn steps_in(&mut self, per: Per, name: &str, source: &Node) -> Option<String> {
-        let window = Window { per, beforehand: None, due_after: None };
+        let window = Window { per, beforehand: None, due_after: None, is_by_first_day: false };
         if let Some(hearings) = self.hearings_named(name) {
             return Some(self.hearings_in(window, &hearings, source));
         }
@@ -211,7 +234,7 @@ impl Expansion<'_> {
     /// Defines the first day on which a record belongs to the span.
     fn first_day(
         &mut self,
-        Window { per, beforehand, due_after }: Window,
+        Window { per, beforehand, due_after, .. }: Window,
         source: &Node,
     ) -> String {
         let usual =

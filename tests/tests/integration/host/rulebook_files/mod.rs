@@ -3,6 +3,7 @@
 mod law_alone;
 mod loading;
 mod reload;
+mod upgraded_decisions;
 mod with_library;
 
 use std::path::PathBuf;

@@ -161,13 +161,15 @@ fn has_review_after_end(episodes: &[Value], reviews: &[Value]) -> bool {
     limit.is_some() && reviews.iter().any(|it| date(&it["startedOn"]) > limit)
 }
 
-/// The warnings for a child in care. Close reviews matter only in the present time in care.
+/// The warnings for a child in care. Close reviews matter only in the present time in care, and until a later review.
 fn warnings_for(episodes: &[Value], reviews: &[Value]) -> impl Iterator<Item = &'static str> {
     let start = |event: &Value| date(&event["startedOn"]).unwrap();
     let days: Vec<NaiveDate> = reviews.iter().map(start).collect();
     let admitted_on = start(episodes.iter().rfind(|it| it["details"]["start"] == "S").unwrap());
     let has_close_one = |day: &NaiveDate| {
-        *day >= admitted_on && days.iter().any(|next| (1..=7).contains(&(*next - *day).num_days()))
+        let is_last = |next: &NaiveDate| days.iter().all(|it| (*it - *next).num_days() <= 7);
+        let is_close = |next: &NaiveDate| (1..=7).contains(&(*next - *day).num_days());
+        *day >= admitted_on && days.iter().any(|next| is_close(next) && is_last(next))
     };
     let is_in_care = |day: &NaiveDate| {
         episodes

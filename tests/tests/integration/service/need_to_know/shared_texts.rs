@@ -127,6 +127,27 @@ on_both_databases!(
         assert!(reads(&day.clerk).await);
     }
 
+    async fn the_history_of_a_moved_booking_does_not_name_a_sibling(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let (march, april) = (
+            day.clerk.sitting("2026-03-25").id().await,
+            day.clerk.sitting("2026-04-29").id().await,
+        );
+        let (her, him) = (day.child("Wren", json!({})).await, day.child("Ash", json!({})).await);
+        let hers = day.book(&her, &march, json!({})).await;
+        let his = day.book(&him, &march, json!({ "withBookingId": hers })).await;
+        day.clerk
+            .post(
+                &format!("/bookings/{his}/relocation"),
+                json!({ "sittingId": april, "reason": "His report is late." }),
+            )
+            .ok()
+            .await;
+        let history =
+            day.worker("sw-Ash").get(&format!("/cases/{him}/history")).ok().await.to_string();
+        assert!(history.contains(&april) && !history.contains("formerlyWith"));
+    }
+
     async fn either_sibling_can_have_a_joint_text_removed(database: &TestDatabase) {
         let (day, [_, him, minutes]) = minuted(database).await;
         redact(&day, &him, json!({ "scope": "text", "text": "their school" })).await;

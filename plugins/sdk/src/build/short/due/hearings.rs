@@ -1,10 +1,11 @@
 //! The lists of days on which a panel heard a child.
 
-use permanence_core::Code;
 use permanence_core::contract::fact;
+use permanence_core::contract::hearings::Part;
 use permanence_core::scope::{Scope, Scoped};
 use permanence_core::vocabulary::Vocabulary;
-use serde_json::json;
+use permanence_core::{Code, FactName};
+use serde_json::{Value, json};
 
 use super::Expansion;
 use super::met::MAX_NAME;
@@ -15,12 +16,35 @@ pub(super) const HEARD: &str = "heard";
 pub(super) const AGREED: &str = "agreed";
 
 /// Some of a panel's hearings.
+#[derive(Clone, PartialEq)]
 pub(in crate::build::short) struct Hearings {
     /// [`HEARD`] or [`AGREED`].
     pub kind: &'static str,
     pub panel: Code,
     /// The types of request; empty for all.
     pub types: Vec<Code>,
+}
+
+impl Hearings {
+    pub fn is_agreement(&self) -> bool {
+        self.kind == AGREED
+    }
+
+    /// The entries of `recorded` that give a fact from these hearings.
+    fn entries(&self, name: &str, since: Option<&str>, take: &str) -> [Value; 2] {
+        ["decision", "recommendation"].map(|from| {
+            let mut only = json!({ "panel": self.panel, "outside_panel": false });
+            extend(&mut only, if self.is_agreement() { json!({ "favourable": true }) } else { json!({ "postponed": false }) });
+            if !self.types.is_empty() {
+                extend(&mut only, json!({ "request_type": self.types }));
+            }
+            // The decision may go against the recommendation.
+            if from == "recommendation" && self.is_agreement() {
+                extend(&mut only, json!({ "decision_on": null }));
+            }
+            json!({ "fact": name, "from": from, "where": only, "since": since, "take": take, "member": "panel_date" })
+        })
+    }
 }
 
 /// How far back a list of hearings goes.
@@ -32,14 +56,21 @@ pub(in crate::build::short) enum Reach {
 }
 
 impl Expansion<'_> {
-    /// Defines the facts on a panel's hearings that the rulebook can name.
-    pub(in crate::build::short) fn hearings_of(&mut self, panel: &Code, source: &Node) {
+    /// Defines the facts on a panel's hearings that the rulebook names. With `always`, those for any request too.
+    pub(in crate::build::short) fn hearings_of(
+        &mut self,
+        panel: &Code,
+        always: bool,
+        source: &Node,
+    ) {
         for kind in [HEARD, AGREED] {
-            self.hearings(
-                &Hearings { kind, panel: panel.clone(), types: Vec::new() },
-                Reach::InCare,
-                source,
-            );
+            if always {
+                self.hearings(
+                    &Hearings { kind, panel: panel.clone(), types: Vec::new() },
+                    Reach::InCare,
+                    source,
+                );
+            }
             let files = self.files;
             let named = ["clauses", "facts", "derived", "rules"]
                 .into_iter()
@@ -105,15 +136,10 @@ impl Expansion<'_> {
         let mut name = format!("{kind}_at_{panel}");
         let mut means =
             format!("The days on which the {} {kind} the case", panel.label().to_lowercase());
-        let mut only = match *kind {
-            AGREED => json!({ "panel": panel, "outside_panel": false, "favourable": true }),
-            _ => json!({ "panel": panel, "outside_panel": false, "postponed": false }),
-        };
         if !types.is_empty() {
             let words: Vec<&str> = types.iter().map(Code::as_str).collect();
             name = format!("{name}_for_{}", words.join("_or_"));
             means = format!("{means} for {}", words.join(" or ").replace('_', " "));
-            extend(&mut only, json!({ "request_type": types }));
         }
         let (ending, words) = match reach {
             Reach::InCare => ("", ""),
@@ -130,14 +156,55 @@ impl Expansion<'_> {
             let has_scope = types.iter().any(|it| self.own_scope(it).is_some());
             let since =
                 (reach == Reach::InCare && !has_scope).then_some(fact::BECAME_LOOKED_AFTER_ON);
-            for from in ["decision", "recommendation"] {
-                // The decision may go against the recommendation.
-                if from == "recommendation" && *kind == AGREED {
-                    extend(&mut only, json!({ "decision_on": null }));
-                }
-                let entry = json!({ "fact": name, "from": from, "where": only, "since": since, "take": "all", "member": "panel_date" });
+            for entry in hearings.entries(&name, since, "all") {
                 self.push("recorded", entry, source);
             }
+        }
+        name
+    }
+
+    /// Whether each of their types of request is a match, which ends with its carers.
+    pub(in crate::build::short) fn are_matches(&self, hearings: &Hearings) -> bool {
+        let is_match = |it: &Code| self.scope_of_request(it).is_some_and(Scope::follows_carers);
+        !hearings.types.is_empty() && hearings.types.iter().all(is_match)
+    }
+
+    /// Defines a fact that only the server can give, unless another clause has, and returns its name. `start` is that of the span.
+    pub(in crate::build::short) fn stored_hearings(
+        &mut self,
+        hearings: &Hearings,
+        part: Part,
+        start: Option<&FactName>,
+        source: &Node,
+    ) -> String {
+        let key = (hearings.clone(), part, start.cloned());
+        if let Some((_, name)) = self.of_hearings.iter().find(|it| it.0 == key) {
+            return name.clone();
+        }
+        let name = self.own_hearings(hearings, part, start, source);
+        self.of_hearings.push((key, name.clone()));
+        name
+    }
+
+    /// The same for one clause alone.
+    pub(super) fn own_hearings(
+        &mut self,
+        hearings: &Hearings,
+        part: Part,
+        start: Option<&FactName>,
+        source: &Node,
+    ) -> String {
+        let name = part.name(hearings.is_agreement(), self.new_facts.len() + 1);
+        let (kind, take) = if part.is_day() {
+            (json!("date"), "last")
+        } else {
+            (json!({ "list": "date" }), "all")
+        };
+        let fact =
+            json!({ "type": kind, "means": "The server's reading of the hearings for a clause." });
+        self.implied_fact(&name, Node::from_json(fact, &source.at));
+        for entry in hearings.entries(&name, start.map(FactName::as_str), take) {
+            self.push("recorded", entry, source);
         }
         name
     }

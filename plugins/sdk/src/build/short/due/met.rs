@@ -22,7 +22,7 @@ pub(super) const MAX_NAME: usize = 80;
 pub(super) struct Hearing {
     /// This panel decided or recommended, and did not postpone.
     heard_at: Option<Code>,
-    /// This panel gave a favourable outcome. A recommendation counts until it is decided.
+    /// This panel gave a favourable outcome, and has not refused the same request since. A recommendation counts until it is decided.
     agreed_at: Option<Code>,
     /// Only for these types of request. A match that is named here ends with its carers.
     #[serde(default)]
@@ -34,6 +34,8 @@ pub(in crate::build::short) struct Met {
     pub facts: Vec<String>,
     /// For each of them, the fact with only those days that count.
     pub counting: Vec<String>,
+    /// Those of them that are hearings.
+    pub hearings: Vec<Hearings>,
     /// Whether one of them happens again and again, so that an earlier time was about something else.
     pub recurs: bool,
     pub flag: Code,
@@ -44,7 +46,7 @@ pub(in crate::build::short) struct Met {
 impl Expansion<'_> {
     pub(super) fn met_by(&mut self, due: &Due, anchor: &FactName, source: &Node) -> Option<Met> {
         let (mut facts, mut recurs, mut first) = (Vec::new(), false, None);
-        let mut counting = Vec::new();
+        let (mut counting, mut heard) = (Vec::new(), Vec::new());
         for one in due.met_by.iter() {
             match one {
                 Either::Word(fact) => {
@@ -60,6 +62,7 @@ impl Expansion<'_> {
                     };
                     let hearings = self.hearings_named(&name);
                     counting.push(self.counting(&name, hearings.as_ref(), due, anchor, source));
+                    heard.extend(hearings);
                     facts.push(name);
                     let flag = format!("{}_overdue", fact.as_str().trim_end_matches("_on"));
                     first = first.or(Some((flag, None, Vec::new())));
@@ -77,6 +80,7 @@ impl Expansion<'_> {
                     let hearings = Hearings { kind, panel: panel.clone(), types: types.to_vec() };
                     let name = self.hearings(&hearings, reach, source);
                     counting.push(self.counting(&name, Some(&hearings), due, anchor, source));
+                    heard.push(hearings);
                     facts.push(name);
                     let flag = format!("not_{kind}_at_{panel}");
                     first = first.or(Some((
@@ -102,7 +106,7 @@ impl Expansion<'_> {
             _ => None,
         });
         let flag = Code::new(flag.chars().take(MAX_NAME).collect::<String>()).ok()?;
-        Some(Met { facts, counting, recurs, flag, next_step, book_as })
+        Some(Met { facts, counting, hearings: heard, recurs, flag, next_step, book_as })
     }
 
     /// The next step for a child whom this panel has not heard.

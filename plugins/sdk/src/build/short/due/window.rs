@@ -38,12 +38,14 @@ impl Expansion<'_> {
             && due.earlier_counts.is_none()
             && (due.within.is_none() || beforehand.is_some());
         let due_after = due.within.or(due.before.map(backwards)).filter(|_| due.starts_with_span());
+        let is_by_first_day = due.starts_with_span() && due.within.is_none() && due.after.is_none();
         let window = match due.per {
-            Some(per) => Some(Window { per, beforehand, due_after }),
+            Some(per) => Some(Window { per, beforehand, due_after, is_by_first_day }),
             None => is_before_care.then(|| Window {
                 per: Per::TimeInCare,
                 beforehand: beforehand.or(Some(PREPARES_ADMISSION)),
                 due_after,
+                is_by_first_day,
             }),
         };
         let met = match (window, hearings) {
@@ -60,6 +62,9 @@ impl Expansion<'_> {
             && whole == fact::REVIEWS
             && NUMBERED_REVIEWS.contains(&anchor.as_str());
         let only = match beforehand {
+            _ if due.after.is_some() => {
+                json!({ "member": day, "on_or_after": { "fact": anchor, "offset": due.after } })
+            }
             _ if due.starts_with_span() => return met,
             Some(period) => {
                 json!({ "member": day, "on_or_after": { "fact": anchor, "offset": backwards(period) } })

@@ -4,16 +4,21 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use serde_json::{Value, json};
 
-use super::{Part, Writer, extend};
+use super::{Either, Part, Writer, extend};
+use crate::build::yaml::Node;
 use crate::joined;
 
 impl Writer<'_, '_> {
     pub(super) fn members(&mut self) {
         let panel = self.panel;
+        let own = panel.members.iter().map(|it| match it {
+            Either::Word(role) => role,
+            Either::Map(post) => &post.role,
+        });
         // A role that is listed twice under `members` has two seats.
         let mut roles: Vec<&Code> = panel.chair.iter().collect();
-        roles.retain(|role| !panel.members.contains(role));
-        roles.extend(panel.members.iter());
+        roles.retain(|role| own.clone().all(|it| it != *role));
+        roles.extend(own);
         let needed = panel.quorum.iter().flat_map(|need| need.of.iter().chain(&need.each_of));
         for role in needed.chain(panel.sessions.values().flat_map(|it| it.chair.iter())) {
             if !roles.is_empty() && !roles.contains(&role) {
@@ -23,19 +28,47 @@ impl Writer<'_, '_> {
         if roles.is_empty() {
             return;
         }
+        let id = (!self.is_stated()).then(|| self.members_clause(&roles));
+        let post = |role: &&Code| {
+            let stated = panel.members.iter().find_map(|it| match it {
+                Either::Map(post) if post.role == **role => Some(json!(post)),
+                _ => None,
+            });
+            let clause = || id.clone().or_else(|| self.own_clause_on(role));
+            stated.unwrap_or_else(|| json!({ "role": role, "clauses": Vec::from_iter(clause()) }))
+        };
+        let posts: Vec<Value> = roles.iter().map(post).collect();
+        extend(&mut self.long, json!({ "chair": *panel.chair, "members": posts }));
+    }
+
+    fn members_clause(&mut self, roles: &[&Code]) -> String {
         let members = self.words(roles.iter().copied(), "and");
         let mut says = format!("{} has these members: {members}.", self.the_panel);
-        if !panel.chair.is_empty() {
-            let chairs = self.words(panel.chair.iter(), "or the");
+        if !self.panel.chair.is_empty() {
+            let chairs = self.words(self.panel.chair.iter(), "or the");
             says = format!("{says} It is chaired by the {chairs}.");
         }
         let held_in = json!([{ "posts": { "panel": self.code, "roles": roles } }]);
         let long =
             json!({ "topic": "membership", "kind": "data", "says": says, "held_in": held_in });
-        let id = self.clause_with(Part::Members, long);
-        let posts: Vec<Value> =
-            roles.iter().map(|role| json!({ "role": role, "clauses": [id] })).collect();
-        extend(&mut self.long, json!({ "chair": *panel.chair, "members": posts }));
+        self.clause_with(Part::Members, long)
+    }
+
+    /// The rulebook's clause that lists a post of this panel, or else its first clause that lists any.
+    fn own_clause_on(&self, role: &Code) -> Option<String> {
+        let clauses = self.to.files.iter().filter_map(|it| it.get("clauses")).flat_map(Node::items);
+        let listing = |word: &Code| {
+            clauses.clone().find(|clause| {
+                let held = clause.get("held_in").map(Node::items).unwrap_or_default();
+                held.iter().filter_map(|it| it.get("posts")).any(|posts| {
+                    let has =
+                        |code: &Code| posts.all().iter().any(|it| it.word() == Some(code.as_str()));
+                    has(&self.code) && has(word)
+                })
+            })
+        };
+        let own = listing(role).or_else(|| listing(&self.code)).and_then(|it| it.get("id")?.word());
+        own.map(str::to_owned).or_else(|| self.panel.stated_in.first().map(ToString::to_string))
     }
 
     /// Checks the chair of each session that names one, and otherwise that of the panel.
@@ -54,6 +87,7 @@ impl Writer<'_, '_> {
         chairs.extend(
             (!panel.chair.is_empty()).then(|| (self.the_panel.clone(), &*panel.chair, others)),
         );
+        chairs.retain(|_| !self.is_stated());
         for (subject, roles, when) in chairs {
             let says = format!("{subject} must be chaired by the {}.", self.words(roles, "or the"));
             let id = self.clause(Part::Chaired, "chair", says.clone());

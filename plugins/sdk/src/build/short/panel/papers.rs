@@ -4,12 +4,15 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveTime;
 use permanence_core::Code;
-use permanence_core::calendar::{Offset, Weekday};
+use permanence_core::calendar::{CutOff, Offset, Weekday};
+use permanence_core::contract::fact;
+use permanence_core::mechanism::Mechanism;
+use permanence_core::rulebook::PapersDue;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::{Either, Paper, Part, Writer, extend, is_longer, listed, period};
+use super::{Either, Expansion, Paper, Part, Writer, extend, is_longer, listed, period};
 use crate::build::short::due::backwards;
 use crate::build::yaml::Node;
 
@@ -19,8 +22,8 @@ use crate::build::yaml::Node;
 pub(super) struct Papers {
     /// By the end of the day this long before the sitting, such as `5 working_days`.
     before: Option<Offset>,
-    /// By the last such time before the sitting, such as `tuesday 12:00`.
-    by: Option<String>,
+    /// By the last such time before the sitting, such as `tuesday 12:00`. In the long form, it has the keys of a cut-off.
+    by: Option<Either<String, CutOff>>,
     /// What happens if a required paper is late. Default: `flag`.
     if_late: Option<IfLate>,
     /// The administrator has the task to send them to the members this long before the sitting.
@@ -57,7 +60,7 @@ impl Writer<'_, '_> {
     pub(super) fn hears(&mut self) {
         let types: Vec<Code> = self.requests().into_iter().map(|(request, _)| request).collect();
         extend(&mut self.long, json!({ "request_types": types }));
-        if !types.is_empty() {
+        if !types.is_empty() && !self.is_stated() {
             let says =
                 format!("{} hears these requests: {}.", self.the_panel, self.words(&types, "and"));
             let id = self.clause(Part::Hears, "route", says);
@@ -77,11 +80,21 @@ impl Writer<'_, '_> {
             self.to.draft.report.warn(source.line_of(Some("before")), text);
         }
         let due = match (before, &papers.by) {
+            _ if self.is_stated() && papers.if_late.is_some() => self.to.refuse(
+                source,
+                "if_late has no effect: your own clauses say what happens to late papers.",
+            ),
             (Some(before), None) => Some((
                 json!({ "on": backwards(before) }),
                 format!("{} before the sitting", period(before)),
             )),
-            (None, Some(by)) => self.cut_off(by, source),
+            (None, Some(Either::Word(by))) => self.cut_off(by, source),
+            (None, Some(Either::Map(at))) if self.is_stated() => {
+                Some((json!({ "at": at }), String::new()))
+            }
+            (None, Some(_)) => {
+                self.to.refuse(source, "by is a weekday and a time, such as tuesday 12:00.")
+            }
             (Some(_), Some(_)) => self.to.refuse(source, "papers are due before or by, not both."),
             (None, None) if papers.if_late.is_some() => {
                 self.to.refuse(source, "if_late needs before or by.")
@@ -90,7 +103,7 @@ impl Writer<'_, '_> {
         };
         let long = due.as_ref().map_or(json!("not_said"), |(long, _)| long.clone());
         extend(&mut self.long, json!({ "papers": long }));
-        if let Some((long, when)) = due {
+        if let Some((long, when)) = due.filter(|_| !self.is_stated()) {
             self.deadline(&long, &when, checklist);
         }
         if let Some(before) = self.to.positive(papers.to_members, source) {
@@ -198,4 +211,30 @@ fn checklist(mut lists: Value) -> Value {
     let returns = json!({ "required": "required_documents", "missing": "missing_documents", "optional_missing": "optional_missing" });
     extend(&mut lists, json!({ "given": ["documents"], "returns": returns }));
     json!({ "rule": { "checklist": lists } })
+}
+
+impl Expansion<'_> {
+    /// Warns of a panel under `stated_in` whose deadline for papers no rule has.
+    pub(in crate::build::short) fn check_stated_deadlines(&mut self) {
+        let rulebook = &self.draft.rulebook;
+        let has_rule = |papers: PapersDue| {
+            rulebook.rules.iter().any(|rule| match (papers, &rule.rule) {
+                (PapersDue::At(at), Mechanism::CutOff(it)) => it.at == at,
+                (PapersDue::On(offset), Mechanism::DueDate(it)) => {
+                    it.from.iter().any(|it| it.fact == fact::PANEL_DATE && it.offset == offset)
+                }
+                _ => false,
+            })
+        };
+        let panels = self.files.iter().filter_map(|it| it.get("panels")).flat_map(Node::entries);
+        for (code, entry) in panels.filter(|it| it.1.get("stated_in").is_some()) {
+            let panel = rulebook.panels.iter().find(|it| code.word() == Some(it.code.as_str()));
+            if let Some(papers) = entry.get("papers")
+                && panel.is_some_and(|it| it.papers != PapersDue::NotSaid && !has_rule(it.papers))
+            {
+                let text = "this panel has stated_in, so only your own rules enforce its deadline, and none has this one. Change their at or offset too.";
+                self.draft.report.warn(&papers.at, text);
+            }
+        }
+    }
 }

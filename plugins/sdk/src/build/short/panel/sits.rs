@@ -18,7 +18,7 @@ pub(super) struct Sits {
     weekly: Many<String>,
     /// Days of every month, such as `[first tuesday, third tuesday]` or `last friday`.
     monthly: Many<String>,
-    /// A number of weeks between sittings, such as `2 weeks`. It needs `counted_from`.
+    /// A number of weeks between sittings, such as `2 weeks`. It needs `counted_from`, or else one day under `weekly` and the setting `anchor_date`.
     every: Option<Offset>,
     /// The date of any one sitting.
     counted_from: Option<NaiveDate>,
@@ -44,14 +44,10 @@ impl Sits {
             ([], days, None, None) => MonthDays::try_from(days.to_vec())
                 .map(Pattern::Monthly)
                 .map_err(|it| ("monthly", it.to_string())),
-            ([], [], Some(Offset { amount: weeks @ 1..=52, unit: Unit::Weeks }), Some(first)) => {
-                let weekday = first.format("%A").to_string().to_lowercase();
-                let pattern = json!({ "every_days": { "days": weeks * 7, "weekday": weekday } });
-                serde_json::from_value(pattern).map_err(|it| ("every", it.to_string()))
+            ([], [], Some(period), Some(first)) => {
+                every(period, &first.format("%A").to_string().to_lowercase())
             }
-            ([], [], Some(_), Some(_)) => {
-                mistake("every", "every is a number of weeks, such as 2 weeks.")
-            }
+            ([weekday], [], Some(period), None) => every(period, weekday),
             ([], [], ..) => mistake("sits", "every and counted_from need each other."),
             _ => {
                 mistake("sits", "a panel sits weekly, monthly or every so many weeks: choose one.")
@@ -79,19 +75,20 @@ impl Writer<'_, '_> {
             says.push_str(" It does not sit on a bank holiday.");
         }
         let id = match pattern {
-            Pattern::AsCalled => self.clause_with(Part::Sits, as_called(says)),
-            _ => self.clause(Part::Sits, "frequency", says),
+            _ if self.is_stated() => None,
+            Pattern::AsCalled => Some(self.clause_with(Part::Sits, as_called(says))),
+            _ => Some(self.clause(Part::Sits, "frequency", says)),
         };
         let long = json!({
-            "clauses": [id],
+            "clauses": id.as_ref().map_or_else(|| json!(*self.panel.stated_in), |id| json!([id])),
             "sits": pattern,
-            "anchor": sits.counted_from,
+            "anchor": sits.counted_from.filter(|_| pattern.needs_anchor()),
             "on_bank_holiday": holiday,
             "starts_from": sits.from,
             "ends_by": sits.to,
         });
         extend(&mut self.long, long);
-        if pattern != Pattern::AsCalled {
+        if let Some(id) = id.filter(|_| pattern != Pattern::AsCalled) {
             self.calendar(&id);
         }
     }
@@ -118,6 +115,22 @@ impl Writer<'_, '_> {
             json!({ "also": ["booking"], "when": when, "rule": { "target_sitting": target } });
         self.rule("sits", id, rule);
     }
+}
+
+fn every(period: Offset, weekday: &str) -> Result<Pattern, (&'static str, String)> {
+    let days = match period {
+        Offset { amount: weeks @ 1..=52, unit: Unit::Weeks } => weeks * 7,
+        Offset { amount: days @ 7..=364, unit: Unit::CalendarDays } if days % 7 == 0 => days,
+        _ => {
+            return Err((
+                "every",
+                "every is a number of weeks, such as 2 weeks, or 13 weeks for a quarter."
+                    .to_owned(),
+            ));
+        }
+    };
+    let pattern = json!({ "every_days": { "days": days, "weekday": weekday } });
+    serde_json::from_value(pattern).map_err(|it| ("every", it.to_string()))
 }
 
 fn as_called(says: String) -> Value {
