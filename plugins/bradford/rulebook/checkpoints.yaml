@@ -1,19 +1,60 @@
 # The due dates that follow from a child's history: meetings, reviews, residential care.
 
+values:
+  first_meeting_limit: 10 working_days
+  time_between_meetings: 6 weeks
+  time_between_yearly_meetings: 12 calendar_months
+  time_to_plan: 4 calendar_months
+  time_in_residential_care: 6 calendar_months
+  long_term_length: 12 calendar_months # in months, because a planned length is entered in months
+
 clauses:
   - id: BRA-CHECKPOINT-01
     at: App. 1 s4a; 6.4.3
     topic: checkpoint
     kind: rule
-    says: A child in long-term fostering has a permanence meeting every year, before the statutory review. Adoption, special
-      guardianship and child arrangements are discussed with the carer and the child.
-    reading: The year runs from the last of these meetings, or from the approval of the match. Only a later meeting counts
+    says: A child in long-term fostering has a permanence meeting every {time_between_yearly_meetings}, before the statutory
+      review. Adoption, special guardianship and child arrangements are discussed with the carer and the child.
+    reading: The period runs from the last of these meetings, or from the approval of the match. Only a later meeting counts
       as the next one.
   - id: BRA-CHECKPOINT-02
     at: '6.4.3'
     topic: checkpoint
     kind: rule
     says: Each statutory review of a child in long-term fostering considers five other routes to permanence.
+    when:
+      all:
+        - &fostered_for_good
+          all:
+            - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+            - {fact: placement_type, is: [foster_placement, connected_person]}
+            - any:
+                - {fact: match_approved_on, known: true}
+                - all:
+                    - {fact: matched, is: true}
+                    - any:
+                        - &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
+                        - {fact: last_match_approved_on, known: true}
+        # No return shows what a review considered, so an imported child is asked only once these records have begun.
+        # A match that is history does not begin them.
+        - any:
+            - {fact: records_known_to, absent: true}
+            - {all: [{fact: last_match_approved_on, known: true}, {fact: last_decision_panel_on, known: true}]}
+            - {fact: ways_recorded_on, known: true}
+        - {fact: last_review_on, on_or_after: placement_started_on}
+        - not: {fact: last_review_on, before: match_approved_on}
+    requires:
+      all:
+        - not: {fact: ways_recorded_on, before: last_review_on}
+        - {fact: ways_considered, has_all: [return_home, family_and_friends, child_arrangements, special_guardianship, adoption]}
+    since: last_review_on
+    after_care: true
+    flag: review_record_incomplete
+    responsible: independent_reviewing_officer
+    message: The records do not show that the last review considered all five other routes to permanence.
+    matter: review_of_permanence
+    next_step: Record which routes to permanence the review considered, and follow up any that it left out.
+    long: {if_unknown: ignore, step: once, also: [exceptions, plan_check]}
   - id: BRA-CHECKPOINT-03
     at: '7.2.1; 7.1.4'
     topic: checkpoint
@@ -21,9 +62,9 @@ clauses:
     says: A child should have a permanence plan at the first statutory review, and must have one at the second.
     reading: A plan dated after a review does not count for that review. A future review is not checked; until it is held,
       the previous review is. Review dates are entered, not calculated. A child who now has a plan, or is on remand, is not
-      listed as overdue. If imported records do not show the second review, the plan is due four months after the child came
+      listed as overdue. If imported records do not show the second review, the plan is due {time_to_plan} after the child came
       into care.
-    values: {plan_due_after_start_of_care: &plan_due 4 calendar_months}
+    values: {plan_due_after_start_of_care: time_to_plan}
   - id: BRA-CHECKPOINT-04
     at: '7.2.2'
     topic: checkpoint
@@ -32,20 +73,30 @@ clauses:
       Officer arranges a further review once the outcome is known.
     reading: The policy sets no time limit, so the review is outstanding from the trigger until it is held. An option is new
       if it arises after the second review.
+    when: {all: [*child, {any: [{fact: last_review_on, known: true}, {fact: second_statutory_review_on, on_or_before: as_of}]}]}
+    requires: {fact: further_review_is_needed, is: false}
+    since: further_review_due_from
+    after_care: true
+    flag: further_review_required
+    responsible: independent_reviewing_officer
+    message: An assessment was unfinished at the second review, or a new option has come up since.
+    matter: further_review
+    next_step: Call a further review once the outcome is known, so that it can ratify the plan.
+    long: {if_unknown: ignore, step: once}
   - id: BRA-CHECKPOINT-05
     at: App. 1 s4b
     topic: checkpoint
     kind: rule
-    says: When a child has been in a residential placement for more than six months, making it permanent is discussed. The
-      case then goes to the Challenge Panel and, if appropriate, to the Permanence Panel.
+    says: When a child has been in a residential placement for more than {time_in_residential_care}, making it permanent is
+      discussed. The case then goes to the Challenge Panel and, if appropriate, to the Permanence Panel.
     reading: The Permanence Panel remains the last step unless it is recorded as not appropriate.
   - id: BRA-CHECKPOINT-06
     at: '6.5.1'
     topic: checkpoint
     kind: rule
-    says: A residential placement is long-term if it has lasted, or is planned to last, 12 months or more.
-    reading: The discussion starts after six months, and the placement is long-term at exactly 12 months. A placement that
-      ended sooner, and was not planned for longer, was not long-term.
+    says: A residential placement is long-term if it has lasted, or is planned to last, {long_term_length.amount} months or more.
+    reading: The discussion starts after {time_in_residential_care}, and the placement is long-term at exactly
+      {long_term_length.amount} months. A placement that ended sooner, and was not planned for longer, was not long-term.
   - id: BRA-CHECKPOINT-07
     at: '7.3.2'
     topic: checkpoint
@@ -82,17 +133,17 @@ clauses:
     at: '7.1'
     topic: meeting
     kind: rule
-    says: The first permanence planning meeting must be held within ten working days of the decision that the PLO threshold
-      is met.
+    says: The first permanence planning meeting must be held within {first_meeting_limit} of the decision that the PLO
+      threshold is met.
     reading: The period starts on the day of the decision, and only if an authorised decision maker made it
       (BRA-URGENT-DECISION-01).
   - id: BRA-MEETING-02
     at: '7.1'
     topic: meeting
     kind: rule
-    says: Further planning meetings are held at least every six weeks.
-    reading: Six weeks is 42 days, including bank holidays. The period runs from the last meeting that was held, which may
-      be the first meeting.
+    says: Further planning meetings are held at least every {time_between_meetings}.
+    reading: The period is {time_between_meetings.days} days, including bank holidays. It runs from the last meeting that was
+      held, which may be the first meeting.
   - id: BRA-MEETING-03
     at: App. 3 (achieved question); 7
     topic: meeting
@@ -138,8 +189,8 @@ rules:
     rule:
       due_date:
         from:
-          - {fact: last_annual_meeting_on, offset: 12 calendar_months}
-          - {fact: match_approved_on, offset: 12 calendar_months}
+          - {fact: last_annual_meeting_on, offset: time_between_yearly_meetings}
+          - {fact: match_approved_on, offset: time_between_yearly_meetings}
         met_when:
           any:
             - {fact: meeting_held_on, after: last_annual_meeting_on}
@@ -337,13 +388,13 @@ rules:
     settled_by: [permanence_plan_on]
     certain_when: *no_plan_for_certain
     responsible: social_worker
-    message: The child has been in care for over four months and has no permanence plan.
+    message: The child has been in care for over {time_to_plan} and has no permanence plan.
     matter: permanence_plan
     next_step: Agree a permanence plan and record it.
     rule:
       threshold:
         anchor: became_looked_after_on
-        limit: *plan_due
+        limit: time_to_plan
         comparison: more_than
         flag: plan_missing_at_second_review
 
@@ -405,14 +456,14 @@ rules:
               all:
                 - any: [{fact: placement_type, is: residential}, {fact: placement_type, known: false}]
                 - any:
-                    - {fact: planned_months, at_least: 12}
-                    - {fact: planned_end_on, on_or_after: {fact: placement_started_on, offset: 12 calendar_months}}
+                    - {fact: planned_months, at_least: long_term_length.amount}
+                    - {fact: planned_end_on, on_or_after: {fact: placement_started_on, offset: long_term_length}}
                     - all:
-                        - {fact: as_of, on_or_after: {fact: placement_started_on, offset: 12 calendar_months}}
+                        - {fact: as_of, on_or_after: {fact: placement_started_on, offset: long_term_length}}
                         - not:
                             all:
                               - {fact: placement_ended_on, after: placement_started_on}
-                              - {fact: placement_ended_on, before: {fact: placement_started_on, offset: 12 calendar_months}}
+                              - {fact: placement_ended_on, before: {fact: placement_started_on, offset: long_term_length}}
             gives: {long_term_residential: true}
           # Neither how long it lasts nor how long it is planned for is known.
           - when:
@@ -485,7 +536,7 @@ rules:
         - all: [{fact: decided_by, is: head_of_service}, {not: {fact: urgent, is: false}}]
     rule:
       due_date:
-        from: [{fact: plo_threshold_decision_on, offset: 10 working_days}]
+        from: [{fact: plo_threshold_decision_on, offset: first_meeting_limit}]
         met_by: [first_planning_meeting_on, initial_meeting_on]
         returns:
           due: first_planning_meeting_due_on
@@ -498,12 +549,12 @@ rules:
     rule:
       due_date:
         from:
-          - {fact: latest_meeting_on, offset: 6 weeks}
-          - {fact: last_planning_meeting_on, offset: 6 weeks}
-          - {fact: planning_meeting_on, offset: 6 weeks}
-          - {fact: meeting_on, offset: 6 weeks}
-          - {fact: meeting_date, offset: 6 weeks}
-          - {fact: first_planning_meeting_on, offset: 6 weeks}
+          - {fact: latest_meeting_on, offset: time_between_meetings}
+          - {fact: last_planning_meeting_on, offset: time_between_meetings}
+          - {fact: planning_meeting_on, offset: time_between_meetings}
+          - {fact: meeting_on, offset: time_between_meetings}
+          - {fact: meeting_date, offset: time_between_meetings}
+          - {fact: first_planning_meeting_on, offset: time_between_meetings}
         # A meeting after the one that ended them begins them again.
         ends_when: &meetings_have_ended
           all:
@@ -518,13 +569,13 @@ rules:
     also: [exceptions]
     responsible: team_manager
     step: once
-    message: No permanence planning meeting was held within ten working days of the decision on the threshold for the PLO.
+    message: No permanence planning meeting was held within {first_meeting_limit} of the decision on the threshold for the PLO.
     matter: planning_meeting
     next_step: Hold the first permanence planning meeting and record it.
-    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, *may_start_the_clock]}
+    when: {all: [*child, *may_start_the_clock]}
     rule:
       due_date:
-        from: [{fact: plo_threshold_decision_on, offset: 10 working_days}]
+        from: [{fact: plo_threshold_decision_on, offset: first_meeting_limit}]
         met_by: [initial_meeting_on, first_planning_meeting_on]
         since_start: true
         flag: permanence_planning_meeting_missing
@@ -533,16 +584,16 @@ rules:
     also: [exceptions]
     responsible: team_manager
     step: repeating
-    message: The last permanence planning meeting was over six weeks ago.
+    message: The last permanence planning meeting was over {time_between_meetings} ago.
     matter: planning_meeting
     next_step: Hold the next permanence planning meeting, or record at it that permanence is achieved.
     when: *child
     rule:
       due_date:
         from:
-          - {fact: latest_meeting_on, offset: 6 weeks}
-          - {fact: last_planning_meeting_on, offset: 6 weeks}
-          - {fact: first_planning_meeting_on, offset: 6 weeks}
+          - {fact: latest_meeting_on, offset: time_between_meetings}
+          - {fact: last_planning_meeting_on, offset: time_between_meetings}
+          - {fact: first_planning_meeting_on, offset: time_between_meetings}
         latest: true
         ends_when: *meetings_have_ended
         flag: next_planning_meeting_overdue
@@ -551,23 +602,17 @@ rules:
     also: [exceptions]
     responsible: social_worker
     step: repeating
-    message: The child is in long-term fostering, and there has been no permanence meeting for over a year.
+    message: The child is in long-term fostering, and there has been no permanence meeting for over {time_between_yearly_meetings}.
     matter: annual_permanence_meeting
-    next_step: Hold the yearly permanence meeting before the next review, and talk to the carer and the child.
-    when: &fostered_for_good
-      all:
-        - *child
-        - {fact: placement_type, one_of: [foster_placement, connected_person]}
-        - any:
-            - {fact: match_approved_on, known: true}
-            - all: [{fact: matched, is: true}, {any: [&tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}, {fact: last_match_approved_on, known: true}]}]
+    next_step: Hold the permanence meeting before the next review, and talk to the carer and the child.
+    when: *fostered_for_good
     rule:
       due_date:
         from:
-          - {fact: last_annual_meeting_on, offset: 12 calendar_months}
-          - {fact: meeting_held_on, offset: 12 calendar_months}
-          - {fact: match_approved_on, offset: 12 calendar_months}
-          - {fact: placement_started_on, offset: 12 calendar_months}
+          - {fact: last_annual_meeting_on, offset: time_between_yearly_meetings}
+          - {fact: meeting_held_on, offset: time_between_yearly_meetings}
+          - {fact: match_approved_on, offset: time_between_yearly_meetings}
+          - {fact: placement_started_on, offset: time_between_yearly_meetings}
         latest: true
         flag: annual_meeting_overdue
 
@@ -580,58 +625,13 @@ rules:
         requires: {fact: last_annual_meeting_on, before: review_after_annual_meeting_on}
         flag: annual_meeting_after_review
 
-  - clauses: [BRA-CHECKPOINT-02]
-    also: [exceptions, plan_check]
-    responsible: independent_reviewing_officer
-    step: once
-    message: The records do not show that the last review considered all five other routes to permanence.
-    matter: review_of_permanence
-    next_step: Record which routes to permanence the review considered, and follow up any that it left out.
-    when:
-      all:
-        - *fostered_for_good
-        # No return shows what a review considered, so an imported child is asked only once these records have begun.
-        # A match that is history does not begin them.
-        - any:
-            - {fact: records_known_to, absent: true}
-            - {all: [{fact: last_match_approved_on, known: true}, {fact: last_decision_panel_on, known: true}]}
-            - {fact: ways_recorded_on, known: true}
-        - {fact: last_review_on, on_or_after: placement_started_on}
-        - not: {fact: last_review_on, before: match_approved_on}
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - not: {fact: ways_recorded_on, before: last_review_on}
-            - {fact: ways_considered, contains: return_home}
-            - {fact: ways_considered, contains: family_and_friends}
-            - {fact: ways_considered, contains: child_arrangements}
-            - {fact: ways_considered, contains: special_guardianship}
-            - {fact: ways_considered, contains: adoption}
-        flag: review_record_incomplete
-        since: last_review_on
-
-  - clauses: [BRA-CHECKPOINT-04]
-    also: [exceptions]
-    responsible: independent_reviewing_officer
-    step: once
-    message: An assessment was unfinished at the second review, or a new option has come up since.
-    matter: further_review
-    next_step: Call a further review once the outcome is known, so that it can ratify the plan.
-    when: {all: [*child, {any: [{fact: last_review_on, known: true}, {fact: second_statutory_review_on, on_or_before: as_of}]}]}
-    rule:
-      must_be_recorded:
-        requires: {fact: further_review_is_needed, is: false}
-        flag: further_review_required
-        since: further_review_due_from
-
   # One step at a time.
   - &residential_step
     clauses: [BRA-CHECKPOINT-05]
     also: [exceptions]
     responsible: social_worker
     step: once
-    message: The child has been in residential care for over six months, and permanence there has not been discussed.
+    message: The child has been in residential care for over {time_in_residential_care}, and permanence there has not been discussed.
     matter: residential_permanence
     next_step: Discuss whether the placement should be permanent. The day goes in the fact `permanenceDiscussion`.
     when:
@@ -644,10 +644,10 @@ rules:
             - {fact: residential_match_heard_on, known: false}
         - not: &discussed {fact: residential_is_discussed, is: true}
     rule:
-      threshold: {anchor: placement_started_on, limit: 6 calendar_months, comparison: more_than, flag: residential_step_due}
+      threshold: {anchor: placement_started_on, limit: time_in_residential_care, comparison: more_than, flag: residential_step_due}
 
   - <<: *residential_step
-    message: The child has been in residential care for over six months, and the Challenge Panel has not reviewed it.
+    message: The child has been in residential care for over {time_in_residential_care}, and the Challenge Panel has not reviewed it.
     next_step: Take the placement to the Challenge Panel. The day goes in the fact `challengePanelReview`.
     when: {all: [*in_residential_care, *discussed, {not: &challenged {fact: residential_is_challenged, is: true}}]}
 

@@ -68,6 +68,20 @@ clauses:
     says: Only the fostering agency's decision maker may endorse an early permanence placement.
     reading: If the record does not say who endorsed the placement, the person who decided is treated as having endorsed it.
       The endorsement is recorded as a decision outside panel on early_permanence_consideration.
+    when:
+      all:
+        - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+        - {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
+        - {fact: fostering_for_adoption_from, recorded: true}
+    requires: {any: [{fact: early_permanence_endorsed_on, recorded: true}, {fact: endorsed_by_role, is: fostering_agency_decision_maker}]}
+    since: fostering_for_adoption_from
+    after_care: true
+    flag: early_permanence_not_endorsed
+    responsible: social_worker
+    message: The child lives with carers who may adopt, and the fostering agency's decision maker has not endorsed it.
+    matter: early_permanence
+    next_step: Ask the fostering agency's decision maker to endorse the placement, and record the decision.
+    long: {if_unknown: ignore, step: once}
   - id: BRA-DECISION-06
     at: '6.3.9'
     topic: decision
@@ -258,7 +272,7 @@ rules:
     message: A plan changes or a decision of the panel is not followed, and a required step is missing.
     matter: departure_from_decision
     next_step: Talk to the Head of Service who chaired, inform the panel administrator, and record both and any exceptional reason.
-    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: open_departure_on, known: true}]}
+    when: {all: [*child, {fact: open_departure_on, known: true}]}
     rule:
       threshold: {anchor: open_departure_on, limit: 0 calendar_days, comparison: at_least, flag: variation_incomplete}
 
@@ -268,20 +282,3 @@ rules:
     when: {all: [*child, {any: [{fact: variation, known: true}, {fact: non_compliance, is: true}, {fact: change_of_plan, is: true}]}]}
     rule:
       checklist: {required: *variation_steps, flag: variation_incomplete}
-
-  - clauses: [BRA-DECISION-05]
-    also: [exceptions]
-    responsible: social_worker
-    step: once
-    message: The child lives with carers who may adopt, and the fostering agency's decision maker has not endorsed it.
-    matter: early_permanence
-    next_step: Ask the fostering agency's decision maker to endorse the placement, and record the decision.
-    when: {all: [*child, {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}, {fact: fostering_for_adoption_from, known: true}]}
-    rule:
-      must_be_recorded:
-        requires:
-          any:
-            - {fact: early_permanence_endorsed_on, known: true}
-            - {fact: endorsed_by_role, is: fostering_agency_decision_maker}
-        flag: early_permanence_not_endorsed
-        since: fostering_for_adoption_from

@@ -19,49 +19,49 @@ duties:
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section D, and any concerns.
     responsible: social_work_service_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: placement_order_no_adoption_plan
   - code: report_on_section_e
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section E, and any concerns.
     responsible: through_care_service_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: fostering_plan_unmatched_under_16
   - code: report_on_section_f
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section F, and any concerns.
     responsible: social_work_service_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: section_20
   - code: report_on_section_g
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section G, and any concerns.
     responsible: care_proceedings_case_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: plo
   - code: report_on_section_h
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section H, and any concerns.
     responsible: through_care_service_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: residential
   - code: report_on_section_i
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section I, and any concerns.
     responsible: social_work_service_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: connected_carer
   - code: report_on_section_j
     clauses: [BRA-TRACKER-04]
     next_step: Give the Senior Leadership Group your analysis of section J, and any concerns.
     responsible: social_work_service_manager
-    every: 2 calendar_months
+    every: time_between_feedback
     from_last: true
     section: placed_with_parents
 

@@ -5,33 +5,41 @@
 # terms_of_reference (40 weeks). The 40-week flags are computed either way and only escalate.
 
 values:
+  time_to_place: 26 weeks
+  time_to_place_escalated: 40 weeks
+  time_without_adoption_plan: 12 calendar_months
+  time_to_apply: 26 weeks
+  time_to_apply_escalated: 40 weeks
+  time_in_pre_proceedings: 4 calendar_months
   time_with_parents: 12 calendar_months
+  time_between_reports: 3 calendar_months
+  time_to_book_report: 5 working_days
 
 clauses:
   - id: BRA-EXCEPTION-01
     at: '4.11; App. 1 s3 (1); App. 4; differs from Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: An exception report is needed if a child with an adoption plan has been on a Placement Order for more than 26
-      weeks and is not in an adoptive placement.
-    reading: The policy says 26 weeks in three places, and the terms of reference say 40. The report is needed after 26
-      weeks, and a second flag is raised after 40 (BRA-EXCEPTION-02). The setting exception_threshold_source can switch to
-      the terms of reference. Early permanence counts as an adoption plan, as in section 6.3.5. If the plan, the type of
-      placement or the date of the order is missing, the finding is raised and says that it cannot be known. A child whose
-      adoptive placement has ended counts as not placed.
+    says: An exception report is needed if a child with an adoption plan has been on a Placement Order for more than
+      {time_to_place} and is not in an adoptive placement.
+    reading: The policy says 26 weeks in three places, and the terms of reference say 40. The report is needed after
+      {time_to_place}, and a second flag is raised after {time_to_place_escalated} (BRA-EXCEPTION-02). The setting
+      exception_threshold_source can switch to the terms of reference. Early permanence counts as an adoption plan, as in
+      section 6.3.5. If the plan, the type of placement or the date of the order is missing, the finding is raised and says
+      that it cannot be known. A child whose adoptive placement has ended counts as not placed.
   - id: BRA-EXCEPTION-02
     at: Terms of Reference (App. 5), Purpose
     topic: exception
     kind: rule
-    says: After more than 40 weeks the same child is flagged again, because the panel should have considered the case by
-      then.
+    says: After more than {time_to_place_escalated} the same child is flagged again, because the panel should have
+      considered the case by then.
     reading: Both limits are calculated, and this one only escalates the case. Plans are interpreted as in BRA-EXCEPTION-01.
   - id: BRA-EXCEPTION-03
     at: '4.11; Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: An exception report is needed if a child has been on a Placement Order for more than 12 months and adoption is no
-      longer the plan.
+    says: An exception report is needed if a child has been on a Placement Order for more than
+      {time_without_adoption_plan} and adoption is no longer the plan.
     reading: The form has no box for this circumstance. While the plan is adoption, including early permanence, the shorter
       limit applies instead. A child who is known to have no plan counts as not having an adoption plan. If the plan is not
       recorded, the finding cannot be known.
@@ -39,7 +47,7 @@ clauses:
     at: '4.11; App. 1 s3 (1); App. 4; differs from Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: An exception report is needed if a child has been in an adoptive placement for more than 26 weeks and no
+    says: An exception report is needed if a child has been in an adoptive placement for more than {time_to_apply} and no
       application has been made to court.
     reading: The terms of reference say 40 weeks, which is handled as in BRA-EXCEPTION-01. If the type of placement or its
       start date is missing, the finding is raised and says that it cannot be known.
@@ -47,30 +55,30 @@ clauses:
     at: Terms of Reference (App. 5), Purpose
     topic: exception
     kind: rule
-    says: The child is flagged again after more than 40 weeks in an adoptive placement without an application.
+    says: The child is flagged again after more than {time_to_apply_escalated} in an adoptive placement without an application.
     reading: Both limits are calculated, and this one only escalates the case.
   - id: BRA-EXCEPTION-06
     at: App. 1 s3 (1c); App. 4
     topic: exception
     kind: rule
-    says: An exception report is needed if a child is still in pre-proceedings more than four months after the letter on
-      avoiding proceedings.
-    reading: The policy names this trigger in two of four places, and it is applied. Four full months must have passed. If a
+    says: An exception report is needed if a child is still in pre-proceedings more than {time_in_pre_proceedings} after the
+      letter on avoiding proceedings.
+    reading: The policy names this trigger in two of four places, and it is applied. The full period must have passed. If a
       child is in pre-proceedings and the date of the letter is not recorded, the finding cannot be known.
   - id: BRA-EXCEPTION-07
     at: '4.11; App. 1 s3 (1d); App. 4; Terms of Reference (App. 5), Purpose'
     topic: exception
     kind: rule
-    says: An exception report is needed if a child has been placed with parents under a care order for more than {time_with_parents.amount} months.
+    says: An exception report is needed if a child has been placed with parents under a care order for more than {time_with_parents}.
     reading: The period restarts with each new placement at home, and stops when the order ends. If the type of placement,
       its start date or the order is missing, the finding is raised and says that it cannot be known.
   - id: BRA-EXCEPTION-08
     at: App. 4
     topic: exception
     kind: rule
-    says: The social worker writes an exception report every quarter for as long as the trigger applies.
-    reading: The first report is due on the day the trigger starts to apply. Each further report is due three calendar
-      months after the last.
+    says: The social worker writes an exception report every {time_between_reports} for as long as the trigger applies.
+    reading: The first report is due on the day the trigger starts to apply. Each further report is due
+      {time_between_reports} after the last.
   - id: BRA-EXCEPTION-09
     at: App. 4
     topic: exception
@@ -78,7 +86,7 @@ clauses:
     says: The social worker signs the report, the team manager signs it off, and it goes to the next sitting.
     reading: The signatures must be in that order. The next sitting is the first whose deadline for papers has not passed;
       it cannot be calculated without the date of the sign-off. The policy sets no time limit for the booking. The social
-      worker's task is due in five working days.
+      worker's task is due in {time_to_book_report}.
   - id: BRA-EXCEPTION-10
     at: App. 4
     topic: exception
@@ -148,7 +156,7 @@ recorded:
 rules:
   - clauses: [BRA-EXCEPTION-01]
     responsible: social_worker
-    message: The child has been on a Placement Order for over 26 weeks and is not placed for adoption.
+    message: The child has been on a Placement Order for over {time_to_place} and is not placed for adoption.
     matter: adoption_match
     next_step: Write an exception report for the panel on the search for adopters.
     book_as: [exception_report]
@@ -175,8 +183,8 @@ rules:
       threshold:
         anchor: placement_order_on
         started_when: *placement_order
-        limit: 26 weeks
-        limit_by: {fact: exception_threshold_source, limits: {terms_of_reference: 40 weeks}}
+        limit: time_to_place
+        limit_by: {fact: exception_threshold_source, limits: {terms_of_reference: time_to_place_escalated}}
         comparison: more_than
         flag: placement_order_not_placed_over_26_weeks
         returns: {due: due, due_from: due_from}
@@ -186,7 +194,7 @@ rules:
   - clauses: [BRA-EXCEPTION-02]
     responsible: social_worker
     severity: escalated
-    message: The child has been on a Placement Order for over 40 weeks and is not placed for adoption.
+    message: The child has been on a Placement Order for over {time_to_place_escalated} and is not placed for adoption.
     matter: adoption_match
     next_step: Write an exception report for the panel on the search for adopters.
     book_as: [exception_report]
@@ -204,7 +212,7 @@ rules:
       threshold:
         anchor: placement_order_on
         started_when: *placement_order
-        limit: 40 weeks
+        limit: time_to_place_escalated
         comparison: more_than
         flag: tor_placement_order_over_40_weeks
         returns: {due: due, due_from: due_from}
@@ -215,7 +223,8 @@ rules:
   - clauses: [BRA-EXCEPTION-03]
     concerns: {fact: option, absent: false}
     responsible: social_worker
-    message: The child has been on a Placement Order for over 12 months, and adoption is no longer the plan.
+    message: The child has been on a Placement Order for over {time_without_adoption_plan}, and adoption is no
+      longer the plan.
     matter: placement_order_revocation
     next_step: Write an exception report for the panel on whether to revoke the order.
     book_as: [exception_report]
@@ -231,7 +240,7 @@ rules:
       threshold:
         anchor: placement_order_on
         started_when: *placement_order
-        limit: 12 calendar_months
+        limit: time_without_adoption_plan
         comparison: more_than
         flag: placement_order_over_12_months
         returns: {due: due, due_from: due_from}
@@ -241,7 +250,7 @@ rules:
   # A return does not hold the day of the application: without it the finding cannot be certain.
   - clauses: [BRA-EXCEPTION-04]
     responsible: social_worker
-    message: The child has lived with adopters for over 26 weeks, and no adoption application has been lodged.
+    message: The child has lived with adopters for over {time_to_apply}, and no adoption application has been lodged.
     matter: adoption_application
     next_step: Write an exception report for the panel on the adoption application.
     book_as: [exception_report]
@@ -260,8 +269,8 @@ rules:
       threshold:
         anchor: placement_started_on
         started_when: *adoptive_placement
-        limit: 26 weeks
-        limit_by: {fact: exception_threshold_source, limits: {terms_of_reference: 40 weeks}}
+        limit: time_to_apply
+        limit_by: {fact: exception_threshold_source, limits: {terms_of_reference: time_to_apply_escalated}}
         comparison: more_than
         flag: adoptive_placement_over_26_weeks
         returns: {due: due, due_from: due_from}
@@ -271,7 +280,7 @@ rules:
   - clauses: [BRA-EXCEPTION-05]
     responsible: social_worker
     severity: escalated
-    message: The child has lived with adopters for over 40 weeks, and no adoption application has been lodged.
+    message: The child has lived with adopters for over {time_to_apply_escalated}, and no adoption application has been lodged.
     matter: adoption_application
     next_step: Write an exception report for the panel on the adoption application.
     book_as: [exception_report]
@@ -287,7 +296,7 @@ rules:
       threshold:
         anchor: placement_started_on
         started_when: *adoptive_placement
-        limit: 40 weeks
+        limit: time_to_apply_escalated
         comparison: more_than
         flag: tor_adoptive_placement_over_40_weeks
         returns: {due: due, due_from: due_from}
@@ -296,7 +305,7 @@ rules:
 
   - clauses: [BRA-EXCEPTION-06]
     responsible: social_worker
-    message: The child is still in pre-proceedings, over four months after the letter on avoiding proceedings.
+    message: The child is still in pre-proceedings, over {time_in_pre_proceedings} after the letter on avoiding proceedings.
     matter: pre_proceedings
     next_step: Write an exception report for the panel on whether to issue proceedings.
     book_as: [exception_report]
@@ -317,7 +326,7 @@ rules:
       threshold:
         anchor: plo_letter_sent_on
         started_when: *pre_proceedings
-        limit: 4 calendar_months
+        limit: time_in_pre_proceedings
         comparison: more_than
         flag: plo_over_4_months
         returns: {due: due, due_from: due_from}
@@ -326,7 +335,7 @@ rules:
 
   - clauses: [BRA-EXCEPTION-07]
     responsible: social_worker
-    message: The child has lived with parents under a care order for over 12 months.
+    message: The child has lived with parents under a care order for over {time_with_parents}.
     matter: placement_with_parents
     next_step: Write an exception report for the panel on whether to discharge the care order.
     book_as: [exception_report]
@@ -358,13 +367,13 @@ rules:
     states: {code: placed_with_parents_over_12_months}
     otherwise: {code: placed_with_parents_over_12_months}
 
-  # The first report is due on the day the trigger starts, each further one a quarter after the last.
+  # The first report is due on the day the trigger starts, each further one time_between_reports after the last.
   - clauses: [BRA-EXCEPTION-08]
     responsible: social_worker
     rule:
       due_date:
         from:
-          - {fact: last_completed_on, offset: 3 calendar_months}
+          - {fact: last_completed_on, offset: time_between_reports}
           - {fact: trigger_due_from, offset: 0 calendar_days}
         not_before: trigger_due_from
         ends_when: {fact: trigger_holds, is: false}
@@ -374,12 +383,12 @@ rules:
   # then no longer counts as reported.
   - clauses: [BRA-EXCEPTION-08]
     responsible: social_worker
-    message: &report_due The last exception report is more than a quarter old, and the delay continues.
+    message: &report_due The last exception report is more than {time_between_reports} old, and the delay continues.
     matter: adoption_match
-    next_step: &write_report Write the next quarterly exception report for the panel.
+    next_step: &write_report Write the next exception report for the panel.
     concerns: &reported {fact: last_completed_on, known: true}
     when: {all: [*waits_for_adopters, {fact: last_completed_on, after: placement_order_on}]}
-    rule: &quarterly {due_date: {from: [{fact: last_completed_on, offset: 3 calendar_months}], flag: exception_report_due}}
+    rule: &quarterly {due_date: {from: [{fact: last_completed_on, offset: time_between_reports}], flag: exception_report_due}}
 
   - clauses: [BRA-EXCEPTION-08]
     responsible: social_worker

@@ -21,16 +21,16 @@ codes:
       paper_incomplete: {label: A paper lacks a part that it must contain}
       variation_incomplete: {label: A step is missing before the change of plan or the exception}
       requirement_missing: {label: A requirement for this decision is not met}
-      exception_report_due: {label: The quarterly exception report is overdue}
+      exception_report_due: {label: The next exception report is overdue}
       gateway_panel_due: {label: The child has to go to the Legal Gateway Panel}
       match_not_approved: {label: The panel has not approved the long-term placement}
       too_late_for_review: {label: The sitting is not before the review that decides on the final care plan}
       sgo_part_undecided: {label: A part of the special guardianship request is not decided}
       routes_not_considered: {label: A route to permanence is shown neither as considered nor as not applicable}
-      annual_meeting_overdue: {label: The yearly permanence meeting is overdue}
-      annual_meeting_after_review: {label: The yearly permanence meeting was not before the statutory review}
+      annual_meeting_overdue: {label: The permanence meeting in long-term fostering is overdue}
+      annual_meeting_after_review: {label: The permanence meeting in long-term fostering was not before the statutory review}
       further_review_required: {label: A further statutory review is needed}
-      residential_step_due: {label: A step is due after six months in residential care}
+      residential_step_due: {label: A step is due after a long stay in residential care}
       next_planning_meeting_overdue: {label: The next permanence planning meeting is overdue}
       plans_not_updated: {label: A plan is not up to date after the planning meeting}
       carer_not_told: {label: A step is missing after a negative viability assessment}
@@ -39,7 +39,7 @@ codes:
       early_permanence_not_permitted: {label: Early permanence is not for a child under section 20 who is likely to return}
       early_permanence_not_endorsed: {label: The early permanence placement is not endorsed}
       outside_age_range: {label: The young person is outside the age range for this type of accommodation}
-      stay_exceeded: {label: The stay in group living has lasted over 18 months}
+      stay_exceeded: {label: The stay in group living has lasted too long}
       decision_not_carried_out: {label: A decision of the panel was not carried out in time}
   actions:
     title: Actions
@@ -181,10 +181,10 @@ facts:
     means: Whether, or when, the panel administrator was informed of the exception.
   steps:
     type: { list: { code: null } }
-    means: Steps that were taken before a plan changes, or after six months in residential care.
+    means: Steps that were taken before a plan changes, or after {time_in_residential_care} in residential care.
   steps_done:
     type: { entries: { key: step, members: { done_on: date, held_on: date, on: date, done: boolean } } }
-    means: Steps that were taken before a plan changes, or after six months in residential care, with their days.
+    means: Steps that were taken before a plan changes, or after {time_in_residential_care} in residential care, with their days.
   endorsed_by_role: { type: { code: null }, scope: early_permanence_placement, means: "Who endorsed the placement." }
   endorsed_on: { type: date, means: "Day on which the placement was endorsed." }
   approved_prospective_adopter: { type: answer, scope: early_permanence_placement, means: "Whether the carers are approved as adopters." }

@@ -1,5 +1,9 @@
 # After the sitting: summaries, tracking, minutes, who receives what, and the actions.
 
+values:
+  time_to_file_minutes: 3 working_days
+  time_to_send_minutes: 3 working_days
+
 clauses:
   - id: BRA-RECORD-01
     at: Terms of Reference (App. 5), Decision Making
@@ -18,14 +22,14 @@ clauses:
     at: Terms of Reference (App. 5), Frequency; Decision Making
     topic: minutes
     kind: rule
-    says: The minutes must be on the child's file within three working days of the sitting.
-    reading: They are due by the end of the third working day. The day of the sitting is not counted.
+    says: The minutes must be on the child's file within {time_to_file_minutes} of the sitting.
+    reading: They are due by the end of the last of these days. The day of the sitting is not counted.
     values: {taken_by: panel_administrator, stored_on: child_electronic_file}
   - id: BRA-DISTRIBUTION-01
     at: Terms of Reference (App. 5), Decision Making
     topic: distribution
     kind: rule
-    says: Within three working days, the administrator sends the minutes and any written advice to the child's social
+    says: Within {time_to_send_minutes}, the administrator sends the minutes and any written advice to the child's social
       worker, the team manager and the service manager.
     reading: Any Service Manager counts as the child's service manager.
     values: {by: panel_administrator, contents: [minutes, written_legal_advice]}
@@ -204,7 +208,7 @@ rules:
     creates: {kind: record, code: minutes, due: minutes_due_on}
     rule:
       due_date:
-        from: [{fact: panel_date, offset: 3 working_days}]
+        from: [{fact: panel_date, offset: time_to_file_minutes}]
         met_by: [minutes_filed_on]
         returns: {due: minutes_due_on, late: minutes_late}
 
@@ -213,7 +217,7 @@ rules:
     creates: {kind: distribution, code: minutes, due: distribution_due_on}
     rule:
       due_date:
-        from: [{fact: panel_date, offset: 3 working_days}]
+        from: [{fact: panel_date, offset: time_to_send_minutes}]
         returns: {due: distribution_due_on}
 
   # If the day of sending is none or in the future, no recipient has the minutes yet.

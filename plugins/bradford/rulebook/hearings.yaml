@@ -69,8 +69,8 @@ derived:
             - {fact: long_term_residential, known: false}
             - not: {fact: placement_type, is_not: residential}
             - any:
-                - {fact: planned_months, at_least: 12}
-                - {fact: planned_end_on, on_or_after: &anniversary {fact: placement_started_on, offset: 12 calendar_months}}
+                - {fact: planned_months, at_least: long_term_length.amount}
+                - {fact: planned_end_on, on_or_after: &anniversary {fact: placement_started_on, offset: long_term_length}}
                 - {fact: as_of, on_or_after: *anniversary}
     if_unknown: ignore
 

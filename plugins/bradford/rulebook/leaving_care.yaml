@@ -1,5 +1,9 @@
 # Options for young people who are moving towards independence.
 
+values:
+  support_after_move: 3 calendar_months
+  longest_group_stay: 18 calendar_months
+
 clauses:
   - id: BRA-OPTION-10
     at: '6.4.4'
@@ -24,14 +28,28 @@ clauses:
     at: '6.6.2'
     topic: option
     kind: rule
-    says: Supported tenancies are for young people aged 16 to 21. Support continues for up to three months after the move.
+    says: Supported tenancies are for young people aged 16 to 21. Support continues for up to {support_after_move} after the move.
     reading: The age on the day of moving in is used, if that day is known.
   - id: BRA-OPTION-14
     at: '6.6.3'
     topic: option
     kind: rule
-    says: Group living is for care leavers aged 16 to 19, who may stay for up to 18 months.
+    says: Group living is for care leavers aged 16 to 19, who may stay for up to {longest_group_stay}.
     reading: The age on the day of moving in is used. The stay does not end when the young person turns 20.
+    when:
+      all:
+        - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+        - {fact: option, is: leaving_care_group_living}
+        # It reads the date of birth, so that it goes on after the 18th birthday.
+        - not: {fact: date_of_birth, after: as_of}
+    due: {within: longest_group_stay, of: move_in_on, met_by: moved_out_on, earlier_counts: false}
+    after_care: true
+    flag: stay_exceeded
+    responsible: social_worker
+    message: The young person has lived in group living for over {longest_group_stay}.
+    matter: group_living
+    next_step: Agree the move to independence, and record the day of moving out.
+    long: {if_unknown: ignore, step: null, settled_by: null, rule: {returns: null}}
 
 derived:
   day_after_foster_care: {means: The day after the last foster placement ended., date: foster_care_ended_on, offset: 1 calendar_days, planned: true}
@@ -118,7 +136,7 @@ rules:
   - clauses: [BRA-OPTION-13]
     rule:
       due_date:
-        from: [{fact: move_in_on, offset: 3 calendar_months}]
+        from: [{fact: move_in_on, offset: support_after_move}]
         returns: {due: support_ends_by}
 
   - clauses: [BRA-OPTION-14]
@@ -128,7 +146,7 @@ rules:
   - clauses: [BRA-OPTION-14]
     rule:
       due_date:
-        from: [{fact: move_in_on, offset: 18 calendar_months}]
+        from: [{fact: move_in_on, offset: longest_group_stay}]
         met_by: [moved_out_on]
         returns: {due: stay_ends_by, overdue: stay_exceeded}
 
@@ -168,18 +186,3 @@ rules:
               - {fact: move_in_on, before: {fact: date_of_birth, offset: 16 years}}
               - {fact: move_in_on, on_or_after: {fact: date_of_birth, offset: 20 years}}
         flag: outside_age_range
-
-  # It reads the date of birth, so that it goes on after the 18th birthday.
-  - clauses: [BRA-OPTION-14]
-    also: [exceptions]
-    responsible: social_worker
-    message: The young person has lived in group living for over 18 months.
-    matter: group_living
-    next_step: Agree the move to independence, and record the day of moving out.
-    when: {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: option, is: leaving_care_group_living}, {not: {fact: date_of_birth, after: as_of}}]}
-    rule:
-      due_date:
-        from: [{fact: move_in_on, offset: 18 calendar_months}]
-        met_by: [moved_out_on]
-        since_start: true
-        flag: stay_exceeded

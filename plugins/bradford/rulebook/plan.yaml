@@ -70,6 +70,22 @@ clauses:
     says: When a planning meeting identifies the most likely option, the permanence plan and the Care Plan must be updated.
     reading: The policy sets no time limit. The flag remains until both plans are updated.
     capability: plan_check
+    when:
+      all:
+        - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+        - {fact: option_settled_on, recorded: true}
+    requires:
+      all:
+        - {fact: [plan_written_on, permanence_plan_updated_on], on_or_after: option_settled_on}
+        - {fact: care_plan_updated_on, on_or_after: option_settled_on}
+    since: option_settled_on
+    after_care: true
+    flag: plans_not_updated
+    responsible: social_worker
+    message: A planning meeting identified the most likely option, and the permanence plan or the Care Plan does not show it yet.
+    matter: plan_update
+    next_step: Bring the permanence plan and the Care Plan up to date.
+    long: {if_unknown: ignore, step: once}
   - id: BRA-MEETING-12
     at: App. 2, Clearly communicating the plan
     topic: meeting
@@ -310,23 +326,6 @@ rules:
         otherwise: {ratified: false}
 
   # Rules for stored records: see recorded.yaml.
-  - clauses: [BRA-MEETING-11]
-    also: [exceptions]
-    responsible: social_worker
-    step: once
-    message: A planning meeting identified the most likely option, and the permanence plan or the Care Plan does not show it yet.
-    matter: plan_update
-    next_step: Bring the permanence plan and the Care Plan up to date.
-    when: {all: [&child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: option_settled_on, known: true}]}
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - any: [{fact: plan_written_on, on_or_after: option_settled_on}, {fact: permanence_plan_updated_on, on_or_after: option_settled_on}]
-            - {fact: care_plan_updated_on, on_or_after: option_settled_on}
-        flag: plans_not_updated
-        since: option_settled_on
-
   - &ratification
     clauses: [BRA-MEETING-12]
     also: [exceptions]

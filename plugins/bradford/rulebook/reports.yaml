@@ -35,7 +35,7 @@ reports:
   - code: senior_leadership_feedback
     title: Feedback on tracker sections D to J
     clauses: [BRA-TRACKER-04]
-    every: 2 calendar_months
+    every: time_between_feedback
     indicators: {analysis: What the section shows, concerns: The concerns of its lead}
     labels: {analysis: Analysis, concerns: Concerns}
     names_children: true

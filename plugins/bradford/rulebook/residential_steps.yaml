@@ -6,7 +6,7 @@ derived:
     first_of:
       - when: {any: [{fact: placement_type, is_not: residential}, {fact: placement_ended_on, after: placement_started_on}]}
       - placement_started_on
-    offset: 6 calendar_months
+    offset: time_in_residential_care
     if_unknown: ignore
   residential_steps_due_from: {means: The first day on which the steps are due., date: residential_limit_on, offset: 1 calendar_days}
   residential_steps_are_due:

@@ -8,6 +8,20 @@ clauses:
     says: The Legal Gateway Panel, not the Permanence Panel, deals with starting the PLO, starting care proceedings,
       requests for section 20 accommodation and every child under police protection.
     reading: A child under police protection is listed until a decision of the Legal Gateway Panel is recorded.
+    per: time_in_care
+    when:
+      all:
+        - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+        - &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
+        - {fact: legal_status, is: police_protection}
+    requires: {all: [{fact: gateway_decision_on, recorded: true}, {not: {fact: gateway_decision_on, before: became_looked_after_on}}]}
+    after_care: true
+    flag: gateway_panel_due
+    responsible: social_worker
+    message: The child is under police protection and has not been to the Legal Gateway Panel.
+    matter: legal_gateway
+    next_step: Present the child to the Legal Gateway Panel and record its decision.
+    long: {if_unknown: ignore, step: once}
   - id: BRA-ROUTE-02
     at: '4.11; Terms of Reference (App. 5), Purpose'
     topic: route
@@ -24,6 +38,17 @@ clauses:
     reading: The fostering panel approves carers, but only the Permanence Panel approves a long-term match. A decision that
       does not name a panel is treated as the Permanence Panel's. The first approval counts. For a stored child, it applies
       to the current placement, or to a long-term placement that starts within three months.
+    when: {all: [*child, *tracked, {fact: matched, is: true}, {fact: placement_type, is: [foster_placement, connected_person]}]}
+    requires: {fact: match_approved_on, recorded: true}
+    since: match_needed_from
+    after_care: true
+    flag: match_not_approved
+    responsible: social_worker
+    message: The foster placement is recorded as long-term, and the panel has not approved the match.
+    matter: fostering_match
+    next_step: Book the match on the Permanence Panel.
+    book_as: [permanent_fostering_match]
+    long: {if_unknown: ignore, step: once}
   - id: BRA-ROUTE-04
     at: '6.5.2; 4.11'
     topic: route
@@ -46,6 +71,18 @@ clauses:
     says: The panel must hear a case before an application to discharge the Care Order goes to court.
     reading: A hearing on the day of issue is in time, even if the decision was deferred. Other types of request are not
       checked.
+    # A late hearing clears this finding. The booking keeps the finding that the application came first.
+    when: {all: [*child, {fact: discharge_application_issued_on, on_or_before: as_of}]}
+    requires: {fact: discharge_heard_on, recorded: true}
+    since: discharge_application_issued_on
+    after_care: true
+    flag: discharge_without_panel
+    responsible: social_worker
+    message: The application to end the Care Order was issued, and the panel has not heard the case.
+    matter: care_order_discharge
+    next_step: Book the discharge of the Care Order on the Permanence Panel.
+    book_as: [care_order_discharge]
+    long: {if_unknown: ignore}
   - id: BRA-ROUTE-07
     at: Terms of Reference (App. 5), Purpose
     topic: route
@@ -222,7 +259,7 @@ rules:
         returns: {raised: discharge_without_panel}
 
   - clauses: [BRA-ROUTE-07]
-    concerns: {not: &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}}
+    concerns: {not: *child}
     responsible: social_worker
     when: {any: [{fact: request_type, is: final_care_plan}, {fact: request_type, known: false}]}
     rule:
@@ -296,35 +333,6 @@ rules:
         requires: {not: {fact: matter, one_of: [plo_process, care_proceedings, section_20_request, police_protection]}}
         flag: wrong_forum
 
-  - clauses: [BRA-ROUTE-01]
-    also: [exceptions]
-    responsible: social_worker
-    step: once
-    message: The child is under police protection and has not been to the Legal Gateway Panel.
-    matter: legal_gateway
-    next_step: Present the child to the Legal Gateway Panel and record its decision.
-    when: {all: [*child, &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}, {fact: legal_status, is: police_protection}]}
-    rule:
-      must_be_recorded:
-        requires: {all: [{fact: gateway_decision_on, known: true}, {not: {fact: gateway_decision_on, before: became_looked_after_on}}]}
-        flag: gateway_panel_due
-        since: became_looked_after_on
-
-  - clauses: [BRA-ROUTE-03]
-    also: [exceptions]
-    responsible: social_worker
-    step: once
-    message: The foster placement is recorded as long-term, and the panel has not approved the match.
-    matter: fostering_match
-    next_step: Book the match on the Permanence Panel.
-    book_as: [permanent_fostering_match]
-    when: {all: [*child, *tracked, {fact: matched, is: true}, {fact: placement_type, one_of: [foster_placement, connected_person]}]}
-    rule:
-      must_be_recorded:
-        requires: {fact: match_approved_on, known: true}
-        flag: match_not_approved
-        since: match_needed_from
-
   - &residential_approval
     clauses: [BRA-ROUTE-04]
     also: [exceptions]
@@ -345,30 +353,15 @@ rules:
         - not: &planned_for_long
             any:
               - {fact: long_term_residential, is: true}
-              - {fact: planned_months, at_least: 12}
-              - {fact: planned_end_on, on_or_after: {fact: placement_started_on, offset: 12 calendar_months}}
+              - {fact: planned_months, at_least: long_term_length.amount}
+              - {fact: planned_end_on, on_or_after: {fact: placement_started_on, offset: long_term_length}}
     rule:
-      threshold: {anchor: placement_started_on, limit: 12 calendar_months, comparison: at_least, flag: match_not_approved}
+      threshold: {anchor: placement_started_on, limit: long_term_length, comparison: at_least, flag: match_not_approved}
 
   - <<: *residential_approval
     when: {all: [*not_approved, *planned_for_long]}
     rule:
       threshold: {anchor: placement_started_on, limit: 0 calendar_days, comparison: at_least, flag: match_not_approved}
-
-  # A late hearing clears this finding. The booking keeps the finding that the application came first.
-  - clauses: [BRA-ROUTE-06]
-    also: [exceptions]
-    responsible: social_worker
-    message: The application to end the Care Order was issued, and the panel has not heard the case.
-    matter: care_order_discharge
-    next_step: Book the discharge of the Care Order on the Permanence Panel.
-    book_as: [care_order_discharge]
-    when: {all: [*child, {fact: discharge_application_issued_on, on_or_before: as_of}]}
-    rule:
-      must_be_recorded:
-        requires: {fact: discharge_heard_on, known: true}
-        flag: discharge_without_panel
-        since: discharge_application_issued_on
 
   - clauses: [BRA-ROUTE-07]
     responsible: social_worker

@@ -23,5 +23,5 @@ rules:
     creates: {kind: action, code: book_exception_report, due: book_by, occasion: last_report_signed_off_on}
     rule:
       due_date:
-        from: [{fact: last_report_signed_off_on, offset: 5 working_days}]
+        from: [{fact: last_report_signed_off_on, offset: time_to_book_report}]
         returns: {due: book_by}

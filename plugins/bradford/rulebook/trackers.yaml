@@ -1,5 +1,8 @@
 # The permanence tracker: its meetings, its sections A to J, who leads them, and how a child moves.
 
+values:
+  time_between_feedback: 2 calendar_months
+
 clauses:
   - id: BRA-TRACKER-01
     at: App. 1 (opening); 4.12; 7.3.1
@@ -74,8 +77,8 @@ clauses:
     at: App. 1 (after list J)
     topic: tracker
     kind: rule
-    says: The leads of sections D to J report to the Senior Leadership Group every two months.
-    reading: Bi-monthly is read as two calendar months after the last report on that section.
+    says: The leads of sections D to J report to the Senior Leadership Group every {time_between_feedback}.
+    reading: Bi-monthly is read as {time_between_feedback} after the last report on that section.
   - id: BRA-TRACKER-05
     at: App. 1 (after list J); s2.3
     topic: tracker
@@ -91,6 +94,23 @@ clauses:
       the tracker.
     reading: If a section has several leads, any of them may add the child. If no section is named, the lead of any section
       that applies may do so.
+    when:
+      all:
+        # A question with a section is about an entry.
+        - &not_an_entry
+          all:
+            - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+            - {fact: section, absent: true}
+        - {fact: gateway_agreed_care_on, recorded: true}
+    requires: {any: [{fact: on_tracker_from, recorded: true}, {fact: left_tracker_on, on_or_after: gateway_agreed_care_on}]}
+    since: gateway_agreed_care_on
+    after_care: true
+    flag: not_on_tracker
+    responsible: care_proceedings_case_manager
+    message: It was decided that the child will become looked after, and the child is not on the permanence tracker.
+    matter: permanence_tracker
+    next_step: Ask the lead of the relevant section to add the child to the tracker.
+    long: {if_unknown: ignore, step: once}
   - id: BRA-TRACKER-07
     at: App. 1 s2.2; list E
     topic: tracker
@@ -99,6 +119,31 @@ clauses:
       finding.
     reading: The earlier of the two days is used, with the child's age on that day. A child who has since been matched is no
       longer in the section.
+    when:
+      all:
+        - *not_an_entry
+        - &waits_for_a_match
+          all:
+            - any:
+                - {fact: date_of_birth, after: {fact: as_of, offset: -16 years}}
+                - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 15}]
+            - {fact: option, is: permanent_fostering}
+            - {not: {fact: matched, is: true}}
+            - {not: {fact: matched_on, known: true}}
+            - {not: {all: [{fact: match_approved_on, known: true}, {not: {fact: matched, is: false}}]}}
+            # The code of a stored placement may not show the match yet.
+            - {not: {all: [{fact: match_approved_on, known: true}, &stored {fact: facts_known_to, absent: false}]}}
+        - not: {fact: looked_after, is: false}
+        - {fact: [permanence_panel_on, family_finding_referral_on], on_or_before: as_of}
+    # Any section counts, because the tracker meeting chooses among those that apply.
+    requires: {fact: on_tracker_from, recorded: true}
+    after_care: true
+    flag: not_on_tracker
+    responsible: through_care_service_manager
+    message: The child has a fostering plan and no match, and is not on the permanence tracker.
+    matter: permanence_tracker
+    next_step: Add the child to section E of the tracker.
+    long: {if_unknown: ignore}
   - id: BRA-TRACKER-08
     at: App. 1 s2.3
     topic: tracker
@@ -217,17 +262,7 @@ rules:
                 - {fact: option, absent: false}
                 - {not: *adoption_plan}
           - name: E
-            when: &waits_for_a_match
-              all:
-                - any:
-                    - {fact: date_of_birth, after: {fact: as_of, offset: -16 years}}
-                    - all: [{fact: date_of_birth, known: false}, {fact: age, at_most: 15}]
-                - {fact: option, is: permanent_fostering}
-                - {not: {fact: matched, is: true}}
-                - {not: {fact: matched_on, known: true}}
-                - {not: {all: [{fact: match_approved_on, known: true}, {not: {fact: matched, is: false}}]}}
-                # The code of a stored placement may not show the match yet.
-                - {not: {all: [{fact: match_approved_on, known: true}, &stored {fact: facts_known_to, absent: false}]}}
+            when: *waits_for_a_match
           - {name: F, when: {fact: legal_status, is: section_20}}
           - name: G
             when:
@@ -260,7 +295,7 @@ rules:
       not: {fact: section, one_of: [A, B, C, a, b, c, pre_adoptive_placement, placement_order, pre_shobpa]}
     rule:
       due_date:
-        from: [{fact: last_feedback_on, offset: 2 calendar_months}]
+        from: [{fact: last_feedback_on, offset: time_between_feedback}]
         returns: {due: next_feedback_due_on, overdue: feedback_overdue, non_working_day: non_working_day}
     otherwise: {next_feedback_due_on: not_applicable, feedback_overdue: false}
 
@@ -370,37 +405,3 @@ rules:
         rows: [{when: {fact: joins_section_e_on, known: true}, gives: {section: E}}]
         otherwise: {section: null}
         repeats: {joins_on: joins_section_e_on}
-
-  # Rules for stored records: see recorded.yaml. A question with a section is about an entry.
-  - clauses: [BRA-TRACKER-06]
-    also: [exceptions]
-    responsible: care_proceedings_case_manager
-    step: once
-    message: It was decided that the child will become looked after, and the child is not on the permanence tracker.
-    matter: permanence_tracker
-    next_step: Ask the lead of the relevant section to add the child to the tracker.
-    when:
-      all:
-        - &not_an_entry {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: section, absent: true}]}
-        - {fact: gateway_agreed_care_on, known: true}
-    rule:
-      must_be_recorded:
-        requires: {any: [{fact: on_tracker_from, known: true}, {fact: left_tracker_on, on_or_after: gateway_agreed_care_on}]}
-        flag: not_on_tracker
-        since: gateway_agreed_care_on
-
-  # Any section counts, because the tracker meeting chooses among those that apply.
-  - clauses: [BRA-TRACKER-07]
-    also: [exceptions]
-    responsible: through_care_service_manager
-    message: The child has a fostering plan and no match, and is not on the permanence tracker.
-    matter: permanence_tracker
-    next_step: Add the child to section E of the tracker.
-    when:
-      all:
-        - *not_an_entry
-        - *waits_for_a_match
-        - not: {fact: looked_after, is: false}
-        - any: [{fact: permanence_panel_on, on_or_before: as_of}, {fact: family_finding_referral_on, on_or_before: as_of}]
-    rule:
-      must_be_recorded: {requires: {fact: on_tracker_from, known: true}, flag: not_on_tracker}

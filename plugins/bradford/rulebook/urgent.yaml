@@ -6,7 +6,7 @@ clauses:
     topic: urgent_decision
     kind: rule
     says: The Legal Gateway Panel decides that the threshold is met; in an urgent case the Head of Service may decide. Only
-      a decision by one of these starts the ten working days.
+      a decision by one of these starts the {first_meeting_limit}.
     reading: An urgent decision does not need ratification. A decision by a Head of Service counts unless it is recorded as
       not urgent. The period starts on the day of the decision. If no other day is known, the day of the Legal Gateway
       Panel's decision is used.
@@ -17,6 +17,25 @@ clauses:
     says: When a foster carer asks to adopt the child in their care, three parties discuss the request urgently.
     reading: The policy sets no time limit, so the step is outstanding until all three have discussed it. The abbreviation
       next to the fostering team manager is read as the carer's supervising social worker, who may attend instead.
+    when:
+      all:
+        - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
+        - {fact: adoption_requested_on, recorded: true}
+    requires:
+      all:
+        # A discussion before the request was about an earlier request.
+        - not: {fact: discussed_on, before: adoption_requested_on}
+        - {fact: participants, has: [child_social_work_service, social_worker]}
+        - {fact: participants, has: one_adoption_family_finding_team_manager}
+        - {fact: participants, has: [fostering_team_manager, supervising_social_worker]}
+    since: adoption_requested_on
+    after_care: true
+    flag: adoption_request_not_discussed
+    responsible: social_worker
+    message: The foster carer has asked to adopt the child, and the three services have not all discussed it.
+    matter: carer_request_to_adopt
+    next_step: Discuss the request at once with One Adoption's family finding manager and the fostering service.
+    long: {if_unknown: ignore}
 
 rules:
   - clauses: [BRA-URGENT-DECISION-01]
@@ -40,9 +59,9 @@ rules:
     rule:
       due_date:
         from:
-          - {fact: plo_threshold_decision_on, offset: 10 working_days}
-          - {fact: decided_on, offset: 10 working_days}
-          - {fact: gateway_decision_on, offset: 10 working_days}
+          - {fact: plo_threshold_decision_on, offset: first_meeting_limit}
+          - {fact: decided_on, offset: first_meeting_limit}
+          - {fact: gateway_decision_on, offset: first_meeting_limit}
         returns: {due: first_planning_meeting_due_on}
     states: {clock_started: true}
     otherwise: {clock_started: false}
@@ -65,22 +84,3 @@ rules:
     otherwise:
       discussion_complete: false
       missing_participants: [child_social_work_service, one_adoption_family_finding_team_manager, fostering_team_manager|supervising_social_worker]
-
-  # A discussion before the request was about an earlier request.
-  - clauses: [BRA-URGENT-DECISION-02]
-    also: [exceptions]
-    responsible: social_worker
-    message: The foster carer has asked to adopt the child, and the three services have not all discussed it.
-    matter: carer_request_to_adopt
-    next_step: Discuss the request at once with One Adoption's family finding manager and the fostering service.
-    when: {all: [{all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}, {fact: adoption_requested_on, known: true}]}
-    rule:
-      must_be_recorded:
-        requires:
-          all:
-            - not: {fact: discussed_on, before: adoption_requested_on}
-            - any: [{fact: participants, contains: child_social_work_service}, {fact: participants, contains: social_worker}]
-            - {fact: participants, contains: one_adoption_family_finding_team_manager}
-            - any: [{fact: participants, contains: fostering_team_manager}, {fact: participants, contains: supervising_social_worker}]
-        flag: adoption_request_not_discussed
-        since: adoption_requested_on

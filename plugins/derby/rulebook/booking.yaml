@@ -1,5 +1,8 @@
 # How and when a case is booked onto a panel, and who attends.
 
+values:
+  reminder_notice: 14 calendar_days
+
 clauses:
 - id: DER-BOOKING-01
   at: "Assessing and Planning for Permanence, para 5"
@@ -41,10 +44,10 @@ clauses:
   at: "Appendix 3, booking process, step 2"
   topic: booking
   kind: rule
-  says: Two weeks before panel, Panel Support reminds the social worker and asks for the papers for that type of case.
+  says: Panel Support reminds the social worker {reminder_notice} before panel, and asks for the papers for that type of case.
   reading: If the case is booked later than that, the reminder is sent on the day of the booking.
   values:
-    deadline: { anchor: panel_date, offset: -14, unit: calendar_days }
+    deadline: { anchor: panel_date, offset: -reminder_notice.amount, unit: reminder_notice.unit }
     sent_by: panel_administrator
     sent_to: [social_worker]
 
@@ -184,7 +187,7 @@ rules:
     creates: { kind: notice, code: reminder, due: reminder_on, to: sent_to }
     rule:
       due_date:
-        from: [{ fact: panel_date, offset: -14 calendar_days }]
+        from: [{ fact: panel_date, offset: -reminder_notice }]
         not_before: booked_on
         returns: { due: reminder_on, non_working_day: non_working_day }
   - clauses: [DER-BOOKING-05]

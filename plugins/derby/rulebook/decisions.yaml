@@ -119,7 +119,7 @@ rules:
     also: [exceptions]
     concerns: &made_long_term
       all:
-        - { fact: long_term_fostering_from, on_or_after: *effective_from }
+        - { fact: made_long_term_on, on_or_after: *effective_from }
         - { fact: matched, is: true }
         - { fact: records_known_to, absent: true }
         - { fact: request_type, absent: true }
@@ -134,7 +134,7 @@ rules:
       must_be_recorded:
         requires: { fact: match_approved_on, known: true }
         flag: must_be_heard_at_panel
-        since: long_term_fostering_from
+        since: made_long_term_on
 
   - clauses: [DER-DECISION-01]
     rule:

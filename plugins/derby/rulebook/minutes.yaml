@@ -1,5 +1,8 @@
 # Minutes: which cases have them, when they are due with the Chair, and who receives them.
 
+values:
+  time_for_minutes: 5 working_days
+
 clauses:
 - id: DER-MINUTES-01
   at: "Appendix 3, items 1-4"
@@ -17,14 +20,14 @@ clauses:
   at: "Appendix 3, booking process, step 4"
   topic: minutes
   kind: rule
-  says: The minutes are completed and sent to the Chair within five working days of panel.
+  says: The minutes are completed and sent to the Chair within {time_for_minutes} of panel.
   reading: >-
-    Both steps must be done within the five days. Approval and circulation have no deadline. Minutes that are completed
+    Both steps must be done within that time. Approval and circulation have no deadline. Minutes that are completed
     but not sent do not meet it, and minutes that the Chair approved count as sent. If it is not recorded whether they
     were sent, the flag is raised as uncertain.
   values:
     request_types: [special_guardianship_support, permanent_fostering_match]
-    deadline: { anchor: panel_date, offset: 5, unit: working_days }
+    deadline: { anchor: panel_date, offset: time_for_minutes.amount, unit: time_for_minutes.unit }
     covers: [completed, sent_to_chair]
     sent_to: [panel_chair]
 
@@ -69,13 +72,13 @@ rules:
     responsible: panel_administrator
     settled_by: [minutes_sent_to_chair_on]
     certain_when: { fact: sent_to, absent: false }
-    message: The minutes were due with the Chair within five working days of panel.
+    message: The minutes were due with the Chair within {time_for_minutes} of panel.
     creates: { kind: record, code: minutes, due: minutes_due_on }
     rule:
       due_date:
         from:
-          - { fact: panel_date, offset: &time_for_minutes 5 working_days }
-          - { fact: presented_at_panel_on, offset: *time_for_minutes }
+          - { fact: panel_date, offset: time_for_minutes }
+          - { fact: presented_at_panel_on, offset: time_for_minutes }
         met_by: [minutes_sent_to_chair_on, approved_by_chair_on]
         met_in: [{ list: sent_to, any_of: [panel_chair, chair] }]
         met_when:
@@ -93,10 +96,10 @@ rules:
     concerns: &a_minuted_hearing { all: [{ fact: minuted_panel_on, known: true }, { fact: request_type, absent: true }] }
     when: *a_minuted_hearing
     responsible: panel_administrator
-    message: The minutes were due with the Chair within five working days of panel.
+    message: The minutes were due with the Chair within {time_for_minutes} of panel.
     rule:
       due_date:
-        from: [{ fact: minuted_panel_on, offset: *time_for_minutes }]
+        from: [{ fact: minuted_panel_on, offset: time_for_minutes }]
         met_by: [minutes_finished_for_chair_on]
         flag: minutes_overdue
 

@@ -10,7 +10,7 @@ clauses:
   reading: >-
     Papers that arrive on the due date are on time. "Within 1 week of panel" in Appendix 3 is read as the same deadline.
   values:
-    deadline: { anchor: panel_date, offset: -7, unit: calendar_days }
+    deadline: { anchor: panel_date, offset: -papers_notice.amount, unit: papers_notice.unit }
 
 - id: DER-PAPERWORK-02
   at: "Permanency Panel, standard documents, bullets 1-5"
@@ -247,7 +247,7 @@ clauses:
   kind: rule
   says: Panel Support collates the papers {papers_notice} before panel, and sends them to the Chair.
   values:
-    deadline: { anchor: panel_date, offset: -7, unit: calendar_days }
+    deadline: { anchor: panel_date, offset: -papers_notice.amount, unit: papers_notice.unit }
     sent_by: panel_administrator
     sent_to: [panel_chair]
 

@@ -13,7 +13,13 @@ facts:
   match_first_booked_on: { type: date, means: "When a match with the present carers was first booked." }
   match_booked_for: { type: date, planned: true, means: "The sitting for which a permanent fostering match is listed." }
   match_heard_on: { type: date, means: "When the panel first heard the match after the plan was agreed, whatever the outcome." }
-  long_term_fostering_from: { type: date, scope: long_term_placement, means: "Since when the present placement is recorded as long-term fostering." }
+  long_term_fostering_from:
+    type: date
+    scope: long_term_placement
+    means: Since when the present placement is long-term fostering, if staff enter it. It takes the place of long_term_since.
+  made_long_term_on:
+    means: Since when the present placement is long-term fostering.
+    first_of: [long_term_fostering_from, long_term_since]
   last_match_decided_on: { type: date, scope: plan, means: "When a match for this plan was last decided or recorded, with any carers." }
   sgo_request_withdrawn_on: { type: date, scope: placement, means: "When the carers withdrew their interest in Special Guardianship." }
   sgo_booked_for: { type: date, planned: true, means: "The sitting for which a Special Guardianship case is listed." }
@@ -66,11 +72,6 @@ recorded:
     since: care_plan_agreed_on
     take: first
     member: panel_date
-  - fact: long_term_fostering_from
-    from: care_event
-    where: { kind: episode, placement: U4 }
-    take: first
-    member: date
 
   # Special Guardianship. A tracker entry without a day says that the step is still to do.
   - fact: special_guardianship_explored_on

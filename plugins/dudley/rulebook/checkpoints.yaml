@@ -1,5 +1,9 @@
 # Deadlines that run from the panel and from the second review.
 
+values:
+  first_meeting_limit: 6 weeks
+  sgo_referral_limit: 5 working_days
+
 facts:
   second_listed_review_on:
     means: The day of the listed review with the number 2.
@@ -32,16 +36,17 @@ clauses:
     at: Achieving early permanence panel
     topic: deadline
     says: >-
-      The first permanence planning meeting is held within six weeks of the early permanence panel. The panel sets the date.
+      The first permanence planning meeting is held within {first_meeting_limit} of the early permanence panel. The panel
+      sets the date.
     reading: >-
       The date in the panel's record is only a planned date. The meeting counts as held once it is recorded as a planning
       meeting.
     values:
-      limit: {amount: 6, unit: weeks, days: 42}
+      limit: {amount: first_meeting_limit.amount, unit: first_meeting_limit.unit, days: first_meeting_limit.days}
       anchor: early_permanence_panel_on
     rules:
       # Only the early permanence panel starts this clock; a sitting of another panel does not.
-      - &six_weeks
+      - &first_meeting
         also: [decision, exceptions]
         concerns: &after_the_panel
           all:
@@ -56,14 +61,14 @@ clauses:
             - {fact: [planning_meeting_on, meeting_date, meeting_on], absent: false}
             - {all: [*stored, {not: {fact: early_panel_is_history, is: true}}, {fact: [panel_hearings, outcome], none: false}]}
         step: once
-        message: The first permanence planning meeting was not held within six weeks of the early permanence panel.
+        message: The first permanence planning meeting was not held within {first_meeting_limit} of the early permanence panel.
         matter: planning_meeting
         next_step: Hold the first permanence planning meeting.
         rule:
           due_date:
             from:
-              - {fact: early_permanence_panel_on, offset: 6 weeks}
-              - {fact: panel_date, offset: 6 weeks}
+              - {fact: early_permanence_panel_on, offset: first_meeting_limit}
+              - {fact: panel_date, offset: first_meeting_limit}
             met_by: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on]
             flag: first_planning_meeting_overdue
             returns: {due: first_planning_meeting_due_on, within: first_planning_meeting_within_limit}
@@ -72,26 +77,26 @@ clauses:
         concerns: &sets_the_day {all: [*stored, {fact: request_type, is: early_permanence_consideration}]}
         when: *sets_the_day
         responsible: permanency_coordinator
-        message: The day set for the first planning meeting is more than six weeks after the panel.
+        message: The day set for the first planning meeting is more than {first_meeting_limit} after the panel.
         rule:
           must_be_recorded:
-            requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: 6 weeks}}}
+            requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: first_meeting_limit}}}
             flag: permanence_planning_meeting_late
 
       # The date in the panel's record is only planned. A recorded meeting shows that it was held.
-      - <<: *six_weeks
+      - <<: *first_meeting
         concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
         when: *meeting_set
         settled_by: []
         next_step: Hold the first permanence planning meeting, and record it.
         rule:
           due_date:
-            from: [{fact: early_permanence_panel_on, offset: 6 weeks}, {fact: panel_date, offset: 6 weeks}]
+            from: [{fact: early_permanence_panel_on, offset: first_meeting_limit}, {fact: panel_date, offset: first_meeting_limit}]
             met_by: [last_planning_meeting_on]
             flag: first_planning_meeting_overdue
             returns: {due: first_planning_meeting_due_on}
 
-      - <<: *six_weeks
+      - <<: *first_meeting
         when:
           any:
             - {fact: early_permanence_panel_on, on_or_before: as_of}
@@ -99,7 +104,7 @@ clauses:
         step: once
         message: The early permanence panel has heard the child, and the first planning meeting has no date.
         matter: planning_meeting
-        next_step: Set a date for the first permanence planning meeting.
+        next_step: Set a date for the first permanence planning meeting, and enter it in the form `early_permanence_record`.
         rule:
           must_be_recorded:
             requires: {fact: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on], none: false}
@@ -111,16 +116,16 @@ clauses:
     at: Outcomes from meeting, Special guardianship
     topic: deadline
     says: >-
-      Within five working days of the second review, the child's social worker completes the special guardianship referral
+      Within {sgo_referral_limit} of the second review, the child's social worker completes the special guardianship referral
       and sends it to the special guardianship team manager.
     reading: >-
-      The day of the review is day 0, and any time on the fifth working day is in time. Weekends and bank holidays in
+      The day of the review is day 0, and any time on the last working day is in time. Weekends and bank holidays in
       England and Wales do not count.
     values:
       document: sgo_referral_form
       by: social_worker
       to: sgo_team_manager
-      limit: {amount: 5, unit: working_days}
+      limit: {amount: sgo_referral_limit.amount, unit: sgo_referral_limit.unit}
       anchor: second_statutory_review_on
     rules:
       # Only the second review starts this clock, and only special guardianship needs a referral.
@@ -132,7 +137,7 @@ clauses:
           {fact: guardianship_chosen_on, on_or_before: second_statutory_review_on}]}
         drift_ends_when: {fact: sgo_referral_sent_on, yes: true}
         step: once
-        message: The special guardianship referral has not gone to the team manager within five working days of the second review.
+        message: The special guardianship referral has not gone to the team manager within {sgo_referral_limit} of the second review.
         matter: special_guardianship_referral
         next_step: Send the referral form to the team manager for special guardianship.
         when:
@@ -142,8 +147,8 @@ clauses:
         rule:
           due_date:
             from:
-              - {fact: second_statutory_review_on, offset: &referral_period 5 working_days}
-              - {fact: second_review_held_on, offset: *referral_period}
+              - {fact: second_statutory_review_on, offset: sgo_referral_limit}
+              - {fact: second_review_held_on, offset: sgo_referral_limit}
             met_by: [sgo_referral_sent_on, send_sgo_referral_form, sgo_referral_listed_on]
             met_in: [{list: actions_done, any_of: [send_sgo_referral_form]}]
             met_when:

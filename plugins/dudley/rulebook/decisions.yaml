@@ -29,11 +29,35 @@ clauses:
       outcomes: *of_the_panel
       required_fields: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]
       options: [permanent_fostering, adoption, special_guardianship]
+    when: &heard
+      all:
+        - &stored {fact: has_social_worker, absent: false}
+        - any:
+            - {all: [{fact: request_type, is: early_permanence_consideration}, {fact: outcome, is_not: deferred}]}
+            - all:
+                - {fact: request_type, absent: true}
+                - {fact: panel_hearings, has: early_permanence_consideration}
+                - {fact: early_permanence_panel_on, none: false}
+                - not: {fact: early_panel_is_history, is: true}
+    # A missing day for the meeting has its own finding: DUD-DEADLINE-03.
+    requires:
+      all:
+        - {fact: options_discussed, yes: true}
+        - any: [{fact: plan_determined, yes: true}, {fact: plan_not_agreed, none: false}]
+        - {fact: next_steps, none: false}
+    since: early_permanence_panel_on
+    after_care: true
+    flag: panel_record_incomplete
+    responsible: panel_administrator
+    message: The record of the early permanence panel lacks the options discussed, the plan or the next steps.
+    matter: early_permanence_record
+    next_step: Complete the record of the early permanence panel.
+    long: {if_unknown: ignore, concerns: *heard, step: once}
     rules:
       - also: [plan_check]
         concerns:
           all:
-            - not: {all: [&stored {fact: has_social_worker, absent: false}, {fact: request_type, is: permanent_fostering_match}]}
+            - not: {all: [*stored, {fact: request_type, is: permanent_fostering_match}]}
             - any:
                 - {fact: [record_fields, options_discussed, plan_determined, next_steps], absent: false}
                 - {fact: panel, is: early_permanence_panel}
@@ -43,34 +67,6 @@ clauses:
             given: [record_fields]
             required: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]
             returns: {complete: outcome_complete, missing: missing_fields}
-
-      # A missing day for the meeting has its own finding: DUD-DEADLINE-03.
-      - also: [exceptions]
-        concerns: &heard
-          all:
-            - *stored
-            - any:
-                - {all: [{fact: request_type, is: early_permanence_consideration}, {fact: outcome, is_not: deferred}]}
-                - all:
-                    - {fact: request_type, absent: true}
-                    - {fact: panel_hearings, has: early_permanence_consideration}
-                    - {fact: early_permanence_panel_on, none: false}
-                    - not: {fact: early_panel_is_history, is: true}
-        when: *heard
-        responsible: panel_administrator
-        step: once
-        message: The record of the early permanence panel lacks the options discussed, the plan or the next steps.
-        matter: early_permanence_record
-        next_step: Complete the record of the early permanence panel.
-        rule:
-          must_be_recorded:
-            requires:
-              all:
-                - {fact: options_discussed, yes: true}
-                - any: [{fact: plan_determined, yes: true}, {fact: plan_not_agreed, none: false}]
-                - {fact: next_steps, none: false}
-            flag: panel_record_incomplete
-            since: early_permanence_panel_on
 
   - id: DUD-DECISION-02
     at: Outcomes from meeting, Special guardianship

@@ -177,7 +177,7 @@ clauses:
               - {action: recommend_at_second_review, due: {on: second_statutory_review_on}}
               - action: send_sgo_referral_form
                 responsible: social_worker
-                due: {after: {fact: second_statutory_review_on, offset: 5 working_days}}
+                due: {after: {fact: second_statutory_review_on, offset: sgo_referral_limit}}
                 with: {document: sgo_referral_form, sent_to: sgo_team_manager}
               - {action: recommend_initial_assessments_and_support_plans}
             returns: actions

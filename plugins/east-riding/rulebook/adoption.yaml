@@ -1,5 +1,9 @@
 # Further requirements if the plan is adoption: the adoption team, the adoption plan and the deadlines.
 
+values:
+  adoption_plan_limit: 14 calendar_days
+  presentation_limit: 2 calendar_months
+
 facts:
   adoption_plan_recipient_names:
     means: Who was sent the adoption plan, by name or else by role.
@@ -175,7 +179,7 @@ clauses:
       rule:
         due_date:
           from:
-            - { fact: first_core_group_meeting_on, offset: 14 calendar_days }
+            - { fact: first_core_group_meeting_on, offset: adoption_plan_limit }
             - { fact: adoption_endorsed_on, offset: 0 calendar_days }
             - { fact: endorsing_review_on, offset: 0 calendar_days }
           met_when:
@@ -192,22 +196,22 @@ clauses:
   at: "List D (procedure), step 9"
   topic: deadline
   says: >-
-    The social worker writes the adoption plan, with help from the adoption link worker, within two weeks of the core
+    The social worker writes the adoption plan, with help from the adoption link worker, within {adoption_plan_limit} of the core
     group's first meeting.
   values:
-    deadline: { anchor: first_core_group_meeting_on, offset: 14, unit: calendar_days }
+    deadline: { anchor: first_core_group_meeting_on, offset: adoption_plan_limit.amount, unit: adoption_plan_limit.unit }
     responsible: social_worker
     helped_by: adoption_link_worker
   # A core group meeting implies that the plan is adoption, unless another option is named.
   when: { not: { fact: option, is_not: adoption } }
   due:
-    within: 14 calendar_days
+    within: adoption_plan_limit
     of: first_core_group_meeting_on
     met_by: adoption_plan_on
     earlier_counts: true
   after_care: true
   responsible: social_worker
-  message: There is no adoption plan, over two weeks after the core group's first meeting.
+  message: There is no adoption plan, over {adoption_plan_limit} after the core group's first meeting.
   matter: adoption_plan
   next_step: Write the adoption plan with the adoption link worker.
   long:
@@ -252,10 +256,10 @@ clauses:
 - id: ERY-DEADLINE-04
   at: "List D (procedure), step 9, second para"
   topic: deadline
-  says: An adoption case is presented to the Adoption Panel or the Agency Decision Maker within two months of the review.
+  says: An adoption case is presented to the Adoption Panel or the Agency Decision Maker within {presentation_limit} of the review.
   reading: This is the review that endorsed adoption, normally the second.
   values:
-    deadline: { anchor: endorsing_review_on, offset: 2, unit: calendar_months }
+    deadline: { anchor: endorsing_review_on, offset: presentation_limit.amount, unit: presentation_limit.unit }
   rules:
     - also: [exceptions]
       concerns: { fact: option, is: adoption }
@@ -265,15 +269,16 @@ clauses:
       drift_ends_when: { fact: shobpa_decision, is: true }
       step: once
       responsible: social_worker
-      message: The case has not been presented to the Adoption Panel or the Agency Decision Maker, over two months after the review.
+      message: The case has not been presented to the Adoption Panel or the Agency Decision Maker, over {presentation_limit}
+        after the review.
       matter: adoption_decision
       next_step: Present the case to the Adoption Panel or the Agency Decision Maker.
       rule:
         due_date:
-          # A later review that endorses adoption again does not restart the two months.
+          # A later review that endorses adoption again does not restart the period.
           from:
-            - { fact: adoption_endorsed_on, offset: 2 calendar_months }
-            - { fact: endorsing_review_on, offset: 2 calendar_months }
+            - { fact: adoption_endorsed_on, offset: presentation_limit }
+            - { fact: endorsing_review_on, offset: presentation_limit }
           met_by: [presented_to_adoption_panel_or_adm_on]
           flag: adoption_presentation_overdue
           returns: { due: due_date, status: status, non_working_day: non_working_day }

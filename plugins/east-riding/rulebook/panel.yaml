@@ -1,5 +1,8 @@
 # The Permanency Panel: its business, its people and its meetings.
 
+values:
+  employment_look_back: 12 calendar_months
+
 panels:
   # Meetings have no fixed dates, and there is no deadline for papers.
   permanence_panel:
@@ -204,16 +207,16 @@ clauses:
   at: 'Public page "Terms of Reference of the Adoption Panel", items 1 and 3'
   topic: chair
   says: >-
-    The chair must not be employed by the council while in post or in the twelve months before. An independent member must
+    The chair must not be employed by the council while in post or in the {employment_look_back} before. An independent member must
     not be employed by the children's service in the same period.
   reading: >-
     The source's list of excluded people, which includes relatives, is cut off, so only employment is checked. Employment
-    that ended on or after the first day of the twelve months is too recent. If its end date is unknown, it is assumed to
+    that ended on or after the first day of the {employment_look_back} is too recent. If its end date is unknown, it is assumed to
     continue and the flag is marked as uncertain.
   values:
     chair_not_employed_by: council
     independent_member_not_employed_by: children_families_and_schools_service
-    window: { anchor: appointed_on, offset: -12, unit: calendar_months }
+    window: { anchor: appointed_on, offset: -employment_look_back.amount, unit: employment_look_back.unit }
   rules:
     # Person by person: src/rules/independence.rs.
     - message: The chair or an independent member has current or recent employment that rules out the appointment.

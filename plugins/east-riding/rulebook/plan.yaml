@@ -46,8 +46,8 @@ clauses:
   says: The child has a clear permanence plan by the second statutory review.
   reading: >-
     A plan dated on the day of the review is in time; a later plan misses the checkpoint. A child who now has a plan, or is
-    on remand, is not listed as overdue. If imported records do not show the second review, the plan is due four months
-    after the child came into care.
+    on remand, is not listed as overdue. If imported records do not show the second review, the plan is due
+    {second_review_limit} after the child came into care.
   values:
     trigger: second_statutory_review_on
   when: { fact: second_statutory_review_on, none: false }
@@ -121,13 +121,13 @@ clauses:
       settled_by: [permanence_plan_on]
       certain_when: { fact: has_permanence_plan, is: false }
       responsible: social_worker
-      message: The child has been in care for over four months and has no permanence plan.
+      message: The child has been in care for over {second_review_limit} and has no permanence plan.
       matter: permanence_plan
       next_step: Agree a permanence plan and record it.
       rule:
         threshold:
           anchor: became_looked_after_on
-          limit: 4 calendar_months
+          limit: second_review_limit
           comparison: more_than
           flag: plan_missing_at_second_review
 

@@ -1,10 +1,13 @@
 # The second statutory review: when it is due, what it does with the plan, and what its record contains.
 
+values:
+  second_review_limit: 4 calendar_months
+
 facts:
   second_review_last_day:
     means: The last day for the second statutory review.
     date: became_looked_after_on
-    offset: &second_review_period 4 calendar_months
+    offset: second_review_limit
     if_unknown: ignore
   first_listed_review_on:
     means: The date of the earliest review in the list.
@@ -59,19 +62,19 @@ clauses:
 - id: ERY-DEADLINE-01
   at: "List B, item 1 and List D (procedure), step 8"
   topic: deadline
-  says: The second statutory review is held within four months of the child coming into care.
+  says: The second statutory review is held within {second_review_limit} of the child coming into care.
   values:
-    deadline: { anchor: became_looked_after_on, offset: 4, unit: calendar_months }
+    deadline: { anchor: became_looked_after_on, offset: second_review_limit.amount, unit: second_review_limit.unit }
   when: { fact: second_review_undated, is: false }
   due:
-    within: *second_review_period
+    within: second_review_limit
     of: became_looked_after_on
     started_when: { all: [ { fact: looked_after, is: true }, { fact: became_looked_after_on, absent: true } ] }
     met_by: second_review_held_on
   after_care: true
   flag: second_review_overdue
   responsible: independent_reviewing_officer
-  message: The child has been in care for over four months without a second statutory review.
+  message: The child has been in care for over {second_review_limit} without a second statutory review.
   matter: statutory_review
   next_step: Hold the second statutory review.
   long:
@@ -93,7 +96,7 @@ clauses:
       when: *undated
       rule:
         due_date:
-          from: [{ fact: became_looked_after_on, offset: *second_review_period }]
+          from: [{ fact: became_looked_after_on, offset: second_review_limit }]
           returns: { due: due_date, non_working_day: non_working_day }
 
 - id: ERY-PAPERWORK-02

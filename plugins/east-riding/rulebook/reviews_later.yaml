@@ -1,7 +1,10 @@
 # Statutory reviews after the second, and the events that can bring one forward.
 
+values:
+  review_interval: 6 calendar_months
+
 facts:
-  # The six months apply from the second review on. review_number is the number of the review under review_on or, if there
+  # The interval applies from the second review on. review_number is the number of the review under review_on or, if there
   # is none, of the previous review. Without a number, both reviews count.
   previous_review_counts:
     means: Whether the previous review is the second or a later one.
@@ -53,7 +56,7 @@ facts:
           all:
             - { fact: counted_previous_review_on, none: false }
             - { fact: review_in_question_on, after: earlier_review_on }
-            - { fact: as_of, on_or_before: { fact: review_in_question_on, offset: &review_period 6 calendar_months } }
+            - { fact: as_of, on_or_before: { fact: review_in_question_on, offset: review_interval } }
         fact: review_in_question_on
     if_unknown: ignore
   review_interval_starts_on:
@@ -74,19 +77,19 @@ clauses:
 - id: ERY-FREQUENCY-01
   at: "List C, item 2"
   topic: frequency
-  says: After the second review, statutory reviews are usually held every six months.
+  says: After the second review, statutory reviews are usually held every {review_interval}.
   reading: >-
-    The procedure says "interviews" but means intervals. The flag is a warning because it says "usually". The six months run
+    The procedure says "interviews" but means intervals. The flag is a warning because it says "usually". The {review_interval} run
     from the latest known review, including an early one. A review (review_on) is checked against the previous one only if
-    that date is given (previous_review_on), and only for six months after the review.
+    that date is given (previous_review_on), and only for {review_interval} after the review.
   capability: checkpoints
   values:
-    deadline: { anchor: previous_review_on, offset: 6, unit: calendar_months }
+    deadline: { anchor: previous_review_on, offset: review_interval.amount, unit: review_interval.unit }
   rules:
     - also: [exceptions]
       when: { not: { fact: looked_after, is: false } }
       responsible: independent_reviewing_officer
-      message: The last statutory review was over six months ago.
+      message: The last statutory review was over {review_interval} ago.
       matter: statutory_review
       next_step: Hold the statutory review.
       settled_by: [review_on]
@@ -99,11 +102,11 @@ clauses:
         due_date:
           # The latest of these is review_interval_starts_on. The others are listed so that the evidence names them.
           from:
-            - { fact: review_interval_starts_on, offset: *review_period }
-            - { fact: previous_review_on, offset: *review_period }
-            - { fact: second_statutory_review_on, offset: *review_period }
-            - { fact: early_review_on, offset: *review_period }
-            - { fact: last_review_on, offset: *review_period }
+            - { fact: review_interval_starts_on, offset: review_interval }
+            - { fact: previous_review_on, offset: review_interval }
+            - { fact: second_statutory_review_on, offset: review_interval }
+            - { fact: early_review_on, offset: review_interval }
+            - { fact: last_review_on, offset: review_interval }
           latest: true
           met_by: [review_meeting_due_date_on]
           # Only the first review has been held.

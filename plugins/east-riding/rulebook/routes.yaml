@@ -58,6 +58,36 @@ clauses:
   values:
     orders: [child_arrangements_order, special_guardianship_order]
     required_forum: [permanence_panel]
+  when:
+    all:
+      - any: [ { fact: endorsing_review_on, none: false }, { fact: plan_endorsed, is: true } ]
+      - not: { fact: option_endorsed, is: [return_home, adoption, residential, early_permanence] }
+  requires:
+    any:
+      - { fact: orders_sought_by_carer, at_most: 0 }
+      # The server gives the date of the last hearing under these two names, even if it was about another request.
+      - all:
+          - { fact: presented_to_permanence_panel_on, none: false }
+          - not: { fact: presented_to_permanence_panel_on, among: last_heard_on }
+      - all: [ { fact: presented_at_panel_on, none: false }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
+      - all: [ { fact: legal_orders, has: child_arrangements_order }, { fact: applications_heard, has: child_arrangements_application } ]
+      - all:
+          - { fact: legal_orders, has: special_guardianship_order }
+          - { fact: applications_heard, has: special_guardianship_application }
+  after_care: true
+  flag: permanence_panel_presentation_missing
+  responsible: social_worker
+  message: The plan depends on an order that the carer applies for, and the Permanency Panel has not considered it.
+  matter: carers_order_panel
+  next_step: Present the plan to the Permanency Panel.
+  book_as: [special_guardianship_application, child_arrangements_application]
+  since: endorsing_review_on
+  long:
+    if_unknown: ignore
+    step: once
+    settled_by: [presented_to_permanence_panel_on]
+    certain_when: { fact: option_endorsed, none: false }
+    drift_ends_when: { fact: has_recorded_plan, is: false }
   rules:
     - rule:
         lookup:
@@ -65,32 +95,6 @@ clauses:
             - when: { fact: orders_sought_by_carer, at_least: 1 }
               gives: { required_forum: [permanence_panel] }
           otherwise: { required_forum: [] }
-    - also: [exceptions]
-      when:
-        all:
-          - any: [ { fact: endorsing_review_on, none: false }, { fact: plan_endorsed, is: true } ]
-          - not: { fact: option_endorsed, is: [return_home, adoption, residential, early_permanence] }
-      certain_when: { fact: option_endorsed, none: false }
-      drift_ends_when: { fact: has_recorded_plan, is: false }
-      settled_by: [presented_to_permanence_panel_on]
-      responsible: social_worker
-      step: once
-      message: The plan depends on an order that the carer applies for, and the Permanency Panel has not considered it.
-      matter: carers_order_panel
-      next_step: Present the plan to the Permanency Panel.
-      book_as: [special_guardianship_application, child_arrangements_application]
-      rule:
-        must_be_recorded:
-          requires:
-            any:
-              - { fact: orders_sought_by_carer, at_most: 0 }
-              # The server gives the date of the last hearing under these two names, even if it was about another request.
-              - all: [ { fact: presented_to_permanence_panel_on, none: false }, { not: { fact: presented_to_permanence_panel_on, among: last_heard_on } } ]
-              - all: [ { fact: presented_at_panel_on, none: false }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
-              - all: [ { fact: legal_orders, has: child_arrangements_order }, { fact: applications_heard, has: child_arrangements_application } ]
-              - all: [ { fact: legal_orders, has: special_guardianship_order }, { fact: applications_heard, has: special_guardianship_application } ]
-          flag: permanence_panel_presentation_missing
-          since: endorsing_review_on
 
 - id: ERY-ROUTE-03
   at: "Whole document (silence)"

@@ -7,24 +7,25 @@ clauses:
   says: The panel ratifies a Special Guardianship assessment, support plan and financial assessment before the final court date.
   reading: A panel on the court date is too late. The latest suitable sitting is the last one planned before that date, if any.
   values: { request_types: special_guardianship_requests, anchor: final_court_date }
+  about: booking
+  when:
+    all:
+      - &may_be_special_guardianship
+        any: [{ fact: request_type, recorded: false }, &special_guardianship { fact: request_type, is: special_guardianship_requests }]
+      - { fact: final_court_date, none: false }
+      - { fact: panel_date, none: false }
+  requires: { fact: panel_date, before: final_court_date }
+  since: final_court_date
+  flag: after_final_court_date
+  responsible: social_worker
+  message: The panel would hear this on or after the final court date.
+  long: { if_unknown: ignore, also: [booking], concerns: *special_guardianship }
   rules:
     - also: [booking]
-      concerns: &special_guardianship { fact: request_type, one_of: special_guardianship_requests }
-      when: &may_be_special_guardianship { any: [{ fact: request_type, known: false }, *special_guardianship] }
+      concerns: *special_guardianship
+      when: *may_be_special_guardianship
       rule:
         target_sitting: { earliest: { last_before: final_court_date }, returns: { target: latest_panel_on } }
-
-    # A booking on or after the court date is too late.
-    - also: [booking]
-      concerns: *special_guardianship
-      when: { all: [*may_be_special_guardianship, { fact: final_court_date, known: true }, { fact: panel_date, known: true }] }
-      responsible: social_worker
-      message: The panel would hear this on or after the final court date.
-      rule:
-        must_be_recorded:
-          requires: { fact: panel_date, before: final_court_date }
-          flag: after_final_court_date
-          since: final_court_date
 
     # Without a booking, the child is on the weekly list.
     - also: [exceptions]

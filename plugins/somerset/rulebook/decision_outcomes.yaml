@@ -23,35 +23,32 @@ clauses:
   says: When the panel ratifies a request, it sets a date for completing the action plan.
   reading: If there are no actions, it is enough to record that (action_plan none).
   values: { outcome: ratified, field: action_plan_timescale }
-  rules:
-    - when: { fact: outcome, is: ratified }
-      message: A ratified request needs a timescale for the action plan, or a record that there is no action plan.
-      rule:
-        must_be_recorded:
-          requires:
-            any:
-              - { fact: action_plan_timescale, known: true }
-              - { fact: action_plan, absent: false, known: false }
-              - { fact: action_plan, one_of: [none, None] }
-              - { fact: action_plan, contains: none }
-          flag: action_plan_timescale_missing
-          effect: block
-          returns: &verdict { accepted: accepted, error: error }
+  about: decision
+  when: { fact: outcome, is: ratified }
+  requires:
+    any:
+      - { fact: action_plan_timescale, none: false }
+      - { fact: action_plan, absent: false, recorded: false }
+      - { fact: action_plan, is: [none, None] }
+      - { fact: action_plan, has: none }
+  otherwise: refuse
+  flag: action_plan_timescale_missing
+  message: A ratified request needs a timescale for the action plan, or a record that there is no action plan.
+  long: &verdict { if_unknown: ignore, rule: { returns: { accepted: accepted, error: error } } }
 
 - id: SOM-DECISION-03
   at: "4. Outcomes of the Permanence Panel, bullet 2"
   topic: decision
   says: When the panel sets another course of action than the one requested, that course is recorded.
   values: { outcome: alternative_course_set, field: alternative_course }
+  about: decision
+  when: { fact: outcome, is: alternative_course_set }
+  requires: { fact: alternative_course, none: false }
+  otherwise: refuse
+  flag: alternative_course_missing
+  message: The course of action that the panel set instead must be recorded.
+  long: *verdict
   rules:
-    - when: { fact: outcome, is: alternative_course_set }
-      message: The course of action that the panel set instead must be recorded.
-      rule:
-        must_be_recorded:
-          requires: { fact: alternative_course, known: true }
-          flag: alternative_course_missing
-          effect: block
-          returns: *verdict
     - when:
         all:
           - { fact: outcome, is: return_for_review }
@@ -96,18 +93,13 @@ clauses:
     The policy refers to "(a) or (b)", but its list has no letters. They are read as the first two outcomes, and the
     one that applies is recorded with this outcome.
   values: { outcome: return_for_review, linked_outcomes: [ratified, alternative_course_set] }
-  rules:
-    - when: { fact: outcome, is: return_for_review }
-      message: A return for review must record whether the request was ratified or another course of action was set.
-      rule:
-        must_be_recorded:
-          requires:
-            any:
-              - { fact: linked_outcome, contains: ratified }
-              - { fact: linked_outcome, contains: alternative_course_set }
-          flag: linked_outcome_missing
-          effect: block
-          returns: *verdict
+  about: decision
+  when: { fact: outcome, is: return_for_review }
+  requires: { fact: linked_outcome, has: [ratified, alternative_course_set] }
+  otherwise: refuse
+  flag: linked_outcome_missing
+  message: A return for review must record whether the request was ratified or another course of action was set.
+  long: *verdict
 
 - id: SOM-DECISION-06
   at: "4. Outcomes of the Permanence Panel, bullet 5"
@@ -115,12 +107,10 @@ clauses:
   says: When the panel refuses a request, it explains clearly why.
   reading: The reasons that are recorded with the decision are that explanation.
   values: { outcome: refused, field: explanation }
-  rules:
-    - when: { fact: outcome, is: refused }
-      message: A refusal needs an explanation.
-      rule:
-        must_be_recorded:
-          requires: { any: [{ fact: rationale, known: true }, { fact: explanation, known: true }] }
-          flag: explanation_missing
-          effect: block
-          returns: *verdict
+  about: decision
+  when: { fact: outcome, is: refused }
+  requires: { fact: [rationale, explanation], none: false }
+  otherwise: refuse
+  flag: explanation_missing
+  message: A refusal needs an explanation.
+  long: *verdict

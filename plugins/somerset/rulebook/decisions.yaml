@@ -69,16 +69,17 @@ clauses:
   says: Each decision is recorded with its reasons.
   reading: This applies to every outcome. It is checked after the details that the outcome itself needs.
   values: { fields: [outcome, rationale] }
-  rules:
-    - concerns: { fact: outcome, known: true }
-      # A question that gives only the reasons is also about a decision.
-      when:
-        any:
-          - { fact: outcome, known: true }
-          - { all: [{ fact: outcome, absent: true }, { fact: rationale, absent: false }] }
-      message: A decision needs its reasons.
-      rule:
-        must_be_recorded: { requires: { fact: rationale, known: true }, flag: rationale_missing, effect: block, returns: *verdict }
+  about: decision
+  # A question that gives only the reasons is also about a decision.
+  when:
+    any:
+      - { fact: outcome, none: false }
+      - { all: [{ fact: outcome, absent: true }, { fact: rationale, absent: false }] }
+  requires: { fact: rationale, none: false }
+  otherwise: refuse
+  flag: rationale_missing
+  message: A decision needs its reasons.
+  long: { if_unknown: ignore, concerns: { fact: outcome, none: false }, rule: { returns: *verdict } }
 
 - id: SOM-URGENT-01
   at: "5. Emergency decisions made outside the Panel"

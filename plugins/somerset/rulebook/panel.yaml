@@ -114,7 +114,7 @@ clauses:
 - id: SOM-FREQUENCY-01
   at: "9. Meeting Frequency"
   topic: frequency
-  says: The panel usually sits every {time_between_sittings.amount} days, on a Thursday.
+  says: The panel usually sits every {time_between_sittings}, on a Thursday.
   reading: >-
     The policy gives no first date, so this is a setting, which must be a Thursday. Sittings are counted forwards and
     backwards from it. Another day is accepted and flagged, because the policy only says what is usual. A sitting on a

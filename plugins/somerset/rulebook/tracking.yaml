@@ -10,33 +10,28 @@ clauses:
     ends once there is a plan. A child who now has a plan, or is on remand, is not listed as overdue. If imported
     records do not show the second review, the plan is due {plan_limit_without_review} after the child came into care.
   values: { review: second_statutory_review }
+  when: &since_second_review
+    all:
+      - { fact: second_statutory_review_on, on_or_before: as_of }
+      - not: &no_longer_looked_after { fact: looked_after, absent: false, yes: false }
+  requires:
+    any:
+      - { fact: permanence_plan_on, on_or_before: as_of }
+      - all: [{ fact: permanence_plan_on, absent: true }, { fact: has_permanence_plan, is: true }]
+  since: second_statutory_review_on
+  flag: permanence_plan_missing
+  responsible: social_worker
+  message: The child has had the second statutory review and has no permanence plan.
+  matter: permanence_plan
+  next_step: Agree a permanence plan and record it.
+  long:
+    if_unknown: ignore
+    settled_by: [permanence_plan_on]
+    # It is certain that there is no plan if that is recorded, or if the records are not imported.
+    certain_when: { fact: has_permanence_plan, absent: false }
+    drift_ends_when: &no_plan_is_awaited
+      any: [{ fact: permanence_plan_on, known: true }, { fact: has_permanence_plan, is: true }, { fact: legal_status, is: remand }]
   rules:
-    - also: [exceptions]
-      when: &since_second_review
-        all:
-          - { fact: second_statutory_review_on, on_or_before: as_of }
-          - not: &no_longer_looked_after { fact: looked_after, absent: false, yes: false }
-      settled_by: [permanence_plan_on]
-      # It is certain that there is no plan if that is recorded, or if the records are not imported.
-      certain_when: { fact: has_permanence_plan, absent: false }
-      drift_ends_when: &no_plan_is_awaited
-        any:
-          - { fact: permanence_plan_on, known: true }
-          - { fact: has_permanence_plan, is: true }
-          - { fact: legal_status, is: remand }
-      responsible: social_worker
-      message: The child has had the second statutory review and has no permanence plan.
-      matter: permanence_plan
-      next_step: Agree a permanence plan and record it.
-      rule:
-        must_be_recorded:
-          requires:
-            any:
-              - { fact: permanence_plan_on, on_or_before: as_of }
-              - all: [{ fact: permanence_plan_on, absent: true }, { fact: has_permanence_plan, is: true }]
-          flag: permanence_plan_missing
-          since: second_statutory_review_on
-
     # The records may not show which review was the second, as for a child who came into care before the first return.
     - also: [exceptions]
       concerns: &second_review_not_on_record
@@ -70,27 +65,28 @@ clauses:
   says: From the second looked-after review, the panel tracks each child's permanence plan.
   reading: Tracking starts on the day of the review. The policy gives no end, so it ends when the child is no longer looked after.
   values: { request_type: permanence_plan_tracking }
+  when: *since_second_review
+  requires: { fact: tracked, yes: true }
+  since: second_statutory_review_on
+  flag: not_on_tracker
+  responsible: panel_administrator
+  message: The child has had the second statutory review, and the panel does not track the plan.
+  matter: panel_tracking
+  next_step: Add the child to the panel's tracker.
+  long:
+    if_unknown: ignore
+    step: once
+    settled_by: [tracked]
+    # A council that has only imported its return may keep the tracker elsewhere.
+    certain_when:
+      all:
+        - &stored { fact: has_social_worker, absent: false }
+        - { any: [{ fact: records_known_to, absent: true }, { fact: steps_tracked_from, known: true }] }
   rules:
     - when: { not: *no_longer_looked_after }
       otherwise: { tracked_from: null }
       rule:
         lookup: { rows: [], repeats: { tracked_from: second_statutory_review_on } }
-
-    - also: [exceptions]
-      when: *since_second_review
-      settled_by: [tracked]
-      # A council that has only imported its return may keep the tracker elsewhere.
-      certain_when:
-        all:
-          - &stored { fact: has_social_worker, absent: false }
-          - { any: [{ fact: records_known_to, absent: true }, { fact: steps_tracked_from, known: true }] }
-      responsible: panel_administrator
-      step: once
-      message: The child has had the second statutory review, and the panel does not track the plan.
-      matter: panel_tracking
-      next_step: Add the child to the panel's tracker.
-      rule:
-        must_be_recorded: { requires: { fact: tracked, yes: true }, flag: not_on_tracker, since: second_statutory_review_on }
 
 - id: SOM-TRACKER-02
   at: "3. The Purpose of the Permanence Panel, item 1, question 1"
@@ -195,6 +191,21 @@ clauses:
     concerns. If none are recorded, it is assumed that there are none. Recorded concerns are flagged until the plan is
     booked for a later sitting.
   values: { request_type: permanence_plan_tracking, with_concerns: invited_staff, without_concerns: [] }
+  # Invitations are sent for a booking (SOM-BOOKING-01), so concerns need one.
+  when:
+    all:
+      - { fact: concerns_identified, is: true }
+      - { fact: concerns_raised_on, none: false }
+      - { not: *no_longer_looked_after }
+  requires: { fact: tracking_panels, after: concerns_raised_on }
+  since: concerns_raised_on
+  flag: concerns_not_booked
+  responsible: panel_administrator
+  message: Tracking found concerns about the plan, and the social worker and Team Manager have not been invited to the panel.
+  matter: panel_tracking
+  next_step: Book the plan onto the next panel, so that both are invited.
+  book_as: permanence_plan_tracking
+  long: { if_unknown: ignore }
   rules:
     - concerns: { fact: request_type, is: permanence_plan_tracking }
       when: { not: { fact: request_type, is_not: permanence_plan_tracking } }
@@ -203,22 +214,6 @@ clauses:
           rows:
             - { when: { fact: concerns_identified, is: true }, gives: { invited_roles: invited_staff } }
             - { gives: { invited_roles: [] } }
-
-    # Invitations are sent for a booking (SOM-BOOKING-01), so concerns need one.
-    - also: [exceptions]
-      when:
-        all:
-          - { fact: concerns_identified, is: true }
-          - { fact: concerns_raised_on, known: true }
-          - { not: *no_longer_looked_after }
-      responsible: panel_administrator
-      message: Tracking found concerns about the plan, and the social worker and Team Manager have not been invited to the panel.
-      matter: panel_tracking
-      next_step: Book the plan onto the next panel, so that both are invited.
-      book_as: [permanence_plan_tracking]
-      rule:
-        must_be_recorded:
-          { requires: { fact: tracking_panels, after: concerns_raised_on }, flag: concerns_not_booked, since: concerns_raised_on }
 
 - id: SOM-TRACKER-11
   at: "6. Review of Decisions"

@@ -321,7 +321,8 @@ impl Expansion<'_> {
             }
         }
         for (list, code) in std::mem::take(&mut self.new_codes) {
-            if !known.lists().get(list).is_some_and(|list| list.codes.contains_key(&code))
+            let has = |list| known.lists().get(list).is_some_and(|it| it.codes.contains_key(&code));
+            if !(has(list) || (list == "flags" && has("errors")))
                 && let Some(own) = self.own_codes(list)
             {
                 own.insert(code, CodeEntry::default());
