@@ -83,7 +83,7 @@ pub struct ImportCreate {
     #[serde(default)]
     #[schema(example = false)]
     pub complete: bool,
-    /// Whether to store the children's names from `ssd_person`. Names that a user entered stay.
+    /// Whether to store the children's names from `ssd_person` or Annex A list 8. Names that a user entered stay.
     #[serde(default)]
     #[schema(example = false)]
     pub store_names: bool,

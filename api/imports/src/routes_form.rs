@@ -45,7 +45,7 @@ impl FormParts for ImportCreate {
                 "complete",
                 switch("Whether the SSD extract has all that the case system holds on the children in it."),
             )
-            .property("storeNames", switch("Whether to store the children's names from `ssd_person`."))
+            .property("storeNames", switch("Whether to store the children's names from `ssd_person` or Annex A list 8."))
             .property(
                 "collectionYear",
                 text()

@@ -88,8 +88,9 @@ pub fn written(text: &str) -> Written {
     if text.is_empty() {
         return Written::Blank;
     }
-    // The date of zeros, and the serial number of 31 December 9999.
-    if ["0000-00-00", "0000-00-00 00:00:00", "00/00/0000", "2958465", "2958465.0"].contains(&text) {
+    // The date of zeros, what a formula makes of an empty cell, and the serial number of 31 December 9999.
+    let zeros = ["0000-00-00", "0000-00-00 00:00:00", "00/00/0000", "0", "00/01/1900"];
+    if zeros.contains(&text) || ["2958465", "2958465.0"].contains(&text) {
         return Written::Day(NaiveDate::MAX);
     }
     let parts = Parts::of(text);

@@ -17,6 +17,7 @@ mod allocation;
 mod annex_a;
 mod cells;
 mod checks;
+mod child_names;
 mod complete;
 mod csc;
 mod dated;

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Adoption, AdoptionDecision, CareHistory, CollectionYear, Episode, PreviousPermanence, Review,
-    Source, Stretch, Teller,
+    Adoption, AdoptionDecision, CareHistory, CollectionYear, EndReason, Episode, EpisodeStart,
+    Placement, PreviousPermanence, Review, Source, Stretch, Teller,
 };
 
 use super::allocation::Allocation;
@@ -158,12 +158,19 @@ fn changed<T: PartialEq>(later: &Option<T>, earlier: &Option<T>) -> bool {
     earlier.is_some() && later != earlier
 }
 
+/// In April 2024 the department replaced `H5` and `P2`, so an open episode continues under another code.
+fn is_recoded(later: &Episode, earlier: &Episode) -> bool {
+    use Placement::{IndependentLiving, SemiIndependent};
+    let is_old = |it: &Episode| matches!(it.placement, Some(SemiIndependent | IndependentLiving));
+    earlier.ended_on.is_none() && is_old(earlier) && later.placement.is_some() && !is_old(later)
+}
+
 repeated!(Episode, chrono::NaiveDate, |me| me.started_on, |later, earlier| [
     "DEC": changed(&later.ended_on, &earlier.ended_on),
     "REC": earlier.ended_on.is_some() && changed(&later.end, &earlier.end),
     "RNE": changed(&later.start, &earlier.start),
     "LS": changed(&later.legal_status, &earlier.legal_status),
-    "PLACE": changed(&later.placement, &earlier.placement),
+    "PLACE": changed(&later.placement, &earlier.placement) && !is_recoded(later, earlier),
     // Since 2025-26 some placements need no provider, so a missing one is not a contradiction.
     "PLACE_PROVIDER": later.provider.is_some() && changed(&later.provider, &earlier.provider),
 ]);
@@ -218,8 +225,16 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     repeats(&returned.asylum, ledger);
     let mut history = CareHistory { date_of_birth, ..returned.history(ledger) };
     drop_corrected(&mut history.episodes);
+    let others: BTreeMap<Teller, CareHistory> =
+        others.into_iter().map(|(by, parts)| (by, parts.history(ledger))).collect();
+    // The day of the admission adds something only if the extract is cut off after it.
+    let episodes = others.get(&Teller::Ssd).into_iter().flat_map(|it| &it.episodes);
+    if episodes.clone().any(|it| {
+        it.start == Some(EpisodeStart::StartedCare) || it.end.is_some_and(EndReason::ends_care)
+    }) {
+        lists.retain(|(at, _)| ledger.table(at) != Some(Table::SsdClaEpisodes));
+    }
     let facts = told::together(lists, ledger);
-    let others = others.into_iter().map(|(by, parts)| (by, parts.history(ledger))).collect();
     Child { sex, history, facts, others, ..Child::default() }
 }
 

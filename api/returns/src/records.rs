@@ -66,6 +66,7 @@ pub(super) fn read(table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger)
     let (part, mut facts) = match table {
         Table::AnnexAList8 => (Part::Nothing, annex_a::looked_after(&mut cells)?),
         Table::AnnexAList10 => (Part::Nothing, annex_a::adoption(&mut cells)?),
+        Table::SsdClaEpisodes => ssd::episode(&mut cells)?,
         Table::SsdPerson => ssd::person(&mut cells)?,
         Table::SsdPermanence => ssd::permanence(&mut cells)?,
         Table::SsdClaCarePlan => (Part::Nothing, ssd::care_plan(&mut cells)?),
@@ -94,7 +95,6 @@ fn read_part(table: Table, cells: &mut Cells<'_>) -> Option<Part> {
         Table::Missing => cells.missing().map(Part::Missing),
         Table::SocialWorkers => cells.social_worker().map(Part::SocialWorker),
         Table::LibertyOrders => cells.liberty_order().map(Part::LibertyOrder),
-        Table::SsdClaEpisodes => ssd::episode(cells),
         Table::SsdLegalStatus => ssd::status(cells),
         Table::SsdClaPlacement => ssd::placement(cells),
         Table::SsdClaReviews => ssd::review(cells),

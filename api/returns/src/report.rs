@@ -248,7 +248,7 @@ rules! {
     CorrectionKept = "correction_kept", Warning, "A user or another system corrected this, and the source differs. The correction stays; make it in the source too.";
     FormerReference = "former_reference", Warning, "This is a former reference of a child whom the files also have under the current one.";
     CompleteNotUsed = "complete_not_used", Warning, "Only an SSD extract can be declared complete, and the files have none. They were imported as usual.";
-    NamesAbsent = "names_not_in_files", Warning, "Names are read only from pers_forename and pers_surname of ssd_person, and the files have neither.";
+    NamesAbsent = "names_not_in_files", Warning, "The files have no names. They are read from ssd_person, or from a column Name, Forename or Surname in Annex A list 8.";
     NameInvalid = "name_not_usable", Warning, "The name is longer than 200 characters.";
     AllocationInvalid = "allocation_not_usable", Warning, "The team or worker is longer than 200 characters or contains control characters.";
     RoleNotAllocated = "role_not_allocated_worker", Notice, "The professional's role is not that of the child's allocated worker.";
@@ -320,7 +320,7 @@ rules! {
     ListReversalInvalid = "list_adoption_reversal_invalid", Error, "The day of the decision no longer to place for adoption is not a date, or is before the first decision.";
     ListDateInvalid = "list_date_invalid", Warning, "The cell is not a date.";
     ListRowOlder = "list_row_older", Notice, "A later row describes the current situation of this child.";
-    ListsDiffer = "lists_differ", Warning, "Another list of the same source has a different value; the other list was used.";
+    ListsDiffer = "lists_differ", Warning, "Another list of the same source has a different value in this column; that value was used.";
     ChildNotInCare = "child_not_in_care", Notice, "The files contain no time in care of this child.";
     RowsUnknown = "rows_not_recognised", Notice, "The fields of these rows do not match a known table.";
     RowStartInvalid = "row_start_invalid", Error, "The first day is missing or not a date.";

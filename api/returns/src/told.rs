@@ -13,7 +13,7 @@ use super::format::Table;
 use super::ledger::{Ledger, RowAt};
 use super::records::Cells;
 use super::report::{Action, Rule};
-use super::unread::{Dependents, Unread};
+use super::unread::{Dependents, Unread, column_of};
 
 /// The facts about one child from one list. When a later version of the list is imported, it replaces all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -158,8 +158,10 @@ pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
         };
         let before = lists.iter().filter(|list| list.by == table.source());
         let mut before: Vec<_> = before.map(|list| list.facts.clone()).collect();
-        if !before.is_empty() && !beside(&mut facts.known.clone(), before.iter_mut()) {
-            ledger.line(&at, Rule::ListsDiffer, Action::ValueNotUsed, None);
+        if let Some(fact) = beside(&mut facts.known.clone(), before.iter_mut()) {
+            let tables = lists.iter().filter_map(|it| Table::named(it.list)).chain([table]);
+            let mut columns = tables.filter_map(|it| column_of(it, &fact));
+            ledger.line(&at, Rule::ListsDiffer, Action::ValueNotUsed, columns.next());
         }
         lists.push(SourceFacts {
             by: table.source(),
@@ -174,14 +176,14 @@ pub(super) fn together(rows: Rows, ledger: &mut Ledger) -> Vec<SourceFacts> {
     lists
 }
 
-/// Removes facts that several lists of a source contain, so that each fact is in one list. Returns whether the lists
-/// agree. A list with a date takes precedence over one that says that there is none, or that the true date may be
+/// Removes facts that several lists of a source contain, so that each fact is in one list. Returns the first fact on which the lists
+/// differ. A list with a date takes precedence over one that says that there is none, or that the true date may be
 /// earlier. The first list always decides whether the child is in care.
 fn beside<'a>(
     facts: &mut Vec<SourceFact>,
     lists: impl Iterator<Item = &'a mut Vec<SourceFact>>,
-) -> bool {
-    let mut agree = true;
+) -> Option<Cow<'static, str>> {
+    let mut differs = None;
     for list in lists {
         let has_left = list.iter().any(|fact| fact.name == "looked_after" && fact.value == false);
         facts.retain(|fact| {
@@ -194,11 +196,13 @@ fn beside<'a>(
                 list.remove(place);
                 return true;
             }
-            agree &= before.value == fact.value || is_open;
+            if before.value != fact.value && !is_open {
+                differs.get_or_insert_with(|| fact.name.clone());
+            }
             false
         });
     }
-    agree
+    differs
 }
 
 /// The row about the latest period of care. The others are reported.

@@ -63,7 +63,7 @@ pub struct Options {
     /// The SSD extract has all that the case system holds on the children in it: withdraw their other records
     #[arg(long)]
     complete: bool,
-    /// Store the children's names from ssd_person
+    /// Store the children's names from ssd_person or Annex A list 8
     #[arg(long)]
     store_names: bool,
     /// Collection year of all files, such as 2025-26, if the files do not show it

@@ -61,9 +61,9 @@ pub struct Options {
     /// Day of the list, such as 2026-03-31 [default: today]
     #[arg(long, value_name = "DATE", value_parser = date)]
     as_of: Option<NaiveDate>,
-    /// An earlier report as .xlsx or .html, to show what has changed and to read its notes; it can be a file of --out
+    /// An earlier report as .xlsx or .html, to show what has changed and to read its notes; it can be a file of --out. For several copies, repeat it or name their folder
     #[arg(long, value_name = "FILE")]
-    since: Option<PathBuf>,
+    since: Vec<PathBuf>,
     /// Number of weeks in which a time limit is due soon
     #[arg(long, default_value_t = Window::WEEKS, value_parser = clap::value_parser!(u8).range(1..=13))]
     weeks: u8,
@@ -121,12 +121,13 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
         // Find out before the work that it cannot be saved.
         tempfile::tempfile_in(output.folder()).map_err(|cause| output.unwritable(&cause))?;
     }
-    let earlier = options.since.as_deref().map(earlier::read).transpose()?;
+    let earlier = earlier::read_all(&options.since)?;
     for output in options.out.iter().filter(|it| matches!(it.format, Format::Workbook)) {
         earlier::keep_notes(&output.path, earlier.as_ref())?;
     }
     let report = work::compute(options, config, earlier)?;
-    let changes = report.earlier.as_ref().map(|it| Changes::between(it, &report.lists));
+    let changes =
+        report.earlier.as_ref().map(|it| Changes::between(it, &report.lists, &report.policy));
     let page = report.page_one(changes.as_ref());
     let mut files = Vec::new();
     for output in &options.out {
@@ -231,7 +232,9 @@ impl Report {
     /// What a reader must know before trusting the list.
     fn warnings(&self) -> Vec<String> {
         let errors = self.problems.iter().filter(|it| it.issue.severity == "error").count();
-        let faulty = (!self.problems.is_empty()).then(|| {
+        // A warning about one row changes little, and the last pages count it.
+        let needs_analyst = errors > 0 || self.problems.iter().any(Problem::is_about_file);
+        let faulty = needs_analyst.then(|| {
             format!(
                 "The files have {} and {}{}.",
                 counted(errors, "error", "errors"),

@@ -36,6 +36,7 @@ names! {
         PLACEMENT_ORDER_ON = "placement_order_on",
         RETURNED_FROM_ADOPTERS_ON = "returned_from_adopters_on",
         MATCHED_ON = "matched_on",
+        MATCH_REFUSED_ON = "match_refused_on",
         PLACED_FOR_ADOPTION_ON = "placed_for_adoption_on",
         ADOPTION_ORDER_ON = "adoption_order_on",
         SPECIAL_GUARDIANSHIP_ORDER_ON = "special_guardianship_order_on",

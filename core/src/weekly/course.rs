@@ -3,14 +3,14 @@
 use chrono::{Months, NaiveDate};
 
 use super::timescale;
-use crate::Facts;
 use crate::care::{
-    Involvement, LegalStatus, Placement, PlacementGroup, Plan, PlanEntry, PlanSource, Timeline,
-    is_adoption_option,
+    Involvement, LegalStatus, Placement, Plan, PlanEntry, PlanSource, Timeline, is_adoption_option,
 };
 use crate::contract::fact;
+use crate::{Code, Facts};
 
 pub(super) const LEGAL_STATUS: &str = "legal_status";
+pub(super) const MATCH_APPROVED_ON: &str = "match_approved_on";
 /// The time with a family after which a child counts as settled.
 pub(super) const SETTLING: Months = Months::new(6);
 /// The time in which moves are counted.
@@ -68,14 +68,20 @@ impl Course<'_> {
         self.lives_in(&["foster_placement", "connected_person"])
     }
 
+    /// The code of the placement does not count against a panel's refusal.
     pub(super) fn is_long_term(&self) -> bool {
-        self.is_fostered() && self.facts.boolean(fact::MATCHED) == Some(true)
+        self.is_fostered() && self.facts.boolean(fact::MATCHED) == Some(true) && !self.is_refused()
+    }
+
+    /// Whether a panel has refused the match with the present carers.
+    pub(super) fn is_refused(&self) -> bool {
+        self.facts.date(fact::MATCH_REFUSED_ON).is_some()
     }
 
     /// Whether the plan is special guardianship or child arrangements; `None` if the records leave that open.
     pub(super) fn plans_order_for_carers(&self) -> Option<bool> {
         let mut orders = self.facts.list(fact::LEGAL_ORDERS).iter().filter_map(|it| it.as_code());
-        match self.facts.code(fact::OPTION) {
+        match self.option() {
             _ if orders.any(|it| CARERS_ORDERS.contains(&it.as_str())) => Some(true),
             // Relatives can be foster carers as well as guardians.
             Some(_) if self.plans(&["family_and_friends"]) => None,
@@ -94,7 +100,26 @@ impl Course<'_> {
     }
 
     pub(super) fn plans(&self, options: &[&str]) -> bool {
-        self.is_among(fact::OPTION, options)
+        self.option().is_some_and(|it| options.contains(&it))
+    }
+
+    /// The option of the plan. A list that names another one counts before a decision for adoption that nobody has reversed.
+    pub(super) fn option(&self) -> Option<&str> {
+        match self.is_plan_contested() {
+            true => self.timeline.plan()?.option().filter(|it| !is_adoption_option(it)),
+            false => self.facts.code(fact::OPTION).map(Code::as_str),
+        }
+    }
+
+    /// Whether a placement order and its decision say adoption, but the latest record of the plan does not.
+    pub(super) fn is_plan_contested(&self) -> bool {
+        let listed = self.timeline.plan().and_then(Plan::option);
+        self.has_placement_order()
+            && self.facts.code(fact::OPTION).is_some_and(|it| is_adoption_option(it.as_str()))
+            && self.facts.date(fact::MATCHED_ON).is_none()
+            && !self.lives_in(&["adoptive_placement"])
+            && (listed.is_some_and(|it| !is_adoption_option(it))
+                || self.facts.boolean("plan_is_order_for_carers") == Some(true))
     }
 
     fn is_among(&self, name: &str, codes: &[&str]) -> bool {
@@ -112,8 +137,8 @@ impl Course<'_> {
 
     /// A placement order implies that plan, until a record names another or ends it.
     pub(super) fn is_for_adoption(&self) -> bool {
-        if let Some(option) = self.facts.code(fact::OPTION) {
-            return is_adoption_option(option.as_str());
+        if self.facts.code(fact::OPTION).is_some() {
+            return self.option().is_some_and(is_adoption_option);
         }
         let has_ended = self.facts.boolean("shobpa_decision") == Some(false)
             || self.timeline.plans().iter().any(|plan| plan.ended_on.is_some());
@@ -175,17 +200,6 @@ impl Course<'_> {
     pub(super) fn plan_due_on(&self) -> Option<NaiveDate> {
         let plan = self.timeline.plan()?.event()?;
         timescale::last_day(plan.details.get("timescale")?.as_str()?, plan.on)
-    }
-
-    /// The end of the last placement that was meant to last.
-    pub(super) fn home_lost_on(&self) -> Option<NaiveDate> {
-        let homes = self.timeline.in_care().into_iter().flat_map(|time| &time.placements);
-        let permanent = homes.filter(|home| {
-            home.is_long_term
-                || matches!(home.group, Some(PlacementGroup::Adoptive | PlacementGroup::Parents))
-        });
-        let ends = permanent.filter_map(|home| home.ended_on);
-        ends.chain(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON)).max()
     }
 
     /// The first of the latest episodes that are coded as long-term.

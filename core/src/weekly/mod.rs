@@ -1,7 +1,9 @@
 //! The weekly list: sorts the findings on a child into what is overdue, accepted, due soon or unknown, with one reason
 //! for each matter. Beside it are the stages of the tracker and the warnings of drift.
 
+mod circumstances;
 mod course;
+mod losses;
 mod practice;
 mod progress;
 mod rank;
@@ -15,6 +17,7 @@ use std::collections::BTreeMap;
 
 use chrono::{Days, NaiveDate};
 
+pub use circumstances::{Circumstances, Difference, Present};
 pub use practice::Practice;
 pub use progress::{Progress, Stage};
 pub use rank::Rank;

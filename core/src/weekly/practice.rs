@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use super::course::{Course, LEGAL_STATUS};
 use super::progress::RESIDENTIAL;
 use super::unseen::unseen;
-use super::{Progress, Wait, WaitState, length};
+use super::{Progress, Wait, WaitState, length, long_date};
 use crate::calendar::Offset;
 use crate::care::Timeline;
 use crate::contract::fact;
@@ -156,8 +156,11 @@ impl Practice {
             finding.message = filled(&finding.message, &question, child.is_only_listed());
             finding.known_to = facts.date(fact::RECORDS_KNOWN_TO);
         }
-        findings
-            .sort_by_key(|it| all().position(|warning| it.clauses.contains(&warning.clause.id)));
+        findings.sort_by_key(|it| {
+            let is_whole = it.matter.as_ref().is_some_and(|it| it == Self::WHOLE_WAIT);
+            let place = all().position(|warning| it.clauses.contains(&warning.clause.id));
+            place.filter(|_| !is_whole || progress.unreviewed_loss_on.is_none())
+        });
         findings
     }
 }
@@ -237,17 +240,11 @@ fn input(progress: &Progress, wait: &Wait, child: &Course<'_>) -> Facts {
 /// Fits the words of a warning to the child's stage, and to what the records can show.
 fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course<'_>) {
     let message = match finding.code.as_str() {
-        "long_without_permanent_home" => {
-            let (step, role) = progress.next_step();
-            finding.since = Some(wait.since);
-            (finding.next_step, finding.responsible_role) =
-                (Some(step.to_owned()), Code::new(role).ok());
-            let times = (wait.times > 1).then(|| format!(", over {} times in care", wait.times));
-            &format!(
-                "In care without a permanent home for {}{}.",
-                wait.words,
-                times.unwrap_or_default()
-            )
+        "long_without_permanent_home" => &whole_wait(finding, progress, wait),
+        "placement_order_without_plan" if child.is_plan_contested() => {
+            let step = "Apply to revoke the placement order and record that adoption was given up, or correct the plan.";
+            finding.next_step = Some(step.to_owned());
+            "The records disagree: the plan is not adoption, but a placement order, made {legal_status_since} ago, is in force."
         }
         "long_wait_for_adopters" if child.facts.is_absent(fact::MATCHED_ON) => {
             "On a placement order for {legal_status_since}, and not yet placed with adopters."
@@ -275,6 +272,35 @@ fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course
         _ => return,
     };
     message.clone_into(&mut finding.message);
+}
+
+/// Sets the step of the warning about the whole wait, and returns its message.
+fn whole_wait(finding: &mut Finding, progress: &Progress, wait: &Wait) -> String {
+    let times = (wait.times > 1).then(|| format!(", over {} times in care", wait.times));
+    let waited = format!(
+        "In care without a permanent home for {}{}.",
+        wait.words,
+        times.unwrap_or_default()
+    );
+    let (step, role, message) = match (progress.unreviewed_loss_on, wait.home_counts_from) {
+        (Some(on), _) => (
+            "Hold a statutory review of the plan, and record it.".to_owned(),
+            "social_worker",
+            format!("Lost a permanent home on {}.", long_date(on)),
+        ),
+        (None, Some(on)) => (
+            format!(
+                "Check that this home will last, and accept the delay until {}.",
+                long_date(on)
+            ),
+            "team_manager",
+            format!("{waited} An earlier home ended, so this one counts after six months."),
+        ),
+        (None, None) => (progress.next_step().0.to_owned(), progress.next_step().1, waited),
+    };
+    finding.since = Some(wait.since);
+    (finding.next_step, finding.responsible_role) = (Some(step), Code::new(role).ok());
+    message
 }
 
 /// In a message, a number in braces stands for its value, and a date for the time since then.

@@ -3,21 +3,21 @@
 use chrono::{Months, NaiveDate};
 use serde::{Deserialize, Serialize};
 
-use super::course::{Course, SETTLING};
-use super::{Basis, Reason, long_date};
+use super::course::{Course, MATCH_APPROVED_ON, SETTLING};
+use super::{Basis, Present, Reason, long_date};
 use crate::care::{ADULT_AGE, Timeline};
 use crate::contract::fact;
 use crate::{Certainty, Code, Facts};
 
 /// The age from which a plan can be to live independently.
-const INDEPENDENT_FROM: u32 = 16;
+pub(super) const INDEPENDENT_FROM: u32 = 16;
 /// A child who moved into residential care below this age still needs a family, whatever the plan.
 const RESIDENTIAL_FROM: u32 = 11;
 /// The time in the planned residential care after which a child counts as settled.
 const SETTLING_IN_RESIDENTIAL: Months = Months::new(12);
 
 /// The legal statuses that last until a court decides.
-const BEFORE_COURT: [&str; 6] = [
+pub(super) const BEFORE_COURT: [&str; 6] = [
     "interim_care_order",
     "emergency_protection_order",
     "police_protection",
@@ -86,6 +86,12 @@ pub struct Progress {
     pub is_settling: bool,
     /// The end of the last placement that was meant to last.
     pub home_lost_on: Option<NaiveDate>,
+    /// The day on which the child lost a permanent home, if no review has followed yet.
+    pub unreviewed_loss_on: Option<NaiveDate>,
+    /// Whether the plan is adoption, or a placement order implies it.
+    pub is_for_adoption: bool,
+    /// What a later day is compared with.
+    pub present: Present,
     /// The day since which the child has a permanent home.
     pub(super) home_since: Option<NaiveDate>,
 }
@@ -155,13 +161,16 @@ impl Progress {
             since: since.max(in_care_since),
             in_care_since,
             has_plan: if is_for_adoption { Some(true) } else { course.has_plan() },
-            option: facts.code(fact::OPTION).cloned().or(adoption),
+            option: course.option().and_then(|it| Code::new(it).ok()).or(adoption),
             last_review_on: timeline.in_care().and_then(|time| time.reviews.last().copied()),
             plans_order_for_carers: course.plans_order_for_carers() == Some(true),
             is_settling: stage == Stage::Matched
                 && !is_for_adoption
                 && (course.is_long_term() || !course.is_fostered()),
             home_lost_on: course.home_lost_on(),
+            unreviewed_loss_on: course.unreviewed_loss_on(),
+            is_for_adoption,
+            present: Present::of(&course),
             home_since: home_since(stage, &course),
         })
     }
@@ -243,8 +252,8 @@ fn stage(child: &Course<'_>) -> (Stage, Option<NaiveDate>) {
         && !child.is_in_secure_unit_or_hospital()
         && child.age_on(placed_on.unwrap_or(child.as_of)) >= Some(RESIDENTIAL_FROM);
     let is_old_enough = child.age() >= Some(INDEPENDENT_FROM);
-    let matched_on = facts.date("match_approved_on").filter(|_| is_fostered);
-    let has_option = facts.code(fact::OPTION).is_some();
+    let matched_on = facts.date(MATCH_APPROVED_ON).filter(|_| is_fostered);
+    let has_option = child.option().is_some();
     let in_place_since = placed_on.max(child.planned_on());
     let waiting_since =
         child.planned_on().max(child.proceedings_ended_on()).max(child.home_lost_on());

@@ -5,11 +5,10 @@
 
 use chrono::{Months, NaiveDate, TimeDelta};
 
-use super::course::Course;
+use super::course::{Course, SETTLING};
 use super::{Progress, Stage, length};
 use crate::calendar::Offset;
 use crate::care::{EndReason, Home, LegalStatus, Placement, PlacementGroup, Status, TimeInCare};
-use crate::contract::fact;
 
 /// Below this age, years with one foster carer are drift and not a missing code.
 const SCHOOL_AGE: u32 = 5;
@@ -49,8 +48,10 @@ pub struct Wait {
     pub doubtful_days: i64,
     /// The day on which it would have begun without its breaks.
     pub(super) since: NaiveDate,
-    /// `due_on`, or the earlier day on which a finished step of this wait passed its own limit.
+    /// `due_on`, or the earlier day on which a finished step of this wait passed its own limit. After the loss of a home, the day before it.
     pub(super) late_after: Option<NaiveDate>,
+    /// The day from which a new home counts, for a child who is past the limit and has lost one before.
+    pub(super) home_counts_from: Option<NaiveDate>,
 }
 
 impl Wait {
@@ -60,62 +61,76 @@ impl Wait {
         child: &Course<'_>,
         limit: impl Fn(&str) -> Option<Offset>,
     ) -> Self {
-        let state = state(progress, child, limit("same_carer"));
+        let mut state = state(progress, child, limit("same_carer"));
         let all = child.timeline.times_in_care();
         let times = all.rsplit(|it| it.end.is_some_and(EndReason::is_adoption)).next();
         let earlier: Vec<&TimeInCare> =
             times.into_iter().flatten().filter(|it| it.ended_on.is_some()).collect();
-        let first_day = progress.in_care_since.unwrap_or(child.as_of);
-        let last_day = progress.home_since.unwrap_or(child.as_of);
-        let before = earlier.iter().map(|time| {
-            days_without_home(
-                Some(time),
-                time.started_on,
-                time.ended_on.unwrap_or(first_day).min(first_day),
-            )
+        let whole = limit("time_in_care");
+        let days_until = |day: NaiveDate| days(progress, child, &earlier, day);
+        let due_after = |days: i64| due_on(child, whole?, child.as_of - TimeDelta::days(days));
+        let mut days = days_until(progress.home_since.unwrap_or(child.as_of));
+        let has_lost_one = progress.present.lost_on.is_some() || !earlier.is_empty();
+        let home_counts_from = child.placed_on().and_then(|on| on.checked_add_months(SETTLING));
+        let home_counts_from = home_counts_from.filter(|from| {
+            let is_late = due_after(days).is_some_and(|due| due < child.as_of);
+            state == WaitState::HasHome && has_lost_one && is_late && *from > child.as_of
         });
-        // A long-term home counts until the stage in which the child waits again.
-        let at_home = child.long_term_since().max(child.placed_on()).zip(progress.since);
-        let at_home = at_home.filter(|_| child.is_long_term() && state != WaitState::HasHome);
-        let at_home = at_home.map_or(0, |(from, to)| (to - from.max(first_day)).num_days().max(0));
-        let days = before.sum::<i64>()
-            + days_without_home(child.timeline.in_care(), first_day, last_day)
-                .saturating_sub(at_home)
-                .max(0);
+        if home_counts_from.is_some() {
+            (state, days) = (WaitState::Waiting, days_until(child.as_of));
+        }
         let since = child.as_of - TimeDelta::days(days);
-        let whole = limit("time_in_care").filter(|_| state == WaitState::Waiting);
-        let due_on = whole.and_then(|it| it.from(since)).map(|end| {
-            let quarters = match child.age_on(since).unwrap_or(0) {
-                ..SCHOOL_AGE => 2,
-                SCHOOL_AGE..=10 => 3,
-                _ => 4,
-            };
-            since + (end - since) * quarters / 4
-        });
+        let due_on = due_after(days).filter(|_| state == WaitState::Waiting);
         let late_after = due_on.map(|due| slow_step(child, &limit).map_or(due, |it| it.min(due)));
-        let words = format!("{}{}", bound(child, &earlier), length(since, child.as_of));
-        let doubtful_days = limit("same_carer").map_or(0, |it| doubtful_days(child, it));
+        let before_loss = progress.unreviewed_loss_on.and_then(|on| on.pred_opt());
         Self {
             state,
             days,
-            doubtful_days,
-            words,
+            doubtful_days: limit("same_carer").map_or(0, |it| doubtful_days(child, it)),
+            words: format!("{}{}", bound(child, &earlier), length(since, child.as_of)),
             times: earlier.len() + 1,
             due_on,
             since,
-            late_after,
+            late_after: before_loss.or(late_after),
+            home_counts_from,
         }
     }
+}
+
+/// The length of the wait up to a day of this time in care.
+fn days(progress: &Progress, child: &Course<'_>, earlier: &[&TimeInCare], to: NaiveDate) -> i64 {
+    let first_day = progress.in_care_since.unwrap_or(child.as_of);
+    let before = earlier.iter().map(|time| {
+        let end = time.ended_on.unwrap_or(first_day).min(first_day);
+        days_without_home(Some(time), time.started_on, end)
+    });
+    // A long-term home counts until the stage in which the child waits again.
+    let at_home = child.long_term_since().max(child.placed_on()).zip(progress.since);
+    let at_home = at_home.filter(|_| child.is_long_term() && progress.home_since.is_none());
+    let at_home = at_home.map_or(0, |(from, to)| (to - from.max(first_day)).num_days().max(0));
+    let now = days_without_home(child.timeline.in_care(), first_day, to);
+    before.sum::<i64>() + now.saturating_sub(at_home).max(0)
+}
+
+/// The last day within the limit for a wait that began on a day.
+fn due_on(child: &Course<'_>, limit: Offset, since: NaiveDate) -> Option<NaiveDate> {
+    let quarters = match child.age_on(since).unwrap_or(0) {
+        ..SCHOOL_AGE => 2,
+        SCHOOL_AGE..=10 => 3,
+        _ => 4,
+    };
+    Some(since + (limit.from(since)? - since) * quarters / 4)
 }
 
 fn state(progress: &Progress, child: &Course<'_>, same_carer: Option<Offset>) -> WaitState {
     // For a younger child, a parallel plan says that another home is still sought.
     let is_open = child.plans_order_for_carers() == Some(false) && child.age() <= Some(10);
-    let may_stay = (child.facts.code(fact::OPTION).is_none() && !is_open)
+    let may_stay = (child.option().is_none() && !is_open)
         || child.plans(&["permanent_fostering", "family_and_friends"]);
     let years_on = child.placed_on().zip(same_carer).and_then(|(on, limit)| limit.from(on));
     let is_unconfirmed = may_stay
         && child.is_fostered()
+        && !child.is_refused()
         && !child.has_placement_order()
         && child.plans_order_for_carers() != Some(true)
         && child.age() >= Some(SCHOOL_AGE)

@@ -124,7 +124,9 @@ impl Child {
 
     /// Whether the records are of a kind that a manager has to confirm.
     pub fn is_unusual(&self) -> bool {
-        self.oddity.is_some_and(|it| it != Oddity::OldOverlap)
+        let has_close_reviews =
+            matches!(self.reviews[..], [.., one, next] if (next - one).num_days() <= 7);
+        has_close_reviews || self.oddity.is_some_and(|it| it != Oddity::OldOverlap)
     }
 
     fn lives_with_relatives(&self) -> bool {

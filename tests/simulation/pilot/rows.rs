@@ -150,7 +150,9 @@ impl Pilot {
         // Most of these steps take months, and the manager accepts the delay meanwhile.
         let is_in_reach = self.random.below(4) == 0;
         let turns: &[Turn] = match text(&reason["code"]) {
-            _ if step.starts_with("Hold the review") => &[Turn::Review],
+            _ if step.starts_with("Hold the review") || step.starts_with("Hold a statutory") => {
+                &[Turn::Review]
+            }
             _ if step.starts_with("Agree the plan")
                 || step.starts_with("Agree a permanence plan") =>
             {

@@ -160,6 +160,10 @@ impl Pilot {
                 )
                 .await?
             }
+            "draftMinutes" => {
+                let path = format!("/sittings/{}/minutes", text(&task["sittingId"]));
+                self.attempt(owner, &path, json!({})).await?
+            }
             "approveSittingMinutes" => {
                 let body = json!({ "onBehalfOf": (owner == Administrator).then(|| name(Head)) });
                 self.attempt(owner, &format!("{minutes}/approval"), body).await?
@@ -184,10 +188,6 @@ impl Pilot {
 
     async fn complete(&mut self, owner: Person, row: &Value) -> Outcome<Attempt> {
         let task = &row["followUp"];
-        if task["code"] == "minutes" && task["kind"] == "record" {
-            let path = format!("/sittings/{}/minutes", text(&task["sittingId"]));
-            self.server.post(owner, &path, json!({})).allowing(&[403, 409]).await?;
-        }
         let mut body = self.filled(&row["schema"]);
         let missing = items(&task["details"]["missingRecipients"]);
         if task["kind"] == "distribution" && !missing.is_empty() {

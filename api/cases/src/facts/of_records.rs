@@ -92,6 +92,9 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     {
         facts.insert(MATCH_APPROVED_ON, json!(on), on);
     }
+    if let Some(on) = sheet.of_hearings(|it| it.refused_on(MATCH)) {
+        facts.insert(fact::MATCH_REFUSED_ON, json!(on), on);
+    }
     facts.list(fact::PANEL_HEARINGS, heard);
     facts.list(fact::PANEL_DECISIONS, sheet.decisions());
     let booked =

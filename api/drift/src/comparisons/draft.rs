@@ -124,7 +124,8 @@ impl Editions {
             let applying =
                 edition.survey.of(&asked.now.question).map_err(|_| EvaluateError::ServerFault)?;
             let outlook = Outlook { situation: asked.situation.clone(), findings, ahead };
-            let lists = assess(&outlook, self.window, reports);
+            let reports = ReportOn::in_force(reports, asked.progress().as_ref(), self.window.as_of);
+            let lists = assess(&outlook, self.window, &reports);
             let unchecked = asked.unchecked(&outlook.findings, &edition.policy);
             let has_missing_data = lists.unknown.iter().any(|it| !unchecked.has_reason(it));
             let findings = outlook.findings;

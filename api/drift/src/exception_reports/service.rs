@@ -8,6 +8,7 @@ use permanence_core::{ClauseId, Code, CouncilCode};
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError, audited};
 use permanence_store::Conn;
 use permanence_store::ids::{CaseId, ExceptionReportId};
+use serde_json::json;
 
 use super::record::{ExceptionReport, ExceptionReportStatus, ReportFilter, SignOff};
 use super::sign_off::judge;
@@ -17,6 +18,7 @@ use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
+use crate::weekly::store::ACCEPTED_WITH;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewReport {
@@ -77,6 +79,8 @@ async fn plan(
         (CouncilRecords::load(context, &[], today).await?, Window { as_of: today, weeks: 0 });
     let seen =
         evaluate(context, &panels, std::slice::from_ref(&child), (window, today), Whom::All)?;
+    let progress = seen.first().and_then(|it| it.progress.as_ref());
+    let accepted_with = new.accepted_until.and(progress).map(|it| json!(it.present.circumstances));
     let warnings = seen.into_iter().flat_map(|it| it.warnings).filter(|it| {
         it.code == new.code && new.clause.as_ref().is_none_or(|id| it.clauses.contains(id))
     });
@@ -87,9 +91,10 @@ async fn plan(
             "The finding cannot be confirmed yet. Record the facts that it lists as missing."
         }
     };
-    let finding = found
+    let mut finding = found
         .find(can_be_reported)
         .ok_or_else(|| ServiceError::invalid("/code", "no_such_finding", message))?;
+    finding.evidence.extend(accepted_with.map(|it| (ACCEPTED_WITH.to_owned(), it)));
     let policy = context.policy(today)?;
     let mut report = ExceptionReport {
         id: ExceptionReportId::generate(),

@@ -25,7 +25,7 @@ use super::lists::Compared;
 use super::outlook::{CouncilRecords, Evaluated, Whom, evaluate};
 use super::snapshot::Listed;
 use super::sources::{not_in_files, not_used};
-use super::store::{Past, past_at};
+use super::store::{Past, ReportOn, past_at};
 use super::tracked::Tracked;
 use crate::weekly::caseload::entry::Entry;
 
@@ -63,14 +63,16 @@ pub(crate) async fn compare(
             children.iter().zip(seen).map(|(child, seen)| (child.case.id, (child, seen))).collect();
         let compared = |entry: &Arc<Entry>| {
             let seen = before.get(&entry.case.id).filter(|(_, it)| it.is_listed);
-            let then = seen.map(|(_, it)| it.assess(window, &entry.reports)).unwrap_or_default();
+            let progress = seen.and_then(|(_, it)| it.progress.as_ref());
+            let reports = ReportOn::in_force(&entry.reports, progress, day);
+            let then = seen.map(|(_, it)| it.assess(window, &reports)).unwrap_or_default();
             let was_in_files = |(child, it): &&(&Child, Evaluated)| {
                 not_in_files(child, &it.outlook.situation, day).is_none()
             };
             let listed = seen.filter(was_in_files).map(|(child, it)| {
                 let mut then = then.clone();
                 then.unknown.extend(not_used(child, &it.outlook.situation));
-                Listed::of(&Tracked::of(it, &then, window, &entry.reports, |_| ()), &then)
+                Listed::of(&Tracked::of(it, &then, window, &reports, |_| ()), &then)
             });
             let compared = Compared {
                 new: entry.now.new_since(&then),

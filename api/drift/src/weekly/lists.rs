@@ -186,6 +186,7 @@ impl Weekly {
                     it.due_on?.checked_add_signed(TimeDelta::days(it.doubtful_days))
                 });
             (
+                !child.tracked.has_lost_home(),
                 due_on.is_none()
                     && child.tracked.state()
                         != Some(permanence_core::weekly::WaitState::Unconfirmed),
@@ -201,20 +202,20 @@ impl Weekly {
     }
 
     pub fn snapshot(&self) -> Snapshot {
-        snapshot(
-            self.window.as_of,
-            self.children().map(|it| (it, Listed::of(&it.tracked, &it.now))),
-        )
+        let all = self.children().map(|it| (&*it.case.reference, Listed::of(&it.tracked, &it.now)));
+        Snapshot { known_to: self.known_to(), ..Snapshot::of(self.window.as_of, all) }
     }
 
     /// That of the day `since`, if the council had records then.
     pub(super) fn earlier(&self) -> Option<Snapshot> {
         let all = self.parts.iter().flat_map(|part| &part.all);
         let mut known = all
-            .filter_map(|it| Some((&*it.child, it.compared.as_ref()?.before.clone()?)))
+            .filter_map(|it| {
+                Some((&*it.child.case.reference, it.compared.as_ref()?.before.clone()?))
+            })
             .peekable();
         known.peek()?;
-        Some(snapshot(self.since?, known))
+        Some(Snapshot::of(self.since?, known))
     }
 
     /// What the warnings need and no file shows.
@@ -309,11 +310,6 @@ impl Lists {
             }
         }
     }
-}
-
-fn snapshot<'a>(on: NaiveDate, all: impl Iterator<Item = (&'a Entry, Listed)>) -> Snapshot {
-    let named = all.filter(|(_, listed)| !listed.matters.is_empty());
-    Snapshot { on, children: named.map(|(child, it)| (child.case.reference.clone(), it)).collect() }
 }
 
 /// Which reasons a list has: what is not checked is no missing data.

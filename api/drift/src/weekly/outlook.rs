@@ -146,8 +146,8 @@ pub(crate) fn evaluate(
         findings.extend(
             overdue.get(&case.id).filter(|_| child.is_listed).into_iter().flatten().cloned(),
         );
+        let progress = child.progress();
         let (facts, timeline) = (&child.now.question.facts, child.timeline);
-        let progress = Progress::of(facts, &timeline, window.as_of);
         let warnings =
             progress.iter().flat_map(|it| practice.findings(it, facts, &timeline, window.as_of));
         Evaluated {
@@ -194,6 +194,10 @@ pub(crate) struct ChildQuestions {
 }
 
 impl ChildQuestions {
+    pub(crate) fn progress(&self) -> Option<Progress> {
+        Progress::of(&self.now.question.facts, &self.timeline, self.now.question.as_of)
+    }
+
     pub(crate) fn unchecked(&self, findings: &[Finding], policy: &Policy) -> Unchecked {
         self.reach.unchecked((&self.now.question, findings), &self.rejected, policy)
     }

@@ -16,7 +16,7 @@ use super::caseload::Selection;
 use super::caseload::group::Group;
 use super::families::Families;
 use super::lists::{Lists, Weekly};
-use super::notes::Note;
+use super::notes::{Carried, Note};
 use super::refused::refused_rows;
 use super::snapshot::Snapshot;
 use super::store::{ReportOn, case_ids, merged_since};
@@ -61,12 +61,12 @@ pub async fn weekly(
 pub async fn weekly_after(
     context: &CouncilContext,
     question: WeeklyQuestion,
-    earlier: Option<&mut Snapshot>,
+    mut earlier: Option<&mut Snapshot>,
     notes: &mut [Note],
 ) -> Result<Weekly, ServiceError> {
     catch_up(context, About::Council, Extent::Status).await?;
     let mut cases = Selection::of(context, &question, true).await?;
-    if let Some(earlier) = earlier {
+    if let Some(earlier) = &mut earlier {
         let ids =
             context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?;
         let alike = ids.keys().into_group_map_by(|it| reference_key(it));
@@ -80,7 +80,7 @@ pub async fn weekly_after(
         notes.iter_mut().for_each(|note| note.reference = current(&note.reference));
         cases.include(earlier.children.keys().filter_map(|it| ids.get(it).copied()));
     }
-    cases.notes = notes;
+    cases.carried = Carried { notes, earlier: earlier.as_deref() };
     let mut lists = lists(context, &cases, &question).await?;
     lists.families = Families::load(context, &lists).await?;
     Ok(lists)

@@ -1,19 +1,38 @@
-//! What the lists said on one day, as far as a later comparison needs it. A server rebuilds it, and a report carries it.
+//! The children and the figures of one day, as far as a later comparison needs them. A server rebuilds it, and a report carries it.
 
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_core::Code;
-use permanence_core::weekly::{Assessment, Reason, WaitState};
+use permanence_core::weekly::{Assessment, Basis, Circumstances, Reason, WaitState};
 use serde::{Deserialize, Serialize};
 
 use super::tracked::Tracked;
 
+/// The names of the figures of the first sheet.
+pub const FIGURES: [&str; 6] = [
+    "Children in care",
+    "No permanent home",
+    "Waiting too long",
+    "With a breach of law",
+    "With a question",
+    "Delay accepted",
+];
+
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Snapshot {
     pub on: NaiveDate,
-    /// The children who had a matter, by reference.
+    /// The last day of its imported data.
+    #[serde(default)]
+    pub known_to: Option<NaiveDate>,
+    /// The children who were in care or had a matter, by reference.
     pub children: BTreeMap<String, Listed>,
+    /// If not, it has only those with a matter, as a page does, or a workbook before version 1.2.
+    #[serde(skip)]
+    pub has_all: bool,
+    /// In the order of [`FIGURES`].
+    #[serde(default)]
+    pub figures: Option<[usize; 6]>,
 }
 
 /// One child of a snapshot.
@@ -22,6 +41,12 @@ pub struct Snapshot {
 pub struct Listed {
     pub has_home: bool,
     pub matters: Vec<Matter>,
+    /// `None` for a child who was not in care, and before version 1.2.
+    #[serde(default)]
+    pub circumstances: Option<Circumstances>,
+    /// Whether the child counts in each figure.
+    #[serde(skip)]
+    pub(super) counts: [bool; 6],
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -54,6 +79,22 @@ pub enum Topic {
 }
 
 impl Snapshot {
+    #[must_use]
+    pub fn empty(on: NaiveDate) -> Self {
+        Self { on, known_to: None, children: BTreeMap::new(), has_all: false, figures: None }
+    }
+
+    pub(super) fn of<'a>(on: NaiveDate, all: impl Iterator<Item = (&'a str, Listed)>) -> Self {
+        let (mut snapshot, mut figures) = (Self::empty(on), [0; 6]);
+        for (reference, child) in all {
+            figures.iter_mut().zip(child.counts).for_each(|(sum, it)| *sum += usize::from(it));
+            if child.circumstances.is_some() || !child.matters.is_empty() {
+                snapshot.children.insert(reference.to_owned(), child);
+            }
+        }
+        Self { figures: Some(figures), has_all: true, ..snapshot }
+    }
+
     /// Whether it is from a report of version 1.0.
     #[must_use]
     pub fn lacks_matters(&self) -> bool {
@@ -68,10 +109,25 @@ impl Listed {
             name: Some(reason.matter.clone()),
             is_accepted: reason.accepted_until.is_some(),
         };
+        let mut duties = now.overdue.iter().filter(|it| !tracked.is_question(it));
         Self {
             has_home: tracked.state() == Some(WaitState::HasHome),
             matters: tracked.matters(now).map(matter).collect(),
+            circumstances: tracked.present().map(|it| it.circumstances.clone()),
+            counts: [
+                tracked.progress.is_some(),
+                tracked.state() == Some(WaitState::Waiting),
+                !tracked.waiting.is_empty(),
+                duties.any(|it| it.basis == Basis::Law),
+                !tracked.questions.is_empty(),
+                !(now.accepted.is_empty() && tracked.accepted.is_empty()),
+            ],
         }
+    }
+
+    /// Whether the child had a matter of this topic, accepted or not.
+    pub(super) fn had(&self, topic: Topic) -> bool {
+        self.matters.iter().any(|it| it.topic == topic)
     }
 }
 

@@ -8,7 +8,7 @@ use diesel::{ExpressionMethods as _, QueryDsl as _};
 use permanence_cases::merged::MERGED_INTO;
 use permanence_core::care::Coverage;
 use permanence_core::panel::BookingStatus;
-use permanence_core::weekly::Reported;
+use permanence_core::weekly::{Circumstances, Difference, Progress, Reported};
 use permanence_core::{ClauseId, Code, CouncilCode, Finding};
 use permanence_store::columns::code;
 use permanence_store::coverage::import_coverage_at;
@@ -61,6 +61,8 @@ pub struct ReportOn {
     pub id: ExceptionReportId,
     pub code: Code,
     pub dates: Reported,
+    /// Those of the child on its day, as far as they are known.
+    circumstances: Circumstances,
     /// `None` for a note, whose `code` is that of a whole matter.
     about: Option<Topic>,
 }
@@ -73,9 +75,36 @@ struct Topic {
     matter: Option<Code>,
 }
 
+/// The member of a finding's evidence in which a report that accepts a delay keeps the child's circumstances.
+pub(crate) const ACCEPTED_WITH: &str = "acceptedWith";
+
 impl ReportOn {
-    pub(super) fn of_matter(matter: &Code, dates: Reported) -> Self {
-        Self { id: ExceptionReportId::generate(), code: matter.clone(), dates, about: None }
+    pub(super) fn of_matter(matter: &Code, dates: Reported, circumstances: Circumstances) -> Self {
+        let id = ExceptionReportId::generate();
+        Self { id, code: matter.clone(), dates, circumstances, about: None }
+    }
+
+    /// If it accepts a delay: what has happened to the child since, so that it no longer does.
+    pub(crate) fn overtaken_by(
+        &self,
+        child: Option<&Progress>,
+        as_of: NaiveDate,
+    ) -> Option<Difference> {
+        let is_running = self.dates.on <= as_of && self.dates.accepted_until > Some(as_of);
+        child.filter(|_| is_running)?.present.ends_acceptance(&self.circumstances, self.dates.on)
+    }
+
+    /// The reports as they count for a child on a day. An acceptance that was overtaken ends on that day.
+    pub(crate) fn in_force(all: &[Self], child: Option<&Progress>, as_of: NaiveDate) -> Vec<Self> {
+        let mut all = all.to_vec();
+        for report in all.iter_mut().filter(|it| it.overtaken_by(child, as_of).is_some()) {
+            report.dates.accepted_until = Some(as_of);
+        }
+        all
+    }
+
+    pub(super) fn matter(&self) -> &Code {
+        self.about.as_ref().and_then(|it| it.matter.as_ref()).unwrap_or(&self.code)
     }
 
     /// Unrelated clauses can raise findings with the same code.
@@ -102,7 +131,9 @@ pub async fn reports_on(
     let mut reports: HashMap<CaseId, Vec<ReportOn>> = HashMap::new();
     for (case_id, id, flag, finding, on, accepted_until) in rows.into_iter().rev() {
         let (dates, about) = (Reported { on, accepted_until }, Topic::deserialize(&finding.0)?);
-        let report = ReportOn { id, code: code(flag)?, dates, about: Some(about) };
+        let kept = finding.0.get("evidence").and_then(|it| it.get(ACCEPTED_WITH));
+        let circumstances = kept.map(Circumstances::deserialize).transpose()?.unwrap_or_default();
+        let report = ReportOn { id, code: code(flag)?, dates, circumstances, about: Some(about) };
         reports.entry(case_id).or_default().push(report);
     }
     Ok(reports)

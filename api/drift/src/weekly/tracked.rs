@@ -3,7 +3,7 @@
 use chrono::NaiveDate;
 use permanence_core::Finding;
 use permanence_core::weekly::{
-    Assessment, Basis, Outlook, Practice, Progress, Reason, Stage, Wait, WaitState, Window,
+    Assessment, Basis, Outlook, Practice, Present, Progress, Reason, Stage, Wait, WaitState, Window,
 };
 use permanence_pages::timeline::Timeline;
 
@@ -86,6 +86,21 @@ impl Tracked {
         !(self.waiting.is_empty() && self.questions.is_empty() && now.overdue.is_empty())
     }
 
+    /// `None` unless the child is in care.
+    pub(crate) fn present(&self) -> Option<&Present> {
+        self.progress.as_ref().map(|it| &it.present)
+    }
+
+    /// Whether the child has a permanent home, and no warning says that they still wait for something.
+    pub fn is_settled(&self) -> bool {
+        self.state() == Some(WaitState::HasHome) && self.waiting.is_empty()
+    }
+
+    /// Whether the child has lost a permanent home, and no review has followed.
+    pub(crate) fn has_lost_home(&self) -> bool {
+        self.progress.as_ref().is_some_and(|it| it.unreviewed_loss_on.is_some())
+    }
+
     pub fn state(&self) -> Option<WaitState> {
         self.wait.as_ref().map(|it| it.state)
     }
@@ -116,12 +131,8 @@ impl Tracked {
 }
 
 /// The whole wait and a slow step are the same delay, so a report on one counts for the other.
-/// It ends when the child comes back into care or loses a home.
 fn assess_warnings(seen: &Evaluated, window: Window, reports: &[ReportOn]) -> Assessment {
-    let (warnings, from) = (
-        &seen.warnings[..],
-        seen.progress.as_ref().and_then(|it| it.in_care_since.max(it.home_lost_on)),
-    );
+    let warnings = &seen.warnings[..];
     let is =
         |finding: &Finding, matter: &str| finding.matter.as_ref().is_some_and(|it| it == matter);
     let outlook = Outlook { findings: warnings.to_vec(), ..Outlook::default() };
@@ -131,9 +142,7 @@ fn assess_warnings(seen: &Evaluated, window: Window, reports: &[ReportOn]) -> As
             either(Practice::WHOLE_WAIT) && !either(MOVES)
         };
         let all = warnings.iter().filter(is_same_delay).chain([finding]);
-        all.filter_map(|it| latest_report(it, window, reports))
-            .filter(|it| Some(it.on) >= from)
-            .max_by_key(|it| it.on)
+        all.filter_map(|it| latest_report(it, window, reports)).max_by_key(|it| it.on)
     })
 }
 

@@ -9,7 +9,7 @@ use permanence_core::contract::code::{PANEL_ADMINISTRATOR, TEAM_MANAGER, postpon
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::rulebook::Policy;
 use permanence_core::vocabulary::CodeEntry;
-use permanence_core::weekly::{Reason, Stage, long_date};
+use permanence_core::weekly::{Progress, Reason, Stage, long_date};
 
 use super::tracked::Tracked;
 
@@ -49,23 +49,9 @@ pub(super) fn follow_warnings(
     policy: &Policy,
     as_of: NaiveDate,
 ) {
+    let is_for_fostering = option.is_some_and(|it| *it == *"permanent_fostering");
     for reason in warnings {
-        let (request, step) = match reason.code.as_str() {
-            "long_with_same_carer" => {
-                (MATCH, "Book the match with these carers on the panel, or find a permanent home.")
-            }
-            "long_wait_for_family" if option.is_some_and(|it| *it == *"permanent_fostering") => (
-                MATCH,
-                "Find permanent carers, or ask the present ones. Then book the match on the panel.",
-            ),
-            "long_at_home_under_care_order" => (
-                DISCHARGE,
-                "Book the discharge of the care order on the panel, or accept the delay while the order is needed.",
-            ),
-            _ => continue,
-        };
-        let mut heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
-        let Some(requests) = heard.find(|it| **it == *request).map(std::slice::from_ref) else {
+        let Some((requests, step)) = booking_for(reason, is_for_fostering, policy) else {
             continue;
         };
         let is_agreed = last_decision(child, requests, policy, as_of)
@@ -80,17 +66,48 @@ pub(super) fn follow_warnings(
     }
 }
 
-/// The same for the stage of a child whose plan is unknown to the council, or whose match is before the panel.
+/// The type of request that such a warning asks to book, and its step.
+fn booking_for<'a>(
+    warning: &Reason,
+    is_for_fostering: bool,
+    policy: &'a Policy,
+) -> Option<(&'a [Code], &'static str)> {
+    let (request, step) = match warning.code.as_str() {
+        "long_with_same_carer" => {
+            (MATCH, "Book the match with these carers on the panel, or find a permanent home.")
+        }
+        "long_wait_for_family" if is_for_fostering => (
+            MATCH,
+            "Find permanent carers, or ask the present ones. Then book the match on the panel.",
+        ),
+        "long_at_home_under_care_order" => (
+            DISCHARGE,
+            "Book the discharge of the care order on the panel, or accept the delay while the order is needed.",
+        ),
+        _ => return None,
+    };
+    let mut heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
+    Some((std::slice::from_ref(heard.find(|it| **it == *request)?), step))
+}
+
+/// The types of request to choose from, if the step of a reason is a booking.
+pub(super) fn requests_to_book<'a>(reason: &Reason, policy: &'a Policy) -> &'a [Code] {
+    match booking_for(reason, true, policy) {
+        Some((requests, step)) if reason.next_step.starts_with(step) => requests,
+        _ => policy.requests_to_book(&reason.clauses, Some(&reason.matter)),
+    }
+}
+
+/// Replaces the step of the stage of a child whose plan is unknown to the council, or whose match is before the panel.
 pub(super) fn follow_stage(
     tracked: &mut Tracked,
     child: &Child,
     policy: &Policy,
     as_of: NaiveDate,
 ) {
-    let Some(progress) = tracked.progress.as_ref().filter(|it| it.stage == Stage::LookingForFamily)
-    else {
-        return;
-    };
+    let is_looking =
+        |it: &&Progress| it.stage == Stage::LookingForFamily && it.unreviewed_loss_on.is_none();
+    let Some(progress) = tracked.progress.as_ref().filter(is_looking) else { return };
     let is_unknown =
         progress.option.as_ref().is_some_and(|it| entry(policy, "options", it).is_none());
     let is_match = |it: &Record| it.text("requestType").is_some_and(|it| it.ends_with("_match"));
@@ -105,6 +122,15 @@ pub(super) fn follow_stage(
                 .clone_into(&mut reason.next_step);
         } else if let Some(step) = at_panel(child, is_match, as_of) {
             step.replace(reason);
+        }
+    }
+}
+
+/// An accepted delay asks for nothing until its review date.
+pub(super) fn follow_accepted<'a>(reasons: impl Iterator<Item = &'a mut Reason>) {
+    for reason in reasons {
+        if let Some(day) = reason.accepted_until {
+            reason.next_step = format!("Look at this delay again on {}.", long_date(day));
         }
     }
 }

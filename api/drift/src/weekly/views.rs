@@ -13,6 +13,7 @@ use permanence_service::rights::Right;
 use uuid::Uuid;
 
 use super::lists::{ListKind, Row, Weekly, owner};
+use super::under_way::requests_to_book;
 use super::words::Basis;
 
 /// A child on the weekly list.
@@ -128,7 +129,7 @@ pub struct OverdueReason {
     /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
     #[rule(items(0, 50))]
     #[schema(example = json!(["exception_report"]))]
-    #[value(texts(policy.requests_to_book(&reason.clauses, Some(&reason.matter))))]
+    #[value(texts(requests_to_book(reason, policy)))]
     pub request_types: Vec<String>,
     /// The facts that would settle it.
     #[rule(items(0, 200))]

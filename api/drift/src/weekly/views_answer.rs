@@ -48,7 +48,7 @@ impl WeeklyAnswer {
 
     pub(super) fn page_one(lists: &Weekly, policy: &Policy, names: Option<NameStyle>) -> Self {
         let earlier = lists.earlier();
-        let changes = earlier.as_ref().map(|it| Changes::between(it, lists));
+        let changes = earlier.as_ref().map(|it| Changes::between(it, lists, policy));
         let (council, cautions) = (Some(policy.council.name.as_str()), lists.cautions());
         let page = PageOne {
             lists,

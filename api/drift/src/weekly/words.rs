@@ -7,7 +7,7 @@ use permanence_core::ClauseId;
 use permanence_core::Code;
 use permanence_core::care::EndReason;
 use permanence_core::vocabulary::Vocabulary;
-use permanence_core::weekly::{self, Practice, Progress, Reason, long_date};
+use permanence_core::weekly::{self, Difference, Practice, Progress, Reason, long_date};
 
 use super::lists::{Entry, ListKind, Row, Weekly};
 
@@ -17,7 +17,7 @@ pub(super) const STALE_AFTER: i64 = permanence_cases::syncs::QUIET_AFTER;
 /// These clauses read the facts of ordinary reviews, whose descriptions would mislead.
 const REVIEWS_OF_BREAKS: [&str; 2] = ["ENG-REVIEW-04", "ENG-REVIEW-05"];
 
-pub const ORDER_OF_WAITING: &str = "The wait is all time in care without a permanent home. Its limit is good practice, not law, and is shorter for younger children. First comes the child who has been past it for the largest part of their life.";
+pub const ORDER_OF_WAITING: &str = "The wait is all time in care without a permanent home. Its limit is good practice, not law, and is shorter for younger children. After any child who has just lost a home comes the one who has been past it for the largest part of their life.";
 
 /// Where a reason comes from.
 #[dto(code)]
@@ -81,6 +81,15 @@ pub(super) fn home(child: &Entry) -> String {
         _ => "in the planned residential care, and has settled there",
     };
     format!("Lives {place}.")
+}
+
+/// Why an accepted delay has ended before its date, as a sentence.
+pub const fn why_not_accepted(difference: Difference) -> &'static str {
+    match difference {
+        Difference::Plan => "The plan has changed since the delay was accepted.",
+        Difference::LegalStatus => "The legal status has changed since the delay was accepted.",
+        _ => "The child has moved since the delay was accepted.",
+    }
 }
 
 /// How a child left care, as a sentence; `None` for any other child.

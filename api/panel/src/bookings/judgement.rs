@@ -153,12 +153,14 @@ impl Item {
             || (papers.required.is_empty() && papers.missing == Reading::NoRule);
         let latest = self.papers.iter().rev().unique_by(|paper| &paper.document);
         let arrived = latest.map(|it| (&it.document, it.approvals.as_slice())).collect_vec();
+        let awaited_approvals = Papers::awaited_approvals(policy, &paperwork, &arrived);
+        let papers_complete = (papers.is_complete() || needs_none) && awaited_approvals.is_empty();
         Ok(Judgement {
-            awaited_approvals: Papers::awaited_approvals(policy, &paperwork, &arrived),
+            awaited_approvals,
             as_of,
             edition: paperwork.edition.clone(),
             checklist: self.checklist(&papers, late),
-            papers_complete: papers.is_complete() || needs_none,
+            papers_complete,
             missing_papers: papers.missing.known(),
             papers_due_on,
             dates,

@@ -85,7 +85,7 @@ pub struct BookingView {
     /// Each paper with its status, in the order of the policy.
     #[rule(items(0, 200))]
     pub checklist: Vec<ChecklistEntryView>,
-    /// Whether all required papers were received.
+    /// Whether all required papers were received, and none waits for an approval.
     pub papers_complete: bool,
     /// All dates of the booking, earliest first.
     #[rule(items(0, 200))]

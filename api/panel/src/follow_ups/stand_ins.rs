@@ -4,13 +4,17 @@ use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::code::task::{BOOK_AGAIN, CORRECT_MINUTES};
 use permanence_service::Caller;
 use permanence_service::access::chairs::Chairing;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::FollowUpId;
 use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
 use super::minutes_steps::{Step, revision_of};
+use super::record::FollowUpKind;
 use super::record::{FollowUp, FollowUpState, ON_MINUTES};
 use super::store::{follow_up_list_of_booking, follow_up_list_of_sittings};
 use crate::decisions::record::REVIEW;
+use crate::minutes::store::revisions_of_sittings;
 
 /// Which tasks on minutes a list shows, if both the sitting and its decisions have one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -94,4 +98,27 @@ pub(crate) async fn reviews_once(
         }
     }
     Ok(kept)
+}
+
+/// The open tasks to write the minutes of a sitting that has none yet.
+pub(crate) async fn without_minutes(
+    context: &CouncilContext,
+    tasks: &[FollowUp],
+) -> Result<Vec<FollowUpId>, ServiceError> {
+    let to_write = tasks.iter().filter(|it| {
+        it.status == FollowUpState::Open
+            && it.case_id.is_none()
+            && it.kind == FollowUpKind::Record
+            && it.code == *MINUTES
+    });
+    let sittings = distinct(to_write.clone().filter_map(|it| it.sitting_id));
+    if sittings.is_empty() {
+        return Ok(Vec::new());
+    }
+    let read = context.work().list(async move |conn, caller| {
+        revisions_of_sittings(conn, &caller.council, &sittings).await
+    });
+    let begun = read.await?;
+    let lacks = |task: &&FollowUp| begun.iter().all(|it| Some(it.sitting_id) != task.sitting_id);
+    Ok(to_write.filter(lacks).map(|it| it.id).collect())
 }

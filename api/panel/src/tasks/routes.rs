@@ -22,6 +22,7 @@ use crate::follow_ups::record::{
     CHECK_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::follow_ups::routes::names;
+use crate::follow_ups::stand_ins::without_minutes;
 use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
 use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
@@ -166,10 +167,13 @@ async fn list_tasks(
     let offers =
         TaskOffers::with_owner(&context, &follow_ups, |id| names.case(id), owner.as_ref()).await?;
     let (to_book, waiting) = steps_to_ratify(&context, &follow_ups).await?;
+    let to_draft = without_minutes(&context, &follow_ups).await?;
     let view = |task: &Task| {
         let mut view = TaskView::new(policy, task, today, &names, &offers);
         if to_book.contains(&task.follow_up.id) {
             "createBooking".clone_into(&mut view.next_operation);
+        } else if to_draft.contains(&task.follow_up.id) {
+            "draftMinutes".clone_into(&mut view.next_operation);
         }
         let only_completes = !completes_all
             && task.follow_up.status == FollowUpState::Open

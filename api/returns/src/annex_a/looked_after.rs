@@ -31,7 +31,7 @@ pub(crate) const VISITED: &str = "DATE_OF_LAST_SOCIAL_WORK_VISIT";
 pub(crate) const MOVING_DATES: [&str; 6] = [STARTED, CEASED, STATUS_SINCE, REVIEW, PLACED, VISITED];
 
 /// Columns that are used if they can be read. No row is refused, and no list is faulted, because of them.
-pub(crate) const HINTS: [&str; 3] = [PLACEMENTS, VISITED, super::FAMILY];
+pub(crate) const HINTS: [&str; 4] = [PLACEMENTS, VISITED, super::FAMILY, crate::ssd::ADMITTED];
 
 /// The columns that have a value for most children.
 pub(crate) const USUALLY_FILLED: [&str; 4] = [STATUS, REVIEW, PLAN, PLACEMENT];

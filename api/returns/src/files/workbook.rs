@@ -207,6 +207,7 @@ fn text(cell: Data) -> String {
         Data::Int(number) => number.to_string(),
         Data::Float(number) => number.to_string(),
         Data::Bool(answer) => if answer { "TRUE" } else { "FALSE" }.to_owned(),
+        Data::DateTime(moment) if moment.as_f64() == 0.0 => "0".to_owned(),
         // A serial number below 1 is a time of day.
         Data::DateTime(moment)
             if moment.is_datetime() && (1.0..=MAX_SERIAL).contains(&moment.as_f64().floor()) =>

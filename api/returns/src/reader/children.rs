@@ -8,6 +8,7 @@ use permanence_core::care::Teller;
 
 use super::Reader;
 use crate::allocation::Allocations;
+use crate::child_names;
 use crate::delivered::Piece;
 use crate::format::Table;
 use crate::merge::{self, Child};
@@ -49,8 +50,10 @@ impl Reader {
                 row_ids.entry(table).or_default().insert(id.to_owned());
             }
             if let Some(record) = record {
-                if table == Table::SsdPerson && self.holds.declared.store_names {
-                    names = ssd::names(&row, &at, &mut self.ledger);
+                if self.holds.declared.store_names
+                    && (table == Table::SsdPerson || names == [None, None])
+                {
+                    names = child_names::read(table, &row, &at, &mut self.ledger).unwrap_or(names);
                 }
                 allocations.add(table, &row, &at, &mut self.ledger);
                 rows.push((at, record));

@@ -6,12 +6,12 @@ use chrono::NaiveDate;
 use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
 
 use super::{Context, Reader};
+use crate::child_names::is_name;
 use crate::delivered::{self, Behind, COMPLETE, Piece};
 use crate::format::{Format, Table};
 use crate::intake::Draft;
 use crate::refresh::Refresh;
 use crate::report::{Action, Issue, Rule};
-use crate::ssd::NAMES;
 use crate::survey::{DAYS_PER_REVIEW, Tally};
 use crate::{complete, drawn};
 
@@ -167,7 +167,7 @@ impl Reader {
     fn report_declared(&mut self) {
         let declared = self.holds.declared;
         let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == Teller::Ssd);
-        let has_name = |it: &Draft| it.columns.iter().flatten().any(|it| NAMES.contains(&it.name));
+        let has_name = |it: &Draft| it.columns.iter().flatten().any(|it| is_name(it.name));
         for (is_unused, rule) in [
             (declared.complete && !self.drafts.iter().any(is_ssd), Rule::CompleteNotUsed),
             (declared.store_names && !self.drafts.iter().any(has_name), Rule::NamesAbsent),
@@ -178,7 +178,7 @@ impl Reader {
         }
         if declared.store_names {
             for section in &mut self.ledger.sections {
-                section.columns_not_kept.retain(|name| !NAMES.contains(&name.as_str()));
+                section.columns_not_kept.retain(|name| !is_name(name));
             }
         }
     }

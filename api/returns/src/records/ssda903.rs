@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Adoption, AdoptionDecision, Episode, PreviousPermanence, Review, Stretch,
+    Adoption, AdoptionDecision, EndReason, Episode, PreviousPermanence, Review, Stretch,
 };
 use sha2::{Digest as _, Sha256};
 
@@ -35,6 +35,10 @@ impl Cells<'_> {
         let placement = self.coded(Rule::PlacementInvalid, true);
         let provider = self.coded(Rule::ProviderInvalid, false);
         let mut reason = self.coded(Rule::EndReasonInvalid, false);
+        // The child has probably left care, so nothing may follow from an open episode.
+        if ended_on.is_none() && reason.is_some_and(EndReason::ends_care) {
+            return self.refuse(Rule::EndInvalid, "DEC");
+        }
         let has_reason = !self.row.text("REC").is_empty();
         if has_reason != ended_on.is_some() {
             let action = if has_reason { Action::ValueNotUsed } else { Action::KeptAsItStands };

@@ -13,6 +13,13 @@ use crate::unread::find;
 const EARLIER: &str = "earlier_spans";
 
 impl SourceFact {
+    /// The entry of a row that holds these spans.
+    #[must_use]
+    pub fn of_earlier_spans(spans: &[EarlierSpan]) -> Self {
+        let (name, value) = (EARLIER.into(), json!(spans));
+        Self { name, value, may_be_earlier: false, holds_from: None, known_on: None }
+    }
+
     /// The spans that earlier lists showed, if this entry of a row holds them. It is then no fact.
     #[must_use]
     pub fn earlier_spans(&self) -> Option<Vec<EarlierSpan>> {
@@ -59,13 +66,7 @@ pub(super) fn remember(new: &mut SourceFacts, old: &[SourceFact], seen_on: Naive
         EarlierSpan::Placement { started_on, .. } => placed_on.is_none_or(|on| *started_on < on),
         _ => true,
     });
-    new.facts.extend((!spans.is_empty()).then(|| SourceFact {
-        name: EARLIER.into(),
-        value: json!(spans),
-        may_be_earlier: false,
-        holds_from: None,
-        known_on: None,
-    }));
+    new.facts.extend((!spans.is_empty()).then(|| SourceFact::of_earlier_spans(&spans)));
 }
 
 fn start(facts: &[SourceFact], name: &str) -> Option<NaiveDate> {

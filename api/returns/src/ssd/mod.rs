@@ -14,16 +14,14 @@ pub(super) use permanence::{DAYS as PERMANENCE, care_plan, permanence};
 
 use crate::annex_a::{born, legal_status};
 use crate::format::Table;
-use crate::ledger::{Ledger, RowAt};
 use crate::parts::{Home, Part, Since};
-use crate::records::{Cells, Row};
+use crate::records::{Cell, Cells, Row};
 use crate::report::{Action, Rule};
 use crate::told::Facts;
 
-/// The columns of the given name and the family name.
-pub(super) const NAMES: [&str; 2] = ["PERS_FORENAME", "PERS_SURNAME"];
+pub(super) const ADMITTED: &str = "CLAE_ENTERED_CARE_DATE";
 /// Maximum length of a name in a case, and of the id of a record.
-const MAX_LENGTH: usize = 200;
+pub(super) const MAX_LENGTH: usize = 200;
 /// The published scripts write this into a field that they do not fill yet.
 const PLACEHOLDER: &str = "SSD_PH";
 /// Data warehouses write this for an unknown id.
@@ -47,19 +45,7 @@ pub(super) fn row_id<'a>(table: Table, row: &Row<'a>) -> Option<&'a str> {
     (id.len() <= MAX_LENGTH && !crate::cells::is_shortened(id)).then_some(id)
 }
 
-/// The given name and the family name in a row of `ssd_person`.
-pub(super) fn names(row: &Row<'_>, at: &RowAt, ledger: &mut Ledger) -> [Option<String>; 2] {
-    NAMES.map(|column| {
-        let name = filled(row.text(column))?;
-        if name.chars().count() > MAX_LENGTH {
-            ledger.line(at, Rule::NameInvalid, Action::ValueNotUsed, Some(column));
-            return None;
-        }
-        Some(name.to_owned())
-    })
-}
-
-fn filled(text: &str) -> Option<&str> {
+pub(super) fn filled(text: &str) -> Option<&str> {
     (!text.is_empty() && text != PLACEHOLDER && !crate::cells::is_broken(text)).then_some(text)
 }
 
@@ -76,7 +62,8 @@ fn days(cells: &mut Cells<'_>, from: &str, to: &str) -> Option<(NaiveDate, Optio
     Some((first, cells.end_of(to, first, Rule::RowEndInvalid, Rule::RowEndInvalid)?))
 }
 
-pub(super) fn episode(cells: &mut Cells<'_>) -> Option<Part> {
+/// An open episode also gives the day of the admission, because an extract has only the last six years.
+pub(super) fn episode(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     let ended = "CLAE_CLA_EPISODE_CEASED_DATE";
     let (started_on, ended_on) = days(cells, "CLAE_CLA_EPISODE_START_DATE", ended)?;
     let start = cells.coded_in("CLAE_CLA_EPISODE_START_REASON", Rule::StartReasonInvalid);
@@ -97,7 +84,14 @@ pub(super) fn episode(cells: &mut Cells<'_>) -> Option<Part> {
         referral: cells.referral("CLAE_REFERRAL_ID"),
         source: cells.source(),
     };
-    Some(Part::Episode(episode, placement_id(cells, "CLAE_CLA_PLACEMENT_ID")))
+    let mut facts = Facts::default();
+    if ended_on.is_none()
+        && let Cell::Value(admitted_on) = cells.day(ADMITTED)
+        && admitted_on < started_on
+    {
+        facts.day("became_looked_after_on", admitted_on);
+    }
+    Some((Part::Episode(episode, placement_id(cells, "CLAE_CLA_PLACEMENT_ID")), facts))
 }
 
 /// The key that links an episode to its placement. A spreadsheet may have changed the number in only one of the tables.

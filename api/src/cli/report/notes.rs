@@ -1,5 +1,7 @@
 //! Reads and checks the columns "Note" and "Accepted until" of last week's workbook, and writes them into this week's.
 
+use std::path::Path;
+
 use calamine::{Data, DataType as _, Range};
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -7,6 +9,7 @@ use permanence_core::weekly::Reason;
 use permanence_core::{Certainty, Code};
 use permanence_drift::weekly::lists::{Entry, Weekly};
 use permanence_drift::weekly::notes::{Note, latest_review_date};
+use permanence_drift::weekly::words::why_not_accepted;
 use permanence_pages::{Cell, Sheet};
 use permanence_returns::plain::Dates;
 
@@ -28,11 +31,28 @@ pub(super) struct Written {
     has_bad_date: bool,
     /// Whether an earlier report has already used it.
     is_carried: bool,
+    /// Whether another copy of the workbook accepts the same delay for longer.
+    is_contested: bool,
 }
 
 impl Written {
     pub(super) fn carried(note: Note) -> Self {
-        Self { note, place: "the earlier page".to_owned(), has_bad_date: false, is_carried: true }
+        Self {
+            note,
+            place: "the earlier page".to_owned(),
+            has_bad_date: false,
+            is_carried: true,
+            is_contested: false,
+        }
+    }
+
+    pub(super) fn in_file(self, file: Option<&Path>) -> Self {
+        let file = file.map(|it| format!("{}, ", it.display())).unwrap_or_default();
+        Self { place: file + &self.place, ..self }
+    }
+
+    fn has_row_of(&self, other: &Self) -> bool {
+        (&self.note.reference, &self.note.matters) == (&other.note.reference, &other.note.matters)
     }
 
     /// The note, without its date if that accepts nothing.
@@ -94,16 +114,44 @@ pub(super) fn read(name: &str, sheet: &Range<Data>, on: NaiveDate) -> Vec<Writte
             place: format!("sheet {name}, row {number}"),
             has_bad_date: has_date && accepted_until.is_none(),
             is_carried: noted_on.is_some(),
+            is_contested: false,
         })
     };
     rows.filter_map(written).collect()
 }
 
-fn day(cell: &Data) -> Option<NaiveDate> {
+pub(super) fn day(cell: &Data) -> Option<NaiveDate> {
     match cell {
         Data::DateTime(_) | Data::DateTimeIso(_) => cell.as_date(),
         _ => Dates::of(std::iter::empty()).day(cell.to_string().trim()).ok(),
     }
+}
+
+/// The notes of several copies of a workbook. Each text is kept once, and of two dates for one delay the earlier counts.
+pub(super) fn merge(mut all: Vec<Written>, as_of: NaiveDate) -> Vec<Written> {
+    let is_valid = |it: &Written| it.fault(as_of).is_none();
+    // On the sheet of accepted delays, an empty cell ends the acceptance.
+    let sets_date =
+        |it: &Written| is_valid(it) && (it.is_carried || it.note.accepted_until.is_some());
+    let earliest = |one: &Written| {
+        let dates = all.iter().filter(|it| it.has_row_of(one) && sets_date(it));
+        dates.map(|it| it.note.accepted_until).minmax().into_option().filter(|_| sets_date(one))
+    };
+    for (dates, one) in all.iter().map(earliest).collect_vec().into_iter().zip(&mut all) {
+        if let Some((first, last)) = dates {
+            one.is_contested = first != last && one.note.accepted_until == first;
+            one.note.accepted_until = first;
+        }
+    }
+    all.sort_by_key(|it| (!sets_date(it), std::cmp::Reverse(it.note.text.len()), !it.is_contested));
+    let mut kept: Vec<Written> = Vec::new();
+    for one in all {
+        let has_it = |it: &Written| it.has_row_of(&one) && it.note.text.contains(&one.note.text);
+        if !is_valid(&one) || !kept.iter().any(has_it) {
+            kept.push(one);
+        }
+    }
+    kept
 }
 
 /// The notes to keep, and a sentence for each fault. `notes` are the checked forms of `written`.
@@ -127,6 +175,18 @@ pub(super) fn settle(
         problems.extend(
             fault.map(|it| format!("--since, {}: {it} No delay was accepted.", written.place)),
         );
+        problems.extend(written.is_contested.then(|| {
+            format!(
+                "--since, {}: Another copy accepts this delay for longer. This row counts.",
+                written.place
+            )
+        }));
+        let mut overtaken = child.into_iter().flat_map(|it| &it.overtaken);
+        if let Some((_, why)) = overtaken.find(|it| note.matters.contains(&it.0))
+            && note.accepted_until.take().is_some()
+        {
+            note.text = format!("{} ({})", note.text, why_not_accepted(*why));
+        }
         if !reasons.is_empty() && reasons.iter().all(|it| it.accepted_until.is_none()) {
             note.accepted_until = None;
         }

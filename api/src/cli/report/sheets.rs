@@ -17,6 +17,7 @@ use super::{Problem, Report, earlier, news, notes};
 pub(super) const NAMED: [&str; 3] = ["Action now", "Waiting longest", "Questions"];
 pub(super) const ABOUT: &str = "About";
 pub(super) const AS_OF: &str = "As of";
+pub(super) const DATA_UP_TO: &str = "Data up to";
 pub(super) const PLANS: [&str; 4] = ["Text in the files", "Read as", "How", "Rows"];
 
 /// A column of a list of children: its heading, and the cell of a row.
@@ -67,7 +68,8 @@ const WAIT: [Column; 3] = [
     ("Days without", |_, row| number(row.child.tracked.wait.as_ref().map(|it| it.days))),
     ("Permanent home", |_, row| {
         text(match row.child.tracked.state() {
-            Some(WaitState::HasHome) => "Yes",
+            _ if row.child.tracked.is_settled() => "Yes",
+            Some(WaitState::HasHome) => "Has a home, but still waits",
             Some(WaitState::Unconfirmed) => "To be confirmed",
             Some(WaitState::Independent) => "Preparing for independence",
             _ => "No",
@@ -268,14 +270,14 @@ fn about(report: &Report, page: &PageOne<'_>) -> Sheet {
     let mut rows = vec![
         ("Council", text(report.council_name())),
         (AS_OF, Cell::Day(lists.window.as_of)),
-        ("Data up to", lists.known_to().into()),
+        (DATA_UP_TO, lists.known_to().into()),
         ("Due soon means by", Cell::Day(lists.window.last_day())),
         ("Children checked", number(Some(lists.checked()))),
         ("Order", text(Rank::RULE)),
         ("Waiting longest", text(ORDER_OF_WAITING)),
     ];
     rows.extend(lists.stages().map(|(stage, count)| (stage.label(), number(Some(count)))));
-    rows.extend(page.figures().map(|(name, count)| (name, number(Some(count)))));
+    rows.extend(page.figures().into_iter().map(|(name, count, _)| (name, number(Some(count)))));
     rows.extend(page.changes.map(|it| ("Changes", text(&news(it)))));
     rows.extend(lists.not_checked().map(|line| ("Not checked", text(&line))));
     rows.extend(
@@ -286,8 +288,11 @@ fn about(report: &Report, page: &PageOne<'_>) -> Sheet {
         format!("{}{}", TableSummary::from(table.clone()), day.unwrap_or_default())
     });
     rows.extend(files.map(|line| ("File", text(&line))));
-    let rows = rows.into_iter().map(|(name, value)| vec![text(name), value]).collect();
-    Sheet { name: ABOUT, head: vec!["Item", "Value"], rows }
+    let figures = page.figures();
+    let earlier = |name: &str| number(figures.iter().find(|it| it.0 == name).and_then(|it| it.2));
+    let rows =
+        rows.into_iter().map(|(name, value)| vec![text(name), value, earlier(name)]).collect();
+    Sheet { name: ABOUT, head: vec!["Item", "Value", "In the last report"], rows }
 }
 
 fn text(text: &str) -> Cell {

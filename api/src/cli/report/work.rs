@@ -197,8 +197,9 @@ async fn report(
     earlier: Option<Earlier>,
 ) -> Result<Report, Failure> {
     let as_of = options.as_of.unwrap_or_else(|| context.services.today());
-    let (mut earlier, written) =
-        earlier.map_or((None, Vec::new()), |it| (Some(it.snapshot), it.notes));
+    let (mut earlier, written, earlier_files) = earlier
+        .map_or((None, Vec::new(), Vec::new()), |it| (Some(it.snapshot), it.notes, it.files));
+    let written = notes::merge(written, as_of);
     if earlier.as_ref().is_some_and(|it| it.on > as_of) {
         return Err("--since: that report is of a later day than this one".into());
     }
@@ -223,7 +224,7 @@ async fn report(
         problems.retain(|it| !it.issue.file.as_deref().is_some_and(is_own));
     }
     // Of the earlier report, only the filled-in values are meant to be imported.
-    for own in files.iter().filter(|file| options.since.iter().any(|it| is_at(file, it))) {
+    for own in files.iter().filter(|file| earlier_files.iter().any(|it| is_at(file, it))) {
         problems.retain(|Problem { issue, .. }| {
             issue.rule != Rule::SheetOfRecords.id()
                 || !issue.file.as_ref().is_some_and(|it| it.starts_with(&own.name))

@@ -49,6 +49,18 @@ impl<'a> Hearings<'a> {
         all.filter(|it| it.lost_on.is_none()).map(|it| it.record.date).max()
     }
 
+    /// The day of the last decision on a match of this type with the present carers, if it was a refusal.
+    pub fn refused_on(&self, request: &str) -> Option<NaiveDate> {
+        let refusals = self.records.iter().filter(|it| {
+            it.kind == RecordKind::Decision
+                && it.text("requestType") == Some(request)
+                && self.is_last_word(it, is_unfavourable)
+                && About::of(it) != About::NextCarers
+                && self.timeline.counts(Scope::Placement, it.date)
+        });
+        refusals.map(|it| it.date).max().filter(|_| self.matched_on(request).is_none())
+    }
+
     /// The last day of the present time in care on which the child lost a match or a permanent home.
     pub fn match_ended_on(&self) -> Option<NaiveDate> {
         let since = self.timeline.in_care()?.started_on;

@@ -7,7 +7,7 @@ use permanence_cases::child::Child;
 use permanence_cases::imported::confirmed_end;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
-use permanence_core::weekly::{Assessment, Reason, Situation, Window};
+use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
 use permanence_core::{Certainty, Code, Finding};
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
@@ -15,7 +15,7 @@ use permanence_store::ids::CaseId;
 use serde_json::Value;
 
 use crate::weekly::families::Kin;
-use crate::weekly::notes::Note;
+use crate::weekly::notes::Carried;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::store::{ReportOn, reports_on};
@@ -47,6 +47,8 @@ pub struct Entry {
     pub(crate) judged: Judged,
     /// The latest first.
     pub(crate) reports: Vec<ReportOn>,
+    /// The matters whose accepted delay has ended early, each with what happened to the child.
+    pub overtaken: Vec<(Code, Difference)>,
     pub(crate) now: Assessment,
     pub tracked: Tracked,
     pub(crate) unchecked: Unchecked,
@@ -73,18 +75,16 @@ pub(crate) fn can_be_reported(finding: &Finding) -> bool {
 
 pub(super) async fn entries(
     context: &CouncilContext,
-    children: Vec<Child>,
+    mut children: Vec<Child>,
     window: Window,
     whom: Whom,
-    notes: &[Note],
+    carried: Carried<'_>,
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
     let load = context.work().list(async move |conn, it| reports_on(conn, &it.council, &ids).await);
     let mut reports = load.await?;
-    for case in children.iter().map(|it| &it.case) {
-        for note in notes.iter().filter(|it| it.reference == case.reference) {
-            reports.entry(case.id).or_default().extend(note.reports());
-        }
+    for child in &mut children {
+        reports.entry(child.case.id).or_default().extend(carried.apply(child));
     }
     let panels = CouncilRecords::load(context, &children, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
@@ -92,7 +92,13 @@ pub(super) async fn entries(
         let edition = policy.rulebook.edition.id.as_str().into();
         let seen = evaluate(context, &panels, &children, (window, context.services.today()), whom)?;
         let entries = children.into_iter().zip(seen).map(|(child, seen)| {
-            let reports = reports.remove(&child.case.id).unwrap_or_default();
+            let (made, progress) =
+                (reports.remove(&child.case.id).unwrap_or_default(), seen.progress.as_ref());
+            let reports = ReportOn::in_force(&made, progress, window.as_of);
+            let overtaken = made.iter().filter_map(|it| {
+                Some((it.matter().clone(), it.overtaken_by(progress, window.as_of)?))
+            });
+            let overtaken = overtaken.collect();
             let (is_listed, situation) = (seen.is_listed, &seen.outlook.situation);
             let is_closed_later = child.case.closed_on > Some(window.as_of);
             let is_in_caseload = child.case.status == CaseStatus::Open
@@ -115,6 +121,10 @@ pub(super) async fn entries(
                     under_way::follow_warnings(warnings, (&child, option), policy, window.as_of)
                 });
                 under_way::follow_stage(&mut tracked, &child, policy, window.as_of);
+                under_way::follow_accepted(now.accepted.iter_mut().chain(&mut tracked.accepted));
+                if child.case.restricted {
+                    owners::of_restricted(&mut now, &mut tracked, policy);
+                }
             }
             let is_reportable =
                 seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
@@ -141,7 +151,8 @@ pub(super) async fn entries(
                 kin: seen.kin,
                 situation: outlook.situation,
                 judged,
-                reports,
+                reports: made,
+                overtaken,
                 now,
                 tracked,
                 unchecked,

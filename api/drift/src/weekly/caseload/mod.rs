@@ -23,7 +23,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use crate::weekly::earlier::compare;
-use crate::weekly::notes::Note;
+use crate::weekly::notes::Carried;
 use crate::weekly::outlook::Whom;
 use crate::weekly::service::WeeklyQuestion;
 use entry::entries;
@@ -53,7 +53,7 @@ pub(crate) struct Selection<'a> {
     since: Option<NaiveDate>,
     pub(crate) groups: Vec<Arc<Group>>,
     /// Only for a command, whose cache serves no other request.
-    pub(super) notes: &'a [Note],
+    pub(super) carried: Carried<'a>,
 }
 
 /// Cases with their places.
@@ -90,7 +90,7 @@ impl<'a> Selection<'a> {
                 }));
             }
         }
-        Ok(Self { context, window, since, groups, notes: &[] })
+        Ok(Self { context, window, since, groups, carried: Carried::default() })
     }
 
     /// One case, open or closed, if it is within the caller's scope.
@@ -111,11 +111,17 @@ impl<'a> Selection<'a> {
         as_of: NaiveDate,
     ) -> Result<Self, ServiceError> {
         let window = Window { as_of, weeks: 0 };
-        let entries = entries(context, children, window, Whom::All, &[]).await?;
+        let entries = entries(context, children, window, Whom::All, Carried::default()).await?;
         let places = entries.into_iter().map(|it| {
             (it.case.id, Place { entry: Arc::new(Some(Arc::new(it)).into()), ..Place::default() })
         });
-        Ok(Self { context, window, since: None, groups: vec![Group::of(places)], notes: &[] })
+        Ok(Self {
+            context,
+            window,
+            since: None,
+            groups: vec![Group::of(places)],
+            carried: Carried::default(),
+        })
     }
 
     /// Adds cases regardless of the scope, such as those of adults who have left care.
@@ -150,7 +156,7 @@ impl<'a> Selection<'a> {
                 cases.retain(|case| merged_into(case).is_none());
                 children_load(conn, &caller.council, cases).await
             });
-            let entries = entries(context, read.await?, window, Whom::Listed, self.notes).await?;
+            let entries = entries(context, read.await?, window, Whom::Listed, self.carried).await?;
             Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
         };
         self.fill(places, |place| &place.entry, assess).await?;

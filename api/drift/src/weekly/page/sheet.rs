@@ -6,7 +6,9 @@ use permanence_pages::{Block, Document, Run, Text, fits_one_sheet};
 
 use super::teams::Team;
 use super::{PageOne, bold, joined, link, plain};
+use crate::weekly::changes::Cause;
 use crate::weekly::lists::{Entry, ListKind, Row};
+use crate::weekly::snapshot::FIGURES;
 use crate::weekly::tracked::UNLISTED_PLACEMENT;
 use crate::weekly::words::{ORDER_OF_WAITING, children};
 
@@ -68,6 +70,11 @@ fn breach(reason: &Reason) -> String {
 impl PageOne<'_> {
     pub(super) fn sheet(&self, title: &str, teams: &[Team<'_>]) -> Vec<Block> {
         let (duties, waiting) = (self.lists.duties(), self.lists.waiting());
+        let figure = |(_, count, earlier): (_, usize, Option<usize>)| {
+            let earlier = earlier.map(|it| plain(format!(" (was {it})")));
+            Text([plain(count.to_string())].into_iter().chain(earlier).collect())
+        };
+        let figures: Vec<Text> = self.figures().into_iter().map(figure).collect();
         let with = |room: Room| {
             let mut page = Document::default();
             page.heading(1, title).paragraph(format!(
@@ -75,11 +82,7 @@ impl PageOne<'_> {
                 self.lists.dates()
             ));
             page.paragraph(Text::bold(&self.cautions.join(" ")));
-            let figures = self.figures();
-            page.table(
-                &figures.map(|(name, _)| name),
-                vec![figures.map(|(_, it)| it.to_string().into()).to_vec()],
-            );
+            page.table(&FIGURES, vec![figures.clone()]);
             self.breaches(&mut page, &duties, room);
             self.longest(&mut page, &waiting, room);
             self.news(&mut page, room);
@@ -103,23 +106,13 @@ impl PageOne<'_> {
             .unwrap_or_else(|| with(least))
     }
 
-    pub fn figures(&self) -> [(&'static str, usize); 6] {
-        let lists = self.lists;
-        [
-            ("Children in care", lists.count(ListKind::Tracker)),
-            ("No permanent home", self.in_state(WaitState::Waiting)),
-            ("Waiting too long", lists.count(ListKind::WaitingLongest)),
-            (
-                "With a breach of law",
-                lists.duties().iter().filter(|it| it.main.basis == Basis::Law).count(),
-            ),
-            ("With a question", lists.count(ListKind::Questions)),
-            ("Delay accepted", lists.count(ListKind::Accepted)),
-        ]
-    }
-
-    fn in_state(&self, state: WaitState) -> usize {
-        self.lists.children().filter(|it| it.tracked.state() == Some(state)).count()
+    /// Each figure with its value, and that of the earlier day.
+    pub fn figures(&self) -> Vec<(&'static str, usize, Option<usize>)> {
+        let now = self.lists.snapshot().figures.unwrap_or_default();
+        let earlier = self.changes.and_then(|it| it.figures);
+        let all = FIGURES.into_iter().zip(now).enumerate();
+        all.map(|(at, (name, count))| (name, count, earlier.and_then(|it| it.get(at).copied())))
+            .collect()
     }
 
     fn breaches(&self, page: &mut Document, duties: &[Row<'_>], room: Room) {
@@ -206,7 +199,9 @@ impl PageOne<'_> {
                 _ => &it.words,
             });
             // The whole wait has its own column, so a slow step or the stage explains it.
-            let step = row.reasons().find(|it| it.matter != Practice::WHOLE_WAIT);
+            let step = row
+                .reasons()
+                .find(|it| it.matter != Practice::WHOLE_WAIT || child.tracked.has_lost_home());
             let why = step.map_or_else(|| self.stage(child), |it| it.message.clone());
             let words = vec![plain(why), Run::Break, plain(self.step(step.unwrap_or(row.main)))];
             vec![
@@ -225,15 +220,20 @@ impl PageOne<'_> {
     fn news(&self, page: &mut Document, room: Room) {
         let Some(changes) = self.changes else { return };
         let causes = changes.by_cause().map(|(cause, all)| {
-            let names = (all.len() <= room.changes)
-                .then(|| format!(" ({})", all.iter().map(|it| it.reference).join(", ")));
+            let most = if cause == Cause::HomeLost { MIN_GRAVEST } else { room.changes };
+            let names = all
+                .iter()
+                .map(|it| it.reference)
+                .take(most)
+                .chain((all.len() > most).then_some("..."));
+            let names = (most > 0).then(|| format!(" ({})", names.format(", ")));
             vec![
                 bold(format!("{}: {}", cause.label(), all.len())),
                 plain(names.unwrap_or_default()),
             ]
         });
         let last = match changes.all.is_empty() {
-            true => vec![plain("Nothing has changed on the lists.")],
+            true => vec![plain("Nothing has changed.")],
             false => vec![link("Each change and its reason", "changes"), plain(".")],
         };
         page.heading(2, format!("Since {}", long_date(changes.since)));
@@ -251,6 +251,8 @@ impl PageOne<'_> {
                 })
                 .count()
         };
+        let independent =
+            lists.children().filter(|it| it.tracked.state() == Some(WaitState::Independent));
         let due_by = format!("With a duty due by {}", long_date(lists.window.last_day()));
         let groups = [
             (
@@ -271,8 +273,12 @@ impl PageOne<'_> {
             ("Delay accepted", lists.count(ListKind::Accepted), "accepted"),
             (&due_by, lists.count(ListKind::DueSoon), "due"),
             ("With missing data", lists.count(ListKind::MissingData), "missing"),
-            ("Preparing for independence", self.in_state(WaitState::Independent), "stages"),
-            ("In a permanent home", self.in_state(WaitState::HasHome), "stages"),
+            ("Preparing for independence", independent.count(), "stages"),
+            (
+                "In a permanent home",
+                lists.children().filter(|it| it.tracked.is_settled()).count(),
+                "stages",
+            ),
             ("Kinds of fact not checked", lists.unchecked(false).len(), "unchecked"),
         ];
         let groups = groups.into_iter().filter(|(_, count, _)| *count > 0);

@@ -25,17 +25,17 @@ const WEEKS: [(&str, &str, &[&str]); 3] = [
     (
         "2026-03-06",
         "2026-03-09",
-        &["DUTY1 | New duty of a named child", "HOME1 | Permanent home", "DONE1 | Duty done"],
+        &[
+            "DUTY1 | Newly overdue",
+            "HOME1 | Permanent home",
+            "BABY1 | New legal status",
+            "DONE1 | Duty done",
+        ],
     ),
     (
         "2026-03-13",
         "2026-03-16",
-        &[
-            "LATE1 | Newly overdue",
-            "ASK1 | Was waiting, now a match to confirm",
-            "LEFT1 | Left care",
-            "AGE18 | Turned 18",
-        ],
+        &["LATE1 | Newly overdue", "LEFT1 | Left care", "ASK1 | Off a list", "AGE18 | Turned 18"],
     ),
     (
         "2026-03-20",
@@ -97,7 +97,7 @@ fn a_report_of_version_1_0_can_be_last_weeks() {
     for since in ["week.xlsx", "week.html"] {
         let printed =
             report(&folder, &format!("--as-of 2026-03-09 --since {since} --out week.csv"));
-        let news = "New duty of a named child: 1 (DUTY1). Permanent home: 1 (HOME1). Duty done: 1 (DONE1).";
+        let news = "Newly overdue: 1 (DUTY1). Permanent home: 1 (HOME1). New legal status: 1 (BABY1). Duty done: 1 (DONE1).";
         assert!(printed.contains(news) && printed.contains("version 1.0"), "{printed}");
     }
 }

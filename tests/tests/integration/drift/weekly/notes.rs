@@ -44,7 +44,7 @@ fn an_accepted_delay_covers_its_matter_until_its_date() {
 
     let (printed, book) = next(&folder, CHILDREN, 9);
     assert!(
-        printed.contains("New duty of a named child: 1 (K1). Delay accepted: 3 (K1, K2, K4)."),
+        printed.contains("Newly overdue: 1 (K1). Delay accepted: 3 (K1, K2, K4)."),
         "{printed}"
     );
     assert_eq!(book.lines("Action now", &["Reference", "New"]), ["K1 | New"]);

@@ -105,3 +105,52 @@ fn the_ssd_names_the_allocated_worker_by_a_code() {
     add(&folder, "ssd_involvements.csv", rows);
     assert_eq!(read(&folder).1.lines("Tracker", &["Social worker"]), ["SW01"]);
 }
+
+/// Replaces a text in this year's episodes.
+fn edit_episodes(folder: &TempDir, old: &str, new: &str) {
+    let path = folder.path().join("in/2025-26 2026-02-27/episodes.csv");
+    let text = std::fs::read_to_string(&path).unwrap();
+    assert!(text.contains(old), "{text}");
+    std::fs::write(path, text.replace(old, new)).unwrap();
+}
+
+#[test]
+fn a_zero_is_no_end_and_a_new_code_for_supported_accommodation_no_problem() {
+    let folder = folder_of("K1 | 2008-09-01 | Other | 2024-02-01 S V2 H5");
+    let path = folder.path().join("in/2024-25/episodes.csv");
+    std::fs::write(&path, std::fs::read_to_string(&path).unwrap().replace("H5", "K3")).unwrap();
+    edit_episodes(&folder, "H5,,", "K3,0,");
+    let problems = read(&folder).1.lines("Problems in the files", &["Column"]);
+    assert!(!problems.iter().any(|it| it == "DEC" || it == "PLACE"), "{problems:?}");
+}
+
+#[test]
+fn a_reason_for_leaving_without_its_day_makes_nothing_certain() {
+    let folder = folder_of(
+        "K1 | 2015-09-01 | Fostering | 2025-06-02 S C2 U6\nK2 | 2015-09-01 | Fostering | 2024-06-03 S C2 U6",
+    );
+    std::fs::remove_file(folder.path().join("in/List 8 2026-02-27.csv")).unwrap();
+    edit_episodes(&folder, "2024-06-03,S,C2,U6,,", "2024-06-03,S,C2,U6,,E4A");
+    let (printed, book) = read(&folder);
+    assert!(printed.contains("1 error"), "{printed}");
+    assert!(book.lines("Action now", &["Reference"]).is_empty());
+    assert!(book.lines("Missing data by child", &["Reference"]).contains(&"K2".to_owned()));
+}
+
+#[test]
+fn an_extract_that_is_cut_off_has_the_day_of_the_admission() {
+    let folder = tempfile::tempdir().unwrap();
+    let episodes = "clae_cla_episode_id,clae_person_id,clae_cla_episode_start_date,clae_cla_episode_start_reason,clae_cla_episode_ceased_date,clae_entered_care_date
+1,K1,2020-06-18,P,,2016-02-17
+2,K2,2020-06-18,S,,2016-02-17
+";
+    add(&folder, "2026-02-27/ssd_cla_episodes.csv", episodes);
+    add(
+        &folder,
+        "2026-02-27/ssd_person.csv",
+        "pers_person_id,pers_sex,pers_dob\nK1,F,2012-12-17\nK2,F,2012-12-17\n",
+    );
+    let mut rows = read(&folder).1.lines("Tracker", &["Reference", "In care since"]);
+    rows.sort();
+    assert_eq!(rows, ["K1 | 2016-02-17", "K2 | 2020-06-18"]);
+}

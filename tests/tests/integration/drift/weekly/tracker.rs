@@ -200,8 +200,7 @@ fn a_rulebook_changes_a_limit_and_the_next_report_says_what_is_new() {
             &folder,
             &format!("--as-of 2026-03-03 --rulebook anytown.yaml --since {out} --out {out}"),
         );
-        let news =
-            "Since 2 March 2026: Newly overdue: 1 (N05). Warning ended, still waiting: 1 (D11).";
+        let news = "Since 2 March 2026: Now waiting too long: 1 (N05). Off a list: 1 (D11).";
         assert!(printed.contains(news), "{printed}");
     }
     assert!(

@@ -1,0 +1,108 @@
+//! Whether a child has joined or left the children who wait too long, or those with a question. One warning or question in place
+//! of another is no change.
+
+use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
+
+use super::{Cause, Change, Comparison};
+use crate::weekly::snapshot::Topic;
+use crate::weekly::words::{home, why_not_accepted};
+
+impl<'a> Comparison<'a, '_> {
+    /// With `has_ended`, another change says why the child has left a list.
+    pub(super) fn of_lists(&self, has_ended: bool) -> Option<Change<'a>> {
+        let (wait, question) = (self.now(Topic::Wait), self.now(Topic::Question));
+        let (waited, was_asked) =
+            (self.was_accepted(Topic::Wait), self.was_accepted(Topic::Question));
+        match (wait, question) {
+            (Some(_), _)
+                if self.differences.contains(&Difference::HomeLost) && waited != Some(true) =>
+            {
+                None
+            }
+            (Some(reason), _) => self.start_of(Cause::NewlyWaiting, reason, waited),
+            _ if has_ended || self.has_found_home() => None,
+            _ if waited.is_some() => Some(self.end_of_wait(question)),
+            (None, Some(reason)) => self.start_of(Cause::NewQuestion, reason, was_asked),
+            (None, None) => {
+                let is_open = !self.child.tracked.questions.is_empty();
+                let words = "The records no longer raise a question.";
+                (was_asked.is_some() && !is_open).then(|| self.change(Cause::OffList, words))
+            }
+        }
+    }
+
+    /// The first reason that is not accepted, or else the first.
+    fn now(&self, topic: Topic) -> Option<&'a Reason> {
+        let all = self.child.matters().filter(|it| it.0 == topic).map(|it| it.1);
+        all.min_by_key(|it| it.accepted_until.is_some())
+    }
+
+    /// Whether all earlier matters of a topic were accepted; `None` if there were none.
+    fn was_accepted(&self, topic: Topic) -> Option<bool> {
+        let all = self.before.matters.iter().filter(|it| it.topic == topic);
+        all.map(|it| it.is_accepted).min()
+    }
+
+    /// The change of a reason that the child has now. `was_accepted` is `None` if it is new, and the change is then `cause`.
+    pub(super) fn start_of(
+        &self,
+        cause: Cause,
+        reason: &'a Reason,
+        was_accepted: Option<bool>,
+    ) -> Option<Change<'a>> {
+        let message = &reason.message;
+        let overtaken = self.child.overtaken.iter().find(|(matter, _)| *matter == reason.matter);
+        let why = overtaken.map(|(_, difference)| why_not_accepted(*difference));
+        Some(match (was_accepted, reason.accepted_until, why) {
+            (Some(true), Some(_), _) => return None,
+            (_, Some(day), _) => {
+                self.change(Cause::Accepted, format!("Until {}: {message}", long_date(day)))
+            }
+            // A delay can be accepted and overtaken within one week.
+            (Some(was_accepted), None, Some(why)) if was_accepted || self.has_changed() => {
+                self.listing(Cause::AcceptanceEnded, format!("{why} {message}"), reason)
+            }
+            (Some(true), None, _) => self.listing(Cause::AcceptanceEnded, message, reason),
+            (Some(false), None, _) => return None,
+            (None, None, _) => self.listing(cause, message, reason),
+        })
+    }
+
+    /// Whether something that ends an acceptance has happened since the earlier day.
+    fn has_changed(&self) -> bool {
+        self.differences.iter().any(|it| it.ends_acceptance())
+    }
+
+    fn end_of_wait(&self, question: Option<&'a Reason>) -> Change<'a> {
+        let tracked = &self.child.tracked;
+        let has_lost_plan = tracked.progress.as_ref().is_some_and(|it| it.has_plan != Some(true))
+            && self
+                .before
+                .matters
+                .iter()
+                .filter_map(|it| it.name.as_ref())
+                .any(|it| OF_THE_PLAN.contains(&it.as_str()));
+        let why = match (tracked.wait.as_ref(), question) {
+            (Some(wait), _) if wait.state == WaitState::Waiting => {
+                format!("Still without a permanent home, for {}.", wait.words)
+            }
+            _ if has_lost_plan => {
+                let words =
+                    "The plan is now missing or cannot be read, so the child may still be waiting.";
+                return self.change(Cause::NotKnown, words);
+            }
+            (Some(wait), _) if wait.state == WaitState::HasHome => home(self.child),
+            (_, Some(question)) => format!("Now under questions: {}", question.message),
+            (Some(wait), None) if wait.state == WaitState::Independent => {
+                "Preparing for independence, without a permanent home.".to_owned()
+            }
+            _ => "The match with these carers is still to be confirmed.".to_owned(),
+        };
+        let words = format!("No longer waiting too long. {why}");
+        Change { new: question, ..self.change(Cause::OffList, words) }
+    }
+}
+
+/// The matters of the warnings that need a known plan.
+const OF_THE_PLAN: [&str; 3] =
+    ["plan_and_legal_status_disagree", "plan_and_placement_disagree", "plan_past_its_date"];

@@ -1,0 +1,72 @@
+//! The permanent homes that a child has lost.
+
+use chrono::{Months, NaiveDate};
+
+use super::course::Course;
+use super::progress::{BEFORE_COURT, INDEPENDENT_FROM};
+use crate::care::{Home, PlacementGroup, Status};
+use crate::contract::fact;
+
+/// The law allows no more time between two reviews.
+const NEXT_REVIEW: Months = Months::new(6);
+
+impl Course<'_> {
+    /// The placements of this time in care that were meant to last.
+    pub(super) fn lasting_homes(&self) -> impl DoubleEndedIterator<Item = &Home> {
+        self.homes().iter().filter(|home| is_meant_to_last(home))
+    }
+
+    /// The end of the last of these, also if the child moved on as planned.
+    pub(super) fn home_lost_on(&self) -> Option<NaiveDate> {
+        let ends = self.lasting_homes().filter_map(|home| home.ended_on);
+        ends.chain(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON)).max()
+    }
+
+    /// The last day on which such a placement ended, unless the move was a step towards permanence.
+    pub(super) fn loss_on(&self) -> Option<NaiveDate> {
+        let mut moves = self.homes().iter().zip(self.homes().iter().skip(1));
+        let lost = moves.rfind(|(left, next)| self.is_loss(left, next));
+        lost.map(|(_, next)| next.started_on).max(self.facts.date(fact::RETURNED_FROM_ADOPTERS_ON))
+    }
+
+    /// That day, until a review has followed it or is overdue itself.
+    pub(super) fn unreviewed_loss_on(&self) -> Option<NaiveDate> {
+        let reviewed_on = self.timeline.in_care()?.reviews.last().copied();
+        self.loss_on().filter(|on| {
+            reviewed_on < Some(*on) && on.checked_add_months(NEXT_REVIEW) >= Some(self.as_of)
+        })
+    }
+
+    fn homes(&self) -> &[Home] {
+        self.timeline.in_care().map_or(&[], |time| &time.placements)
+    }
+
+    fn is_loss(&self, left: &Home, next: &Home) -> bool {
+        use PlacementGroup::{Adoptive, IndependentLiving, Parents, SupportedAccommodation};
+        let on = next.started_on;
+        let was_before_court = |it: &Status| {
+            it.started_on < on
+                && it.ended_on.is_none_or(|end| on <= end)
+                && BEFORE_COURT.contains(&it.status.fact())
+        };
+        let mut statuses = self.timeline.in_care().into_iter().flat_map(|it| &it.legal_statuses);
+        let is_step_forward = match next.group {
+            Some(Adoptive | Parents) => left.group != Some(Adoptive),
+            Some(IndependentLiving | SupportedAccommodation) => {
+                self.age_on(on) >= Some(INDEPENDENT_FROM)
+            }
+            _ => false,
+        };
+        // In a list, the return from a holiday or a hospital looks like a move.
+        let may_be_same = next.code.is_none()
+            && (left.group, left.is_long_term) == (next.group, next.is_long_term);
+        is_meant_to_last(left)
+            && !statuses.any(was_before_court)
+            && (next.follows_breakdown || !(is_step_forward || may_be_same))
+    }
+}
+
+fn is_meant_to_last(home: &Home) -> bool {
+    home.is_long_term
+        || matches!(home.group, Some(PlacementGroup::Adoptive | PlacementGroup::Parents))
+}
