@@ -14,8 +14,9 @@ const LEFT_OUT: [&str; 4] = ["etag", "operations", "notOffered", "nextOperation"
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 9] = [
+const APPENDED: [(&str, &str); 10] = [
     ("BookingSummary", "heldOn"),
+    ("BookingSummary", "about"),
     ("CareEventView", "counts"),
     ("CareEventView", "warnings"),
     ("CaseFactView", "warnings"),

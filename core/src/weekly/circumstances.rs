@@ -72,11 +72,11 @@ impl Present {
             (None, has_plan) => has_plan.map(|it| if it { "other_plan" } else { "no_plan" }),
         };
         let of_match = if child.is_for_adoption() { fact::MATCHED_ON } else { MATCH_APPROVED_ON };
-        let coded_on = child.long_term_since().max(child.placed_on());
+        let coded_on = child.long_term_since().max(child.with_carers_since());
         let coded_on = coded_on.filter(|_| child.is_long_term() && !child.is_for_adoption());
         let kind = |home: &Home| Some((home.started_on, Code::new(home.group?.fact()?).ok()?));
         let circumstances = Circumstances {
-            placed_on: child.placed_on(),
+            placed_on: child.with_carers_since(),
             legal_status: child.facts.code(LEGAL_STATUS).cloned(),
             plan: plan.and_then(|it| Code::new(it).ok()),
             matched_on: child.facts.date(of_match).or(coded_on),

@@ -37,6 +37,12 @@ impl Course<'_> {
         })
     }
 
+    /// The first day with the present carers. Unlike the placement, it stays if they get another role, such as that of adopters.
+    pub(super) fn with_carers_since(&self) -> Option<NaiveDate> {
+        let placed_on = self.placed_on()?;
+        Some(self.homes().last().map_or(placed_on, |it| it.started_on.min(placed_on)))
+    }
+
     fn homes(&self) -> &[Home] {
         self.timeline.in_care().map_or(&[], |time| &time.placements)
     }

@@ -71,7 +71,8 @@ impl Wait {
         let due_after = |days: i64| due_on(child, whole?, child.as_of - TimeDelta::days(days));
         let mut days = days_until(progress.home_since.unwrap_or(child.as_of));
         let has_lost_one = progress.present.lost_on.is_some() || !earlier.is_empty();
-        let home_counts_from = child.placed_on().and_then(|on| on.checked_add_months(SETTLING));
+        let home_counts_from =
+            child.with_carers_since().and_then(|on| on.checked_add_months(SETTLING));
         let home_counts_from = home_counts_from.filter(|from| {
             let is_late = due_after(days).is_some_and(|due| due < child.as_of);
             state == WaitState::HasHome && has_lost_one && is_late && *from > child.as_of

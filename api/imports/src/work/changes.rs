@@ -234,7 +234,7 @@ impl Update<'_> {
         if merging.has_all_rows(Table::SsdInvolvements) {
             allocations.extend(deleted_involvement(&allocations, &details.imported));
         }
-        if merging.is_current(Table::SsdPerson) {
+        if merging.is_current(Table::SsdPerson) || merging.is_current(Table::AnnexAList8) {
             self.names(&mut details.imported);
         }
         let corrects_birth = merging.corrects_birth();

@@ -1,6 +1,7 @@
 //! Whether a child has joined or left the children who wait too long, or those with a question. One warning or question in place
 //! of another is no change.
 
+use permanence_core::Code;
 use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
 
 use super::{Cause, Change, Comparison};
@@ -51,7 +52,14 @@ impl<'a> Comparison<'a, '_> {
         was_accepted: Option<bool>,
     ) -> Option<Change<'a>> {
         let message = &reason.message;
-        let overtaken = self.child.overtaken.iter().find(|(matter, _)| *matter == reason.matter);
+        // After a new plan, the child can wait for another reason.
+        let was_wait = |matter: &Code| {
+            let mut before = self.before.matters.iter();
+            before.any(|it| it.topic == Topic::Wait && it.name.as_ref() == Some(matter))
+        };
+        let overtaken = self.child.overtaken.iter().find(|(matter, _)| {
+            *matter == reason.matter || (cause == Cause::NewlyWaiting && was_wait(matter))
+        });
         let why = overtaken.map(|(_, difference)| why_not_accepted(*difference));
         Some(match (was_accepted, reason.accepted_until, why) {
             (Some(true), Some(_), _) => return None,

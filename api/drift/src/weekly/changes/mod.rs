@@ -195,6 +195,9 @@ impl<'a> Comparison<'a, '_> {
         }
         let (cause, words) = match () {
             () if !child.not_in_files.is_empty() => (Cause::NotKnown, NOT_IN_FILES),
+            () if self.has_turned(ADULT_AGE) && child.matters().next().is_some() => {
+                return Some(self.change(Cause::TurnedAdult, "Record the end of care."));
+            }
             () if self.has_turned(ADULT_AGE) => (Cause::TurnedAdult, "Record the end of care."),
             () if !child.is_accounted_for => {
                 (Cause::NotKnown, "The case is closed, and no end of care is recorded.")
