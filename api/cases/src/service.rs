@@ -21,6 +21,7 @@ use crate::facts::store_sources::source_facts_list_for_cases;
 use crate::imported::{is_imported, keep_reference};
 use crate::merged::{is_of_duplicate, refuse_merged};
 use crate::protections::returned::named_in_txn;
+use crate::protections::service::logged;
 use crate::record::{Case, CaseStatus, with_others};
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
@@ -264,7 +265,11 @@ pub(crate) async fn update_with(
         name_people(case, people, today);
         Ok(())
     });
-    name_duplicate(services, caller, &reference, outcome.await).await
+    let case = name_duplicate(services, caller, &reference, outcome.await).await?;
+    match case.restricted {
+        true => logged(services, &caller.council, async { Ok(case) }).await,
+        false => Ok(case),
+    }
 }
 
 /// Loads a case, edits it, and stores it with its audit event in one transaction.

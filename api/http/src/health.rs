@@ -48,6 +48,10 @@ pub struct Health {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(example = json!([]))]
     pub alerts: Vec<HealthAlert>,
+    /// True if `copy` is set: the server sends no mail or webhooks, and keeps no destruction log. It is left out otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[schema(example = false)]
+    pub copy: bool,
 }
 
 /// A problem of the destruction log.
@@ -77,7 +81,12 @@ pub enum HealthStatus {
 /// It does not depend on the database, so a slow database is no reason for a restart.
 #[op(get "/health/live", tag = "Service", public)]
 async fn get_liveness() -> Reply<Json<Health>> {
-    Ok(Json(Health { status: HealthStatus::Ok, missing: Vec::new(), alerts: Vec::new() }))
+    Ok(Json(Health {
+        status: HealthStatus::Ok,
+        missing: Vec::new(),
+        alerts: Vec::new(),
+        copy: false,
+    }))
 }
 
 /// Check that the service is ready
@@ -117,7 +126,7 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
     } else {
         HealthStatus::Degraded
     };
-    Ok(Json(Health { status, missing, alerts }))
+    Ok(Json(Health { status, missing, alerts, copy: state.config.is_copy() }))
 }
 
 /// Get the API description

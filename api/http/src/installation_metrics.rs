@@ -19,6 +19,11 @@ pub(crate) fn render(config: &Config, log: Alerts) -> String {
             i64::from(!config.clock.fixed.is_empty()),
         ),
         (
+            "permanence_copy",
+            "Whether `copy` is set, so that mail, webhooks and the destruction log are off.",
+            i64::from(config.is_copy()),
+        ),
+        (
             "permanence_destruction_log_waiting",
             "Entries and doubts that wait for `permanence redactions review`.",
             i64::try_from(log.waiting).unwrap_or(i64::MAX),

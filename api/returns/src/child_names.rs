@@ -7,11 +7,15 @@ use crate::report::{Action, Rule};
 use crate::ssd::{MAX_LENGTH, filled};
 
 const OF_SSD: [&str; 2] = ["PERS_FORENAME", "PERS_SURNAME"];
-const OF_LIST: [&str; 2] = ["CHILD_FORENAME", "CHILD_SURNAME"];
+const OF_LIST: [&str; 2] = ["FIRST_NAME", "SURNAME"];
 const WHOLE: &str = "CHILD_NAME";
 
-pub(super) fn is_name(column: &str) -> bool {
-    column == WHOLE || OF_SSD.contains(&column) || OF_LIST.contains(&column)
+pub(super) fn is_name(table: Option<Table>, column: &str) -> bool {
+    match table {
+        Some(Table::SsdPerson) => OF_SSD.contains(&column),
+        Some(Table::AnnexAList8) => column == WHOLE || OF_LIST.contains(&column),
+        _ => false,
+    }
 }
 
 /// The given name and the family name, if the row has one of them. A whole name is "Wren Example" or "Example, Wren".

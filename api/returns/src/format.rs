@@ -75,8 +75,8 @@ const OTHER_SOURCES: [&str; 3] = [
 /// Columns that most lists of children have, so that they do not show which list it is.
 const OF_ANY_LIST: [&str; 13] = [
     "CHILD_NAME",
-    "CHILD_FORENAME",
-    "CHILD_SURNAME",
+    "FIRST_NAME",
+    "SURNAME",
     "CHILD",
     "DOB",
     "GENDER",

@@ -17,6 +17,7 @@ use super::plain::{self, HeadingCheck};
 use super::report::{Action, Issue, Rule};
 use super::spool::{self, Spool};
 use super::survey::Survey;
+use crate::child_names::is_name;
 
 mod join;
 mod sheet;
@@ -75,9 +76,8 @@ pub(super) struct Column {
 }
 
 /// Columns that are read although their values are not stored: they identify the child, or show whether two placements
-/// are the same. Names are stored only on request.
-const COMPARED: [&str; 6] =
-    ["CHILD", "DOB", "PERS_LEGACY_ID", "PL_POST", "PERS_FORENAME", "PERS_SURNAME"];
+/// are the same. Names are read too, and stored only on request.
+const COMPARED: [&str; 4] = ["CHILD", "DOB", "PERS_LEGACY_ID", "PL_POST"];
 /// Dates that do not depend on the collection year.
 const OTHER_DATES: [&str; 4] = ["DOB", "MC_DOB", "DUC", "DATE_PERM"];
 
@@ -95,7 +95,9 @@ impl Column {
         let role = format.role(table, name);
         Self {
             name,
-            is_wanted: format.keeps(table, name) || COMPARED.contains(&name),
+            is_wanted: format.keeps(table, name)
+                || COMPARED.contains(&name)
+                || is_name(Some(table), name),
             is_date: role.is_some() || OTHER_DATES.contains(&name),
             role,
         }

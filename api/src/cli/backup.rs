@@ -168,6 +168,13 @@ fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), F
     let before = journals(&config.database.reads_folder())?;
     let copy = folder.join(DATABASE);
     copies::copy(database, &copy).map_err(|cause| explain("backup failed", &cause))?;
+    // SQLite copies some damage, and such a backup must not replace a good one.
+    copies::check(&copy).map_err(|cause| {
+        explain(
+            "the database is damaged, so no backup was made or removed; see docs/restoring.md",
+            &cause,
+        )
+    })?;
     let after = journals(&config.database.reads_folder())?;
     for (name, mut journal) in before.into_iter().chain(after) {
         let mut file = private::create_file(&folder.join(READS).join(name))?;

@@ -43,7 +43,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     warnings.extend(loaded.iter().flat_map(|loaded| not_loaded(config, loaded)));
     warnings.extend(config.warnings().map(str::to_owned));
     let mut failed = 0;
-    let mail = config.mail.is_on().then(|| ("mail", mail(config)));
+    let mail = config.mail.is_on().then(|| ("mail", mail(config, &mut warnings)));
     let has_database = parts.iter().any(|(part, outcome)| *part == "database" && outcome.is_ok());
     let secrets = secrets::checked(config, has_database).map(|outcome| ("secrets", outcome));
     let backups = backup::encryption(config, &[], &[]).transpose();
@@ -86,9 +86,12 @@ fn providers(config: &Config) -> Result<String, Failure> {
     }
 }
 
-fn mail(config: &Config) -> Result<String, Failure> {
+fn mail(config: &Config, warnings: &mut Vec<String>) -> Result<String, Failure> {
     config.mail.check(config.is_development())?;
-    runtime()?.block_on(Mailer::new(&config.mail)?.check())?;
+    let refusal = runtime()?.block_on(Mailer::new(&config.mail)?.check())?;
+    warnings.extend(refusal.map(|reply| {
+        format!("mail to `mail.from` is refused ({reply}): it has no mailbox, or the server does not relay for you")
+    }));
     Ok(format!("{} accepts the sender", config.mail.url))
 }
 

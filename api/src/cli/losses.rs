@@ -1,5 +1,7 @@
 //! The checks for lost data that other commands make.
 
+use std::path::Path;
+
 use permanence_case_file::redactions::log::Log;
 use permanence_case_file::redactions::review::{Doubt, Review, notice_recovery};
 use permanence_case_file::redactions::watch::{self, TO_REVIEW};
@@ -10,14 +12,40 @@ use permanence_service::config::Config;
 use permanence_service::destruction_log::ENDING;
 use permanence_service::destruction_log::lineage::{Database, Lineage};
 use permanence_store::audit::audit_councils;
-use permanence_store::{Conn, Store, contents};
+use permanence_store::{Conn, Location, Store, contents};
 
 use super::backup::explain;
 use super::{Failure, in_use, runtime};
 
 const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would bring removed data back and lift later restrictions and holds";
-const TO_REPAIR: &str =
-    "To correct the records, start with `permanence serve --repair`; see docs/restoring.md.";
+
+/// Fails if the database is missing.
+pub(super) fn require_database(url: &str) -> Result<(), Failure> {
+    if runtime()?.block_on(contents::is_missing(url))? {
+        let place = match Location::parse(url)? {
+            Location::Sqlite(file) => {
+                format!("check that the disk of {} is mounted", file.display())
+            }
+            Location::Postgres(_) => "check `database.url`".to_owned(),
+        };
+        return Err(format!(
+            "the database is missing or has no tables; {place}, or restore a backup; see docs/restoring.md. For a first \
+            installation, run `permanence migrate --new`"
+        )
+        .into());
+    }
+    Ok(())
+}
+
+/// The message for reasons not to start.
+fn refusal(folder: &Path, problems: &[String]) -> String {
+    format!(
+        "the database may be older than its destruction log in {}, so removed data may be back. After a restore or a snapshot, run \
+        `permanence redactions apply`. Then {TO_REVIEW}; see docs/restoring.md.\n{}",
+        folder.display(),
+        problems.join("\n")
+    )
+}
 
 /// Fails if the database is missing, and other files show that there was one.
 pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), Failure> {
@@ -37,7 +65,7 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
     .into())
 }
 
-/// Repeats the database's own past before the first request, and fails if data may be lost, unless it is to `repair` that.
+/// Applies whatever protects before the first request, and fails if removed data may be back, unless it is to `repair` that.
 pub(super) async fn before_serving(
     config: &Config,
     services: &Services,
@@ -52,16 +80,12 @@ pub(super) async fn before_serving(
     let mut problems = Vec::new();
     for council in services.store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
         match watch::start(services, &council, folder).await {
-            Ok((failed, left)) if failed.is_empty() => problems.extend(left.problems()),
-            Ok((failed, _)) => problems.extend(failed.into_iter().chain([TO_REPAIR.to_owned()])),
+            Ok(found) => problems.extend(found),
             Err(cause) => problems.push(explain("the destruction log cannot be compared", &cause)),
         }
     }
     if !problems.is_empty() {
-        let message = format!(
-            "data may be lost; {TO_REVIEW}. If this is a copy, set `copy = true`.\n{}",
-            problems.join("\n")
-        );
+        let message = refusal(folder, &problems);
         if !repair {
             return Err(message.into());
         }
@@ -81,7 +105,7 @@ pub(super) async fn check_logs(services: &Services) {
 /// Compares the database with the server's own log. Unless it `may_write`, a restore looks like an old database.
 ///
 /// # Errors
-/// If data may be lost, or the log cannot be read.
+/// If removed data may be back, or the log cannot be read.
 pub(super) async fn compare(
     config: &Config,
     store: &Store,
@@ -103,19 +127,24 @@ pub(super) async fn compare(
         if found.is_lost {
             warnings.push(format!("{} has no log of {council}", folder.display()));
         }
-        if !may_write && found.doubts == [Doubt::Behind] {
+        if !may_write && found.doubts == [Doubt::Stranger] {
             found.doubts.clear();
+        }
+        if found.is_behind {
             warnings
                 .push(format!("the audit trail of {council} has lost events, as after a restore"));
         }
-        if let count @ 1.. = found.waiting.len() - found.lost().count() {
-            warnings.push(format!("a copy of the database has written {count} entries to the log of {council}; {TO_REVIEW}"));
+        for entry in found.waiting.iter().filter(|it| !it.stops_start()) {
+            warnings.push(match entry.needs_decision() {
+                true => format!("{}: it waits; {TO_REVIEW}", entry.name),
+                false => format!("{}: the next start applies what protects", entry.name),
+            });
         }
         problems.extend(found.problems());
     }
     match problems.is_empty() {
         true => Ok(()),
-        false => Err(format!("data may be lost; after a restore run `permanence redactions apply`, and otherwise {TO_REVIEW}:\n{}", problems.join("\n")).into()),
+        false => Err(refusal(&folder, &problems).into()),
     }
 }
 

@@ -77,9 +77,12 @@ enum Command {
     },
     /// Update the database schema to this version
     Migrate {
-        /// Create an empty database, although these settings have had one before
+        /// Create an empty database, also if these settings have had one before
         #[arg(long)]
         new: bool,
+        /// Fail if there is no database; the package's service uses this
+        #[arg(long, conflicts_with = "new")]
+        existing: bool,
     },
     /// Create an access token with the development key
     Token(token::Options),
@@ -198,17 +201,22 @@ fn run(cli: &Cli) -> Result<(), Failure> {
                 return Err(rulebooks::ONLY_IN_DEVELOPMENT.into());
             }
             if *migrate {
-                run(&Cli { config: cli.config.clone(), command: Command::Migrate { new: false } })?;
+                run(&Cli {
+                    config: cli.config.clone(),
+                    command: Command::Migrate { new: false, existing: false },
+                })?;
             }
             let (file, again) = (cli.config.clone(), rulebooks.clone());
             let read = move || Ok(again.apply(Config::load(file.as_deref(), std::env::vars())?));
             serve::run_with(rulebooks.apply(config), *repair, read)
         }
         Command::Jobs(options) => jobs::run(options, config()?, &mut stdout()),
-        Command::Migrate { new } => {
+        Command::Migrate { new, existing } => {
             let config = config()?;
             migrate::refuse_other_database(&config)?;
-            if !new {
+            if *existing {
+                losses::require_database(config.database.url_for_migrations())?;
+            } else if !new {
                 losses::refuse_missing_database(&config, config.database.url_for_migrations())?;
             }
             Ok(migrate::run(config.database.url_for_migrations(), &mut stdout())?)

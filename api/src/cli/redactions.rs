@@ -17,7 +17,6 @@ use permanence_case_file::redactions::watch::TO_REVIEW;
 use permanence_core::CouncilCode;
 use permanence_service::config::Config;
 use permanence_service::destruction_log::ENDING;
-use permanence_service::destruction_log::lineage::Origin;
 use permanence_store::audit::audit_councils;
 use permanence_store::clock::Clock;
 use permanence_store::ids::RedactionId;
@@ -36,16 +35,16 @@ pub(crate) struct Options {
 enum Command {
     /// Write the approved redactions, the restrictions and the holds of every council, one line of JSON for each
     Export,
-    /// Repeat the redactions, restrictions and holds of these logs that a restore has lost
+    /// Put back the restrictions, holds and revocations of these logs, and list what waits for `review`
     Apply {
         /// Output of `export`, a file `COUNCIL.destruction.jsonl`, or a folder of such files. Default: `database.checkpoints`
         #[arg(value_name = "PATH")]
         files: Vec<PathBuf>,
-        /// Count this redaction as applied although its data is not found; can be repeated
+        /// Apply this redaction, and count it as applied although its data is not found; can be repeated
         #[arg(long, value_name = "ID")]
         accept_missing: Vec<RedactionId>,
     },
-    /// Show the entries that the database lacks and who wrote them, and apply or reject each
+    /// Show the entries that would open or destroy something, and apply or reject them
     Review(review::Options),
 }
 
@@ -77,14 +76,14 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
         match logs.failed {
             0 => Ok(()),
             failed => Err(format!(
-                "{failed} entries were not applied; remove the causes and run the command again"
+                "{failed} entries were not applied; take the steps above, and see docs/restoring.md"
             )
             .into()),
         }
     })
 }
 
-/// The command says that there was a restore, so it applies more than a start. It leaves out whatever a copy can have written.
+/// Applies whatever protects, and fails while a removal waits.
 async fn apply(
     logs: &mut Logs<'_>,
     accepted: &[RedactionId],
@@ -92,36 +91,22 @@ async fn apply(
 ) -> Result<(), Failure> {
     let is_named = logs.folder().is_none();
     let to_review = format!("{TO_REVIEW}{}", if is_named { " with the same paths" } else { "" });
+    logs.protect(out).await?;
     for review in logs.reviews().await? {
         for name in &review.present {
             writeln!(out, "{name}: {}", Outcome::Before)?;
         }
-        let (mut chosen, is_restored) = (Vec::new(), review.database.has_recovered);
-        for entry in &review.waiting {
-            let is_trusted = match entry.origin {
-                Origin::Own => true,
-                Origin::SamePlace => is_restored,
-                Origin::Unlabelled => is_restored || is_named,
-                Origin::Unclear => false,
-                Origin::Other => {
-                    writeln!(
-                        out,
-                        "{}: left out, because a copy wrote it; {to_review}",
-                        entry.name
-                    )?;
-                    continue;
-                }
-            };
-            if !is_trusted {
-                logs.fail(&entry.name, &format!("a copy may have written it; {to_review}"), out)?;
-            } else if entry.is_disposal() && logs.needs_confirmation(&review, entry).await? {
-                logs.fail(
-                    &entry.name,
-                    &format!("the child is in care or on hold; {to_review}"),
-                    out,
-                )?;
-            } else {
+        let mut chosen = Vec::new();
+        for entry in review.undecided() {
+            let waits = format!("it {}, so it waits; {to_review}", entry.effect());
+            if entry.redaction_id().is_some_and(|id| accepted.contains(&id))
+                && !logs.needs_confirmation(&review, entry).await?
+            {
                 chosen.push(entry);
+            } else if entry.stops_start() {
+                logs.fail(&entry.name, &waits, out)?;
+            } else {
+                writeln!(out, "{}: {waits}", entry.name)?;
             }
         }
         logs.apply(&review, &chosen, accepted, out).await?;
@@ -229,9 +214,18 @@ impl Logs<'_> {
     }
 
     async fn needs_confirmation(&self, review: &Review, entry: &Waiting) -> Result<bool, Failure> {
-        let today = Clock::System.today();
-        Ok(entry.origin != Origin::Own
-            && entry.needs_confirmation(self.store, &review.council, today).await?)
+        Ok(entry.needs_confirmation(self.store, &review.council, Clock::System.today()).await?)
+    }
+
+    async fn protect(&self, out: &mut impl Write) -> Result<(), Failure> {
+        for council in &self.councils {
+            for (name, outcome) in self.review(council).await?.protect(self.store, now()).await? {
+                if outcome != Outcome::Opens {
+                    writeln!(out, "{name}: {outcome}")?;
+                }
+            }
+        }
+        Ok(())
     }
 
     async fn apply(

@@ -114,6 +114,7 @@ impl Present {
         let has_new_plan = differs(&now.plan, &earlier.plan, self.planned_on);
         let is_matched = match earlier.matched_on {
             None if earlier.legal_status.is_some() => is_recent(now.matched_on),
+            Some(_) if now.matched_on == now.placed_on => false,
             then => is_later(now.matched_on, then),
         };
         let is_unmatched = self.is_known_unmatched && now.matched_on.is_none();
@@ -143,7 +144,7 @@ impl Present {
 impl Difference {
     /// Whether it ends an accepted delay.
     pub const fn ends_acceptance(self) -> bool {
-        !matches!(self, Self::Matched | Self::MatchEnded)
+        !matches!(self, Self::Matched)
     }
 }
 

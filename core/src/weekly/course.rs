@@ -4,7 +4,8 @@ use chrono::{Months, NaiveDate};
 
 use super::timescale;
 use crate::care::{
-    Involvement, LegalStatus, Placement, Plan, PlanEntry, PlanSource, Timeline, is_adoption_option,
+    Home, Involvement, LegalStatus, Placement, Plan, PlanEntry, PlanSource, Timeline,
+    is_adoption_option,
 };
 use crate::contract::fact;
 use crate::{Code, Facts};
@@ -46,7 +47,16 @@ impl Course<'_> {
 
     /// The day of the move to the present carer.
     pub(super) fn placed_on(&self) -> Option<NaiveDate> {
-        self.facts.date(fact::PLACEMENT_STARTED_ON)
+        self.facts.date(fact::PLACEMENT_STARTED_ON).or(self.usual_home().map(|it| it.started_on))
+    }
+
+    /// The home of an earlier list, while the latest shows only a temporary stay.
+    fn usual_home(&self) -> Option<&Home> {
+        let home = self.timeline.in_care()?.placements.last()?;
+        let is_untold = [fact::PLACEMENT_TYPE, fact::PLACEMENT_STARTED_ON]
+            .iter()
+            .all(|name| self.facts.get(name).is_none());
+        (is_untold && home.code.is_none()).then_some(home)
     }
 
     /// Whether the child has been with the present carer for this long. Without the day of the move, the time in care counts.
@@ -70,7 +80,9 @@ impl Course<'_> {
 
     /// The code of the placement does not count against a panel's refusal.
     pub(super) fn is_long_term(&self) -> bool {
-        self.is_fostered() && self.facts.boolean(fact::MATCHED) == Some(true) && !self.is_refused()
+        let is_coded = self.facts.boolean(fact::MATCHED) == Some(true)
+            || self.usual_home().is_some_and(|it| it.is_long_term);
+        self.is_fostered() && is_coded && !self.is_refused()
     }
 
     /// Whether a panel has refused the match with the present carers.
@@ -96,7 +108,9 @@ impl Course<'_> {
     }
 
     pub(super) fn lives_in(&self, placements: &[&str]) -> bool {
+        let usual = self.usual_home().and_then(|it| it.group?.fact());
         self.is_among(fact::PLACEMENT_TYPE, placements)
+            || usual.is_some_and(|it| placements.contains(&it))
     }
 
     pub(super) fn plans(&self, options: &[&str]) -> bool {

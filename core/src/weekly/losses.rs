@@ -55,7 +55,11 @@ impl Course<'_> {
                 && it.ended_on.is_none_or(|end| on <= end)
                 && BEFORE_COURT.contains(&it.status.fact())
         };
-        let mut statuses = self.timeline.in_care().into_iter().flat_map(|it| &it.legal_statuses);
+        let statuses = self.timeline.in_care().map_or(&[][..], |it| &it.legal_statuses);
+        let is_before_court = match statuses.first().is_some_and(|it| it.started_on < on) {
+            true => statuses.iter().any(was_before_court),
+            false => self.has_status(&BEFORE_COURT) && self.status_since() < Some(on),
+        };
         let is_step_forward = match next.group {
             Some(Adoptive | Parents) => left.group != Some(Adoptive),
             Some(IndependentLiving | SupportedAccommodation) => {
@@ -63,11 +67,12 @@ impl Course<'_> {
             }
             _ => false,
         };
-        // In a list, the return from a holiday or a hospital looks like a move.
+        // In a list, the return from a holiday or a hospital looks like a move, and so can a new code.
         let may_be_same = next.code.is_none()
-            && (left.group, left.is_long_term) == (next.group, next.is_long_term);
+            && left.is_long_term == next.is_long_term
+            && (left.is_long_term || left.group == next.group);
         is_meant_to_last(left)
-            && !statuses.any(was_before_court)
+            && !is_before_court
             && (next.follows_breakdown || !(is_step_forward || may_be_same))
     }
 }

@@ -13,3 +13,13 @@ UPDATE cases SET upgraded_at = (
 -- These decisions could not say which plan or carers they were about, so their day decides.
 ALTER TABLE decisions ADD COLUMN upgraded boolean NOT NULL DEFAULT false;
 UPDATE decisions SET upgraded = true;
+
+-- The entries of the destruction log whose protecting part is applied, and whose opening part waits for an operator.
+CREATE TABLE log_openings (
+  council text NOT NULL,
+  entry text NOT NULL,
+  is_of_copy boolean NOT NULL,
+  position bigint NOT NULL,
+  lines jsonb NOT NULL,
+  PRIMARY KEY (council, entry)
+);

@@ -38,7 +38,7 @@ impl Driver {
             self.restart(database).await;
             return Ok(Saved::Database(copy));
         }
-        let name = format!("backup-{}", self.server.now());
+        let name = format!("backup-{}", self.folder.path().read_dir().expect("a folder").count());
         self.command(&database, &["backup", &name])?;
         Ok(Saved::Folder(name))
     }
@@ -72,7 +72,23 @@ impl Driver {
         if !shown.contains(&format!("{}\n  It DESTROYS", self.records.cases[&child])) {
             return Err(Symptom::Failed.of(child, "redactions review", shown));
         }
-        snapshot.compare(self, "a rehearsal").await
+        snapshot.compare(self, "a rehearsal").await?;
+        self.test_on_an_exact_clone(child).await
+    }
+
+    /// The live server plays the clone, so nothing can tell the two apart. Then its backup is restored.
+    async fn test_on_an_exact_clone(&mut self, child: Child) -> Outcome {
+        let snapshot = Snapshot::take(self).await?;
+        let saved = self.save().await?;
+        self.dispose_at_any_cost(child).await?;
+        self.server.app.stop();
+        let database = self.put_back(saved)?;
+        if let Ok(said) = self.command(&database, &["redactions", "apply"]) {
+            return Err(Symptom::Failed.of(child, "redactions apply hides a removal", said));
+        }
+        self.command(&database, &["redactions", "review", "--reject", "all"])?;
+        self.restart(database).await;
+        snapshot.compare(self, "a test on an exact clone").await
     }
 
     pub(super) fn log_folder(&self) -> String {

@@ -9,6 +9,7 @@ import email
 import email.policy
 import http.server
 import json
+import re
 import socket
 import ssl
 import sys
@@ -24,13 +25,14 @@ class Handler:
     hangs = False
     is_busy = True
     refusal = None
+    refused = ""
 
     async def auth_XOAUTH2(self, server, args):
         wanted = f"user={USER}\1auth=Bearer {TOKEN}\1\1".encode()
         return AuthResult(success=base64.b64decode(args[1]) == wanted, handled=False)
 
     async def handle_RCPT(self, server, session, envelope, address, options):
-        if self.refusal and not address.startswith("manager"):
+        if self.refusal and re.match(self.refused, address):
             return self.refusal
         if address.startswith("refused"):
             return f"550 5.1.1 <{address}> is not known"
@@ -116,7 +118,7 @@ async def main():
             handler.hangs = handler.is_busy = False
             handler.refusal = None
         else:
-            handler.refusal = command
+            handler.refused, handler.refusal = command.split("|")
         print("done", flush=True)
 
 

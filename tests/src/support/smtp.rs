@@ -106,9 +106,9 @@ impl MailServer {
         self.command("restart");
     }
 
-    /// Gives this reply to each recipient but `manager`, until [`Self::recover`].
-    pub fn refuse(&mut self, reply: &str) {
-        self.command(reply);
+    /// Gives this reply to each recipient whose address starts with this regular expression, until [`Self::recover`].
+    pub fn refuse(&mut self, recipients: &str, reply: &str) {
+        self.command(&format!("{recipients}|{reply}"));
     }
 
     /// Keeps each message but never answers, until [`Self::recover`].

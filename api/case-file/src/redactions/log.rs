@@ -6,6 +6,7 @@ use std::path::Path;
 use permanence_cases::protections::record::Protections;
 use permanence_cases::protections::service as protections;
 use permanence_core::CouncilCode;
+use permanence_panel::calendars::revoked::{RevokedCalendar, lines_beyond};
 use permanence_service::Services;
 use permanence_service::audit::checkpoint::{Checkpoint, write_checkpoint};
 use permanence_service::destruction_log::lineage::Period;
@@ -27,6 +28,7 @@ pub enum Line {
     Protections(Protections),
     Period(Period),
     Rejection(Rejection),
+    RevokedCalendar(RevokedCalendar),
 }
 
 /// An operator's rejection of an entry, so that a restore does not ask again.
@@ -54,6 +56,7 @@ impl Line {
             Self::Protections(line) => &line.council,
             Self::Period(period) => &period.council,
             Self::Rejection(it) => &it.council,
+            Self::RevokedCalendar(it) => &it.council,
         }
     }
 }
@@ -96,7 +99,7 @@ impl Log {
     pub fn add(&mut self, file: &Path, text: &str) {
         let is_valid = |it: &Labelled<Line>| match &it.line {
             Line::Redaction(entry) => entry.redaction.status == RedactionStatus::Approved,
-            Line::Protections(_) | Line::Period(_) | Line::Rejection(_) => true,
+            _ => true,
         };
         for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
             match serde_json::from_str(line).ok().filter(is_valid) {
@@ -124,7 +127,8 @@ impl Log {
 pub async fn export(store: &Store, council: &CouncilCode) -> Result<Vec<Line>, StoreError> {
     let redactions = entries(store, council).await?.into_iter().map(Box::new).map(Line::Redaction);
     let protections = protections::newer_than(store, council, Vec::new()).await?;
-    Ok(redactions.chain(protections.into_iter().map(Line::Protections)).collect())
+    let calendars = lines_beyond(store, council, &[]).await?.into_iter().map(Line::RevokedCalendar);
+    Ok(redactions.chain(calendars).chain(protections.into_iter().map(Line::Protections)).collect())
 }
 
 /// The redactions of a council, in the order of the approvals.
@@ -163,7 +167,9 @@ pub(super) async fn unwritten(
         rejected.into_iter().map(|rejects| Rejection { council: council.clone(), rejects });
     let rejections = rejections.filter(|it| !logged.contains(it)).map(Line::Rejection);
     let redactions = new.into_iter().map(Box::new).map(Line::Redaction).chain(rejections);
-    Ok(redactions.chain(protections.into_iter().map(Line::Protections)).collect())
+    let calendars = lines_beyond(store, council, &file.own_lines(store).await?).await?;
+    let calendars = calendars.into_iter().map(Line::RevokedCalendar);
+    Ok(redactions.chain(calendars).chain(protections.into_iter().map(Line::Protections)).collect())
 }
 
 /// Adds them.

@@ -10,6 +10,7 @@ mod again;
 mod apply;
 mod earlier;
 mod gather;
+mod lacking;
 pub mod log;
 pub mod overwrite;
 mod papers;

@@ -1,14 +1,19 @@
-//! Applies or rejects the entries of a destruction log that a database lacks.
+//! Applies the entries of a destruction log that a database lacks: what protects at once, and what opens or destroys once an operator
+//! has confirmed it.
 
 use std::fmt;
 use std::path::Path;
 
 use chrono::{DateTime, Utc};
 use permanence_cases::protections::lost::{self, Lost};
+use permanence_cases::protections::record::{Protected, Protections};
 use permanence_cases::protections::returned::{APPLY_LOG, log_caller, remember_in_txn};
+use permanence_panel::calendars::revoked::revoke_again;
 use permanence_service::destruction_log::LogFile;
-use permanence_service::destruction_log::lineage::{Database, Origin};
-use permanence_service::destruction_log::store::{decided_create_in_txn, decided_list};
+use permanence_service::destruction_log::lineage::Database;
+use permanence_service::destruction_log::store::{
+    Opening, decided_create_in_txn, decided_list, opening_create_in_txn, opening_list,
+};
 use permanence_service::{ServiceError, Unit};
 use permanence_store::audit::recovery::recovery_record_in_txn;
 use permanence_store::audit::redaction::{REDACTED_BY, audit_lock_in_txn};
@@ -18,8 +23,8 @@ use permanence_store::{Store, StoreError, Tx};
 
 use super::again;
 use super::log::{Entry, keep};
-use super::review::{Doubt, Review};
-use super::waiting::Waiting;
+use super::review::Review;
+use super::waiting::{Content, Waiting};
 
 /// What applying an entry did.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,6 +32,8 @@ pub enum Outcome {
     /// The database already has it.
     Before,
     Now,
+    /// Its protecting part is applied, if it has one.
+    Opens,
     /// The data is newer than the database.
     NothingFound,
     /// The protected case is newer than the database.
@@ -41,6 +48,7 @@ impl fmt::Display for Outcome {
         match self {
             Self::Before => write!(out, "already applied"),
             Self::Now => write!(out, "applied"),
+            Self::Opens => write!(out, "what protects is applied, and what opens waits"),
             Self::NothingFound => write!(out, "nothing to remove"),
             Self::NoCase => {
                 write!(out, "the case is lost; it is protected again when the child is entered")
@@ -54,7 +62,7 @@ impl fmt::Display for Outcome {
 }
 
 impl Review {
-    /// Returns the name and the outcome of each entry. The data of the `accepted` ones need not be found.
+    /// Applies entries that an operator has confirmed, and returns the name and the outcome of each. The data of the `accepted` ones need not be found.
     pub async fn apply(
         &self,
         store: &Store,
@@ -62,16 +70,15 @@ impl Review {
         chosen: &[&Waiting],
         accepted: &[RedactionId],
     ) -> Result<Vec<(String, Outcome)>, ServiceError> {
-        let shows_loss = |it: &&Waiting| {
-            it.origin != Origin::Other
-                && (it.position() > Some(self.database.head)
-                    || self.doubts.contains(&Doubt::Behind))
-        };
-        if chosen.iter().any(shows_loss) {
+        if self.shows_loss() && chosen.iter().any(|it| !it.is_of_copy) {
             self.record_recovery(store).await?;
         }
-        // First, because a redaction of a hold or an access would make the database seem newer.
-        let mut outcomes = self.protect(store, now, chosen).await?;
+        let mut outcomes = Vec::new();
+        // First, because a hold would stop a removal that followed its release.
+        for entry in chosen.iter().filter(|it| matches!(it.content, Content::Opening(..))) {
+            self.open(store, now, entry.id.clone()).await?;
+            outcomes.push((entry.name.clone(), Outcome::Now));
+        }
         let redact = async |entry: &Entry| {
             let (entry, caller) = (entry.clone(), log_caller(&self.council, REDACTED_BY));
             let is_accepted = accepted.contains(&entry.redaction.id);
@@ -94,59 +101,93 @@ impl Review {
         Ok(outcomes)
     }
 
-    async fn protect(
+    /// Applies whatever protects, and notes what the same entries would open. Returns the name and the outcome of each.
+    pub async fn protect(
         &self,
         store: &Store,
         now: DateTime<Utc>,
-        chosen: &[&Waiting],
     ) -> Result<Vec<(String, Outcome)>, ServiceError> {
-        let (mut outcomes, mut lines, mut entries) = (Vec::new(), Vec::new(), Vec::new());
-        for entry in chosen {
-            let Some((of, lost)) = entry.protections() else { continue };
-            // Applying this one would make the database newer than that one.
-            let is_undecided =
-                |it: &&Waiting| it.follows(entry) && chosen.iter().all(|one| one.id != it.id);
-            if let Some(later) = self.waiting.iter().find(is_undecided) {
-                let why = format!("apply or reject the later entry {} with it", later.id);
-                outcomes.push((entry.name.clone(), Outcome::Failed(why)));
-                continue;
-            }
-            let outcome = match lost.change {
-                Some(_) => Outcome::Now,
-                None if lost.lines.iter().all(|it| !it.digests.is_empty()) => Outcome::NoCase,
-                None => Outcome::UnknownCase,
+        let (mut outcomes, mut lines, mut calendars) = (Vec::new(), Vec::new(), Vec::new());
+        let mut adds_own = false;
+        for entry in &self.waiting {
+            let outcome = match &entry.content {
+                Content::Protections(of, lost) => {
+                    adds_own |= !entry.is_of_copy
+                        && lost.change.as_ref().is_none_or(|it| !it.protecting().is_empty());
+                    let outcome = outcome_of(lost);
+                    let waits = Opening {
+                        entry: entry.id.clone(),
+                        is_of_copy: entry.is_of_copy,
+                        position: self.database.head,
+                        lines: serde_json::to_value(&lost.lines).map_err(StoreError::from)?,
+                    };
+                    lines.push((*of, lost.lines.clone(), waits, outcome == Outcome::Opens));
+                    outcome
+                }
+                Content::RevokedCalendar(id) => {
+                    calendars.push(*id);
+                    Outcome::Now
+                }
+                Content::Redaction(_) | Content::Opening(..) => continue,
             };
             outcomes.push((entry.name.clone(), outcome));
-            lines.extend_from_slice(&lost.lines);
-            entries.push((entry.id.clone(), of));
         }
-        if entries.is_empty() {
+        if outcomes.is_empty() {
             return Ok(outcomes);
+        }
+        if adds_own && self.shows_loss() {
+            self.record_recovery(store).await?;
         }
         let caller = log_caller(&self.council, APPLY_LOG);
         let write = async move |tx: &mut Tx| {
             // Another server may be doing the same.
             audit_lock_in_txn(tx, &caller.council).await?;
-            let decided = decided_list(tx, &caller.council).await?;
-            let (mut found, mut absent) =
-                (lost::find(tx, &caller.council, &lines).await?, Vec::new());
+            let mut done = decided_list(tx, &caller.council).await?;
+            done.extend(opening_list(tx, &caller.council).await?.into_iter().map(|it| it.entry));
             let unit = &mut Unit::new(tx, &caller, now);
-            for (id, of) in entries.iter().filter(|(id, _)| !decided.contains(id)) {
-                match found.remove(of) {
-                    Some(Lost { change: Some(change), .. }) if !change.is_empty() => {
-                        change.apply(unit).await?
+            lines.retain(|(_, _, it, _)| !done.contains(&it.entry));
+            let mut absent = Vec::new();
+            for (of, lines, waits, opens) in lines {
+                absent.extend(protect_case(unit, of, lines).await?);
+                match opens {
+                    true => opening_create_in_txn(unit.tx, unit.council, waits).await?,
+                    false => {
+                        decided_create_in_txn(unit.tx, unit.council, &waits.entry, true, now)
+                            .await?
                     }
-                    Some(Lost { change: None, lines }) => absent.extend(lines),
-                    _ => {}
                 }
-                decided_create_in_txn(unit.tx, unit.council, id, true, now).await?;
             }
+            // Last, because the child of a lost case can be among the others under a new id.
             for line in &absent {
                 remember_in_txn(unit, line).await?;
+            }
+            for id in calendars {
+                revoke_again(unit, id).await?;
             }
             Ok::<_, ServiceError>(())
         };
         store.write(write).await.map(|()| outcomes)
+    }
+
+    async fn open(
+        &self,
+        store: &Store,
+        now: DateTime<Utc>,
+        id: String,
+    ) -> Result<(), ServiceError> {
+        let caller = log_caller(&self.council, APPLY_LOG);
+        let write = async move |tx: &mut Tx| {
+            audit_lock_in_txn(tx, &caller.council).await?;
+            let mut waiting = opening_list(tx, &caller.council).await?.into_iter();
+            let Some(entry) = waiting.find(|it| it.entry == id) else { return Ok(()) };
+            let lines = serde_json::from_value(entry.lines).map_err(StoreError::from)?;
+            let found = lost::opening(tx, &caller.council, lines, entry.position).await?;
+            if let Some(change) = found.and_then(|(_, it)| it.change) {
+                change.apply(&mut Unit::new(tx, &caller, now)).await?;
+            }
+            Ok::<_, ServiceError>(decided_create_in_txn(tx, &caller.council, &id, true, now).await?)
+        };
+        store.write(write).await
     }
 
     /// Rejects an entry for good.
@@ -179,4 +220,25 @@ impl Review {
         LogFile::read(folder, &self.council)?.add_periods(store).await?;
         keep(store, &self.council, folder).await
     }
+}
+
+fn outcome_of(lost: &Lost) -> Outcome {
+    match &lost.change {
+        Some(change) if change.opening().is_empty() => Outcome::Now,
+        Some(_) => Outcome::Opens,
+        None if lost.lines.iter().all(|it| !it.digests.is_empty()) => Outcome::NoCase,
+        None => Outcome::UnknownCase,
+    }
+}
+
+/// Applies the protecting part of some lines. Returns them if the database lacks their case.
+async fn protect_case(
+    unit: &mut Unit<'_>,
+    of: Protected,
+    lines: Vec<Protections>,
+) -> Result<Vec<Protections>, ServiceError> {
+    let Some(change) = lost::change(unit.tx, unit.council, of, &lines).await? else {
+        return Ok(lines);
+    };
+    change.protecting().apply(unit).await.map(|()| Vec::new())
 }

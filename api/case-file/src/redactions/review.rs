@@ -4,12 +4,13 @@ use std::fmt;
 
 use permanence_core::CouncilCode;
 use permanence_service::audit::checkpoint::{Checkpoint, Found};
-use permanence_service::destruction_log::lineage::{Database, Lineage, Origin};
+use permanence_service::destruction_log::lineage::{Database, Lineage};
 use permanence_service::destruction_log::store::redaction_count;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
+use super::lacking;
 use super::log::Log;
-use super::waiting::{self, Waiting};
+use super::waiting::Waiting;
 
 /// Only a recovery moves an audit trail on by this many positions.
 const JUMP: i64 = 1_000_000_000;
@@ -23,13 +24,15 @@ pub struct Review {
     pub doubts: Vec<Doubt>,
     /// Whether the log has none of the database's periods.
     pub is_lost: bool,
+    /// Whether it lacks events that the checkpoints show, and has recorded no restore: it is a snapshot, or an exact clone has run.
+    pub is_behind: bool,
     pub(super) has_new_branch: bool,
 }
 
 /// A sign of lost data that no entry can repair.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Doubt {
-    Behind,
+    Stranger,
     NoLog,
     OldLog,
     Damaged(String),
@@ -38,13 +41,13 @@ pub enum Doubt {
 impl fmt::Display for Doubt {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Behind => write!(
+            Self::Stranger => write!(
                 out,
-                "the audit trail has lost events that the checkpoints show, so this may be an old or a wrong database"
+                "the checkpoints show events that the audit trail lacks, and this database has never used their folder, so it may be an old or a wrong database"
             ),
             Self::NoLog => write!(
                 out,
-                "the database was restored or moved and its destruction log is missing, so removed data may be back and cases may be open; put the log back"
+                "the database was restored, moved or has crashed, and its destruction log is missing, so removed data may be back and cases may be open; check that the folder is mounted, or put the log back"
             ),
             Self::OldLog => write!(
                 out,
@@ -52,7 +55,7 @@ impl fmt::Display for Doubt {
             ),
             Self::Damaged(place) => write!(
                 out,
-                "the database was restored and {place} is damaged, so removed data may be back; put in the line from a copy of the log"
+                "the database may have been restored and {place} is damaged, so removed data may be back; put in the line from a copy of the log"
             ),
         }
     }
@@ -73,31 +76,30 @@ impl Review {
         let (database, periods) =
             (Database::read(store, council, is_running).await?, log.periods(council));
         let lineage = Lineage::new(&database, &periods);
-        let (mut waiting, present) = waiting::find(log, &lineage, store, council).await?;
-        let (mut doubts, mut is_lost) = (Vec::new(), false);
+        let (mut waiting, present) = lacking::find(log, &lineage, store, council).await?;
+        let (mut doubts, mut is_lost, mut is_behind) = (Vec::new(), false, false);
         if let Some(checkpoints) = &log.checkpoints {
             let (own_line, is_new) = (lineage.last_own_line(), database.periods.is_empty());
             is_lost = !is_new && own_line.is_none();
             let is_empty = log.lines.is_empty() && checkpoints.is_empty();
             doubts.extend(((is_lost || is_empty) && !database.is_intact()).then_some(Doubt::NoLog));
-            let is_behind =
+            is_behind =
                 !is_running && has_lost_events(checkpoints, &lineage, &database, store).await?;
-            doubts.extend((is_behind && !database.has_recovered).then_some(Doubt::Behind));
-            if !database.is_intact() && !is_lost {
+            doubts.extend(
+                (is_behind && !database.has_recovered && own_line.is_none())
+                    .then_some(Doubt::Stranger),
+            );
+            if (is_behind || !database.is_intact()) && !is_lost {
                 let stored = store
                     .read(async |conn: &mut Conn| redaction_count(conn, council).await)
                     .await?;
-                let logged = waiting
-                    .iter()
-                    .filter(|it| it.origin != Origin::Other && it.redaction().is_some());
+                let logged = waiting.iter().filter(|it| it.stops_start());
                 let known = logged.fold(stored, |count, _| count + 1);
                 let is_newer = |it: &Checkpoint| match it.period {
                     Some(id) if periods.iter().all(|(_, it)| it.begins != id) => {
                         checkpoints.last() == Some(it)
                     }
-                    period => {
-                        it.redactions > known && lineage.origin(period, None).0 <= Origin::SamePlace
-                    }
+                    period => it.redactions > known && lineage.may_be_own(period),
                 };
                 doubts.extend(checkpoints.iter().any(is_newer).then_some(Doubt::OldLog));
             }
@@ -107,7 +109,7 @@ impl Review {
                 doubts.extend(later.map(|(_, place)| Doubt::Damaged(place.clone())));
             } else if is_new {
                 // An upgrade. Version 1.0.0 has applied its own lines, except those of cases that an earlier restore lost.
-                waiting.retain(|it| it.protections().is_none_or(|(_, it)| it.change.is_some()));
+                waiting.retain(|it| it.lost().is_none_or(|it| it.change.is_some()));
                 let is_of_copy = |it: &&mut Waiting| {
                     it.redaction().is_some() || it.position() > Some(database.head + JUMP)
                 };
@@ -116,10 +118,11 @@ impl Review {
                 waiting
                     .iter_mut()
                     .filter(|it| has_copy && is_of_copy(it))
-                    .for_each(|it| it.origin = Origin::Other);
+                    .for_each(|it| it.is_of_copy = true);
             }
         }
         let has_new_branch = lineage.has_new_branch();
+        let is_behind = is_behind && !database.has_recovered;
         Ok(Self {
             council: council.clone(),
             database,
@@ -127,32 +130,31 @@ impl Review {
             present,
             doubts,
             is_lost,
+            is_behind,
             has_new_branch,
         })
     }
 
-    /// The entries that the database may have lost.
-    pub fn lost(&self) -> impl Iterator<Item = &Waiting> {
-        self.waiting.iter().filter(|it| it.origin != Origin::Other)
+    /// The entries that open or destroy, and so wait for an operator.
+    pub fn undecided(&self) -> impl Iterator<Item = &Waiting> {
+        self.waiting.iter().filter(|it| it.needs_decision())
     }
 
-    /// Whether nothing may be lost.
-    #[must_use]
-    pub fn is_complete(&self) -> bool {
-        self.doubts.is_empty() && self.lost().next().is_none()
-    }
-
-    /// Whether only a person can say what is right.
-    #[must_use]
-    pub fn needs_operator(&self) -> bool {
-        !self.doubts.is_empty() || self.lost().any(|it| it.origin != Origin::Own)
-    }
-
-    /// A line for each doubt and for each entry that may be lost.
+    /// A line for each reason why removed data may be back, or this may be a wrong database. With any, the server does not start.
     #[must_use]
     pub fn problems(&self) -> Vec<String> {
         let doubts = self.doubts.iter().map(|doubt| format!("{}: {doubt}", self.council));
-        doubts.chain(self.lost().map(|it| format!("{}: the database lacks it", it.name))).collect()
+        let removals = self.waiting.iter().filter(|it| it.stops_start());
+        doubts
+            .chain(removals.map(|it| format!("{}: the database lacks this removal", it.name)))
+            .collect()
+    }
+
+    /// Whether the log shows that the audit trail has had later positions, unless a copy wrote them.
+    #[must_use]
+    pub fn shows_loss(&self) -> bool {
+        let is_later = |it: &Waiting| !it.is_of_copy && it.position() > Some(self.database.head);
+        self.is_behind || self.waiting.iter().any(is_later)
     }
 }
 
@@ -163,10 +165,9 @@ async fn has_lost_events(
     database: &Database,
     store: &Store,
 ) -> Result<bool, StoreError> {
-    let may_be_own = |it: &&Checkpoint| match lineage.origin(it.period, None).0 {
-        Origin::Other => false,
-        Origin::Unlabelled => it.position < Some(database.head + JUMP),
-        _ => true,
+    let may_be_own = |it: &&Checkpoint| {
+        !lineage.writer(it.period, None).0
+            && (it.period.is_some() || it.position < Some(database.head + JUMP))
     };
     let last = match checkpoints.iter().rfind(may_be_own) {
         // A database that has never used this folder is not the one that filled it.

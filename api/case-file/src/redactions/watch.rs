@@ -1,6 +1,6 @@
 //! What a server does with its own destruction log.
 //!
-//! At the start it repeats its proved past. Later it only puts back protections that a failover has lost, and raises alerts.
+//! It applies whatever protects, at the start and later. Whatever opens or destroys raises an alert.
 
 use std::collections::BTreeMap;
 use std::os::unix::fs::MetadataExt as _;
@@ -8,16 +8,13 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use permanence_core::CouncilCode;
+use permanence_panel::due_work::restored;
 use permanence_service::destruction_log::LogFile;
-use permanence_service::destruction_log::lineage::{Origin, Period};
-use permanence_service::{ServiceError, Services};
+use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::StoreError;
-use permanence_store::ids::AnyId;
 
 use super::log::{Log, unwritten};
-use super::restore::Outcome;
 use super::review::{Review, notice_recovery};
-use super::waiting::Waiting;
 
 const LOG_TARGET: &str = "permanence_api::redactions";
 
@@ -29,27 +26,21 @@ const COMPARE_DURING_ALERT_EVERY: Duration = Duration::from_secs(3);
 /// The next step for each problem of a log.
 pub const TO_REVIEW: &str = "run `permanence redactions review`";
 
-/// Applies the proved past, unless anything is in doubt. Returns the entries that failed, and what is left.
+/// Applies whatever protects, and returns the reasons not to start.
 pub async fn start(
     services: &Services,
     council: &CouncilCode,
     folder: &Path,
-) -> Result<(Vec<String>, Review), ServiceError> {
+) -> Result<Vec<String>, ServiceError> {
     notice_recovery(&services.store).await?;
-    let (mut found, mut failed) = (review(services, council, folder).await?, Vec::new());
-    if !found.needs_operator() && !found.is_complete() {
-        failed = repeat(services, &found, &found.lost().collect::<Vec<_>>()).await?;
-        found = review(services, council, folder).await?;
+    let found = review(services, council, folder).await?;
+    let problems = found.problems();
+    if problems.is_empty() && found.shows_loss() && !found.database.has_recovered {
+        tracing::warn!(target: LOG_TARGET, %council, "the database is older than its destruction log: a snapshot was put back, or a clone of this machine has run");
+        found.record_recovery(&services.store).await?;
     }
-    let is_disputed =
-        found.database.is_intact() && found.lost().any(|it| it.origin == Origin::SamePlace);
-    if let Some(last) = found.database.periods.last().filter(|_| is_disputed) {
-        // A second branch in this place, so that a restore does not take the first one for the past.
-        let empty =
-            Period { begins: AnyId::generate(), follows: Some(last.begins), ..last.clone() };
-        LogFile::read(folder, council)?.append(&[empty])?;
-    }
-    Ok((failed, found))
+    protect(services, &found).await?;
+    Ok(problems)
 }
 
 /// Compares the database with the log, and writes what the log lacks. Problems become alerts.
@@ -74,7 +65,7 @@ pub async fn check(services: &Services, council: &CouncilCode) {
 pub async fn tidy(services: &Services, council: &CouncilCode) -> Result<(), ServiceError> {
     let Some(folder) = &services.checkpoints else { return Ok(()) };
     let found = compare(services, council, folder, false).await?;
-    if found.is_complete() || found.database.is_running {
+    if found.problems().is_empty() || found.database.is_running {
         return Ok(());
     }
     Err(ServiceError::Conflict(format!("{}; {TO_REVIEW}", found.problems().join("; "))))
@@ -121,13 +112,19 @@ async fn compare(
         notice_recovery(store).await?;
         found = review(services, council, folder).await?;
     }
-    let harmless: Vec<_> =
-        found.lost().filter(|it| it.origin == Origin::Own && it.only_protects()).collect();
-    if !harmless.is_empty() {
-        repeat(services, &found, &harmless).await?;
+    if !found.database.is_running && found.problems().is_empty() && found.shows_loss() {
+        found.record_recovery(store).await?;
         found = review(services, council, folder).await?;
     }
-    let has_more = alert(services, &found);
+    let has_protected = protect(services, &found).await?;
+    if has_protected {
+        found = review(services, council, folder).await?;
+    }
+    if let Ok(context) = services.context(Caller::of_jobs(council)) {
+        Box::pin(restored::settle(&context)).await?;
+    }
+    let (has_more, is_complete) =
+        (alert(services, &found) || has_protected, found.problems().is_empty());
     let needs_period = match found.database.is_running {
         // A clone of the running machine writes in this period, without a branch of its own.
         true => found.has_new_branch || found.database.has_recovered || has_more,
@@ -137,11 +134,11 @@ async fn compare(
                 || !unwritten(store, council, &LogFile::read(folder, council)?).await?.is_empty()
         }
     };
-    if needs_period && found.is_complete() {
+    if needs_period && is_complete {
         found.database.begin_period(store, council).await?;
         services.logs().with(council, |it| it.has_begun = true);
     }
-    if services.log_folder(council).is_some() && (found.is_complete() || !found.is_lost) {
+    if services.log_folder(council).is_some() && (is_complete || !found.is_lost) {
         found.write_log(store, folder).await?;
     }
     Ok(found)
@@ -175,18 +172,11 @@ async fn review(
     Review::of(&Log::read(folder, council)?, &services.store, council, is_running).await
 }
 
-/// Returns the entries that failed.
-async fn repeat(
-    services: &Services,
-    found: &Review,
-    chosen: &[&Waiting],
-) -> Result<Vec<String>, ServiceError> {
-    let mut failed = Vec::new();
-    for (name, outcome) in found.apply(&services.store, services.now(), chosen, &[]).await? {
-        match outcome {
-            Outcome::Failed(_) => failed.push(format!("{name}: {outcome}")),
-            _ => tracing::warn!(target: LOG_TARGET, "lost in a restore: {name}: {outcome}"),
-        }
+/// Returns whether there were any such entries.
+async fn protect(services: &Services, found: &Review) -> Result<bool, ServiceError> {
+    let outcomes = found.protect(&services.store, services.now()).await?;
+    for (name, outcome) in &outcomes {
+        tracing::warn!(target: LOG_TARGET, "from the destruction log: {name}: {outcome}");
     }
-    Ok(failed)
+    Ok(!outcomes.is_empty())
 }

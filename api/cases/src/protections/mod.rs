@@ -4,6 +4,7 @@
 //! never reused, so comparing them shows whether the line or the database is newer.
 
 pub mod access;
+pub mod change;
 pub mod holds;
 pub mod lost;
 pub mod record;

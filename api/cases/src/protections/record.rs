@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use chrono::{DateTime, Utc};
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
@@ -33,6 +34,11 @@ pub struct Protections {
     /// They recognise the child if a restore loses the case.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub digests: Vec<String>,
+    /// The time and the user of the event at `position`. Versions before 1.2 did not log them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub changed_at: Option<DateTime<Utc>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub changed_by: Option<String>,
 }
 
 impl Protections {
@@ -40,12 +46,13 @@ impl Protections {
         self.protects.first().copied().flatten()
     }
 
-    /// Whether it has the same restriction, holds and access.
+    /// Whether it has the same restriction, staff, holds and access.
     #[must_use]
     pub fn is_like(&self, other: &Self) -> bool {
         let state = |it: &CaseAccess| (it.id, it.revoked_at.is_some());
         self.protects == other.protects
             && self.restricted == other.restricted
+            && self.named == other.named
             && self.holds.iter().map(|it| it.id).eq(other.holds.iter().map(|it| it.id))
             && self.access.iter().map(state).eq(other.access.iter().map(state))
     }

@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::Tx;
 
-use super::lost::Change;
+use super::change::Change;
 use super::record::{Positions, Protections};
 use super::service::stored;
 use super::store::{
@@ -20,13 +20,16 @@ use crate::store::{case_list_by_ids, case_of};
 /// The operation in the audit log that brings protections back.
 pub const APPLY_LOG: &str = "applyDestructionLog";
 
+/// Its author there.
+pub const LOG_ACTOR: &str = "system:destruction-log";
+
 const CASES_AT_ONCE: usize = 1_000;
 
 /// The author of what the destruction log changes.
 #[must_use]
 pub fn log_caller(council: &CouncilCode, operation: &'static str) -> Caller {
     let mut caller = Caller { operation, ..Caller::of_jobs(council) };
-    "system:destruction-log".clone_into(&mut caller.actor.id);
+    LOG_ACTOR.clone_into(&mut caller.actor.id);
     caller
 }
 

@@ -10,7 +10,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_store::{ALL_ROWS, CaseScope, Conn, Store, StoreError};
 
 use super::record::{Positions, Protected, Protections, latest};
-use super::store::protection_positions;
+use super::store::{author, protection_positions};
 use crate::disposed::{digests_of, key};
 use crate::merged::with_duplicates;
 use crate::protections::access::record::AccessFilter;
@@ -73,6 +73,8 @@ pub async fn newer_than(
                 {
                     line.digests = digests_of(&key(conn, &council).await?, &case)?;
                 }
+                (line.changed_at, line.changed_by) =
+                    author(conn, &council, line.position).await?.unzip();
                 lines.insert(line.position, line);
             }
         }
@@ -114,5 +116,7 @@ pub(super) async fn stored(
         access,
         named,
         digests: Vec::new(),
+        changed_at: None,
+        changed_by: None,
     }))
 }

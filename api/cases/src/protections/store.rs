@@ -1,15 +1,17 @@
 //! Finds the last change of each case's protections in the audit log, and stores those of lost cases.
 
+use chrono::{DateTime, Utc};
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
-use permanence_service::audit::kinds::{CASE_ACCESS, HOLD};
+use permanence_service::audit::kinds::{CASE, CASE_ACCESS, HOLD};
 use permanence_service::spelled_like;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{audit_events, cases, lost_protections};
-use permanence_store::{Conn, Document, StoreError, Tx, on};
+use permanence_store::{Conn, Document, Moment, StoreError, Tx, on};
 
 use super::record::{Positions, Protected, Protections};
+use super::returned::LOG_ACTOR;
 use crate::merged::{MERGE, UNDO_MERGE};
 use crate::protections::access::service::RESTRICT;
 use crate::record::Case;
@@ -18,19 +20,63 @@ pub(super) async fn protection_positions(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Positions, StoreError> {
+    let restricted = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(cases::restricted)
+        .select(cases::id.nullable());
+    // Any change of a restricted case can take a worker off it.
+    let of_restricted = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::case_id.eq_any(restricted))
+        .filter(audit_events::subject_kind.eq(CASE.name))
+        .filter(audit_events::document.is_not_null())
+        .select((audit_events::case_id, audit_events::seq));
+    let mut events: Vec<(Protected, i64)> = on!(conn, load(of_restricted))?;
+    events.extend(changes(conn, council).await?.into_iter().map(|(of, seq, _)| (of, seq)));
+    events.sort_unstable();
+    Ok(events.into_iter().collect())
+}
+
+/// The last change of each restriction, access or hold that did not come from the destruction log.
+pub(super) async fn changed_by_people(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Positions, StoreError> {
+    let mut events = changes(conn, council).await?;
+    events.sort_unstable();
+    Ok(events.into_iter().filter(|it| it.2 != LOG_ACTOR).map(|(of, seq, _)| (of, seq)).collect())
+}
+
+/// Each with its position and its author.
+async fn changes(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<(Protected, i64, String)>, StoreError> {
     let changes = audit_events::table
         .filter(audit_events::council.eq(council.as_str()))
         .filter(audit_events::document.is_not_null())
         .filter(audit_events::subject_id.is_not_null())
-        .select((audit_events::case_id, audit_events::seq));
+        .select((audit_events::case_id, audit_events::seq, audit_events::actor));
     let of_records =
         changes.filter(audit_events::subject_kind.eq_any([HOLD.name, CASE_ACCESS.name]));
     let of_cases = changes
         .filter(audit_events::operation.eq_any([RESTRICT, MERGE, UNDO_MERGE]))
         .filter(audit_events::case_id.is_not_null());
-    let mut events: Vec<(Protected, i64)> = on!(conn, load(of_records.union_all(of_cases)))?;
-    events.sort_unstable();
-    Ok(events.into_iter().collect())
+    Ok(on!(conn, load(of_records.union_all(of_cases)))?)
+}
+
+/// The time and the user of an event.
+pub(super) async fn author(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    position: i64,
+) -> Result<Option<(DateTime<Utc>, String)>, StoreError> {
+    let event = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::seq.eq(position))
+        .select((audit_events::occurred_at, audit_events::actor));
+    let found: Vec<(Moment, String)> = on!(conn, load(event))?;
+    Ok(found.into_iter().next().map(|(at, by)| (at.utc(), by)))
 }
 
 pub(super) async fn case_ids(

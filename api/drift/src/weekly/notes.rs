@@ -4,6 +4,7 @@ use chrono::{Months, NaiveDate};
 use permanence_cases::child::Child;
 use permanence_core::Code;
 use permanence_core::care::{EarlierSpan, Teller};
+use permanence_core::contract::fact;
 use permanence_core::weekly::{Circumstances, Reason, Reported};
 use permanence_returns::SourceFact;
 use serde::{Deserialize, Serialize};
@@ -37,9 +38,13 @@ impl Carried<'_> {
         let reference = &child.case.reference;
         let then = self.earlier.and_then(|it| it.children.get(reference)?.circumstances.as_ref());
         let list = child.listed.iter_mut().find(|it| it.source == Teller::AnnexA);
-        if let Some((list, (started_on, kind))) =
-            list.zip(then.and_then(|it| it.lasting_home.as_ref()))
-        {
+        // Beside a temporary stay, an older home would count as the present one.
+        let has_start = |it: &SourceFact| it.name == fact::PLACEMENT_STARTED_ON;
+        let home = then.and_then(|it| {
+            let is_placed = list.as_ref().is_some_and(|it| it.facts.iter().any(has_start));
+            it.lasting_home.as_ref().filter(|home| is_placed || Some(home.0) >= it.placed_on)
+        });
+        if let Some((list, (started_on, kind))) = list.zip(home) {
             let is_long_term = kind == "foster_placement" || kind == "connected_person";
             let (started_on, kind) = (*started_on, Some(kind.to_string()));
             let home = EarlierSpan::Placement { started_on, kind, is_long_term };

@@ -88,6 +88,7 @@ pub const fn why_not_accepted(difference: Difference) -> &'static str {
     match difference {
         Difference::Plan => "The plan has changed since the delay was accepted.",
         Difference::LegalStatus => "The legal status has changed since the delay was accepted.",
+        Difference::MatchEnded => "The match has ended since the delay was accepted.",
         _ => "The child has moved since the delay was accepted.",
     }
 }

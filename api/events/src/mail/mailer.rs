@@ -60,10 +60,17 @@ impl Mailer {
         Sender { link, address: self.from.email.to_string() }
     }
 
-    /// Signs in and names the sender, without sending a message.
-    pub async fn check(&mut self) -> Result<(), String> {
-        let checked = self.hand_over(String::new(), None).await;
-        checked.map_err(|failure| format!("{} ({})", failure.problem, failure.detail))
+    /// Signs in and names the sender, without sending a message. Returns the reply if mail to the sender's own address is refused.
+    pub async fn check(&mut self) -> Result<Option<String>, String> {
+        match self.hand_over(String::new(), None).await {
+            Ok(()) => Ok(None),
+            Err(failure) if failure.blame == Blame::AddressOrRelay => Ok(Some(failure.detail)),
+            Err(failure) if failure.detail.contains("CaUsedAsEndEntity") => Err(format!(
+                "{} (the server's own certificate must have CA:FALSE, which `openssl req -x509` does not set by itself)",
+                failure.problem
+            )),
+            Err(failure) => Err(format!("{} ({})", failure.problem, failure.detail)),
+        }
     }
 
     pub(super) async fn send(

@@ -1,6 +1,6 @@
 //! One conversation with the mail server. It blocks its thread.
 //!
-//! The step at which it fails and the code of the reply show whether the fault is the server's, the address's or the message's.
+//! The step at which it fails shows whose the fault is. The words of a reply are never interpreted.
 
 use std::error::Error as _;
 use std::io::ErrorKind;
@@ -40,7 +40,7 @@ pub(super) enum Blame {
     /// This message may be accepted later.
     Message,
     Address,
-    /// The recipient is refused for good, and only the other messages can show whether the address or the relay is at fault.
+    /// The recipient is refused, and only the other messages can show whether the address or the relay is at fault.
     AddressOrRelay,
 }
 
@@ -77,11 +77,7 @@ impl Server {
             let accepted = connection.command(Data).and_then(|_| connection.message(&content));
             accepted.map_err(|error| of_message(&error, false))?;
         } else if let Err(error) = connection.command(Rcpt::new(self.from.clone(), Vec::new())) {
-            let failure = of_message(&error, true);
-            // The sender need not have a mailbox.
-            if failure.blame == Blame::Server || is_about_sender(&error) {
-                return Err(failure);
-            }
+            return Err(of_message(&error, true));
         }
         connection.abort();
         Ok(())
@@ -117,30 +113,13 @@ fn of_server(error: &Error, step: &'static str) -> Failure {
     Failure { blame: Blame::Server, problem, status: status(error), detail: detail(error) }
 }
 
-/// Whether a reply is about the sender's address or rights: by its code (RFC 3463), or else by the usual words.
-fn is_about_sender(error: &Error) -> bool {
-    let words = error.source().map(|it| it.to_string().to_lowercase()).unwrap_or_default();
-    match detail(error).split('.').collect::<Vec<_>>().as_slice() {
-        [_, "1", "7" | "8"] => true,
-        [class, "7", _] if class.ends_with('5') => true,
-        // An unknown recipient can be missing from a "relay table".
-        [_, "1" | "2", _] => words.contains("sender address"),
-        _ => words.contains("sender") || words.contains("relay"),
-    }
-}
-
-/// Only a reply to the recipient with the code x.1.y or x.2.y is surely about the address. A reply to the content is usually about
-/// the sender's rights or quota.
+/// A reply to the content is usually about the sender's rights or quota.
 fn of_message(error: &Error, is_recipient: bool) -> Failure {
     let (status, detail) = (status(error), detail(error));
-    let may_be_address = is_recipient && !is_about_sender(error);
-    let is_address = may_be_address && matches!(detail.split('.').nth(1), Some("1" | "2"));
     let (blame, problem) = match status {
         Some(code) if ABOUT_THE_SERVER.contains(&code) => (Blame::Server, "not_reached:sender"),
-        Some(550..) if may_be_address && !is_address => (Blame::AddressOrRelay, "refused"),
-        Some(_) if !is_address => (Blame::Relay, "refused"),
-        Some(500..) => (Blame::Address, "refused"),
-        Some(_) => (Blame::Message, "refused"),
+        Some(_) if is_recipient => (Blame::AddressOrRelay, "refused"),
+        Some(_) => (Blame::Relay, "refused"),
         None if is_recipient => (Blame::Relay, of_server(error, "not_reached:no_response").problem),
         None if is_timeout(error) => (Blame::Message, "timeout"),
         None => (Blame::Message, "not_reached:no_response"),

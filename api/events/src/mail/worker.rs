@@ -195,9 +195,15 @@ impl Round {
         let is_address = sent.accepted > 0 || (people.len() == 1 && sent.outage.is_none());
         for (message, delivery, failure) in refusals {
             if is_address {
-                self.keep(delivery, Some(Failure { blame: Blame::Address, ..failure })).await?;
-                mail::refused(&self.context, message).await?;
-                sent.refused += 1;
+                let is_for_good = failure.status >= Some(500);
+                let blame = if is_for_good { Blame::Address } else { Blame::Message };
+                match self.keep(delivery, Some(Failure { blame, ..failure })).await? {
+                    DeliveryStatus::Failed => {
+                        mail::refused(&self.context, message).await?;
+                        sent.refused += 1;
+                    }
+                    _ => sent.waiting += 1,
+                }
             } else {
                 sent.outage.get_or_insert(failure.problem);
                 self.keep(delivery, Some(failure)).await?;

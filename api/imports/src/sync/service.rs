@@ -158,7 +158,8 @@ async fn write(
         ids.extend(child.result.case_id.filter(|_| child.is_new_id).map(|case| (case, key)));
     }
     let (council, caller, system) = (caller.council.clone(), caller.clone(), sent.system.clone());
-    let protected = (!restricted.is_empty()).then(|| council.clone());
+    let is_protected = !restricted.is_empty() || all.changed_cases.iter().any(|it| it.restricted);
+    let protected = is_protected.then(|| council.clone());
     let written = services.store.write_once(async move |tx: &mut Tx| {
         for (case, key) in &ids {
             external_ref_create_in_txn(tx, &council, (ReferredKind::Case, case.untyped()), key)

@@ -4,6 +4,7 @@ mod content;
 pub(crate) mod entries;
 pub(crate) mod entry;
 pub mod record;
+pub mod revoked;
 pub mod routes;
 pub mod service;
 pub mod store;

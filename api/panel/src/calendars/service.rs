@@ -116,7 +116,7 @@ pub async fn revoke(
     admits: Admits,
 ) -> Result<CalendarFeed, ServiceError> {
     let work = context.work();
-    work.write(async move |unit| {
+    let revoked = work.write(async move |unit| {
         let found = calendar_feed_get(unit.tx, unit.council, id).await?;
         let manages = unit.caller.rights.has(Right::PanelManage);
         let found = found.filter(|feed| manages || feed.created_by == unit.caller.actor.id);
@@ -126,8 +126,10 @@ pub async fn revoke(
         }
         feed.revoked_at = Some(unit.now);
         unit.update(feed, None).await
-    })
-    .await
+    });
+    let feed = revoked.await?;
+    super::revoked::log(&context.services, &context.caller.council, id).await;
+    Ok(feed)
 }
 
 /// Writes the calendar with this key in its address.

@@ -12,6 +12,7 @@ mod memory;
 mod minutes;
 pub(crate) mod overdue;
 pub mod postponed;
+pub mod restored;
 mod status;
 pub(crate) mod store;
 mod syncs;

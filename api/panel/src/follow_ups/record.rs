@@ -42,6 +42,9 @@ pub(crate) const OVERSEE_CHILD: &str = "oversee_restricted_child";
 /// The code of the task to mend a sync that has gone quiet.
 pub const RESTORE_SYNC: &str = "restore_sync";
 
+/// The head of service checks the protections that the destruction log has put back.
+pub const CHECK_RESTORED: &str = "check_restored_protections";
+
 /// The tasks that those who manage access get even if the case is hidden from them. Reports do not count them.
 pub const ABOUT_ACCESS: [&str; 3] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD];
 

@@ -78,6 +78,7 @@ pub async fn report_action_list(
             .filter(follow_ups::code.ne_all(FOR_EACH_POST))
             .filter(follow_ups::code.ne_all(ABOUT_ACCESS))
             .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::RESTORE_SYNC))
+            .filter(follow_ups::code.ne(permanence_panel::follow_ups::record::CHECK_RESTORED))
             .filter(follow_ups::code.ne(permanence_panel::mail::CORRECT_ADDRESS))
             .filter(follow_ups::code.ne(permanence_panel::mail::CASE_HIDDEN))
             .filter(follow_ups::code.ne(permanence_panel::mail::outage::RESTORE_MAIL))

@@ -167,7 +167,8 @@ impl Reader {
     fn report_declared(&mut self) {
         let declared = self.holds.declared;
         let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == Teller::Ssd);
-        let has_name = |it: &Draft| it.columns.iter().flatten().any(|it| is_name(it.name));
+        let has_name =
+            |file: &Draft| file.columns.iter().flatten().any(|it| is_name(file.table, it.name));
         for (is_unused, rule) in [
             (declared.complete && !self.drafts.iter().any(is_ssd), Rule::CompleteNotUsed),
             (declared.store_names && !self.drafts.iter().any(has_name), Rule::NamesAbsent),
@@ -178,7 +179,7 @@ impl Reader {
         }
         if declared.store_names {
             for section in &mut self.ledger.sections {
-                section.columns_not_kept.retain(|name| !is_name(name));
+                section.columns_not_kept.retain(|name| !is_name(section.table, name));
             }
         }
     }

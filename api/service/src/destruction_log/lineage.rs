@@ -1,4 +1,5 @@
-//! Decides whose a line of the destruction log is: this database's own past, or the work of a copy.
+//! Recognises the lines of the destruction log that a copy wrote, so that they neither stop the start nor fail `verify`. It never
+//! decides whether a line is applied: an exact clone cannot be told from this database's past.
 //!
 //! A process begins a *period* before it writes to the log, and each line names its period. The database keeps its own
 //! periods, and the log has those of all copies, each with the one that it follows. So they form a tree, in which a copy is a
@@ -64,32 +65,15 @@ impl Database {
     }
 }
 
-/// Who wrote a line that the database lacks, the best known first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Origin {
-    /// This database, before a restore or a failover.
-    Own,
-    /// This database before a snapshot was put back, or an exact clone of the machine.
-    SamePlace,
-    /// The line does not say.
-    Unlabelled,
-    /// A branch that may have been the live database.
-    Unclear,
-    /// A copy.
-    Other,
-}
-
 /// The periods of a log, seen from one database.
 pub struct Lineage<'a> {
     database: &'a Database,
     /// Each with the number of its first line.
     logged: BTreeMap<AnyId, (usize, &'a Period)>,
-    /// The database's periods, and those that continue them in the same place.
-    trunk: BTreeMap<AnyId, Origin>,
+    /// The database's periods, and those that continue them in the same place. It is true for those that the database has ended.
+    trunk: BTreeMap<AnyId, bool>,
     /// The number of the line on which the last of these begins.
     end: Option<usize>,
-    /// The first line that was written at the address to which it has moved.
-    moved_at: Option<usize>,
 }
 
 impl<'a> Lineage<'a> {
@@ -99,43 +83,28 @@ impl<'a> Lineage<'a> {
             periods.iter().rev().map(|(number, it)| (it.begins, (*number, it))).collect();
         // A period ends only when the database has all its own lines.
         let mut trunk: BTreeMap<_, _> =
-            database.periods.iter().map(|it| (it.begins, Origin::Other)).collect();
+            database.periods.iter().map(|it| (it.begins, true)).collect();
         let mut next =
             database.periods.last().filter(|_| !(database.is_running && database.is_intact()));
-        let mut is_proved = database.has_recovered;
         while let Some(period) = next {
             let continues =
                 |it: &&Period| it.follows == Some(period.begins) && it.place == period.place;
             let mut following = logged.values().map(|(_, it)| *it).filter(continues);
             next = following.next().filter(|it| !trunk.contains_key(&it.begins));
-            if following.next().is_some() {
-                trunk.insert(period.begins, Origin::Unclear);
-                break;
-            }
-            trunk.insert(period.begins, if is_proved { Origin::Own } else { Origin::SamePlace });
-            // A crash is a recovery too, and a clone can have run since.
-            is_proved &= database.has_moved();
+            next = next.filter(|_| following.next().is_none());
+            trunk.insert(period.begins, false);
         }
         let end = trunk.keys().filter_map(|id| Some(logged.get(id)?.0)).max();
-        let there = logged
-            .values()
-            .filter(|(_, it)| database.has_moved_to(it) && !trunk.contains_key(&it.begins));
-        let moved_at = there.map(|(number, _)| *number).min();
-        Self { database, logged, trunk, end, moved_at }
+        Self { database, logged, trunk, end }
     }
 
-    /// The origin of a checkpoint, or of the line with this number, and the first period of its branch.
+    /// Whether a copy wrote a checkpoint, or the line with this number, and the first period of its branch.
     #[must_use]
-    pub fn origin(&self, period: Option<AnyId>, number: Option<usize>) -> (Origin, Option<AnyId>) {
+    pub fn writer(&self, period: Option<AnyId>, number: Option<usize>) -> (bool, Option<AnyId>) {
         let Database { periods, place, is_running, .. } = self.database;
-        let Some(id) = period else {
-            return (if periods.is_empty() { Origin::Unlabelled } else { Origin::Other }, None);
-        };
-        if let Some(origin) = self.trunk.get(&id) {
-            // After a move, the old machine may have been the copy.
-            let is_disputed =
-                *origin == Origin::Own && self.moved_at.is_some() && self.moved_at < number;
-            return (if is_disputed { Origin::Unclear } else { *origin }, None);
+        let Some(id) = period else { return (!periods.is_empty(), None) };
+        if let Some(has_ended) = self.trunk.get(&id) {
+            return (*has_ended, None);
         }
         let (root, is_intact) = (self.root(id), self.database.is_intact());
         let own_place = periods.last().map_or(place, |it| &it.place);
@@ -148,16 +117,13 @@ impl<'a> Lineage<'a> {
             && !root.is_some_and(|(_, it)| self.database.has_moved_to(it));
         let is_copy = is_outlived
             || if is_elsewhere { is_intact || *is_running } else { is_intact && *is_running };
-        (
-            if is_copy { Origin::Other } else { Origin::Unclear },
-            Some(root.map_or(id, |(_, it)| it.begins)),
-        )
+        (is_copy, Some(root.map_or(id, |(_, it)| it.begins)))
     }
 
-    /// Whether the database itself has a period.
+    /// Whether a period is the database's last, or continues that in the same place.
     #[must_use]
-    pub fn has(&self, id: AnyId) -> bool {
-        self.database.periods.iter().any(|it| it.begins == id)
+    pub fn may_be_own(&self, period: Option<AnyId>) -> bool {
+        period.is_some_and(|id| self.trunk.get(&id) == Some(&false))
     }
 
     /// Whether a period began at an address that the database has had.
@@ -188,7 +154,7 @@ impl<'a> Lineage<'a> {
         let mut own = self.trunk.keys().filter_map(|id| self.logged.get(id)).peekable();
         own.peek().is_some()
             && own.all(|(_, it)| it.place != root.place)
-            && self.origin(Some(id), None).0 == Origin::Other
+            && self.writer(Some(id), None).0
     }
 
     fn root(&self, id: AnyId) -> Option<(usize, &'a Period)> {
@@ -203,26 +169,25 @@ impl<'a> Lineage<'a> {
 
 #[cfg(test)]
 mod tests {
-    use super::Origin::*;
     use super::*;
 
     /// Each period of the log is its name, the one that it follows, and its place. The database has `a`, from the place `1`.
     #[test]
-    fn only_an_undisputed_past_is_the_databases_own() {
+    fn a_period_is_a_copys_only_if_it_cannot_be_the_past() {
         let id = |name: u8| format!("{name:032}").parse::<AnyId>().expect("an id");
         for (log, state, expected) in [
-            ("a-1 xa1", "recovered moved", &[Own, Own][..]),
-            ("a-1 xa1", "recovered", &[Own, SamePlace]),
-            ("a-1 xa1", "", &[SamePlace, SamePlace]),
-            ("a-1 xa1", "moved", &[SamePlace, SamePlace]),
-            ("a-1 xa1", "running", &[Other, Other]),
-            ("a-1 xa2 cx2", "", &[SamePlace, Other, Other]),
-            ("a-1 xa2", "running recovered moved", &[Own, Other]),
-            ("a-1 xa2", "recovered moved", &[Own, Unclear]),
-            ("a-1 xa2 ca1 dx2", "recovered moved", &[Own, Other, Own, Unclear]),
-            ("a-1 xa9 ca1", "recovered moved", &[Own, Unclear, Unclear]),
-            ("a-1 xa1 ca1", "recovered moved", &[Unclear, Unclear, Unclear]),
-            ("a-1 xc1 cx1", "recovered moved", &[Own, Unclear, Unclear]),
+            ("a-1 xa1", "recovered moved", &[false, false][..]),
+            ("a-1 xa1", "recovered", &[false, false]),
+            ("a-1 xa1", "", &[false, false]),
+            ("a-1 xa1", "moved", &[false, false]),
+            ("a-1 xa1", "running", &[true, true]),
+            ("a-1 xa2 cx2", "", &[false, true, true]),
+            ("a-1 xa2", "running recovered moved", &[false, true]),
+            ("a-1 xa2", "recovered moved", &[false, false]),
+            ("a-1 xa2 ca1 dx2", "recovered moved", &[false, true, false, false]),
+            ("a-1 xa9 ca1", "recovered moved", &[false, false, false]),
+            ("a-1 xa1 ca1", "recovered moved", &[false, false, false]),
+            ("a-1 xc1 cx1", "recovered moved", &[false, false, false]),
         ] {
             let period = |word: &[u8]| Period {
                 council: CouncilCode::new("anytown").expect("a code"),
@@ -245,7 +210,7 @@ mod tests {
             let lineage = Lineage::new(&database, &periods);
             let found: Vec<_> = periods
                 .iter()
-                .map(|(at, it)| lineage.origin(Some(it.begins), Some(*at)).0)
+                .map(|(at, it)| lineage.writer(Some(it.begins), Some(*at)).0)
                 .collect();
             assert_eq!(found, expected, "{log}, {state}");
         }

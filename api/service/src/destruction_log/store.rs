@@ -7,8 +7,9 @@ use permanence_store::audit::recovery::RECOVER;
 use permanence_store::audit::redaction::audit_lock_in_txn;
 use permanence_store::audit::{AuditFilter, audit_head, audit_list};
 use permanence_store::ids::AnyId;
-use permanence_store::schema::{log_decisions, log_periods, redactions};
-use permanence_store::{Conn, Moment, Store, StoreError, Tx, on};
+use permanence_store::schema::{log_decisions, log_openings, log_periods, redactions};
+use permanence_store::{Conn, Document, Moment, Store, StoreError, Tx, on};
+use serde_json::Value;
 
 use super::lineage::{Database, Period};
 
@@ -126,6 +127,53 @@ pub async fn decided_create_in_txn(
         tx,
         execute(diesel::insert_into(log_decisions::table).values(row).on_conflict_do_nothing())
     )?;
+    on!(tx, execute(diesel::delete(log_openings::table.find((council.as_str(), entry)))))?;
+    Ok(())
+}
+
+/// An entry whose protecting part is applied, and whose opening part waits.
+#[derive(Clone)]
+pub struct Opening {
+    pub entry: String,
+    pub is_of_copy: bool,
+    /// The end of the audit trail when it began to wait.
+    pub position: i64,
+    pub lines: Value,
+}
+
+pub async fn opening_list(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<Opening>, StoreError> {
+    use log_openings::dsl;
+    let all = dsl::log_openings
+        .filter(dsl::council.eq(council.as_str()))
+        .order((dsl::position, dsl::entry))
+        .select((dsl::entry, dsl::is_of_copy, dsl::position, dsl::lines));
+    let rows: Vec<(String, bool, i64, Document)> = on!(conn, load(all))?;
+    let opening = |(entry, is_of_copy, position, Document(lines))| Opening {
+        entry,
+        is_of_copy,
+        position,
+        lines,
+    };
+    Ok(rows.into_iter().map(opening).collect())
+}
+
+pub async fn opening_create_in_txn(
+    tx: &mut Tx,
+    council: &CouncilCode,
+    opening: Opening,
+) -> Result<(), StoreError> {
+    use log_openings::dsl;
+    let row = (
+        dsl::council.eq(council.as_str()),
+        dsl::entry.eq(opening.entry),
+        dsl::is_of_copy.eq(opening.is_of_copy),
+        dsl::position.eq(opening.position),
+        dsl::lines.eq(Document(opening.lines)),
+    );
+    on!(tx, execute(diesel::insert_into(dsl::log_openings).values(row).on_conflict_do_nothing()))?;
     Ok(())
 }
 

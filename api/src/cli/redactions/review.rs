@@ -3,10 +3,11 @@
 use std::io::Write;
 use std::path::PathBuf;
 
+use chrono::{DateTime, NaiveDateTime, Utc};
 use clap::Args;
+use itertools::Itertools as _;
 use permanence_case_file::redactions::review::{Doubt, Review};
 use permanence_case_file::redactions::waiting::Waiting;
-use permanence_service::destruction_log::lineage::Origin;
 use permanence_store::ids::RedactionId;
 
 use super::{Failure, Logs, now};
@@ -24,9 +25,15 @@ pub(super) struct Options {
     /// Apply this entry although the child is in care or on hold; can be repeated
     #[arg(long, value_name = "ENTRY")]
     confirm: Vec<String>,
-    /// Reject this entry for good, or with `all` each one that is not known to be this database's own; can be repeated
+    /// Reject this entry for good, or with `all` each one; can be repeated
     #[arg(long, value_name = "ENTRY")]
     reject: Vec<String>,
+    /// With `all`: only the entries from this time, such as "2027-01-12 10:41" in UTC
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    from: Option<DateTime<Utc>>,
+    /// With `all`: only the entries before this time
+    #[arg(long, value_name = "TIME", value_parser = time)]
+    to: Option<DateTime<Utc>>,
     /// Go on with this database although events, the log or a line of it are lost
     #[arg(long)]
     accept_loss: bool,
@@ -40,19 +47,29 @@ impl Options {
         self.apply.contains(&entry.id)
             || self.confirm.contains(&entry.id)
             || (has_all(&self.apply)
-                && entry.origin != Origin::Other
+                && self.is_in_time(entry)
+                && !entry.is_of_copy
                 && !self.reject.contains(&entry.id))
     }
 
     fn rejects(&self, entry: &Waiting) -> bool {
         self.reject.contains(&entry.id)
-            || (has_all(&self.reject) && entry.origin != Origin::Own && !self.applies(entry))
+            || (has_all(&self.reject) && self.is_in_time(entry) && !self.applies(entry))
+    }
+
+    /// An entry without a time is in no period.
+    fn is_in_time(&self, entry: &Waiting) -> bool {
+        let at = entry.done().0;
+        at >= self.from && self.to.is_none_or(|to| at.is_some_and(|at| at < to))
     }
 
     fn check(&self, reviews: &[Review]) -> Result<(), String> {
-        let waits = |id: &String| reviews.iter().flat_map(|it| &it.waiting).any(|it| it.id == *id);
+        let waits = |id: &String| reviews.iter().flat_map(Review::undecided).any(|it| it.id == *id);
         if has_all(&self.confirm) {
             return Err("--confirm needs the id of each entry; nothing was changed".to_owned());
+        }
+        if self.from.or(self.to).is_some() && !has_all(&self.apply) && !has_all(&self.reject) {
+            return Err("--from and --to need `--apply all` or `--reject all`".to_owned());
         }
         let mut applied = self.apply.iter().chain(&self.confirm);
         if let Some(id) = applied.clone().chain(&self.reject).find(|id| *id != ALL && !waits(id)) {
@@ -67,6 +84,13 @@ impl Options {
     }
 }
 
+fn time(text: &str) -> Result<DateTime<Utc>, &'static str> {
+    let short = NaiveDateTime::parse_from_str(text, "%F %R").map(|it| it.and_utc());
+    short
+        .or_else(|_| text.parse())
+        .map_err(|_| r#"expected a time in UTC, such as "2027-01-12 10:41""#)
+}
+
 fn has_all(ids: &[String]) -> bool {
     ids.iter().any(|it| it == ALL)
 }
@@ -76,18 +100,19 @@ pub(super) async fn run(
     logs: &mut Logs<'_>,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
+    logs.protect(out).await?;
     let reviews = logs.reviews().await?;
     options.check(&reviews)?;
     for mut review in reviews {
-        let rejected = review.waiting.iter().filter(|it| options.rejects(it));
+        let rejected = review.undecided().filter(|it| options.rejects(it));
         let rejected: Vec<_> =
-            rejected.map(|it| (it.id.clone(), it.name.clone(), it.origin)).collect();
+            rejected.map(|it| (it.id.clone(), it.name.clone(), it.is_of_copy)).collect();
         for (id, name, _) in &rejected {
             review.reject(logs.store, id, now()).await?;
             writeln!(out, "{name}: rejected")?;
         }
         let mut chosen = Vec::new();
-        for entry in review.waiting.iter().filter(|it| options.applies(it)) {
+        for entry in review.undecided().filter(|it| options.applies(it)) {
             if !options.confirm.contains(&entry.id)
                 && logs.needs_confirmation(&review, entry).await?
             {
@@ -102,8 +127,8 @@ pub(super) async fn run(
             logs.overwrite(&review.council, out).await?;
         }
         // If the entries were those of a clone, so are the checkpoints.
-        let was_clone = rejected.iter().any(|(.., origin)| *origin != Origin::Other);
-        let is_explained = |it: &Doubt| was_clone && matches!(it, Doubt::Behind | Doubt::OldLog);
+        let was_clone = rejected.iter().any(|(.., is_of_copy)| !is_of_copy);
+        let is_explained = |it: &Doubt| was_clone && matches!(it, Doubt::Stranger | Doubt::OldLog);
         if options.accept_loss || (!rejected.is_empty() && review.doubts.iter().all(is_explained)) {
             conclude(options, logs, &review, out).await?;
         }
@@ -120,19 +145,19 @@ async fn conclude(
 ) -> Result<(), Failure> {
     let (store, council) = (logs.store, &review.council);
     let left = logs.review(council).await?;
-    // What the start would apply counts too, because a new period ends the proof.
-    if left.lost().next().is_some() {
+    // After a new period, a removal would count as a copy's.
+    if left.waiting.iter().any(Waiting::stops_start) {
         if options.accept_loss {
             logs.fail(
                 "--accept-loss",
-                "decide on each entry with it, such as with `--apply all`",
+                "decide on each removal with it, such as with `--apply all`",
                 out,
             )?;
         }
         return Ok(());
     }
     let Some(folder) = logs.folder() else { return Ok(()) };
-    if options.accept_loss && left.doubts.contains(&Doubt::Behind) {
+    if options.accept_loss && left.is_behind {
         left.record_recovery(store).await?;
     }
     logs.review(council).await?.database.begin_period(store, council).await?;
@@ -153,38 +178,27 @@ async fn show(logs: &Logs<'_>, out: &mut impl Write) -> Result<(), Failure> {
                 review.council
             )?;
         }
-        for entry in &review.waiting {
-            let origin = match entry.origin {
-                Origin::Own => "this database, before a restore or a failover",
-                Origin::SamePlace => {
-                    "this database before it was put back, or an exact clone of the machine"
-                }
-                Origin::Unlabelled => {
-                    "an unknown database: the line is from version 1.0.0 or an export"
-                }
-                Origin::Unclear => {
-                    "a copy, or the live database after a restore, a move or a failover"
-                }
-                Origin::Other => "a copy",
-            };
-            writeln!(
-                out,
-                "{}  {}\n  It {}.\n  Written by {origin}.",
-                entry.id,
-                entry.name,
-                entry.effect()
-            )?;
+        for entry in review.undecided().sorted_by_key(|it| it.done().0) {
+            let (at, by) = entry.done();
+            let at =
+                at.map_or("an unknown time".to_owned(), |it| it.format("%F %R UTC").to_string());
+            let on_copy = if entry.is_of_copy { ", on a copy" } else { "" };
+            writeln!(out, "{}  {}\n  It {}.", entry.id, entry.name, entry.effect())?;
+            for reference in entry.references(logs.store, &review.council).await? {
+                writeln!(out, "  The child's reference is {reference}.")?;
+            }
+            writeln!(out, "  Done at {at} by {}{on_copy}.", by.unwrap_or("an unknown user"))?;
             if logs.needs_confirmation(review, entry).await? {
                 writeln!(out, "  The child is in care or on hold, so only --confirm applies it.")?;
             }
         }
     }
-    if reviews.iter().any(|it| !it.waiting.is_empty()) {
+    if reviews.iter().any(|it| it.undecided().next().is_some()) {
         writeln!(out, "Decide on each entry with --apply ENTRY or --reject ENTRY.")?;
-    } else if reviews.iter().all(Review::is_complete) {
+    } else if reviews.iter().all(|it| it.doubts.is_empty()) {
         writeln!(out, "Nothing is waiting.")?;
     }
-    if reviews.iter().any(Review::needs_operator) {
+    if reviews.iter().any(|it| !it.problems().is_empty()) {
         writeln!(out, "Until then the server does not start.")?;
     }
     Ok(())

@@ -9,6 +9,7 @@ use permanence_core::weekly::Reason;
 use permanence_core::{Certainty, Code};
 use permanence_drift::weekly::lists::{Entry, Weekly};
 use permanence_drift::weekly::notes::{Note, latest_review_date};
+use permanence_drift::weekly::snapshot::Topic;
 use permanence_drift::weekly::words::why_not_accepted;
 use permanence_pages::{Cell, Sheet};
 use permanence_returns::plain::Dates;
@@ -22,6 +23,8 @@ const UNTIL: &str = "Accepted until";
 const MATTER: &str = "Matter";
 const REFERENCE: &str = "Reference";
 const NOTED_ON: &str = "Noted on";
+/// It shows whether someone has changed the date in their copy.
+const FORMER_DATE: &str = "Date in this report";
 
 /// A note as someone wrote it.
 pub(super) struct Written {
@@ -31,6 +34,8 @@ pub(super) struct Written {
     has_bad_date: bool,
     /// Whether an earlier report has already used it.
     is_carried: bool,
+    /// Whether someone has set, changed or cleared its date since the last report.
+    is_edited: bool,
     /// Whether another copy of the workbook accepts the same delay for longer.
     is_contested: bool,
 }
@@ -42,6 +47,7 @@ impl Written {
             place: "the earlier page".to_owned(),
             has_bad_date: false,
             is_carried: true,
+            is_edited: false,
             is_contested: false,
         }
     }
@@ -114,6 +120,10 @@ pub(super) fn read(name: &str, sheet: &Range<Data>, on: NaiveDate) -> Vec<Writte
             place: format!("sheet {name}, row {number}"),
             has_bad_date: has_date && accepted_until.is_none(),
             is_carried: noted_on.is_some(),
+            is_edited: match cell(FORMER_DATE) {
+                Some(former) => day(former) != accepted_until,
+                None => has_date || noted_on.is_some(),
+            },
             is_contested: false,
         })
     };
@@ -127,19 +137,19 @@ pub(super) fn day(cell: &Data) -> Option<NaiveDate> {
     }
 }
 
-/// The notes of several copies of a workbook. Each text is kept once, and of two dates for one delay the earlier counts.
+/// The notes of several copies of a workbook. Each text is kept once, and of two new dates for one delay the earlier counts.
 pub(super) fn merge(mut all: Vec<Written>, as_of: NaiveDate) -> Vec<Written> {
     let is_valid = |it: &Written| it.fault(as_of).is_none();
-    // On the sheet of accepted delays, an empty cell ends the acceptance.
     let sets_date =
-        |it: &Written| is_valid(it) && (it.is_carried || it.note.accepted_until.is_some());
+        |it: &Written| is_valid(it) && (it.is_edited || it.note.accepted_until.is_some());
     let earliest = |one: &Written| {
-        let dates = all.iter().filter(|it| it.has_row_of(one) && sets_date(it));
+        let own = all.iter().filter(|it| it.has_row_of(one) && sets_date(it));
+        let dates = own.max_set_by_key(|it| it.is_edited).into_iter();
         dates.map(|it| it.note.accepted_until).minmax().into_option().filter(|_| sets_date(one))
     };
     for (dates, one) in all.iter().map(earliest).collect_vec().into_iter().zip(&mut all) {
         if let Some((first, last)) = dates {
-            one.is_contested = first != last && one.note.accepted_until == first;
+            one.is_contested = first != last && one.is_edited && one.note.accepted_until == first;
             one.note.accepted_until = first;
         }
     }
@@ -165,7 +175,7 @@ pub(super) fn settle(
     let (mut kept, mut problems) = (Vec::new(), Vec::new());
     for (written, mut note) in written.iter().zip(notes) {
         let child = child_of(lists, &note);
-        let reasons = reasons(child, &note);
+        let mut reasons = reasons(child, &note);
         let is_gap = note.accepted_until.is_some()
             && !reasons.is_empty()
             && reasons.iter().all(|it| it.certainty == Certainty::CannotBeKnown);
@@ -186,6 +196,13 @@ pub(super) fn settle(
             && note.accepted_until.take().is_some()
         {
             note.text = format!("{} ({})", note.text, why_not_accepted(*why));
+            // After such a change, the child can wait for another reason.
+            let waits = child.into_iter().flat_map(Entry::matters);
+            let waits = waits.filter(|it| it.0 == Topic::Wait).map(|it| it.1).collect_vec();
+            if reasons.is_empty() && !waits.is_empty() {
+                note.matters = waits.iter().map(|it| it.matter.clone()).collect();
+                reasons = waits;
+            }
         }
         if !reasons.is_empty() && reasons.iter().all(|it| it.accepted_until.is_none()) {
             note.accepted_until = None;
@@ -239,9 +256,10 @@ pub(super) fn sheet<'a>(report: &Report, notes: impl Iterator<Item = &'a Note>) 
             note.accepted_until.into(),
             note.matters.iter().join(", ").as_str().into(),
             Cell::Day(note.on),
+            note.accepted_until.into(),
         ]
     };
-    let head = vec![REFERENCE, "Team", "Reason", NOTE, UNTIL, MATTER, NOTED_ON];
+    let head = vec![REFERENCE, "Team", "Reason", NOTE, UNTIL, MATTER, NOTED_ON, FORMER_DATE];
     Sheet {
         name: "Accepted",
         head,

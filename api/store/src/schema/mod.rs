@@ -16,7 +16,9 @@ pub use panels::{
     legal_advice, letter_templates, minutes, panel_members, paperwork, people, sitting_days,
     sittings,
 };
-pub use retention::{holds, log_decisions, log_periods, lost_protections, redactions};
+pub use retention::{
+    holds, log_decisions, log_openings, log_periods, lost_protections, redactions,
+};
 pub use service::{
     audit_events, audit_heads, calendar_feeds, cursor_keys, external_refs, idempotency_keys,
     import_chunks, import_issues, import_undos, imports, job_runs, read_journals, rulebooks,

@@ -80,3 +80,16 @@ diesel::table! {
         protections -> JsonDoc,
     }
 }
+
+diesel::table! {
+    use diesel::sql_types::*;
+    use crate::types::JsonDoc;
+
+    log_openings (council, entry) {
+        council -> Text,
+        entry -> Text,
+        is_of_copy -> Bool,
+        position -> BigInt,
+        lines -> JsonDoc,
+    }
+}

@@ -55,6 +55,18 @@ impl Home {
         matches!(self.group, Some(PlacementGroup::Foster | PlacementGroup::ConnectedPerson))
     }
 
+    /// Whether its carers can be those of a match of this kind, under a code that does not say so yet.
+    pub(super) fn may_become(&self, scope: Scope) -> bool {
+        use PlacementGroup::{ConnectedPerson, Foster};
+        let is_early = self.scopes().contains(&Scope::EarlyPermanencePlacement);
+        match scope {
+            _ if self.group.is_none() => true,
+            Scope::AdoptivePlacement => is_early || self.code.is_none(),
+            Scope::ParentPlacement | Scope::ResidentialPlacement => false,
+            _ => matches!(self.group, Some(Foster | ConnectedPerson)),
+        }
+    }
+
     /// The kinds of placement that it is.
     pub(super) fn scopes(&self) -> Vec<Scope> {
         let of_group = match self.group {

@@ -54,9 +54,9 @@ impl Timeline {
             About::PresentCarers => day,
             About::NextCarers => match self.next_home(day) {
                 None => return end(Scope::TimeInCare, day),
-                // Carers who were found after a breakdown are not the matched ones, unless the code of the placement says so.
+                // Neither a children's home nor carers who were found after a breakdown are the matched ones, unless the code says so.
                 Some(home)
-                    if home.follows_breakdown
+                    if (home.follows_breakdown || !home.may_become(scope))
                         && scope.follows_carers()
                         && !home.scopes().contains(&scope) =>
                 {

@@ -15,7 +15,7 @@ use crate::vocabulary::Vocabulary;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct QuorumNeed {
-    /// How many people, such as `5`. Default: 1.
+    /// How many people, such as `5`, or `0` for the time before the need began. Default: 1.
     pub at_least: u32,
     /// Only people in one of these roles count, such as `[head_of_service, service_manager]`. Default: every member.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -212,9 +212,7 @@ impl QuorumNeed {
 
     /// What is wrong with it.
     pub(super) fn problem(&self) -> Option<&'static str> {
-        if self.at_least == 0 {
-            Some("at_least is 1 or more")
-        } else if !self.of.is_empty() && !self.each_of.is_empty() {
+        if !self.of.is_empty() && !self.each_of.is_empty() {
             Some("it has either of or each_of")
         } else if self.in_the_chair == Some(true) && (self.at_least > 1 || self.each_of.len() > 1) {
             Some("only one person is in the chair")

@@ -237,7 +237,7 @@ async fn an_unclear_refusal_is_judged_by_the_other_messages(database: &TestDatab
     let off = [("PERMANENCE__MAIL__URL", "")];
     let office = Office::open(&[&settings(database, &smtp)[..], &off].concat());
     let mut send = |reply: &str| {
-        smtp.refuse(reply);
+        smtp.refuse("(?!manager)", reply);
         run(&["jobs", "run"], &settings(database, &smtp), &[])
     };
     let tasks = async || {
@@ -328,9 +328,9 @@ async fn the_check_names_what_is_wrong() {
     }
 
     let mut smtp = smtp;
-    smtp.refuse("550 5.7.64 Relay Access Denied");
+    smtp.refuse("", "550 5.7.64 Relay Access Denied");
     let (is_ok, text) = run(&["config", "check"], &settings(&database, &smtp), &[]);
-    assert!(!is_ok && text.contains("refused (550 5.7.64)"), "{text}");
+    assert!(is_ok && text.contains("`mail.from` is refused (550 5.7.64)"), "{text}");
 }
 
 #[tokio::test]

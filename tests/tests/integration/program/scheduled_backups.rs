@@ -64,6 +64,25 @@ fn a_failed_backup_removes_none_and_does_not_count() {
 }
 
 #[tokio::test]
+async fn a_damaged_database_replaces_no_good_backup() {
+    let home = tempfile::tempdir().unwrap();
+    let (home, folder) = (home.path(), home.path().join("backups"));
+    let server = Process::start(home, &[]);
+    server.create_case("Damage-7").await.expect(201);
+    server.stop();
+    let good = back_up(home, &folder, &["--keep", "1"]);
+
+    // One byte of the reference, which then differs from its index.
+    let mut bytes = fs::read(good.join("permanence.db")).unwrap();
+    let at = bytes.windows(8).position(|it| it == b"Damage-7").unwrap();
+    bytes[at] = b'X';
+    fs::write(home.join("data/permanence.db"), bytes).unwrap();
+    let said = run(home, &["backup", "backups", "--keep", "1"], &[]).unwrap_err();
+    assert!(said.contains("the database is damaged"), "{said}");
+    assert!(good.exists() && folder.read_dir().unwrap().count() == 1);
+}
+
+#[tokio::test]
 async fn the_metric_has_the_time_of_the_newest_backup() {
     const NAME: &str = "permanence_backup_last_success_timestamp_seconds";
     let (home, port) = (tempfile::tempdir().unwrap(), free_port());

@@ -215,6 +215,11 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         if release.format < 19 && path.ends_with("/history") {
             without_other_child(then["items"].as_array_mut().unwrap());
         }
+        // A history no longer has the ids of a sibling's bookings.
+        let changes = then.get_mut("items").and_then(Value::as_array_mut).into_iter().flatten();
+        for differences in changes.filter_map(|it| it.get_mut("differences")?.as_array_mut()) {
+            differences.retain(|it| it["pointer"] != "/details/formerlyWith");
+        }
         lost(then, &now, path, &mut found);
     }
     // One child's sync has the start `S` directly after an episode with `X1`, which no longer restarts the time in care.

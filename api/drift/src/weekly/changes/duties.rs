@@ -1,7 +1,7 @@
 //! The duties of a child that have become overdue, or no longer are.
 
 use permanence_core::Code;
-use permanence_core::weekly::{Reason, WaitState, long_date};
+use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
 
 use super::{Cause, Change, Comparison};
 use crate::weekly::snapshot::{Matter, Topic};
@@ -56,6 +56,12 @@ impl<'a> Comparison<'a, '_> {
             return Some(self.change(Cause::DutyEnded, words));
         }
         let reviewed_on = tracked.progress.as_ref().and_then(|it| it.last_review_on);
+        let has_moved =
+            [Difference::Carers, Difference::HomeLost].map(|it| self.differences.contains(&it));
+        if has_moved.contains(&true) && reviewed_on <= Some(self.known_to) {
+            let words = format!("{label}: no longer overdue, after the move.");
+            return Some(self.change(Cause::DutyEnded, words));
+        }
         let what = match reviewed_on.filter(|_| name.is_some_and(|it| it == "statutory_review")) {
             Some(day) => format!("last held on {}", long_date(day)),
             None => "no longer overdue".to_owned(),

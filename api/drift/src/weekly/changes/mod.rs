@@ -80,7 +80,7 @@ impl Cause {
             Self::Admitted => "Came into care",
             Self::LeftCare => "Left care",
             Self::DutyDone => "Duty done",
-            Self::DutyEnded => "Duty ended by age",
+            Self::DutyEnded => "Duty ended",
             Self::Accepted => "Delay accepted",
             Self::OffList => "Off a list",
             Self::TurnedAdult => "Turned 18",

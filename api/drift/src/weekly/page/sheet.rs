@@ -195,6 +195,7 @@ impl PageOne<'_> {
         let rows = waiting.iter().zip(above).take(room.waiting).map(|(row, above)| {
             let child = row.child;
             let waited = child.tracked.wait.as_ref().map_or("", |it| match it.state {
+                WaitState::HasHome if child.tracked.has_lost_home() => "In a new home",
                 WaitState::HasHome => "Has a home",
                 _ => &it.words,
             });

@@ -40,7 +40,7 @@ const WEEKS: [(&str, &str, &[&str]); 3] = [
     (
         "2026-03-20",
         "2026-03-23",
-        &["ASK1 | Permanent home", "AGE18 | Left care", "AGE16 | Duty ended by age"],
+        &["ASK1 | Permanent home", "AGE18 | Left care", "AGE16 | Duty ended"],
     ),
 ];
 

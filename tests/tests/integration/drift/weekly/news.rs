@@ -4,7 +4,7 @@ use permanence_api::auth::Role;
 use serde_json::json;
 use tempfile::TempDir;
 
-use super::council::{Workbook, export, folder_of, html, import, report};
+use super::council::{Workbook, add, export, files, folder_of, html, import, report};
 use super::{on, page, references};
 use crate::on_both_databases;
 use crate::support::Callers;
@@ -249,10 +249,60 @@ fn the_notes_of_several_copies_are_all_kept() {
 }
 
 #[test]
+fn an_untouched_copy_neither_ends_nor_shortens_an_accepted_delay() {
+    let folder = first_week(WAITS);
+    let week = |day: u8, sheet: &str, copies: [Option<(&str, &str)>; 2]| {
+        for (name, note) in ["north", "south"].into_iter().zip(copies) {
+            let mut book = Workbook::open(&folder);
+            note.into_iter().for_each(|it| book.note(sheet, "K1", it.0, it.1));
+            let bytes = permanence_pages::workbook(&book.0).unwrap();
+            std::fs::write(folder.path().join(format!("{name}.xlsx")), bytes).unwrap();
+        }
+        std::fs::remove_file(folder.path().join("week.xlsx")).unwrap();
+        next(&folder, WAITS, day, "--since north.xlsx --since south.xlsx");
+        Workbook::open(&folder).lines("Accepted", &["Note", "Accepted until"])
+    };
+    let first = week(9, WAITING, [Some(("Ill.", "2026-05-01")), Some(("Ask the aunt.", ""))]);
+    assert!(first.contains(&"Ill. | 2026-05-01".to_owned()) && first.len() == 2, "{first:?}");
+    assert_eq!(week(16, "Accepted", [None, None]), first);
+}
+
+#[test]
+fn a_later_date_in_one_copy_counts_beside_an_untouched_one() {
+    let folder = first_week(WAITS);
+    let mut book = Workbook::open(&folder);
+    book.note(WAITING, "K1", "Ill.", "2026-05-01");
+    book.save(&folder);
+    next(&folder, WAITS, 9, "--since week.xlsx");
+    std::fs::copy(folder.path().join("week.xlsx"), folder.path().join("south.xlsx")).unwrap();
+    let mut book = Workbook::open(&folder);
+    book.note("Accepted", "K1", "Ill.", "2026-07-01");
+    book.save(&folder);
+    let printed = next(&folder, WAITS, 16, "--since week.xlsx --since south.xlsx");
+    assert!(!printed.contains("Another copy"), "{printed}");
+    assert_eq!(Workbook::open(&folder).lines("Accepted", &["Accepted until"]), ["2026-07-01"]);
+}
+
+#[test]
+fn a_stay_in_hospital_is_no_news_if_only_list_8_shows_it() {
+    const CHILD: &str = "K1 | 2013-05-01 | Fostering | 2023-05-01 S C2 U4, 2026-03-04 P C2 T1";
+    let folder = tempfile::tempdir().unwrap();
+    for (day, drawn_on, since) in [(2, "2026-02-27", ""), (9, "2026-03-06", " --since week.xlsx")] {
+        std::fs::remove_dir_all(folder.path().join("in")).ok();
+        let name = format!("List 8 {drawn_on}.csv");
+        add(&folder, &name, &files(CHILD, drawn_on)[&name]);
+        report(&folder, &format!("--as-of 2026-03-0{day}{since} --out week.xlsx"));
+    }
+    assert_eq!(changes(&folder), [""; 0]);
+}
+
+#[test]
 fn names_can_come_from_a_column_of_list_8() {
-    for (head, cells) in
-        [("Child's name", "\"Example, Wren\""), ("Forename,Surname", "Wren,Example")]
-    {
+    for (head, cells) in [
+        ("Child's name", "\"Example, Wren\""),
+        ("Forename,Surname", "Wren,Example"),
+        ("First name,Last name", "Wren,Example"),
+    ] {
         let folder = folder_of(WAITS);
         let path = folder.path().join("in/List 8 2026-02-27.csv");
         let list = std::fs::read_to_string(&path).unwrap();

@@ -17,14 +17,11 @@ async fn a_refusal_to_relay_blames_no_address(database: &TestDatabase) {
         "550 5.1.0 Sender address rejected",
         "451 4.4.62 Wrong region",
     ] {
-        office.smtp.refuse(reply);
+        office.smtp.refuse("", reply);
         let sent = office.servers[0].send_mail("somerset").await;
-        assert_eq!((sent.outage, sent.refused, sent.waiting), (Some("refused"), 0, 2), "{reply}");
+        assert_eq!((sent.outage, sent.refused, sent.waiting), (Some("refused"), 0, 3), "{reply}");
     }
-    assert_eq!(
-        headings(&office.deliver().await),
-        ["manager: Permanence panel, 19 March [REQUEST]"]
-    );
+    assert!(office.deliver().await.is_empty());
     assert!(tasks(&office).await.is_empty());
     for day in 11..=13 {
         office.on(day);
@@ -59,4 +56,21 @@ async fn invitations_that_lapse_in_an_outage_leave_a_task() {
         office.deliver().await;
     }
     assert!(tasks(&office).await.contains(&json!("restore_mail")));
+}
+
+#[tokio::test]
+#[ignore = "needs aiosmtpd: run ./test --all"]
+async fn one_refused_person_is_named_whatever_the_reply_says() {
+    for reply in ["504 5.5.2 Need fully-qualified address", "554 5.7.1 Relay access denied"] {
+        let (mut office, [alex, ..], ..) = booked(&TestDatabase::sqlite()).await;
+        office.smtp.refuse("alex", reply);
+        let sent = office.servers[0].send_mail("somerset").await;
+        assert_eq!((sent.outage, sent.accepted), (None, 1), "{reply}");
+        office.deliver().await;
+        let named = office.list(ADMINISTRATOR, "/actions?code=correct_email_address").await;
+        assert_eq!(named[0]["details"]["personId"], alex.as_str());
+        office.on(13);
+        office.deliver().await;
+        assert_eq!(tasks(&office).await, ["correct_email_address"]);
+    }
 }

@@ -1,6 +1,6 @@
 //! After a real loss, nothing comes back open, and nothing looks healthy.
 
-use super::site::{LOG, Site, expect_alerts, is_held, lift, status};
+use super::site::{LOG, Site, expect_alerts, is_held, lift, status, to_check};
 use super::*;
 use crate::on_both_databases;
 
@@ -90,13 +90,59 @@ on_both_databases!(
 
         site.run(&["serve"], false);
         let said = site.run(&["redactions", "apply"], false);
-        assert_eq!(said.matches(": applied").count(), 2, "{said}");
-        site.review(&["--confirm", &site.entry(&gone)], true);
+        assert_eq!(said.matches("so it waits").count(), 2, "{said}");
+        site.confirm_all(&[], true);
         let server = site.start();
         assert_eq!(
             [status(&server, ADMINISTRATOR, &kept).await, status(&server, HEAD, &gone).await],
             [404; 2]
         );
+    }
+
+    async fn the_service_creates_no_database_on_an_empty_disk(database: &TestDatabase) {
+        let site = Site::on(&match database.is_postgres() {
+            true => TestDatabase::empty_postgres(),
+            false => TestDatabase::empty_sqlite(),
+        });
+        let unit = include_str!("../../../../../api/package/permanence.service");
+        let start =
+            unit.lines().find_map(|it| it.strip_prefix("ExecStartPre=/usr/bin/permanence "));
+        let start: Vec<_> = start.expect("a command").split(' ').collect();
+        for _ in 0..2 {
+            assert!(site.run(&start, false).contains("`permanence migrate --new`"));
+        }
+        site.run(&["migrate", "--new"], true);
+        site.run(&start, true);
+    }
+
+    async fn a_revoked_calendar_and_a_replaced_worker_stay_out(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let (case, _) = server.child("CH-1").await;
+        let (path, worker) = (format!("/cases/{case}"), Role::SocialWorker);
+        server.correct(&path, json!({ "socialWorker": worker.as_str() })).await;
+        let body = json!({ "restricted": true, "reason": "Known to staff." });
+        server.by(HEAD).put(&format!("{path}/restriction"), body).if_match("*").ok().await;
+        let grant = json!({ "person": ADMINISTRATOR.as_str(), "reason": "Keeps the records." });
+        server.by(HEAD).post(&format!("{path}/access"), grant).created().await;
+        let person = server.by(HEAD).person("pm-1", "Odile Quaver").id().await;
+        let feed = server.by(ADMINISTRATOR).post("/calendar-feeds", json!({ "personId": person }));
+        let feed = feed.created().await;
+        let (backup, server) = site.snapshot(server).await;
+        let seen = async |server: &Process| {
+            let calendar = server.url().to_owned() + feed["path"].as_str().unwrap();
+            let calendar = reqwest::get(calendar).await.expect("a response");
+            [status(server, worker, &case).await, calendar.status().as_u16()]
+        };
+        assert_eq!(seen(&server).await, [200; 2]);
+
+        server.correct(&path, json!({ "socialWorker": "next" })).await;
+        let revocation = format!("/calendar-feeds/{}/revocation", feed["id"].as_str().unwrap());
+        server.by(ADMINISTRATOR).post(&revocation, json!({})).if_match("*").ok().await;
+        site.restore(server, backup);
+        let server = site.start();
+        assert_eq!(seen(&server).await, [404; 2]);
+        assert_eq!(to_check(&server).await, json!([case]));
     }
 
     async fn a_missing_database_is_not_replaced_by_an_empty_one(database: &TestDatabase) {
@@ -110,7 +156,7 @@ on_both_databases!(
             TestDatabase::empty_sqlite()
         };
         site.put_back(server, empty);
-        for command in [&["migrate"][..], &["serve", "--migrate"]] {
+        for command in [&["migrate"][..], &["migrate", "--existing"], &["serve", "--migrate"]] {
             assert!(site.run(command, false).contains("`permanence migrate --new`"));
         }
         site.run(&["migrate", "--new"], true);

@@ -96,7 +96,7 @@ async fn the_log_erases_a_person_again_after_a_restore() {
     std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
 
     run(&["restore", "copy"]);
-    run(&["redactions", "apply", "elsewhere/derby.destruction.jsonl"]);
+    run(&["redactions", "review", "elsewhere/derby.destruction.jsonl", "--apply", "all"]);
     run(&["verify"]);
     assert!(
         ["data", "elsewhere"].iter().all(|it| !bytes_in(&home.path().join(it)).contains("quaver"))

@@ -1,6 +1,6 @@
 //! Nothing that is done on a copy changes the live database, although both use one destruction log.
 
-use super::site::{Site, expect_alerts, lift, status};
+use super::site::{Site, expect_alerts, lift, status, to_check};
 use super::*;
 use crate::on_both_databases;
 
@@ -40,6 +40,9 @@ on_both_databases!(
         training.close(&case).await;
         training.redact(&of_case(&case, "wrong_child")).await;
         site.run(&["jobs", "run"], true);
+        for (server, is_copy) in [(&training, json!(true)), (&live, Value::Null)] {
+            assert_eq!(server.by(HEAD).get("/health/ready").ok().await["copy"], is_copy);
+        }
         assert_eq!(
             [status(&training, HEAD, &case).await, status(&live, HEAD, &case).await],
             [404, 200]
@@ -98,6 +101,59 @@ on_both_databases!(
         expect_alerts(&server, Value::Null).await;
         assert_eq!(seen(&server, &cases).await, [200, 404]);
         server.release(&hold).await;
+    }
+
+    /// The live database plays the clone, so nothing can tell the two apart.
+    async fn a_restore_after_a_test_on_an_exact_clone_opens_and_destroys_nothing(
+        database: &TestDatabase,
+    ) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let cases = children(&server).await;
+        server.close(&cases[0]).await;
+        let (backup, clone) = site.snapshot(server).await;
+        clone.redact(&of_case(&cases[0], "wrong_child")).await;
+        lift(&clone, &cases[1]).await;
+
+        site.restore(clone, backup);
+        for command in [&["redactions", "apply"][..], &["verify"], &["serve"]] {
+            assert!(site.run(command, false).contains("`permanence redactions review`"));
+        }
+        let shown = site.review(&[], true);
+        for part in ["DESTROYS", "reference is CH-1", "reference is CH-2", "UTC by head_of_service"]
+        {
+            assert!(shown.contains(part), "{part}: {shown}");
+        }
+        for period in [["--to", "2020-01-01 00:00"], ["--from", "2999-01-01T00:00:00Z"]] {
+            assert_eq!(site.review(&[&["--apply", "all"][..], &period].concat(), true), shown);
+        }
+        let period = ["--from", "2020-01-01 00:00", "--to", "2999-01-01 00:00"];
+        site.review(&[&["--reject", "all"][..], &period].concat(), true);
+        let server = site.start();
+        assert_eq!(seen(&server, &cases).await, [200, 404]);
+        expect_alerts(&server, Value::Null).await;
+        site.run(&["verify"], true);
+    }
+
+    async fn a_restriction_on_a_replica_is_applied_and_stops_nothing(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let cases = children(&server).await;
+        let (live, replica) = site.snapshot(server).await;
+        replica.restrict(&cases[0], &[HEAD.as_str()]).await;
+        lift(&replica, &cases[1]).await;
+
+        site.put_back(replica, live);
+        let server = site.start();
+        assert_eq!(seen(&server, &cases).await, [404, 404]);
+        assert_eq!(to_check(&server).await, json!([cases[0]]));
+        expect_alerts(&server, json!(["log_entries_waiting"])).await;
+        site.review(&["--reject", "all"], true);
+        expect_alerts(&server, Value::Null).await;
+
+        lift(&server, &cases[0]).await;
+        server.kill();
+        assert_eq!(seen(&site.start(), &cases).await, [200, 404]);
     }
 
     async fn an_exact_clone_that_ran_unseen_is_a_question(database: &TestDatabase) {

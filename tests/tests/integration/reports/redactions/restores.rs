@@ -48,6 +48,9 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     std::fs::write(home.path().join("damaged"), "{\"council\": \"Quib\n").expect("a file");
     let (is_done, said) = run(&["redactions", "apply", "damaged", log]);
     assert!(!is_done && said.contains("damaged, line 1: NOT APPLIED"), "{said}");
+    assert_eq!(said.matches("so it waits").count(), 4, "{said}");
+    assert!(bytes_in(&home.path().join("data")).contains("quibble"));
+    let said = site::confirm_all(&[log], |arguments, _| run(arguments).1);
     assert_eq!(
         (said.matches(": applied").count(), said.matches("nothing to remove").count()),
         (3, 1)

@@ -70,6 +70,12 @@ impl Site {
         shown.lines().find(|it| it.ends_with(case)).expect(&shown)[..12].to_owned()
     }
 
+    /// Applies every waiting entry, also those about children in care.
+    #[track_caller]
+    pub fn confirm_all(&self, options: &[&str], succeeds: bool) -> String {
+        confirm_all(options, |arguments, is_last| self.run(arguments, succeeds || !is_last))
+    }
+
     /// Edits the lines of the log, and drops those for which `edit` returns false.
     pub fn rewrite(&self, edit: impl FnMut(&mut Value) -> bool) {
         let mut lines: Vec<Value> = self.log().lines().map(|it| it.parse().unwrap()).collect();
@@ -107,4 +113,24 @@ pub async fn expect_alerts(server: &Process, expected: Value) {
 pub async fn lift(server: &Process, case: &str) {
     let body = json!({ "restricted": false, "reason": "An exercise." });
     server.by(HEAD).put(&format!("/cases/{case}/restriction"), body).if_match("*").ok().await;
+}
+
+/// Shows the waiting entries, and confirms each. `run` takes the arguments, and whether it is the second command.
+pub fn confirm_all(options: &[&str], run: impl Fn(&[&str], bool) -> String) -> String {
+    let mut review = [&["redactions", "review"], options].concat();
+    let shown = run(&review, false);
+    let ids = shown.lines().filter_map(|it| it.split_once("  derby ")).map(|it| it.0);
+    review.extend(ids.flat_map(|id| ["--confirm", id]));
+    run(&review, true)
+}
+
+/// The cases that the head of service is asked to check.
+pub async fn to_check(server: &Process) -> Value {
+    crate::support::wait_until(20, async || {
+        let tasks = server.by(HEAD).get("/actions?code=check_restored_protections&status=open");
+        let tasks = tasks.ok().await;
+        let cases = tasks["items"][0]["details"]["caseIds"].clone();
+        cases.is_array().then_some(cases).ok_or(tasks.to_string())
+    })
+    .await
 }

@@ -1,6 +1,6 @@
 //! A database that was put back without any command is compared with the log outside it.
 
-use super::site::{LOG, Site, is_held, status};
+use super::site::{LOG, Site, expect_alerts, is_held, status};
 use super::*;
 use crate::on_both_databases;
 
@@ -38,15 +38,21 @@ on_both_databases!(
                 assert!(said.contains(case), "{said}");
             }
         }
-        assert!(site.run(&["serve"], false).contains("`permanence redactions review`"));
-        site.run(&["restore", "--record-only"], true);
+        let said = site.run(&["serve"], false);
+        for part in ["older than", "elsewhere", "`permanence redactions review`", "restoring.md"] {
+            assert!(said.contains(part) && !said.contains("copy = true"), "{said}");
+        }
         // In the copy, this child is still in care.
         site.review(&["--confirm", &site.entry(&gone)], true);
         let server = site.start();
         for case in [&restricted, &excluded, &revoked, &gone] {
             assert_eq!(status(&server, ADMINISTRATOR, case).await, 404);
         }
-        assert!(is_held(&server, &restricted).await && !is_held(&server, &released).await);
+        assert!(is_held(&server, &restricted).await && is_held(&server, &released).await);
+        expect_alerts(&server, json!(["log_entries_waiting"])).await;
+        site.confirm_all(&[], true);
+        assert!(!is_held(&server, &released).await);
+        expect_alerts(&server, Value::Null).await;
         assert!(!tables(&site.database).await["redactions"].contains("Quibble"));
         let feed = server.by(Role::IntegrationClient).get("/events?since=0").await.text;
         assert_eq!(feed.matches("permanence.recovery.created").count(), 1);
@@ -84,9 +90,10 @@ on_both_databases!(
         std::fs::write(site.home.path().join("exported"), exported).expect("a file");
 
         site.put_back(server, copy);
-        let said = site.run(&["redactions", "apply", "exported"], true);
-        assert_eq!(said.matches("nothing to remove").count(), 1, "{said}");
+        let said = site.run(&["redactions", "apply", "exported"], false);
         assert!(said.contains(&format!("{newer}: the case is lost")), "{said}");
+        let said = site.confirm_all(&["exported"], true);
+        assert_eq!(said.matches("nothing to remove").count(), 1, "{said}");
         site.run(&["verify"], true);
         let server = site.start();
         for case in [&older, &kept, &parted] {
@@ -118,11 +125,10 @@ on_both_databases!(
             true
         });
         let unfound = &ids[1];
-        for command in [&["redactions", "apply", LOG][..], &["serve"]] {
-            let said = site.run(command, false);
-            assert!(said.contains(&format!("{unfound} of case {case}: NOT APPLIED")), "{said}");
-        }
-        site.run(&["redactions", "apply", LOG, "--accept-missing", unfound], true);
+        let said = site.confirm_all(&[LOG], false);
+        assert!(said.contains(&format!("{unfound} of case {case}: NOT APPLIED")), "{said}");
+        assert!(site.run(&["serve"], false).contains(unfound));
+        site.confirm_all(&[LOG, "--accept-missing", unfound], true);
         assert!(site.start().history(&case).await.contains("[removed] Quibble"));
     }
 );

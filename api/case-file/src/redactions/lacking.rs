@@ -1,0 +1,155 @@
+//! Finds the entries of a destruction log that a database lacks.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use itertools::Itertools as _;
+use permanence_cases::protections::lost::{self, Lost};
+use permanence_cases::protections::record::{Protected, Protections};
+use permanence_core::CouncilCode;
+use permanence_panel::calendars::revoked::still_working;
+use permanence_service::destruction_log::lineage::Lineage;
+use permanence_service::destruction_log::store::{decided_list, opening_list};
+use permanence_store::ids::AnyId;
+use permanence_store::{Conn, Store, StoreError};
+
+use super::log::{Line, Log, entries};
+use super::record::Target;
+use super::waiting::{Content, Waiting};
+
+/// The protections that were logged, by whether a copy wrote them and by their branch. Positions can be compared only within one.
+type Branches = BTreeMap<(bool, Option<AnyId>), Vec<Protections>>;
+
+/// The undecided entries that the database lacks, and the names of the redactions that it has.
+pub(super) async fn find(
+    log: &Log,
+    lineage: &Lineage<'_>,
+    store: &Store,
+    council: &CouncilCode,
+) -> Result<(Vec<Waiting>, Vec<String>), StoreError> {
+    let (mut rejected, mut calendars) = (BTreeSet::new(), Vec::new());
+    let (mut redactions, mut branches) = (Vec::new(), Branches::new());
+    for (number, it) in log.lines.iter().enumerate().filter(|(_, it)| it.line.council() == council)
+    {
+        let (is_of_copy, branch) = match it.period {
+            None if log.checkpoints.is_none() => (false, None),
+            period => lineage.writer(period, Some(number)),
+        };
+        match &it.line {
+            Line::Redaction(entry) => redactions.push((is_of_copy, entry)),
+            Line::Protections(line) => {
+                branches.entry((is_of_copy, branch)).or_default().push(line.clone())
+            }
+            Line::RevokedCalendar(line) => calendars.push(line.revokes_calendar),
+            Line::Rejection(line) if it.period.is_some_and(|id| lineage.is_at_own_address(id)) => {
+                rejected.insert(&line.rejects);
+            }
+            Line::Period(_) | Line::Rejection(_) => {}
+        }
+    }
+    redactions.sort_by_key(|(is_of_copy, it)| (it.redaction.decided_at, *is_of_copy));
+    let disposals = redactions.iter().filter(|(_, it)| it.redaction.target == Target::Case);
+    let disposed: BTreeSet<_> = disposals
+        .flat_map(|(of_copy, it)| it.redaction.cases().into_iter().map(|id| (*of_copy, Some(id))))
+        .collect();
+    let mut all = protections(&branches, store, council).await?;
+    // A case that only a copy has, or that was disposed of, needs no protection here.
+    all.retain(|it| match &it.content {
+        Content::Protections(of, lost) if lost.change.is_none() => {
+            !disposed.contains(&(it.is_of_copy, *of))
+                && (!it.is_of_copy || log.checkpoints.is_none())
+        }
+        _ => true,
+    });
+    let (seen, openings) = openings(store, council).await?;
+    all.retain(|it| !seen.contains(&it.id));
+    all.extend(openings);
+    all.extend(still_working(store, council, &calendars).await?.into_iter().map(|id| {
+        Waiting::new("", format!("{council} calendar {id}"), false, Content::RevokedCalendar(id))
+    }));
+    let known: BTreeSet<_> =
+        entries(store, council).await?.iter().map(|it| it.redaction.id).collect();
+    let mut present = Vec::new();
+    for (is_of_copy, entry) in
+        redactions.into_iter().unique_by(|(_, it)| (it.redaction.id, it.redaction.decided_at))
+    {
+        let (key, content) =
+            (entry.redaction.decided_at.iter().join(""), Content::Redaction(entry.clone()));
+        match known.contains(&entry.redaction.id) {
+            true => present.push(entry.name()),
+            false => all.push(Waiting::new(&key, entry.name(), is_of_copy, content)),
+        }
+    }
+    let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
+    // Only a known copy's entry: an exact clone can have rejected the real ones.
+    all.retain(|it| !(decided.contains(&it.id) || (it.is_of_copy && rejected.contains(&it.id))));
+    Ok((all, present))
+}
+
+async fn protections(
+    branches: &Branches,
+    store: &Store,
+    council: &CouncilCode,
+) -> Result<Vec<Waiting>, StoreError> {
+    let mut found: Vec<(bool, Protected, Lost)> = Vec::new();
+    let trunk =
+        branches.iter().filter(|((_, branch), _)| branch.is_none()).flat_map(|(_, lines)| lines);
+    for (&(is_of_copy, branch), lines) in branches {
+        let (code, lines) = (council.clone(), lines.clone());
+        let lost = store.list(async move |conn: &mut Conn| lost::find(conn, &code, &lines).await);
+        // A copy logs again what it has taken from the log.
+        let is_repeat = |line: &Protections| {
+            is_of_copy && branch.is_some() && trunk.clone().any(|it| it.is_like(line))
+        };
+        let new = lost.await?.into_iter().filter(|(_, it)| !it.lines.iter().all(is_repeat));
+        found.extend(new.map(|(of, lost)| (is_of_copy, of, lost)));
+    }
+    // One branch can put back what an earlier one has lifted.
+    let position = |it: &Lost| it.lines.iter().map(|it| it.position).max();
+    let own = found.iter().filter(|it| !it.0).map(|(_, of, it)| (*of, position(it)));
+    let latest: BTreeMap<_, _> = own.sorted().collect();
+    let mut all = Vec::new();
+    for (is_of_copy, of, mut lost) in found {
+        if !is_of_copy && latest.get(&of) > Some(&position(&lost)) {
+            lost.change = lost.change.map(|it| it.protecting());
+        }
+        if lost
+            .change
+            .as_ref()
+            .is_none_or(|it| !it.protecting().is_empty() || !it.opening().is_empty())
+        {
+            let key = serde_json::to_string(&lost.lines)?;
+            let content = Content::Protections(of, Box::new(lost));
+            all.push(Waiting::new(&key, name(council, of), is_of_copy, content));
+        }
+    }
+    Ok(all)
+}
+
+/// The ids of the entries whose protecting part is applied, and what they would still open.
+async fn openings(
+    store: &Store,
+    council: &CouncilCode,
+) -> Result<(Vec<String>, Vec<Waiting>), StoreError> {
+    let council = council.clone();
+    let read = async move |conn: &mut Conn| {
+        let (mut seen, mut all) = (Vec::new(), Vec::new());
+        for it in opening_list(conn, &council).await? {
+            let lines = serde_json::from_value(it.lines)?;
+            if let Some((of, lost)) = lost::opening(conn, &council, lines, it.position).await? {
+                let (id, name) = (it.entry.clone(), name(&council, of));
+                let content = Content::Opening(of, Box::new(lost));
+                all.push(Waiting { id, name, is_of_copy: it.is_of_copy, content });
+            }
+            seen.push(it.entry);
+        }
+        Ok((seen, all))
+    };
+    store.list(read).await
+}
+
+fn name(council: &CouncilCode, of: Protected) -> String {
+    match of {
+        Some(case) => format!("{council} restriction, access and holds of case {case}"),
+        None => format!("{council} holds of the council"),
+    }
+}
