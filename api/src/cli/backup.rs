@@ -29,6 +29,8 @@ pub use super::verify::verify;
 
 const DATABASE: &str = "permanence.db";
 const READS: &str = "reads";
+const DAMAGED: &str =
+    "the database is damaged, so no backup was made or removed; see docs/restoring.md";
 
 /// Options of `permanence backup`.
 #[derive(Debug, Args)]
@@ -78,7 +80,8 @@ pub fn back_up(
     // Without a slash at its end, which would put the unfinished backup inside the folder.
     let path = options.folder.components().collect::<PathBuf>();
     let Some(keep) = options.keep else {
-        return write_backup(&database, &path, encryption, config, out);
+        write_backup(&database, &path, encryption, config, out)?;
+        return note_success(&database, config);
     };
     if config.is_copy() {
         return Err(
@@ -90,6 +93,8 @@ pub fn back_up(
     series.remove_unfinished()?;
     let target = series.reserve(Clock::System.now(), encryption.is_some())?;
     write_backup(&database, &target, encryption, config, out)?;
+    verify::before_pruning(config, out)?;
+    note_success(&database, config)?;
     series.prune(keep, out)
 }
 
@@ -129,9 +134,6 @@ fn write_backup(
         }
     };
     fs::rename(&unfinished, target).map_err(unwritable)?;
-    if let Err(cause) = record_success(database, config) {
-        writeln!(std::io::stderr(), "Warning: the metrics will not show this backup: {cause}")?;
-    }
     let (database, target) = (database.display(), target.display());
     writeln!(out, "Backed up {database} to {target} ({size} bytes). It is {form}.")?;
     if is_misnamed {
@@ -150,14 +152,17 @@ fn unfinished(backup: &Path) -> PathBuf {
 }
 
 /// Replaces the file from which the server reads the time of the newest backup.
-fn record_success(database: &Path, config: &Config) -> Result<(), String> {
+fn note_success(database: &Path, config: &Config) -> Result<(), Failure> {
     let (folder, file) = (config.database.reads_folder(), config.last_backup_file());
     let replace = || {
         permanence_service::data_files::create_folder(&folder)?;
         tempfile::NamedTempFile::new_in(&folder)?.persist(&file)?;
         private::give_to_owner_of(database, &file)
     };
-    replace().map_err(at(&file))
+    if let Err(cause) = replace().map_err(at(&file)) {
+        writeln!(std::io::stderr(), "Warning: the metrics will not show this backup: {cause}")?;
+    }
+    Ok(())
 }
 
 /// Writes the files of a backup into an empty folder.
@@ -167,14 +172,12 @@ fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), F
     // The server can remove a journal whose lines are in the database. An open file stays complete.
     let before = journals(&config.database.reads_folder())?;
     let copy = folder.join(DATABASE);
-    copies::copy(database, &copy).map_err(|cause| explain("backup failed", &cause))?;
-    // SQLite copies some damage, and such a backup must not replace a good one.
-    copies::check(&copy).map_err(|cause| {
-        explain(
-            "the database is damaged, so no backup was made or removed; see docs/restoring.md",
-            &cause,
-        )
+    copies::copy(database, &copy).map_err(|cause| match cause.is_damage() {
+        true => explain(DAMAGED, &cause),
+        false => explain("backup failed", &cause),
     })?;
+    // SQLite copies some damage, and such a backup must not replace a good one.
+    copies::check(&copy).map_err(|cause| explain(DAMAGED, &cause))?;
     let after = journals(&config.database.reads_folder())?;
     for (name, mut journal) in before.into_iter().chain(after) {
         let mut file = private::create_file(&folder.join(READS).join(name))?;

@@ -40,8 +40,8 @@ pub(super) fn require_database(url: &str) -> Result<(), Failure> {
 /// The message for reasons not to start.
 fn refusal(folder: &Path, problems: &[String]) -> String {
     format!(
-        "the database may be older than its destruction log in {}, so removed data may be back. After a restore or a snapshot, run \
-        `permanence redactions apply`. Then {TO_REVIEW}; see docs/restoring.md.\n{}",
+        "the database does not agree with its destruction log in {}, so it may be older, and removed data may be back:\n{}\nAfter a \
+        restore or a snapshot, {TO_REVIEW}; see docs/restoring.md",
         folder.display(),
         problems.join("\n")
     )

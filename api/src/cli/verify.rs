@@ -85,6 +85,19 @@ pub(super) fn restored(
     }
 }
 
+/// Fails if an event or a record is altered, so that a backup with that damage replaces no good one.
+pub(super) fn before_pruning(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
+    let mut report = Vec::new();
+    match check(&Options::default(), config, &mut report) {
+        Ok(faults) if faults.councils > 0 => {
+            out.write_all(&report)?;
+            Err("the new backup has these faults, so no older one was removed; see docs/restoring.md".into())
+        }
+        Err(failure) if !failure.is::<OtherVersion>() => Err(failure),
+        _ => Ok(()),
+    }
+}
+
 fn broken(councils: usize) -> Result<(), Failure> {
     match councils {
         0 => Ok(()),

@@ -19,14 +19,23 @@ use super::waiting::{Content, Waiting};
 /// The protections that were logged, by whether a copy wrote them and by their branch. Positions can be compared only within one.
 type Branches = BTreeMap<(bool, Option<AnyId>), Vec<Protections>>;
 
-/// The undecided entries that the database lacks, and the names of the redactions that it has.
+/// What a log has, seen from a database.
+pub(super) struct Found {
+    /// The undecided entries that the database lacks.
+    pub waiting: Vec<Waiting>,
+    /// The names of the redactions that it has.
+    pub present: Vec<String>,
+    /// The number of removals that it lacks and that may be its own, also the rejected ones.
+    pub removals: i64,
+}
+
 pub(super) async fn find(
     log: &Log,
     lineage: &Lineage<'_>,
     store: &Store,
     council: &CouncilCode,
-) -> Result<(Vec<Waiting>, Vec<String>), StoreError> {
-    let (mut rejected, mut calendars) = (BTreeSet::new(), Vec::new());
+) -> Result<Found, StoreError> {
+    let (mut rejected, mut calendars) = (BTreeMap::<_, bool>::new(), Vec::new());
     let (mut redactions, mut branches) = (Vec::new(), Branches::new());
     for (number, it) in log.lines.iter().enumerate().filter(|(_, it)| it.line.council() == council)
     {
@@ -40,10 +49,11 @@ pub(super) async fn find(
                 branches.entry((is_of_copy, branch)).or_default().push(line.clone())
             }
             Line::RevokedCalendar(line) => calendars.push(line.revokes_calendar),
-            Line::Rejection(line) if it.period.is_some_and(|id| lineage.is_at_own_address(id)) => {
-                rejected.insert(&line.rejects);
+            Line::Rejection(line) => {
+                let is_own = it.period.is_some_and(|id| lineage.is_at_own_address(id));
+                *rejected.entry(&line.rejects).or_default() |= is_own;
             }
-            Line::Period(_) | Line::Rejection(_) => {}
+            Line::Period(_) => {}
         }
     }
     redactions.sort_by_key(|(is_of_copy, it)| (it.redaction.decided_at, *is_of_copy));
@@ -81,8 +91,11 @@ pub(super) async fn find(
     }
     let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
     // Only a known copy's entry: an exact clone can have rejected the real ones.
-    all.retain(|it| !(decided.contains(&it.id) || (it.is_of_copy && rejected.contains(&it.id))));
-    Ok((all, present))
+    let is_settled = |it: &Waiting| it.is_of_copy && rejected.get(&it.id) == Some(&true);
+    let removals = all.iter().map(|it| i64::from(it.stops_start())).sum();
+    all.retain(|it| !(decided.contains(&it.id) || is_settled(it)));
+    all.iter_mut().for_each(|it| it.was_rejected = rejected.contains_key(&it.id));
+    Ok(Found { waiting: all, present, removals })
 }
 
 async fn protections(
@@ -112,11 +125,7 @@ async fn protections(
         if !is_of_copy && latest.get(&of) > Some(&position(&lost)) {
             lost.change = lost.change.map(|it| it.protecting());
         }
-        if lost
-            .change
-            .as_ref()
-            .is_none_or(|it| !it.protecting().is_empty() || !it.opening().is_empty())
-        {
+        if lost.protects() || lost.change.as_ref().is_some_and(|it| !it.opening().is_empty()) {
             let key = serde_json::to_string(&lost.lines)?;
             let content = Content::Protections(of, Box::new(lost));
             all.push(Waiting::new(&key, name(council, of), is_of_copy, content));
@@ -138,7 +147,13 @@ async fn openings(
             if let Some((of, lost)) = lost::opening(conn, &council, lines, it.position).await? {
                 let (id, name) = (it.entry.clone(), name(&council, of));
                 let content = Content::Opening(of, Box::new(lost));
-                all.push(Waiting { id, name, is_of_copy: it.is_of_copy, content });
+                all.push(Waiting {
+                    id,
+                    name,
+                    is_of_copy: it.is_of_copy,
+                    was_rejected: false,
+                    content,
+                });
             }
             seen.push(it.entry);
         }

@@ -112,8 +112,7 @@ impl Review {
         for entry in &self.waiting {
             let outcome = match &entry.content {
                 Content::Protections(of, lost) => {
-                    adds_own |= !entry.is_of_copy
-                        && lost.change.as_ref().is_none_or(|it| !it.protecting().is_empty());
+                    adds_own |= !entry.is_of_copy && lost.protects();
                     let outcome = outcome_of(lost);
                     let waits = Opening {
                         entry: entry.id.clone(),
@@ -121,7 +120,9 @@ impl Review {
                         position: self.database.head,
                         lines: serde_json::to_value(&lost.lines).map_err(StoreError::from)?,
                     };
-                    lines.push((*of, lost.lines.clone(), waits, outcome == Outcome::Opens));
+                    let each = lost.earlier.iter().map(|it| vec![it.clone()]);
+                    let steps: Vec<_> = each.chain([lost.lines.clone()]).collect();
+                    lines.push((*of, steps, waits, outcome == Outcome::Opens));
                     outcome
                 }
                 Content::RevokedCalendar(id) => {
@@ -147,8 +148,10 @@ impl Review {
             let unit = &mut Unit::new(tx, &caller, now);
             lines.retain(|(_, _, it, _)| !done.contains(&it.entry));
             let mut absent = Vec::new();
-            for (of, lines, waits, opens) in lines {
-                absent.extend(protect_case(unit, of, lines).await?);
+            for (of, steps, waits, opens) in lines {
+                for lines in steps {
+                    absent.extend(protect_case(unit, of, lines).await?);
+                }
                 match opens {
                     true => opening_create_in_txn(unit.tx, unit.council, waits).await?,
                     false => {
@@ -224,7 +227,7 @@ impl Review {
 
 fn outcome_of(lost: &Lost) -> Outcome {
     match &lost.change {
-        Some(change) if change.opening().is_empty() => Outcome::Now,
+        Some(change) if change.opening().is_empty() && lost.earlier.is_empty() => Outcome::Now,
         Some(_) => Outcome::Opens,
         None if lost.lines.iter().all(|it| !it.digests.is_empty()) => Outcome::NoCase,
         None => Outcome::UnknownCase,

@@ -76,7 +76,8 @@ impl Review {
         let (database, periods) =
             (Database::read(store, council, is_running).await?, log.periods(council));
         let lineage = Lineage::new(&database, &periods);
-        let (mut waiting, present) = lacking::find(log, &lineage, store, council).await?;
+        let lacking::Found { mut waiting, present, removals } =
+            lacking::find(log, &lineage, store, council).await?;
         let (mut doubts, mut is_lost, mut is_behind) = (Vec::new(), false, false);
         if let Some(checkpoints) = &log.checkpoints {
             let (own_line, is_new) = (lineage.last_own_line(), database.periods.is_empty());
@@ -93,8 +94,7 @@ impl Review {
                 let stored = store
                     .read(async |conn: &mut Conn| redaction_count(conn, council).await)
                     .await?;
-                let logged = waiting.iter().filter(|it| it.stops_start());
-                let known = logged.fold(stored, |count, _| count + 1);
+                let known = stored + removals;
                 let is_newer = |it: &Checkpoint| match it.period {
                     Some(id) if periods.iter().all(|(_, it)| it.begins != id) => {
                         checkpoints.last() == Some(it)

@@ -27,6 +27,8 @@ pub struct Waiting {
     pub name: String,
     /// Whether it is known to be no past of this database. It then does not stop the start.
     pub is_of_copy: bool,
+    /// Whether the log has a rejection of it, which a restore has lost or a clone has made.
+    pub was_rejected: bool,
     pub(super) content: Content,
 }
 
@@ -42,7 +44,7 @@ pub(super) enum Content {
 impl Waiting {
     pub(super) fn new(key: &str, name: String, is_of_copy: bool, content: Content) -> Self {
         let id = hex::encode(Sha256::digest(format!("{name} {key}"))).chars().take(12).collect();
-        Self { id, name, is_of_copy, content }
+        Self { id, name, is_of_copy, was_rejected: false, content }
     }
 
     /// Whether it opens or destroys something. Any other entry is applied without asking.

@@ -33,7 +33,8 @@ impl Change {
         let mut replaced = stored.named.clone();
         replaced.retain(|person| {
             let has_part = |it: &Protections| {
-                it.named.contains(person) || it.access.iter().any(|it| it.person == *person)
+                let mut own = it.access.iter().filter(|it| it.person == *person);
+                it.named.contains(person) || own.any(|it| !is_of_post(it))
             };
             lines.iter().any(|it| it.restricted && !has_part(it))
                 && !stored
@@ -41,11 +42,18 @@ impl Change {
                     .iter()
                     .any(|it| it.person == *person && !it.excluded && it.revoked_at.is_some())
         });
+        let mut access: BTreeMap<_, _> =
+            lines.iter().flat_map(|it| &it.access).map(|it| (it.id, it.clone())).collect();
+        for ended in
+            access.values_mut().filter(|it| is_of_post(it) && replaced.contains(&it.person))
+        {
+            ended.revoked_at = Some(ended.updated_at);
+        }
         Self {
             replaced,
             restricted: lines.iter().any(|it| it.restricted),
             holds: lines.iter().flat_map(|it| &it.holds).map(|it| (it.id, it.clone())).collect(),
-            access: lines.iter().flat_map(|it| &it.access).map(|it| (it.id, it.clone())).collect(),
+            access,
             stored,
         }
     }
@@ -171,4 +179,9 @@ impl Change {
         }
         Ok(())
     }
+}
+
+/// Whether it is a grant that lasts only while the case names the person.
+fn is_of_post(access: &CaseAccess) -> bool {
+    access.grant.ends_with_post && access.revoked_at.is_none()
 }

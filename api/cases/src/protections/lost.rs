@@ -13,8 +13,19 @@ use super::store::{changed_by_people, protection_positions};
 /// The newest lines of a case, which are newer than the database.
 pub struct Lost {
     pub lines: Vec<Protections>,
+    /// Older lines with a protection that the database lacks, and that the newest ones have ended again.
+    pub earlier: Vec<Protections>,
     /// `None` if the database does not have the case.
     pub change: Option<Change>,
+}
+
+impl Lost {
+    /// Whether it has a protection that the database lacks.
+    #[must_use]
+    pub fn protects(&self) -> bool {
+        !self.earlier.is_empty()
+            || self.change.as_ref().is_none_or(|it| !it.protecting().is_empty())
+    }
 }
 
 pub async fn find(
@@ -27,7 +38,10 @@ pub async fn find(
     for (of, line) in latest.iter().filter(|(of, it)| positions.get(*of) < Some(&it.position)) {
         let Some(stored) = stored(conn, council, &positions, *of).await? else {
             if !line.is_empty() {
-                lost.insert(*of, Lost { lines: vec![(*line).clone()], change: None });
+                lost.insert(
+                    *of,
+                    Lost { lines: vec![(*line).clone()], earlier: Vec::new(), change: None },
+                );
             }
             continue;
         };
@@ -35,9 +49,19 @@ pub async fn find(
             continue;
         }
         // If the undo of a merge was lost, one case has the records of two children, and needs the protections of both.
-        let lines: Vec<_> =
+        let newest: Vec<_> =
             stored.protects.iter().filter_map(|it| latest.get(it).copied()).cloned().collect();
-        lost.insert(stored.case_id(), Lost { change: Some(Change::new(stored, &lines)), lines });
+        let is_ended = |line: &&Protections| {
+            line.position > stored.position
+                && line.protects.iter().any(|it| stored.protects.contains(it))
+                && !Change::new(stored.clone(), std::slice::from_ref(line)).protecting().is_empty()
+                && !Change::new((*line).clone(), &newest).opening().is_empty()
+        };
+        let (earlier, of) = (lines.iter().filter(is_ended).cloned().collect(), stored.case_id());
+        lost.insert(
+            of,
+            Lost { change: Some(Change::new(stored, &newest)), lines: newest, earlier },
+        );
     }
     Ok(lost)
 }
@@ -66,5 +90,6 @@ pub async fn opening(
         return Ok(None);
     }
     let (of, change) = (stored.case_id(), Change::new(stored, &lines).opening());
-    Ok((!change.is_empty()).then(|| (of, Lost { change: Some(change), lines })))
+    Ok((!change.is_empty())
+        .then(|| (of, Lost { change: Some(change), lines, earlier: Vec::new() })))
 }

@@ -19,7 +19,7 @@ pub(super) struct Options {
     /// As for `apply`. Default: `database.checkpoints`
     #[arg(value_name = "PATH")]
     pub(super) files: Vec<PathBuf>,
-    /// Apply this entry, or with `all` each one that is not known to be a copy's; can be repeated
+    /// Apply this entry, or with `all` each one that is not a known copy's and was never rejected; can be repeated
     #[arg(long, value_name = "ENTRY")]
     apply: Vec<String>,
     /// Apply this entry although the child is in care or on hold; can be repeated
@@ -48,7 +48,7 @@ impl Options {
             || self.confirm.contains(&entry.id)
             || (has_all(&self.apply)
                 && self.is_in_time(entry)
-                && !entry.is_of_copy
+                && !(entry.is_of_copy || entry.was_rejected)
                 && !self.reject.contains(&entry.id))
     }
 
@@ -70,6 +70,9 @@ impl Options {
         }
         if self.from.or(self.to).is_some() && !has_all(&self.apply) && !has_all(&self.reject) {
             return Err("--from and --to need `--apply all` or `--reject all`".to_owned());
+        }
+        if self.to.is_some() && self.from >= self.to {
+            return Err("--from must be earlier than --to; nothing was changed".to_owned());
         }
         let mut applied = self.apply.iter().chain(&self.confirm);
         if let Some(id) = applied.clone().chain(&self.reject).find(|id| *id != ALL && !waits(id)) {
@@ -116,7 +119,8 @@ pub(super) async fn run(
             if !options.confirm.contains(&entry.id)
                 && logs.needs_confirmation(&review, entry).await?
             {
-                let why = format!("the child is in care or on hold; add `--confirm {}`", entry.id);
+                let why =
+                    format!("it is about a child in care or a hold; add `--confirm {}`", entry.id);
                 logs.fail(&entry.name, &why, out)?;
             } else {
                 chosen.push(entry);
@@ -162,7 +166,7 @@ async fn conclude(
     }
     logs.review(council).await?.database.begin_period(store, council).await?;
     left.write_log(store, folder).await?;
-    if !left.doubts.is_empty() {
+    if options.accept_loss && !left.doubts.is_empty() {
         writeln!(out, "{council}: this database is accepted as it is")?;
     }
     Ok(())
@@ -188,8 +192,14 @@ async fn show(logs: &Logs<'_>, out: &mut impl Write) -> Result<(), Failure> {
                 writeln!(out, "  The child's reference is {reference}.")?;
             }
             writeln!(out, "  Done at {at} by {}{on_copy}.", by.unwrap_or("an unknown user"))?;
+            if entry.was_rejected {
+                writeln!(out, "  It was rejected before, so `--apply all` leaves it out.")?;
+            }
             if logs.needs_confirmation(review, entry).await? {
-                writeln!(out, "  The child is in care or on hold, so only --confirm applies it.")?;
+                writeln!(
+                    out,
+                    "  It is about a child in care or a hold, so only --confirm applies it."
+                )?;
             }
         }
     }

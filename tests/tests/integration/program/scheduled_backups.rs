@@ -80,6 +80,14 @@ async fn a_damaged_database_replaces_no_good_backup() {
     let said = run(home, &["backup", "backups", "--keep", "1"], &[]).unwrap_err();
     assert!(said.contains("the database is damaged"), "{said}");
     assert!(good.exists() && folder.read_dir().unwrap().count() == 1);
+
+    // No index has this value, so only the audit log shows the change.
+    fs::copy(good.join("permanence.db"), home.join("data/permanence.db")).unwrap();
+    let mut database = crate::databases::open_sqlite(home.join("data/permanence.db"));
+    let change = "UPDATE cases SET given_name = 'Xren'";
+    diesel::connection::SimpleConnection::batch_execute(&mut database, change).unwrap();
+    let said = run(home, &["backup", "backups", "--keep", "1"], &[]).unwrap_err();
+    assert!(said.contains("no older one was removed") && good.exists(), "{said}");
 }
 
 #[tokio::test]

@@ -137,7 +137,8 @@ on_both_databases!(
         assert_eq!(seen(&server).await, [200; 2]);
 
         server.correct(&path, json!({ "socialWorker": "next" })).await;
-        let revocation = format!("/calendar-feeds/{}/revocation", feed["id"].as_str().unwrap());
+        let revocation =
+            format!("/calendar-feeds/{}/revocation", feed["feed"]["id"].as_str().unwrap());
         server.by(ADMINISTRATOR).post(&revocation, json!({})).if_match("*").ok().await;
         site.restore(server, backup);
         let server = site.start();

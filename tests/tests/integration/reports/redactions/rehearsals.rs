@@ -1,6 +1,6 @@
 //! Nothing that is done on a copy changes the live database, although both use one destruction log.
 
-use super::site::{Site, expect_alerts, lift, status, to_check};
+use super::site::{Site, expect_alerts, is_held, lift, status, to_check};
 use super::*;
 use crate::on_both_databases;
 
@@ -133,6 +133,55 @@ on_both_databases!(
         assert_eq!(seen(&server, &cases).await, [200, 404]);
         expect_alerts(&server, Value::Null).await;
         site.run(&["verify"], true);
+    }
+
+    async fn a_clone_cannot_hide_a_lost_protection_by_ending_it(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let (case, _) = server.child("CH-1").await;
+        let (backup, server) = site.snapshot(server).await;
+        let hold = server.hold(Some(&case)).await;
+        server.restrict(&case, &[HEAD.as_str(), OFFICER.as_str()]).await;
+        server.release(&hold).await;
+        lift(&server, &case).await;
+
+        site.restore(server, backup);
+        let said = site.run(&["redactions", "apply"], true);
+        assert!(said.contains("it lifts the restriction, releases a hold"), "{said}");
+        let server = site.start();
+        assert!(
+            status(&server, ADMINISTRATOR, &case).await == 404 && is_held(&server, &case).await
+        );
+        site.confirm_all(&[], true);
+        assert!(
+            status(&server, ADMINISTRATOR, &case).await == 200 && !is_held(&server, &case).await
+        );
+    }
+
+    async fn a_rejection_counts_in_any_order_and_after_the_next_restore(database: &TestDatabase) {
+        let mut site = Site::on(database);
+        let server = site.start();
+        let cases = [server.child("CH-1").await.0, server.child("CH-2").await.0];
+        for case in &cases {
+            server.close(case).await;
+        }
+        let (first, server) = site.snapshot(server).await;
+        let (second, server) = site.snapshot(server).await;
+        for case in &cases {
+            server.redact(&of_case(case, "wrong_child")).await;
+        }
+
+        site.restore(server, first);
+        site.review(&["--reject", &site.entry(&cases[0])], true);
+        site.review(&["--confirm", &site.entry(&cases[1])], true);
+        let server = site.start();
+        assert_eq!(seen(&server, &cases).await, [200, 404]);
+
+        site.restore(server, second);
+        let said = site.review(&["--apply", "all", "--confirm", &site.entry(&cases[1])], true);
+        assert!(said.contains("It was rejected before"), "{said}");
+        site.review(&["--reject", "all"], true);
+        assert_eq!(seen(&site.start(), &cases).await, [200, 404]);
     }
 
     async fn a_restriction_on_a_replica_is_applied_and_stops_nothing(database: &TestDatabase) {

@@ -39,7 +39,8 @@ on_both_databases!(
             }
         }
         let said = site.run(&["serve"], false);
-        for part in ["older than", "elsewhere", "`permanence redactions review`", "restoring.md"] {
+        for part in ["may be older", "elsewhere", "`permanence redactions review`", "restoring.md"]
+        {
             assert!(said.contains(part) && !said.contains("copy = true"), "{said}");
         }
         // In the copy, this child is still in care.
