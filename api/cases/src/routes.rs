@@ -6,7 +6,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::identifier::spellings;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::{Members, cleared};
-use permanence_http::outcome::{admits, created, naming_duplicate, once};
+use permanence_http::outcome::{admits, naming_duplicate, once};
 use permanence_http::problem::Problem;
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
@@ -282,9 +282,9 @@ async fn create_case(
     let people =
         views_people::read(&who, body.people.as_deref(), body.social_worker.clone().map(Some))?;
     let new = NewCase::from(body.0);
-    let once = once(&key, &caller, answer.clone());
+    let (once, created) = once(&key, &caller, answer);
     let made = service::create_with(who.services(), &caller, (new, people), once).await;
-    created(made.map_err(|error| with_the_first(error, &caller))?, answer)
+    created(made.map_err(|error| with_the_first(error, &caller))?)
 }
 
 /// Update a case

@@ -1,6 +1,6 @@
 //! Converts service results and errors into HTTP responses.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use permanence_service::{Admits, Caller, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
@@ -83,40 +83,44 @@ fn field(fault: Fault) -> FieldError {
         .citing(fault.clauses.into_iter().map(String::from))
 }
 
-/// The idempotency key of a request and the response to store with it.
-pub fn once<T: 'static, V: Serialize + Restrict + 'static>(
+/// The idempotency key for a use case, and the function that turns its result into the response.
+///
+/// With a key, `answer` runs in the transaction, and the bytes that are stored are also sent.
+pub fn once<T: 'static, V, A>(
     key: &Idempotency,
     caller: &Caller,
-    answer: impl Fn(&T) -> Reply<Created<V>> + Send + Sync + 'static,
-) -> Idempotent<T> {
-    let Some(claim) = key.claim(&caller.council) else {
-        return Idempotent::unkeyed();
-    };
-    let permissions = key.permissions();
-    Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
-        let stored = answer(made).ok().and_then(|mut created| {
-            created.restrict(&permissions);
-            created.into_first_answer().ok()
-        });
-        stored
-            .ok_or(StoreError::Corrupt("a response cannot be serialised as JSON"))
-            .map_err(ServiceError::Internal)
-    })
-}
-
-/// The response to a creation: for the new resource, or the stored one.
-pub fn created<T, V: Serialize>(
-    made: Creation<T>,
-    answer: impl FnOnce(&T) -> Reply<Created<V>>,
-) -> Reply<Created<V>> {
-    match made {
-        Creation::New(thing) => answer(&thing),
+    answer: A,
+) -> (Idempotent<T>, impl FnOnce(Creation<T>) -> Reply<Created<V>> + use<T, V, A>)
+where
+    V: Serialize + Restrict + Send + 'static,
+    A: Fn(&T) -> Reply<Created<V>> + Send + Sync + 'static,
+{
+    let shared = Arc::new((answer, Mutex::new(None)));
+    let once = key.claim(&caller.council).map_or_else(Idempotent::unkeyed, |claim| {
+        let (shared, permissions) = (Arc::clone(&shared), key.permissions());
+        Idempotent::keyed_within(claim, caller.scope.clone(), move |made| {
+            let (answer, written) = &*shared;
+            let first = answer(made).ok().and_then(|mut created| {
+                let first = created.write(&permissions).ok()?;
+                *written.lock().ok()? = Some(created);
+                Some(first)
+            });
+            let fault = StoreError::Corrupt("a response cannot be serialised as JSON");
+            first.ok_or(ServiceError::Internal(fault))
+        })
+    });
+    let created = move |made| match made {
+        Creation::New(thing) => {
+            let (answer, written) = &*shared;
+            written.lock().ok().and_then(|mut it| it.take()).map_or_else(|| answer(&thing), Ok)
+        }
         Creation::Again(first) => Ok(Created::replay(StoredAnswer {
             location: first.location.unwrap_or_default(),
             etag: first.etag,
             body: serde_json::from_str(&first.body).map_err(Problem::internal)?,
         })),
-    }
+    };
+    (once, created)
 }
 
 /// Converts `If-Match` to the version check used by the services.

@@ -77,6 +77,8 @@ pub struct Created<T> {
     body: CreatedBody<T>,
     location: String,
     etag: Option<String>,
+    /// The body as it was stored under an idempotency key.
+    written: Option<String>,
 }
 
 #[derive(Debug, Clone, Serialize)]
@@ -93,17 +95,24 @@ impl<T: Serialize> Created<T> {
 
     pub fn with_tag(body: T, location: impl Into<String>, etag: &ETag) -> Self {
         let etag = Some(etag.as_str().to_owned());
-        Self { body: CreatedBody::Fresh(body), location: location.into(), etag }
+        Self { body: CreatedBody::Fresh(body), location: location.into(), etag, written: None }
     }
 
     pub fn replay(stored: StoredAnswer) -> Self {
-        Self { body: CreatedBody::Kept(stored.body), location: stored.location, etag: stored.etag }
+        let StoredAnswer { location, etag, body } = stored;
+        Self { body: CreatedBody::Kept(body), location, etag, written: None }
     }
 
-    /// The response as the database stores it for repeated requests.
-    pub(crate) fn into_first_answer(self) -> serde_json::Result<FirstAnswer> {
+    /// Writes the response for a caller, and returns it as the database stores it for repeated requests.
+    pub(crate) fn write(&mut self, rights: &Permissions) -> serde_json::Result<FirstAnswer>
+    where
+        T: Restrict,
+    {
+        self.restrict(rights);
         let body = serde_json::to_string(&self.body)?;
-        Ok(FirstAnswer { status: 201, body, location: Some(self.location), etag: self.etag })
+        self.written = Some(body.clone());
+        let (location, etag) = (Some(self.location.clone()), self.etag.clone());
+        Ok(FirstAnswer { status: 201, body, location, etag })
     }
 
     /// The response in the form in which [`Created::replay`] takes it.
@@ -174,7 +183,10 @@ impl<T: Serialize> Responder for Created<T> {
         if let Some(etag) = self.etag {
             response.insert_header((ETAG, etag));
         }
-        json(response, &self.body)
+        match self.written {
+            Some(body) => response.content_type("application/json").body(body),
+            None => json(response, &self.body),
+        }
     }
 }
 
@@ -199,7 +211,7 @@ impl Responder for NoContent {
 
 impl<T: Restrict> Restrict for Created<T> {
     fn restrict(&mut self, rights: &Permissions) {
-        if let CreatedBody::Fresh(body) = &mut self.body {
+        if let (CreatedBody::Fresh(body), None) = (&mut self.body, &self.written) {
             body.restrict(rights);
         }
     }

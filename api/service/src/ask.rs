@@ -148,7 +148,7 @@ impl CouncilContext {
         facts: Facts,
     ) -> Result<[Answer; N], ServiceError> {
         let calendar = Calendar::of(self, policy, &capabilities, as_of).await?;
-        let (asked, rejected) = self.question(policy, &calendar, as_of, &facts);
+        let (asked, rejected) = self.question(policy, &calendar, as_of, facts);
         let mut answers = self.council.evaluate_several(capabilities, asked).await?;
         for (answer, capability) in answers.iter_mut().zip(capabilities) {
             answer.findings.extend(not_accepted(policy, capability, &rejected));
@@ -165,7 +165,8 @@ impl CouncilContext {
     ) -> Result<Vec<Answer>, ServiceError> {
         let policy = self.policy(as_of)?;
         let calendar = Calendar::of(self, policy, &[capability], as_of).await?;
-        let questions = facts.iter().map(|facts| self.question(policy, &calendar, as_of, facts));
+        let questions =
+            facts.into_iter().map(|facts| self.question(policy, &calendar, as_of, facts));
         let (asked, rejected): (Vec<Asked>, Vec<BTreeSet<FactName>>) = questions.unzip();
         let mut answers = self.council.evaluate_batch(capability, asked).await?;
         for (answer, rejected) in answers.iter_mut().zip(rejected) {
@@ -180,7 +181,7 @@ impl CouncilContext {
         policy: &Policy,
         calendar: &Calendar,
         as_of: NaiveDate,
-        facts: &Facts,
+        facts: Facts,
     ) -> (Asked, BTreeSet<FactName>) {
         let (mut facts, rejected) = named_as_council_does(policy, facts);
         calendar.add_to(policy, &mut facts);
@@ -192,13 +193,15 @@ impl CouncilContext {
 /// Converts each fact to the name and format that the council's dictionary defines. Also returns those that it rejects.
 ///
 /// Facts outside the dictionary are left out: no rule can read them, and the plugin would reject the question.
-fn named_as_council_does(policy: &Policy, facts: &Facts) -> (Facts, BTreeSet<FactName>) {
-    let members = facts.iter().filter_map(|(name, value)| {
-        let (own, _) = policy.dictionary().by_wire_name(&name.camel())?;
-        let given_itself = own != name && !facts.is_absent(own.as_str());
-        (!given_itself).then(|| (own.camel(), value.to_json()))
-    });
-    read_accepted(members.collect(), policy.dictionary())
+fn named_as_council_does(policy: &Policy, facts: Facts) -> (Facts, BTreeSet<FactName>) {
+    let (mut typed, others) = facts.renamed(policy.dictionary());
+    let (converted, rejected) = read_accepted(others, policy.dictionary());
+    for (name, value) in converted.iter() {
+        if typed.is_absent(name.as_str()) {
+            typed.insert(name.clone(), value.clone());
+        }
+    }
+    (typed, rejected)
 }
 
 impl From<EvaluateError> for ServiceError {

@@ -21,6 +21,7 @@ pub mod destruction_log;
 pub mod error;
 pub mod external;
 pub mod fact_sheet;
+mod idempotent;
 pub mod import_queue;
 pub mod judged_by;
 pub mod kept;
@@ -55,9 +56,6 @@ use permanence_store::audit::audit_record_in_txn;
 use permanence_store::audit::read_journal::{ReadJournal, ReadKind};
 use permanence_store::audit::record::{Actor, Event};
 use permanence_store::clock::Clock;
-use permanence_store::idempotency::{
-    Claim, Claimed, FirstAnswer, idempotency_answer_in_txn, idempotency_claim_in_txn,
-};
 use permanence_store::ids::{AnyId, BookingId, CaseId};
 use permanence_store::{CaseScope, Moment, Store, StoreError, Tx};
 use serde::Serialize;
@@ -66,11 +64,12 @@ use crate::board::Board;
 use crate::config::{Mail, Webhooks};
 use crate::import_queue::Queue;
 use crate::rights::Rights;
-use crate::secrets::{SecretKeys, convert_response, response_record};
+use crate::secrets::SecretKeys;
 
 pub use ask::CouncilContext;
 pub use cursor_keys::CursorKeys;
 pub use error::{Fault, ServiceError};
+pub use idempotent::{Creation, Idempotent};
 pub use last_success::LastSuccess;
 pub use memory::return_free_memory;
 pub use object::FromObject;
@@ -125,122 +124,6 @@ pub struct Caller {
     pub request_id: Option<String>,
     /// Operation id of the API, such as `createCase`; for a job, its own name.
     pub operation: &'static str,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Creation<T> {
-    New(T),
-    /// Created earlier with the same idempotency key; contains the stored response.
-    Again(FirstAnswer),
-}
-
-/// Builds the response to store for a created record.
-type Answering<T> = Arc<dyn Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync>;
-
-/// Ensures that a creation happens once: the idempotency key, and the response to store with it.
-///
-/// A transaction may run again after a conflict with another one, so clones share the function that builds the response.
-pub struct Idempotent<T> {
-    keyed: Option<(Claim, CaseScope, Answering<T>)>,
-    /// The keys for a response that contains a secret.
-    secrets: Option<Arc<SecretKeys>>,
-}
-
-impl<T> Clone for Idempotent<T> {
-    fn clone(&self) -> Self {
-        Self { keyed: self.keyed.clone(), secrets: self.secrets.clone() }
-    }
-}
-
-impl<T> Idempotent<T> {
-    /// Without a key: every request creates a new record.
-    #[must_use]
-    pub fn unkeyed() -> Self {
-        Self { keyed: None, secrets: None }
-    }
-
-    /// With a key, for a caller who may see every case.
-    pub fn keyed(
-        claim: Claim,
-        answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
-    ) -> Self {
-        Self::keyed_within(claim, CaseScope::all(), answer)
-    }
-
-    /// With a key; `answer` builds the response for the first request and all repetitions within `scope`.
-    pub fn keyed_within(
-        claim: Claim,
-        scope: CaseScope,
-        answer: impl Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync + 'static,
-    ) -> Self {
-        Self { keyed: Some((claim, scope, Arc::new(answer))), secrets: None }
-    }
-
-    /// For a response that contains a secret, so that it is stored encrypted.
-    #[must_use]
-    pub fn with_secret(self, keys: &Arc<SecretKeys>) -> Self {
-        Self { secrets: Some(Arc::clone(keys)), ..self }
-    }
-
-    /// The same for a use case that creates another form of the record.
-    #[must_use]
-    pub fn for_form<U: 'static>(self, convert: fn(&U) -> T) -> Idempotent<U>
-    where
-        T: 'static,
-    {
-        let keyed = self.keyed.map(|(claim, scope, answer)| {
-            let answer: Answering<U> = Arc::new(move |made| answer(&convert(made)));
-            (claim, scope, answer)
-        });
-        Idempotent { keyed, secrets: self.secrets }
-    }
-
-    /// Encrypts or decrypts a response, if it contains a secret.
-    fn convert(
-        &self,
-        claim: &Claim,
-        answer: FirstAnswer,
-        how: fn(&SecretKeys, &str, &str) -> Result<String, StoreError>,
-    ) -> Result<FirstAnswer, StoreError> {
-        let Some(keys) = &self.secrets else { return Ok(answer) };
-        let Claim { council, caller, operation, key, .. } = claim;
-        let record = response_record(council.as_str(), caller, operation, key);
-        convert_response(answer, |text| how(keys, &record, text))
-    }
-
-    /// Runs `work` and stores its response, unless it was already done with this key.
-    ///
-    /// # Errors
-    ///
-    /// Those of `work`, [`ServiceError::KeyReused`], and [`ServiceError::StillRunning`]. [`ServiceError::NotFound`] if the
-    /// caller has lost access to a case in the stored response.
-    pub async fn run_in_txn(
-        self,
-        tx: &mut Tx,
-        now: DateTime<Utc>,
-        work: impl AsyncFnOnce(&mut Tx) -> Result<T, ServiceError>,
-    ) -> Result<Creation<T>, ServiceError> {
-        if let Some((claim, scope, _)) = &self.keyed {
-            match idempotency_claim_in_txn(tx, claim, now).await? {
-                Claimed::Again(first) => {
-                    let first = self.convert(claim, first, SecretKeys::open)?;
-                    let body = serde_json::from_str(&first.body).map_err(StoreError::from)?;
-                    let cases =
-                        replay::cases_in(first.location.as_deref().unwrap_or_default(), &body);
-                    replay::require_all(tx, &claim.council, scope, cases).await?;
-                    return Ok(Creation::Again(first));
-                }
-                Claimed::Reused => return Err(ServiceError::KeyReused),
-                Claimed::New => {}
-            }
-        }
-        let made = work(tx).await?;
-        if let Some((claim, _, answer)) = &self.keyed {
-            let stored = self.convert(claim, answer(&made)?, SecretKeys::seal)?;
-            idempotency_answer_in_txn(tx, claim, &stored).await?;
-        }
-        Ok(Creation::New(made))
-    }
 }
 
 impl Services {

@@ -2,10 +2,14 @@
 
 use std::sync::Arc;
 
+use chrono::{DateTime, Utc};
 use permanence_core::{Answer, Code};
+use permanence_store::Tx;
+use permanence_store::idempotency::{idempotency_answer_in_txn, idempotency_keep_in_txn};
 use serde_json::Value;
 
-use crate::{Answering, Creation, Idempotent};
+use crate::idempotent::Answering;
+use crate::{Creation, Idempotent, ServiceError};
 
 impl<Released: 'static> Idempotent<Released> {
     /// The same key, for a use case that creates the live form of a released record.
@@ -16,6 +20,33 @@ impl<Released: 'static> Idempotent<Released> {
             (claim, scope, answer)
         });
         Idempotent { keyed, secrets: self.secrets }
+    }
+}
+
+impl<T> Idempotent<T> {
+    /// Runs `work` and stores its response, unless it was already done with this key. The server uses [`Work::create`](crate::Work::create).
+    ///
+    /// # Errors
+    ///
+    /// Those of `work`, [`ServiceError::KeyReused`], and [`ServiceError::StillRunning`]. [`ServiceError::NotFound`] if the
+    /// caller has lost access to a case in the stored response.
+    pub async fn run_in_txn(
+        self,
+        tx: &mut Tx,
+        now: DateTime<Utc>,
+        work: impl AsyncFnOnce(&mut Tx) -> Result<T, ServiceError>,
+    ) -> Result<Creation<T>, ServiceError> {
+        if let Some((claim, ..)) = &self.keyed
+            && !idempotency_keep_in_txn(tx, claim, None, now).await?
+        {
+            let first = self.first_response(tx, now).await?;
+            return first.map(Creation::Again).ok_or(ServiceError::StillRunning);
+        }
+        let made = work(tx).await?;
+        if let Some((claim, stored)) = self.to_store(&made)? {
+            idempotency_answer_in_txn(tx, claim, &stored).await?;
+        }
+        Ok(Creation::New(made))
     }
 }
 

@@ -55,17 +55,22 @@ impl Work {
     }
 
     /// Runs a transaction that creates something, unless it has already run with this idempotency key.
+    ///
+    /// The key is written last. A repeated request fails there or earlier, is rolled back, and then gets the first response.
     pub async fn create<T: Send + 'static>(
         self,
         once: Idempotent<T>,
         work: impl AsyncFnOnce(&mut Unit<'_>) -> Result<T, ServiceError> + Clone + Send + 'static,
     ) -> Result<Creation<T>, ServiceError> {
-        self.write(async move |unit| {
-            let (caller, now) = (unit.caller, unit.now);
-            let first_time = async move |tx: &mut Tx| work(&mut Unit::new(tx, caller, now)).await;
-            once.run_in_txn(unit.tx, now, first_time).await
-        })
-        .await
+        let (store, now, key) = (self.store.clone(), self.now, once.clone());
+        let made = self.write(async move |unit| {
+            let made = work(unit).await?;
+            key.keep_in_txn(unit.tx, now, &made).await.map(|()| made)
+        });
+        match made.await {
+            Ok(made) => Ok(Creation::New(made)),
+            Err(refusal) => once.replay_or(&store, now, refusal).await.map(Creation::Again),
+        }
     }
 
     /// Runs longer reads; see [`Store::list`]. It leaves out nothing, so the records for a response need [`Self::shown`].

@@ -2,16 +2,20 @@
 //!
 //! Table `idempotency_keys`. A key and its response are stored in the transaction of the effect. If the transaction is rolled
 //! back, so is the key, and the caller can try again.
-//! A concurrent request with the same key waits for the first one, up to the lock timeout of the database.
+//! A concurrent request with the same key waits for the first one, and is then rolled back.
 
 use chrono::{DateTime, TimeDelta, Utc};
-use diesel::{ExpressionMethods as _, QueryDsl as _};
+use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 
 use super::conn::on;
 use super::prepared::Prepared;
 use super::schema::idempotency_keys;
-use super::{Moment, StoreError, Tx};
+use super::{Conn, Moment, StoreError, Tx};
+
+mod released;
+
+pub use released::{idempotency_answer_in_txn, idempotency_claim_in_txn};
 
 /// Minimum time for which a key is stored.
 pub const KEPT_FOR: TimeDelta = TimeDelta::hours(24);
@@ -40,7 +44,7 @@ pub struct FirstAnswer {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Claimed {
-    /// The key is new: do the work, then call [`idempotency_answer_in_txn`].
+    /// The key is new, or has expired.
     New,
     /// The key was used for the same request: return its response.
     Again(FirstAnswer),
@@ -48,31 +52,54 @@ pub enum Claimed {
     Reused,
 }
 
-/// Claims a key, after removing it if it has expired.
+/// Stores a key with its response, in place of an expired one. Returns false if another request has it.
 ///
 /// # Errors
 ///
 /// [`StoreError::Busy`] if the first request with this key is still in progress; database errors.
-pub async fn idempotency_claim_in_txn(
+pub async fn idempotency_keep_in_txn(
     tx: &mut Tx,
+    claim: &Claim,
+    answer: Option<&FirstAnswer>,
+    now: DateTime<Utc>,
+) -> Result<bool, StoreError> {
+    use idempotency_keys::dsl;
+    let row = (
+        dsl::council.eq(claim.council.as_str()),
+        dsl::caller.eq(&claim.caller),
+        dsl::operation.eq(&claim.operation),
+        dsl::key.eq(&claim.key),
+        dsl::request_hash.eq(&claim.request_hash),
+        dsl::created_at.eq(Moment::new(now)),
+        dsl::expires_at.eq(Moment::new(now + KEPT_FOR)),
+        dsl::status.eq(answer.map(|it| i32::from(it.status))),
+        dsl::body.eq(answer.map(|it| &it.body)),
+        dsl::location.eq(answer.and_then(|it| it.location.as_ref())),
+        dsl::etag.eq(answer.and_then(|it| it.etag.as_ref())),
+    );
+    let insert = diesel::insert_into(dsl::idempotency_keys).values(row).on_conflict_do_nothing();
+    if on!(tx, execute(Prepared(insert)))? == 1 {
+        return Ok(true);
+    }
+    let stored = dsl::idempotency_keys.find(primary_key(claim));
+    on!(tx, execute(diesel::delete(stored.filter(dsl::expires_at.le(Moment::new(now))))))?;
+    // Also if nothing was deleted: another transaction may have removed the expired key.
+    Ok(on!(tx, execute(Prepared(insert)))? == 1)
+}
+
+/// What an earlier request has done with this key.
+pub async fn idempotency_get(
+    conn: &mut Conn,
     claim: &Claim,
     now: DateTime<Utc>,
 ) -> Result<Claimed, StoreError> {
     use idempotency_keys::dsl;
-    if insert_in_txn(tx, claim, now).await? {
-        return Ok(Claimed::New);
-    }
-    let row = dsl::idempotency_keys.find(primary_key(claim));
-    let expired = row.filter(dsl::expires_at.le(Moment::new(now)));
-    on!(tx, execute(diesel::delete(expired)))?;
-    // Also if nothing was deleted: another transaction may have removed the expired key.
-    if insert_in_txn(tx, claim, now).await? {
-        return Ok(Claimed::New);
-    }
     type First = (Vec<u8>, Option<i32>, Option<String>, Option<String>, Option<String>);
+    let row = dsl::idempotency_keys.find(primary_key(claim));
+    let row = row.filter(dsl::expires_at.gt(Moment::new(now)));
     let columns = (dsl::request_hash, dsl::status, dsl::body, dsl::location, dsl::etag);
-    let (request_hash, status, body, location, etag): First =
-        on!(tx, get_result(row.select(columns)))?;
+    let first: Option<First> = on!(conn, get_result(row.select(columns))).optional()?;
+    let Some((request_hash, status, body, location, etag)) = first else { return Ok(Claimed::New) };
     // A claim has the digest of the body as it was sent, and can have another of its content. Either identifies the request.
     let mut digests = request_hash.chunks(32).zip(claim.request_hash.chunks(32));
     if request_hash != claim.request_hash && !digests.any(|(first, now)| first == now) {
@@ -84,39 +111,6 @@ pub async fn idempotency_claim_in_txn(
     let status = u16::try_from(status)
         .map_err(|_| StoreError::Corrupt("a stored response has an invalid HTTP status"))?;
     Ok(Claimed::Again(FirstAnswer { status, body, location, etag }))
-}
-
-/// Stores a key without a response. Returns whether it is new.
-async fn insert_in_txn(tx: &mut Tx, claim: &Claim, now: DateTime<Utc>) -> Result<bool, StoreError> {
-    use idempotency_keys::dsl;
-    let row = (
-        dsl::council.eq(claim.council.as_str()),
-        dsl::caller.eq(&claim.caller),
-        dsl::operation.eq(&claim.operation),
-        dsl::key.eq(&claim.key),
-        dsl::request_hash.eq(&claim.request_hash),
-        dsl::created_at.eq(Moment::new(now)),
-        dsl::expires_at.eq(Moment::new(now + KEPT_FOR)),
-    );
-    let insert = diesel::insert_into(dsl::idempotency_keys).values(row).on_conflict_do_nothing();
-    Ok(on!(tx, execute(Prepared(insert)))? == 1)
-}
-
-pub async fn idempotency_answer_in_txn(
-    tx: &mut Tx,
-    claim: &Claim,
-    answer: &FirstAnswer,
-) -> Result<(), StoreError> {
-    use idempotency_keys::dsl;
-    let row = dsl::idempotency_keys.find(primary_key(claim));
-    let kept = (
-        dsl::status.eq(i32::from(answer.status)),
-        dsl::body.eq(&answer.body),
-        dsl::location.eq(answer.location.as_ref()),
-        dsl::etag.eq(answer.etag.as_ref()),
-    );
-    on!(tx, execute(Prepared(diesel::update(row).set(kept))))?;
-    Ok(())
 }
 
 /// Removes expired keys of a council and returns their number.

@@ -1,9 +1,11 @@
 //! Loads the rows of several queries in one round trip.
 
+use std::sync::OnceLock;
+
 use diesel::deserialize::{self, FromSql, Queryable};
 use diesel::expression::ValidGrouping;
-use diesel::pg::{Pg, PgValue};
-use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
+use diesel::pg::{Pg, PgQueryBuilder, PgValue};
+use diesel::query_builder::{AstPass, Query, QueryBuilder as _, QueryFragment, QueryId};
 use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{Array, Record};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
@@ -11,6 +13,9 @@ use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 /// Defines a `Vec` with the rows of each query. A query selects a tuple of columns. An error returns from the calling function.
 ///
 /// PostgreSQL gets one statement, which has each query as an array. SQLite has no round trips, and runs one after the other.
+///
+/// The text of that statement is written only once. If the queries use [`among!`](crate::among!), it depends on their list, so
+/// name that: `conn, among ids;`.
 ///
 /// ```text
 /// load_together! { conn;
@@ -20,11 +25,12 @@ use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 /// ```
 #[macro_export]
 macro_rules! load_together {
-    ($conn:expr; $($name:ident: $row:ty = $query:expr;)+) => {
+    ($conn:expr $(, among $list:expr)?; $($name:ident: $row:ty = $query:expr;)+) => {
         let ($($name,)+): ($(Vec<$row>,)+) = match $conn.either() {
             $crate::Conn::Pg(shared) => {
                 use $crate::together::{AsArray, Element};
-                let all = $crate::Prepared(::diesel::select(($(AsArray($query),)+)));
+                static TEXTS: $crate::together::Texts = $crate::together::Texts::new();
+                let all = TEXTS.of(false $(|| $list.len() == 1)?, ::diesel::select(($(AsArray($query),)+)));
                 let answer = ::diesel_async::RunQueryDsl::get_result(all, &mut shared.diesel()).await;
                 let ($($name,)+): ($(Vec<Element<$row>>,)+) = shared.noted(answer)?;
                 ($(Element::rows($name)?,)+)
@@ -35,6 +41,60 @@ macro_rules! load_together {
             },)+),
         };
     };
+}
+
+/// The texts of a statement: for a list of one value, and otherwise.
+#[derive(Debug, Default)]
+pub struct Texts([OnceLock<String>; 2]);
+
+impl Texts {
+    #[must_use]
+    pub const fn new() -> Self {
+        Self([OnceLock::new(), OnceLock::new()])
+    }
+
+    pub fn of<Q>(&self, is_for_one: bool, query: Q) -> Written<'_, Q> {
+        let [one, other] = &self.0;
+        Written(if is_for_one { one } else { other }, query)
+    }
+}
+
+/// A query with its text. Otherwise diesel writes the text for each call, even if the statement is prepared.
+#[derive(Debug)]
+pub struct Written<'a, Q>(&'a OnceLock<String>, Q);
+
+impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for Written<'_, Q> {
+    fn walk_ast<'b>(&'b self, out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {
+        self.1.walk_ast(out)
+    }
+
+    fn to_sql(&self, out: &mut PgQueryBuilder, backend: &Pg) -> QueryResult<()> {
+        let write = || {
+            let mut text = PgQueryBuilder::new();
+            self.1.to_sql(&mut text, backend).map(|()| text.finish())
+        };
+        let text = match self.0.get() {
+            Some(text) => text,
+            None => write().map(|text| self.0.get_or_init(|| text))?,
+        };
+        debug_assert!(write().is_ok_and(|it| it == *text), "a statement has several texts");
+        out.push_sql(text);
+        Ok(())
+    }
+
+    fn is_safe_to_cache_prepared(&self, _: &Pg) -> QueryResult<bool> {
+        Ok(true)
+    }
+}
+
+/// Cached by its text.
+impl<Q> QueryId for Written<'_, Q> {
+    type QueryId = ();
+    const HAS_STATIC_QUERY_ID: bool = false;
+}
+
+impl<Q: Query> Query for Written<'_, Q> {
+    type SqlType = Q::SqlType;
 }
 
 /// The rows of a query as one value, in their order.

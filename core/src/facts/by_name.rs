@@ -42,6 +42,10 @@ impl<T> ByName<T> {
         }
     }
 
+    pub(super) fn into_values(self) -> impl Iterator<Item = T> {
+        self.0.into_iter().map(|(.., value)| value)
+    }
+
     pub(super) fn iter(&self) -> impl Iterator<Item = (&FactName, &T)> {
         self.0.iter().map(|(_, name, value)| (name, value))
     }

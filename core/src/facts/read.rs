@@ -5,6 +5,7 @@ mod older;
 pub(super) mod period;
 mod place;
 mod told;
+mod typed;
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -251,11 +252,7 @@ impl<'a> Reader<'a> {
             self.wrong(at, "a code in snake case");
             return None;
         };
-        if let Some(list) = list
-            && let Some(codes) = self.dictionary.vocabulary().list(list)
-            && !codes.open
-            && !codes.codes.contains_key(&code)
-        {
+        if let Some(list) = list.filter(|_| !self.dictionary.has_code(list, &code)) {
             self.refuse(at, "unknown_code", format!("not a code of the list {list}"));
             return None;
         }

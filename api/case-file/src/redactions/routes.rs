@@ -4,7 +4,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::FactName;
 use permanence_core::code::snake;
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{created, once};
+use permanence_http::outcome::once;
 use permanence_http::{
     About, Created, Idempotency, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
 };
@@ -67,8 +67,8 @@ async fn create_redaction(
         let view = RedactionView::new(redaction, preview.clone());
         Ok(Created::new(view, location, redaction.version))
     };
-    let once = once(&key, &caller, answer.clone());
-    created(service::create(who.services(), &caller, request, once).await?, answer)
+    let (once, created) = once(&key, &caller, answer);
+    created(service::create(who.services(), &caller, request, once).await?)
 }
 
 fn wanted(body: &RedactionCreate) -> Result<Wanted, ServiceError> {

@@ -7,7 +7,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, Right, Role, Scope, scope};
 use permanence_http::clearing::Members;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
@@ -186,8 +186,8 @@ async fn create_care_event(
         let view = CareEventView { findings, warnings, ..CareEventView::of(event)? };
         Ok(Created::new(view, location, event.version))
     };
-    let once = once(&key, caller, answer.clone());
-    created(service::add_event(services, caller, case_id, new, once).await?, answer)
+    let (once, created) = once(&key, caller, answer);
+    created(service::add_event(services, caller, case_id, new, once).await?)
 }
 
 /// Get a care event

@@ -64,7 +64,7 @@ pub(crate) async fn child_records(
         let of_booking =
             sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
         let with_sittings = bookings::table.inner_join(sittings::table.on(of_booking));
-        load_together! { conn;
+        load_together! { conn, among chunk;
             events: CareEvent = rows!(CareEvent in care_events by id);
             said: CaseFact = rows!(CaseFact in case_facts by name)
                 .filter(case_facts::withdrawn_on.is_null());

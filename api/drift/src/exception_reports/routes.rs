@@ -9,7 +9,7 @@ use permanence_cases::routes::CasePath;
 use permanence_core::ClauseId;
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::values::code;
 use permanence_http::{
@@ -150,8 +150,8 @@ async fn create_exception_report(
         accepted_until: body.accepted_until,
         plan: body.0.plan,
     };
-    let once = once(&key, &context.caller, answer.clone());
-    created(service::create(&context, new, once).await?, answer)
+    let (once, created) = once(&key, &context.caller, answer);
+    created(service::create(&context, new, once).await?)
 }
 
 /// Get an exception report

@@ -9,7 +9,7 @@ use permanence_cases::routes::CasePath;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
-use permanence_http::outcome::{admits, created, naming_duplicate, once};
+use permanence_http::outcome::{admits, naming_duplicate, once};
 use permanence_http::values::{form_schema, optional_code};
 use permanence_http::{
     About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query,
@@ -248,10 +248,10 @@ async fn record_tracker_entry(
             TrackerEntryView { check: check.clone(), ..TrackerEntryView::new(entry, &names) };
         Ok(Created::new(view, location, entry.version))
     };
-    let once = once(&key, &context.caller, answer.clone());
+    let (once, created) = once(&key, &context.caller, answer);
     let naming =
         |error| naming_duplicate(error, "/tracker", "The child is already on this tracker.");
-    created(service::record(&context, new, once).await.map_err(naming)?, answer)
+    created(service::record(&context, new, once).await.map_err(naming)?)
 }
 
 /// Get a tracker entry

@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::Members;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::{
     Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, NoContent, Operations,
     Page, Patch, Path, PublicAddress, Query, RemovalCondition, Reply, Routes, Tagged, given,
@@ -236,8 +236,8 @@ async fn create_webhook(
         Ok(Created::new(WebhookSecretView::from(webhook), location, webhook.version))
     };
     let new = NewWebhook { url, description, record_kinds, since };
-    let once = once(&key, &caller, answer.clone());
-    created(service::create(who.services(), &caller, new, once).await?, answer)
+    let (once, created) = once(&key, &caller, answer);
+    created(service::create(who.services(), &caller, new, once).await?)
 }
 
 /// Get a webhook

@@ -27,7 +27,7 @@ pub(super) async fn records_of_bookings(
                 .select(<$row as Selectable<Pg>>::construct_selection())
         };
     }
-    load_together! { conn;
+    load_together! { conn, among ids;
         papers: Paper = rows!(Paper in paperwork).filter(paperwork::withdrawn_on.is_null());
         advice: LegalAdvice = rows!(LegalAdvice in legal_advice);
         tasks: FollowUpRow = rows!(FollowUpRow in follow_ups);

@@ -7,7 +7,7 @@ use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
 use permanence_core::Finding;
 use permanence_core::outcomes::AllowedOutcome;
-use permanence_http::outcome::{created, once};
+use permanence_http::outcome::once;
 use permanence_http::{Created, Idempotency, NotOffered, Reply, Tagged, UnofferedOperation};
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
 use serde_json::{Map, Value};
@@ -186,15 +186,14 @@ impl BookingView {
         checks: Arc<OnceLock<Checks>>,
         create: impl AsyncFnOnce(Idempotent<Judged>) -> Result<Creation<Judged>, ServiceError>,
     ) -> Reply<Created<Self>> {
-        // With a key the response is written twice.
-        let shared = Arc::new((context.clone(), OnceLock::new()));
+        let own = context.clone();
         let answer = move |judged: &Judged| {
-            let (context, forms) = &*shared;
+            let context = &own;
             let location = format!(
                 "/v1/councils/{}/bookings/{}",
                 context.caller.council, judged.item.booking.id
             );
-            let forms = forms.get_or_init(|| paper_forms(context, judged)).clone()?;
+            let forms = paper_forms(context, judged)?;
             let mut view =
                 Self::from(judged).with(forms, checks.get().cloned().unwrap_or_default());
             if !view.notices.is_empty() {
@@ -202,7 +201,8 @@ impl BookingView {
             }
             Ok(Created::new(view, location, judged.item.booking.version))
         };
-        created(create(once(key, &context.caller, answer.clone())).await?, answer)
+        let (once, created) = once(key, &context.caller, answer);
+        created(create(once).await?)
     }
 
     /// The current state of the booking, with its version.

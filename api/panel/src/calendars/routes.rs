@@ -10,7 +10,7 @@ use permanence_core::CouncilCode;
 use permanence_http::app::State;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::openapi::{Answers, Sketch, content};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::problem::Problem;
 use permanence_http::values::optional_code;
 use permanence_http::{
@@ -166,8 +166,8 @@ async fn create_calendar_feed(
         person: body.person_id.map(|id| Named::Id(id.into())),
         description: body.description.clone(),
     };
-    let once = once(&key, &context.caller, answer.clone());
-    created(service::create(&context, new, once).await?, answer)
+    let (once, created) = once(&key, &context.caller, answer);
+    created(service::create(&context, new, once).await?)
 }
 
 /// Revoke a calendar feed

@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::values::{code, optional_code};
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
@@ -189,7 +189,8 @@ pub(super) async fn record_once(
         view.operations.require(own.checks(&decided.decision, Some(&decided.case)));
         Ok(Created::new(view, location, decided.decision.version))
     };
-    created(record(once(key, &context.caller, answer.clone())).await?, answer)
+    let (once, created) = once(key, &context.caller, answer);
+    created(record(once).await?)
 }
 
 /// Record a decision

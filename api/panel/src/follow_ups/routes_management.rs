@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::values::{Reason, optional_code};
 use permanence_http::{
@@ -161,9 +161,9 @@ async fn create_action(
         assignee,
         due_on: body.due_on,
     };
-    let once = once(&key, &context.caller, answer.clone());
+    let (once, created) = once(&key, &context.caller, answer);
     let case_id = body.case_id.map(Into::into);
-    created(own::create(&context, case_id, new, body.external_refs, once).await?, answer)
+    created(own::create(&context, case_id, new, body.external_refs, once).await?)
 }
 
 /// Change who does a follow-up

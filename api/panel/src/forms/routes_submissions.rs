@@ -6,7 +6,7 @@ use permanence_cases::service::get as get_case;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::values::code;
 use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
@@ -255,8 +255,8 @@ async fn submit(
         let version = checked.submission.version;
         Ok(Created::new(checked.into(), location, version))
     };
-    let once = once(key, &context.caller, answer.clone());
-    created(service::submit(&context, new, once).await?, answer)
+    let (once, created) = once(key, &context.caller, answer);
+    created(service::submit(&context, new, once).await?)
 }
 
 fn tagged(checked: &CheckedForm) -> Tagged<FormSubmissionDetail> {

@@ -8,7 +8,7 @@ use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::clearing::Members;
 use permanence_http::filters::Filters;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::values::{code, kept, optional_code};
 use permanence_http::{
     Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
@@ -250,8 +250,8 @@ async fn appoint_member(
         let location = format!("/v1/councils/{council}/members/{}", member.id);
         Ok(Created::new(MemberView::new(member, findings.clone()), location, member.version))
     };
-    let once = once(&key, &context.caller, answer.clone());
-    created(service::appoint(&context, new, once).await?, answer)
+    let (once, created) = once(&key, &context.caller, answer);
+    created(service::appoint(&context, new, once).await?)
 }
 
 /// Get a panel member

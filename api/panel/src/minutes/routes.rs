@@ -4,7 +4,7 @@
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::clearing::Members;
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::{
     About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path,
     Printed, Query, Reply, Routes, Tagged,
@@ -185,10 +185,10 @@ async fn draft_minutes(
             found.shown.minutes.version,
         ))
     };
-    let once = once(&key, &context.caller, answer.clone());
+    let (once, created) = once(&key, &context.caller, answer);
     let privileged = privileged(&who).await?;
     let (id, reason) = (path.sitting_id.into(), body.0.reason);
-    created(service::draft_for_caller(&context, id, reason, privileged, once).await?, answer)
+    created(service::draft_for_caller(&context, id, reason, privileged, once).await?)
 }
 
 /// Get minutes

@@ -7,11 +7,11 @@ use permanence_cases::store::{case_get, case_is_visible};
 use permanence_core::life_cycle::MinutesMove;
 use permanence_service::replay::{case_of, require_all};
 use permanence_service::{
-    Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError, Unit, audited, current,
+    Admits, Caller, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
 };
 use permanence_store::idempotency::FirstAnswer;
 use permanence_store::ids::{BookingId, CaseId, MinutesId, SittingId};
-use permanence_store::{CaseScope, Conn, StoreError, Tx};
+use permanence_store::{CaseScope, Conn, StoreError};
 use serde_json::Value;
 
 use super::draft::{drafted, up_to_date};
@@ -89,27 +89,26 @@ pub(crate) async fn draft_for_caller<T: From<MinutesForCaller> + Send + 'static>
     let work = context.work();
     // Errors are returned only after the idempotency check: a repeated request must get its first response.
     let planned = plan(context, id, reason, work.now).await;
+    let scope = privileged.clone().unwrap_or_default();
     let made = work
-        .write(async move |unit| {
-            let (caller, now) = (unit.caller, unit.now);
-            let first_time = async |tx: &mut Tx| {
-                let (minutes, mut unit) = (planned?, Unit::new(tx, caller, now));
-                sitting_lock_in_txn(unit.tx, unit.council, id).await?;
-                match minutes_create_in_txn(unit.tx, unit.council, &minutes).await {
-                    Err(StoreError::Duplicate(_)) => return Err(already_drafted()),
-                    stored => stored?,
-                }
-                unit.audit(&minutes, minutes.details.reason.clone())?;
-                Ok(shown(unit.tx, caller, privileged.as_ref(), minutes).await?.into())
-            };
-            let made = once.run_in_txn(unit.tx, now, first_time).await?;
-            if let Creation::Again(first) = &made {
-                let scope = privileged.clone().unwrap_or_default();
-                require_all(unit.tx, unit.council, &scope, with_privileged_text(first)?).await?;
+        .create(once, async move |unit| {
+            let minutes = planned?;
+            sitting_lock_in_txn(unit.tx, unit.council, id).await?;
+            match minutes_create_in_txn(unit.tx, unit.council, &minutes).await {
+                Err(StoreError::Duplicate(_)) => return Err(already_drafted()),
+                stored => stored?,
             }
-            Ok(made)
+            unit.audit(&minutes, minutes.details.reason.clone())?;
+            Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?.into())
         })
         .await?;
+    if let Creation::Again(first) = &made {
+        let cases = with_privileged_text(first)?;
+        let check = async move |conn: &mut Conn, caller: &Caller| {
+            require_all(conn, &caller.council, &scope, cases).await
+        };
+        context.work().list(check).await?;
+    }
     // The work for the whole council does not look at an old sitting that has no task.
     follow_change(context, About::Sitting(id)).await;
     Ok(made)

@@ -5,7 +5,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::identifier::{owned_id, spellings};
 use permanence_http::auth::{Authz, Right, Role, scope};
 use permanence_http::clearing::{Members, cleared};
-use permanence_http::outcome::{admits, created, naming_duplicate, once};
+use permanence_http::outcome::{admits, naming_duplicate, once};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::{codes, kept};
 use permanence_http::{
@@ -302,8 +302,8 @@ async fn create_person(
     };
     body.cleared()?;
     let new = new_person(body.0)?;
-    let once = once(&key, &context.caller, answer.clone());
-    created(service::create(&context, new, once).await.map_err(naming_reference)?, answer)
+    let (once, created) = once(&key, &context.caller, answer);
+    created(service::create(&context, new, once).await.map_err(naming_reference)?)
 }
 
 /// Converts a request.

@@ -7,7 +7,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::calendar::Period;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
-use permanence_http::outcome::{created, once};
+use permanence_http::outcome::once;
 use permanence_http::problem::{FieldError, Problem, ProblemCode};
 use permanence_http::values::{optional_code, time};
 use permanence_http::{
@@ -232,8 +232,9 @@ async fn create_sitting(
     if let Some(own) = who.chairing() {
         own.require_panel(&context.panel(today, new.panel.as_ref().map(|it| it.as_str()))?.code)?;
     }
-    let made = creation::create(&context, new, once(&key, &context.caller, answer.clone())).await;
-    created(made.map_err(|error| with_the_other(error, &context.caller))?, answer)
+    let (once, created) = once(&key, &context.caller, answer);
+    let made = creation::create(&context, new, once).await;
+    created(made.map_err(|error| with_the_other(error, &context.caller))?)
 }
 
 /// Converts an error; a sitting at the same time is named as `Location`.

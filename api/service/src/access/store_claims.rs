@@ -71,9 +71,9 @@ struct Rows {
 
 /// One statement, with a condition for each table.
 macro_rules! rows {
-    ($conn:ident, $council:ident; $cases:expr, $sittings:expr, $terms:expr, $people:expr) => {{
+    ($conn:ident, $council:ident $(, among $list:ident)?; $cases:expr, $sittings:expr, $terms:expr, $people:expr) => {{
         let council = $council.as_str();
-        load_together! { $conn;
+        load_together! { $conn $(, among $list)?;
             naming: Naming = cases::table
                 .filter(cases::council.eq(council))
                 .filter($cases)
@@ -154,7 +154,7 @@ pub async fn claims_on_cases(
                 .filter(own.field(bookings::case_id).eq_any(ids))
                 .select(own.field(bookings::sitting_id))
         };
-        let rows = rows!(conn, council;
+        let rows = rows!(conn, council, among ids;
             among!(cases::id, ids),
             wanted(),
             panel_members::person_ref.is_not_null(),

@@ -40,6 +40,21 @@ on_both_databases!(
         assert_eq!(listed["items"].as_array().map(Vec::len), Some(1));
     }
 
+    async fn equal_requests_that_race_make_one_booking(database: &TestDatabase) {
+        let day = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
+        let sittings = day.make_sittings("2026-03-01", "2026-03-31").await;
+        let body = booking(&case(&day, "CH-1").await, &sittings[0].1, "permanent_fostering_match");
+        let book = |body| day.post(Role::PanelAdministrator, "/bookings", body).key("once").send();
+        let answers = futures_util::future::join_all([&body; 6].map(book)).await;
+        for answer in &answers {
+            assert_eq!((answer.status, &answer.text), (201, &answers[0].text));
+        }
+        let other = booking(&case(&day, "CH-2").await, &sittings[0].1, "permanent_fostering_match");
+        book(&other).await.problem(422, "key_reused");
+        let listed = day.get(Role::PanelAdministrator, "/bookings").ok().await;
+        assert_eq!(listed["items"].as_array().map(Vec::len), Some(1));
+    }
+
     async fn concurrent_job_runs_do_each_task_once(database: &TestDatabase) {
         let first = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sittings = first.make_sittings("2026-03-01", "2026-03-31").await;

@@ -4,7 +4,7 @@ use chrono::{DateTime, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_core::identifier::owned_id;
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::values::Reason;
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
@@ -158,9 +158,9 @@ async fn grant_case_access(
     let (person, is_known) = found.into_iter().next().unwrap_or((text, false));
     let new = (NewAccess { person, reason, until_at, excluded }, loan.map(Into::into));
     let answer = answer(&caller.council, is_known);
-    let once = once(&key, &caller, answer.clone());
+    let (once, created) = once(&key, &caller, answer);
     let made = service::grant(who.services(), &caller, id, new, once).await?;
-    created(made, answer)
+    created(made)
 }
 
 /// List access to restricted cases
@@ -218,8 +218,8 @@ async fn take_emergency_access(
     let caller = who.caller();
     let EmergencyAccess { reference, reason } = body.0;
     let answer = answer(&caller.council, true);
-    let once = once(&key, &caller, answer.clone());
-    created(emergency::take(who.services(), &caller, reference, reason, once).await?, answer)
+    let (once, created) = once(&key, &caller, answer);
+    created(emergency::take(who.services(), &caller, reference, reason, once).await?)
 }
 
 fn answer(

@@ -3,7 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
-use permanence_http::outcome::{admits, created, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::values::Reason;
 use permanence_http::{
     Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page, Path, Query, Reply,
@@ -111,8 +111,8 @@ async fn create_hold(
     let answer = move |hold: &Hold| {
         Ok(Created::new(HoldView::new(hold, today), location.clone(), hold.version))
     };
-    let once = once(&key, &caller, answer.clone());
-    created(service::place(who.services(), &caller, new, once).await?, answer)
+    let (once, created) = once(&key, &caller, answer);
+    created(service::place(who.services(), &caller, new, once).await?)
 }
 
 /// List holds

@@ -107,7 +107,7 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
             ("my tasks", 60, 58, 2133),
             ("agenda", 12, 11, 0),
             ("overview", 29, 15, 114),
-            ("booking", 13, 9, 711),
+            ("booking", 12, 8, 711),
         ],
     )
     .await;
@@ -123,7 +123,7 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
             ("my tasks", 87, 97, 3996),
             ("agenda", 13, 15, 0),
             ("overview", 30, 16, 0),
-            ("booking", 13, 9, 666),
+            ("booking", 12, 8, 666),
         ],
     )
     .await;
