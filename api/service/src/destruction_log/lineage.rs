@@ -173,7 +173,7 @@ mod tests {
 
     /// Each period of the log is its name, the one that it follows, and its place. The database has `a`, from the place `1`.
     #[test]
-    fn a_period_is_a_copys_only_if_it_cannot_be_the_past() {
+    fn a_period_is_of_a_copy_only_if_it_cannot_be_the_past() {
         let id = |name: u8| format!("{name:032}").parse::<AnyId>().expect("an id");
         for (log, state, expected) in [
             ("a-1 xa1", "recovered moved", &[false, false][..]),

@@ -20,6 +20,8 @@ use crate::cli::Failure;
 use crate::cli::rulebooks::library;
 use crate::stories::{self, Book};
 
+const LOG_FILTER: &str = "error,permanence_api::plugins::handle=warn";
+
 /// Options of the command.
 #[derive(Debug, Default, Args)]
 pub struct Options {
@@ -97,6 +99,9 @@ pub(super) fn prove(
     if !letters.is_empty() {
         return Err(format!("{file}: {}", letters.join("\n")).into());
     }
+    // Only the log says why a plugin failed, or a story got a 500. Setting this fails if a log is set up already.
+    let log = tracing_subscriber::fmt().with_env_filter(LOG_FILTER).without_time();
+    let _ = log.with_writer(stderr).try_init();
     let council = Arc::new(load(compiled, options)?);
     let lacks_code = needs_code(compiled) && options.library.is_none();
     let examples = match lacks_code {
@@ -160,9 +165,6 @@ fn run_stories(book: Book, options: &Options, out: &mut impl Write) -> Result<us
     if book.files.is_empty() {
         return Ok(0);
     }
-    // The cause of a response with status 500 is only in the server's log. Setting this fails if a log is set up already.
-    let log = tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(stderr);
-    let _ = log.try_init();
     let lists_unproved = book.only.is_none() && options.details;
     let Some(report) = stories::run(&[book], options.verbose)?.pop() else { return Ok(0) };
     for outcome in &report.outcomes {

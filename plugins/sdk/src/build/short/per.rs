@@ -152,10 +152,8 @@ impl Expansion<'_> {
         if !is_match || window.per == Per::LegalStatus {
             asked.extend(by_date.clone());
         }
-        if !is_match
-            && !window.is_by_first_day
-            && !(hearings.is_agreement() && window.per == Per::TimeInCare)
-        {
+        let may_prepare_admission = hearings.is_agreement() && window.per == Per::TimeInCare;
+        if !(is_match || window.is_by_first_day || may_prepare_admission) {
             let fact = json!({ "type": "boolean", "means": "A hearing shortly before a span counts for it." });
             self.implied_fact(BY_DATE, Node::from_json(fact, &source.at));
             let is_old = json!({ "fact": BY_DATE, "absent": false });

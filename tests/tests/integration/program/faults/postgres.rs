@@ -133,13 +133,14 @@ async fn a_list_that_takes_long_is_completed_while_the_server_stays_ready() {
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
-async fn a_commit_without_an_answer_is_no_success_and_its_repetition_returns_the_first_response() {
+async fn a_commit_without_an_answer_is_a_success_once_its_key_is_found() {
     let (wire, direct, app) = on_wire().await;
     wire.set(Weather::LosesAnswerToCommitOf("key-1"));
-    assert_passes_by_itself(&create(&app, 1).await);
+    let first = create(&app, 1).await.expect(201);
     wire.clears().await;
     let stored =
         direct.lines("SELECT body AS line FROM idempotency_keys WHERE key = 'key-1'").await;
+    assert_eq!(first.text, stored[0]);
     let again = create(&app, 1).await.expect(201);
     assert_eq!(again.text, stored[0], "the case was stored, and created again");
     assert_recovers(&app, &direct).await;

@@ -24,7 +24,7 @@ async fn documented(program: &str, database: &TestDatabase, folder: &Path, reads
         include_str!("../../../../../docs/operations.md"),
         include_str!("../../../../../docs/restoring.md")
     );
-    let lines = manual.lines().filter_map(|line| line.strip_prefix("$ "));
+    let lines = manual.lines().filter_map(|line| line.trim_start().strip_prefix("$ "));
     let commands: Vec<_> = lines.skip_while(|line| !line.starts_with(program)).take(2).collect();
     assert_eq!(commands.len(), 2, "the manual has no {program}");
     let script = commands.join("\n").replace(READS, reads.to_str().expect("a path"));

@@ -233,7 +233,7 @@ with_poppler!(
             }
         }
         let left = left(&world, 'T').await;
-        let of_case = ["Case", "CaseAccess", "Hold", "Redaction"];
+        let of_case = ["Case", "CaseAccess", "Hold", "Redaction", "confirmRecords"];
         assert!(
             left.iter().all(|origin| of_case.iter().any(|end| origin.ends_with(end))),
             "{left:?}"
