@@ -120,6 +120,11 @@ impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for AsArray<Q> {
         out.push_sql(") AS element)");
         Ok(())
     }
+
+    /// A tuple asks this of each member, which by default walks the whole query again.
+    fn is_noop(&self, _: &Pg) -> QueryResult<bool> {
+        Ok(false)
+    }
 }
 
 /// A row in such an array. A damaged row gives the same error as in a query of its own.

@@ -39,19 +39,22 @@ impl Pilot {
                 continue;
             };
             // The administrator covers for a holder until that person has first worked here.
-            let is_covered =
-                !self.have_worked.contains(owner) && people.last() == Some(&Administrator);
+            let holders = match people.split_last() {
+                Some((Administrator, all))
+                    if all.iter().any(|it| !self.have_worked.contains(it)) =>
+                {
+                    all
+                }
+                _ => &people,
+            };
             // Where a case names no one, the holders of a post share its tasks.
-            let is_shared = !people.contains(&Administrator)
+            let is_shared = !holders.contains(&Administrator)
                 && !["social_worker", "team_manager", "panel_chair"]
                     .contains(&text(&task["responsibleRole"]));
             if task["openDays"].as_u64() > Some(MAX_OPEN_DAYS) {
                 self.report.add(Problem::Lingers, code, id, &row["nextOperation"]);
             }
-            if people.len() - usize::from(is_covered) > 1
-                && !is_shared
-                && task["caseId"].is_string()
-            {
+            if holders.len() > 1 && !is_shared && task["caseId"].is_string() {
                 self.report.add(
                     Problem::SeveralOwners,
                     code,

@@ -154,7 +154,7 @@ fn is_signature(context: &CouncilContext, task: &FollowUp) -> bool {
 }
 
 /// The permission for the operation that one of the server's own tasks asks for.
-fn right_for_work(task: &FollowUp) -> Option<Right> {
+pub(crate) fn right_for_work(task: &FollowUp) -> Option<Right> {
     Some(match task.details().operation?.as_str() {
         "updateCase" => Right::CasesWrite,
         "recordLegalAdvice" => Right::LegalAdvice,

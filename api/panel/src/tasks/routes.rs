@@ -17,6 +17,7 @@ use super::service;
 use super::service::Task;
 use super::views_schema::schema;
 use crate::decisions::ratification::steps_to_ratify;
+use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     CHECK_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, FollowUpState,
@@ -175,7 +176,9 @@ async fn list_tasks(
         } else if to_draft.contains(&task.follow_up.id) {
             "draftMinutes".clone_into(&mut view.next_operation);
         }
-        let only_completes = !completes_all
+        let lacks_right =
+            right_for_work(&task.follow_up).is_some_and(|it| !context.caller.rights.has(it));
+        let only_completes = (!completes_all || lacks_right)
             && task.follow_up.status == FollowUpState::Open
             && offers.is_own(&task.follow_up)
             && !(task.follow_up.code == *GIVE_ADVICE

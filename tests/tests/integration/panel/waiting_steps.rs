@@ -101,6 +101,12 @@ on_both_databases!(
         let manager = day.by(Role::TeamManager);
         let task = own_tasks(&manager, "approve_paper").await.remove(0);
         assert_eq!(task["followUp"]["details"]["documents"], json!([document]));
+        assert_eq!(task["nextOperation"], "submitPaperwork");
+        // A holder of the post whose role cannot submit papers approves by completing the task.
+        let holder = json!({ "reference": "chair-2", "name": "Odile Quaver", "kind": "staff", "roles": ["team_manager"] });
+        day.by(Role::HeadOfService).post("/people", holder).created().await;
+        let chair = day.app.user("bradford", "chair-2", Role::PanelChair, &[]);
+        assert_eq!(own_tasks(&chair, "approve_paper").await[0]["nextOperation"], "completeTask");
         let approval = json!({ "document": document, "approvals": ["team_manager"] });
         let view = manager.post(&format!("{path}/papers"), approval).created().await;
         assert_eq!(view["checklist"][0]["awaits"], Value::Null);
