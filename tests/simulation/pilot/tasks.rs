@@ -152,6 +152,10 @@ impl Pilot {
                 let Some(request) = self.request_of(task).await? else { return Ok(None) };
                 self.book(owner, &task["caseId"], &request).await?
             }
+            "reopenCase" => {
+                let path = format!("/cases/{}/reopening", text(&task["caseId"]));
+                self.attempt(owner, &path, json!({ "reason": "The panel must ratify." })).await?
+            }
             // The sitting ratifies an urgent decision.
             "recordDecision" if task["bookingId"].is_null() => return Ok(None),
             "recordDecision" => self.decide(owner, &booking).await?,

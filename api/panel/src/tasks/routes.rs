@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_cases::record::CaseStatus;
 use permanence_core::contract::code::RATIFY;
 use permanence_core::contract::code::task::GIVE_ADVICE;
 use permanence_core::contract::tasks::{is_done_by_booking, request_to_book};
@@ -172,7 +173,10 @@ async fn list_tasks(
     let view = |task: &Task| {
         let mut view = TaskView::new(policy, task, today, &names, &offers);
         if to_book.contains(&task.follow_up.id) {
-            "createBooking".clone_into(&mut view.next_operation);
+            // A ratification outlasts the time in care, and a closed case cannot be booked.
+            let is_closed = task.case.as_ref().is_some_and(|it| it.status == CaseStatus::Closed);
+            let step = if is_closed { "reopenCase" } else { "createBooking" };
+            step.clone_into(&mut view.next_operation);
         } else if to_draft.contains(&task.follow_up.id) {
             "draftMinutes".clone_into(&mut view.next_operation);
         }

@@ -264,6 +264,35 @@ on_both_databases!(
         assert!(!overdue(&app).await && tasks(&clerk, "ratify_urgent_decision").await.is_empty());
     }
 
+    async fn a_closed_case_is_reopened_before_its_ratification_is_booked(database: &TestDatabase) {
+        let on = async |day: &str| {
+            TestApp::with(database.clone(), councils(), &format!("{day}T15:00:00Z"), &[]).await
+        };
+        let app = on("2026-03-02").await;
+        let clerk = app.client("bradford", Role::PanelAdministrator);
+        let case = clerk.case("CH-1").id().await;
+        let urgent = json!({ "caseId": case, "requestType": MATCH, "outcome": "approved", "rationale": "It cannot wait." });
+        app.client("bradford", Role::HeadOfService)
+            .post("/urgent-decisions", urgent)
+            .created()
+            .await;
+        assert_eq!(tasks(&clerk, "ratify_urgent_decision").await.len(), 1);
+
+        let app = on("2026-03-06").await;
+        let clerk = app.client("bradford", Role::PanelAdministrator).any_version();
+        let step = async || {
+            let own = clerk.get("/tasks?mine=true&code=ratify_urgent_decision").items().await;
+            text(&own[0]["nextOperation"])
+        };
+        clerk.put(&format!("/cases/{case}/closure"), json!({ "reason": "Left care." })).ok().await;
+        assert_eq!(step().await, "reopenCase");
+        let reason = json!({ "reason": "The panel must ratify." });
+        clerk.post(&format!("/cases/{case}/reopening"), reason).ok().await;
+        assert_eq!(step().await, "createBooking");
+        clerk.booking(&case, &clerk.sitting("2026-03-24").id().await, MATCH).create().await;
+        assert!(tasks(&clerk, "ratify_urgent_decision").await.is_empty());
+    }
+
     async fn booking_a_restricted_child_asks_at_once_to_admit_the_panel(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         appoint(&day, "chair", "2026-03-02", None).await;
