@@ -156,7 +156,7 @@ pub fn of(case: &Case) -> Vec<CasePerson> {
 pub fn on_day(mut people: Vec<CasePerson>, day: NaiveDate) -> Vec<CasePerson> {
     people.retain(|it| it.from <= Some(day));
     let is_replaced = |one: &CasePerson| {
-        !one.is_carer() && people.iter().any(|it| it.role == one.role && it.from > one.from)
+        people.iter().any(|it| it.role == one.role && it.from > one.from) && !one.is_carer()
     };
     people.iter().filter(|one| !is_replaced(one)).cloned().collect()
 }
