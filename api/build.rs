@@ -1,4 +1,4 @@
-//! Puts the SDK into the program for `permanence plugin new`, and packs the program's relocations where the C library supports that.
+//! Puts the SDK into the program for `permanence plugin new`, and sets the options of the linker.
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -24,6 +24,10 @@ fn main() -> Outcome<()> {
     println!("cargo::rerun-if-changed=build.rs");
     if reads_packed_relocations() {
         println!("cargo::rustc-link-arg-bins=-Wl,-z,pack-relative-relocs");
+    }
+    // Windows would give the main thread 1 MiB of stack, and the commands are tested with the 8 MiB of Linux.
+    if env::var("TARGET")?.ends_with("windows-gnu") {
+        println!("cargo::rustc-link-arg-bins=-Wl,--stack,{}", 8 << 20);
     }
     // The archive has each name and each text, followed by a zero byte.
     let mut archive = ZlibEncoder::new(Vec::new(), Compression::best());

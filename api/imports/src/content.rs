@@ -2,10 +2,9 @@
 //!
 //! A whole file is never held in memory.
 
-use std::fs::{DirBuilder, File};
+use std::fs::File;
 use std::io;
 use std::io::Write as _;
-use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
 use base64::Engine as _;
@@ -284,8 +283,7 @@ impl Folder {
         if path.exists() {
             std::fs::remove_dir_all(&path)?;
         }
-        let mut builder = DirBuilder::new();
-        builder.mode(0o700).create(&path)?;
+        permanence_os::files::private_folder_builder().create(&path)?;
         Ok(Self(path))
     }
 

@@ -7,14 +7,14 @@ mod series;
 mod tar;
 
 use std::fs;
-use std::fs::{File, Permissions};
+use std::fs::File;
 use std::io::{ErrorKind, Write};
 use std::num::NonZeroUsize;
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use chrono::{DateTime, TimeDelta, Utc};
 use clap::Args;
+use permanence_os::files;
 use permanence_service::config::Config;
 use permanence_store::audit::recovery::recovery_record_in_txn;
 use permanence_store::causes::with_causes;
@@ -184,7 +184,7 @@ fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), F
         std::io::copy(&mut journal, &mut file)?;
         file.sync_all()?;
     }
-    Ok(File::open(folder)?.sync_all()?)
+    Ok(files::sync(folder)?)
 }
 
 /// Puts a backup in the place of the configured database, and verifies its audit trail.
@@ -312,7 +312,7 @@ fn aside(paths: [&Path; 2], mut time: DateTime<Utc>) -> [PathBuf; 2] {
 
 /// Only the owner can change a mode, and the restore must not stop half way for that.
 fn make_private(path: &Path, mode: u32, out: &mut impl Write) -> std::io::Result<()> {
-    fs::set_permissions(path, Permissions::from_mode(mode))
+    files::set_mode(path, mode)
         .or_else(|cause| writeln!(out, "Warning: {} keeps its mode: {cause}.", path.display()))
 }
 

@@ -5,15 +5,12 @@
 
 use std::fs::File;
 use std::io;
-use std::os::fd::AsFd as _;
-use std::os::unix::process::{CommandExt as _, ExitStatusExt as _};
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{ExitStatus, Stdio};
 use std::sync::{Mutex, PoisonError};
 
+use permanence_os::process::{self, is_at_limit};
 use permanence_pages::{Omission, append_paper};
 use permanence_returns::{Conversion, convert_workbook};
-use rustix::process::{Resource, Rlimit, Signal, getrlimit, setrlimit};
-use tokio::signal::unix::{SignalKind, signal};
 
 use super::Failure;
 
@@ -42,7 +39,9 @@ pub(super) fn append_in_child(paper: File, pack: File, first: u32) -> io::Result
     match in_child(&["append-paper", &first.to_string()], paper, pack)? {
         status if status.success() => Ok(None),
         status if is_at_limit(status) => Ok(Some(Omission::TooLarge)),
-        status if status.code().is_none_or(|code| code == PANIC) => Ok(Some(Omission::Damaged)),
+        status if status.code() == Some(PANIC) || process::crash(status).is_some() => {
+            Ok(Some(Omission::Damaged))
+        }
         status => {
             Err(io::Error::other(format!("the process that reads a paper ended with {status}")))
         }
@@ -51,26 +50,15 @@ pub(super) fn append_in_child(paper: File, pack: File, first: u32) -> io::Result
 
 /// Starts the process and waits for its end.
 fn in_child(arguments: &[&str], input: File, output: File) -> io::Result<ExitStatus> {
-    // On Linux this path is the running program even after an upgrade has replaced its file.
-    let program =
-        if cfg!(target_os = "linux") { "/proc/self/exe".into() } else { std::env::current_exe()? };
-    Command::new(program)
-        .arg0("permanence")
+    process::isolate(&mut process::own_program()?)
         .args(arguments)
-        .env_clear()
         // By default the allocator reserves 1 GiB at the start, which a limit that is set later does not take back.
         .env("MIMALLOC_ARENA_RESERVE", "0")
-        .process_group(0)
         .stdin(input)
         .stdout(output)
         // The message of a panic can contain a part of the file.
         .stderr(Stdio::null())
         .status()
-}
-
-/// A failed allocation aborts; the kernel kills a process whose time is over.
-fn is_at_limit(status: ExitStatus) -> bool {
-    [Signal::ABORT, Signal::KILL].map(|signal| Some(signal.as_raw())).contains(&status.signal())
 }
 
 pub(super) fn workbook() -> Result<(), Failure> {
@@ -82,16 +70,6 @@ pub(super) fn paper(first: u32) -> Result<(), Failure> {
 }
 
 fn limited(seconds: u64, work: impl FnOnce(File, File) -> io::Result<()>) -> Result<(), Failure> {
-    for (resource, limit) in
-        [(Resource::Core, 0), (Resource::Data, MAX_BYTES), (Resource::Cpu, seconds)]
-    {
-        let limit = Some(getrlimit(resource).maximum.map_or(limit, |maximum| maximum.min(limit)));
-        setrlimit(resource, Rlimit { current: limit, maximum: limit })?;
-    }
-    // A service manager sends SIGTERM to all processes of the server. If this one ended, the import would fail and not resume.
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
-    let _ignored = runtime.block_on(async { signal(SignalKind::terminate()) })?;
-    let input = io::stdin().as_fd().try_clone_to_owned()?;
-    let output = io::stdout().as_fd().try_clone_to_owned()?;
-    Ok(work(input.into(), output.into())?)
+    process::limit_self(MAX_BYTES, seconds)?;
+    Ok(work(process::input_file()?, process::output_file()?)?)
 }

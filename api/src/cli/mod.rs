@@ -36,7 +36,6 @@ use clap::{Parser, Subcommand};
 use permanence_service::config::{Config, ConfigError};
 use permanence_store::causes::with_causes;
 use permanence_store::migrations::FORMAT;
-use tokio::signal::unix::{SignalKind, signal};
 
 use self::rulebooks::Rulebooks;
 
@@ -145,21 +144,13 @@ fn runtime() -> std::io::Result<tokio::runtime::Runtime> {
 
 /// Takes over the signals that would end the process. The returned future is ready at the first of them.
 fn stop_signal(runtime: &tokio::runtime::Runtime) -> std::io::Result<impl Future + Send + use<>> {
-    let listen = |kind: SignalKind| runtime.block_on(async { signal(kind) });
-    let mut interrupt = listen(SignalKind::interrupt())?;
-    let mut terminate = listen(SignalKind::terminate())?;
-    let mut hangup = listen(SignalKind::hangup())?;
-    Ok(async move {
-        tokio::select! {
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-            _ = hangup.recv() => {}
-        }
-    })
+    let _inside = runtime.enter();
+    permanence_os::signals::stop()
 }
 
 pub fn main() -> ExitCode {
-    let cli = Cli::try_parse().unwrap_or_else(|error| hints::with_token_tip(error).exit());
+    let cli = Cli::try_parse_from(permanence_os::process::begin())
+        .unwrap_or_else(|error| hints::with_token_tip(error).exit());
     permanence_returns::isolate_workbooks(isolated::convert_in_child);
     permanence_pages::isolate_papers(isolated::append_in_child);
     match run(&cli) {

@@ -2,7 +2,6 @@
 //! also uses it to check libraries in a child process.
 
 use std::io::Write;
-use std::os::fd::AsFd;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
@@ -104,7 +103,7 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
             Ok(())
         }
         Command::Probe { name, check } => {
-            let library = std::io::stdin().as_fd().try_clone_to_owned()?;
+            let library = permanence_os::process::input_file()?.into();
             probe::answer_with(library, name, *check, rulebook_errors);
             Ok(())
         }

@@ -2,21 +2,21 @@
 
 use actix_web::web;
 use permanence_host::plugins;
+use permanence_os::signals::Reloads;
 use permanence_service::config::{Config, ConfigError};
 use permanence_service::{Services, rules};
 use permanence_store::causes::with_causes;
-use tokio::signal::unix::Signal;
 
 use super::{Failure, rulebooks};
 
 /// Reloads at each signal. Signals that arrive during a reload cause one more.
 pub(super) async fn on_signal(
-    mut hangup: Signal,
+    mut hangup: Reloads,
     services: Services,
     started_with: Config,
     read: impl Fn() -> Result<Config, ConfigError>,
 ) {
-    while hangup.recv().await.is_some() {
+    while hangup.is_asked().await {
         let outcome = async { reload(&services, &started_with, read()?).await }.await;
         services.reloads.note(outcome.is_err());
         match outcome {

@@ -24,6 +24,7 @@ use permanence_drift::weekly::page::{NameStyle, PageOne};
 use permanence_drift::weekly::snapshot::Snapshot;
 use permanence_imports::record::ImportIssue;
 use permanence_imports::summary::{counted, place};
+use permanence_os::files::is_held_open;
 use permanence_returns::report::Section;
 use permanence_returns::{PlanReading, PlanText, is_majority, is_many};
 use permanence_service::config::Config;
@@ -121,7 +122,12 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
         // Find out before the work that it cannot be saved.
         tempfile::tempfile_in(output.folder()).map_err(|cause| output.unwritable(&cause))?;
     }
+    refuse_open_files(&options.out)?;
     let earlier = earlier::read_all(&options.since)?;
+    for file in earlier.iter().flat_map(|it| &it.files).filter(|it| is_held_open(it)) {
+        let warning = "is open in another program; notes that are not saved yet are not read";
+        writeln!(std::io::stderr(), "{} {warning}.", file.display())?;
+    }
     for output in options.out.iter().filter(|it| matches!(it.format, Format::Workbook)) {
         earlier::keep_notes(&output.path, earlier.as_ref())?;
     }
@@ -146,6 +152,7 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
         files.push((output, file));
     }
     // An earlier report is replaced only by a complete one.
+    refuse_open_files(&options.out)?;
     for (output, file) in files {
         file.persist(&output.path).map_err(|failed| output.unwritable(&failed.error))?;
     }
@@ -171,6 +178,15 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
         "Written to {}.",
         options.out.iter().map(|it| it.path.display()).join(" and ")
     )?)
+}
+
+/// Windows cannot replace an open file, and a workbook may have notes that are not saved yet.
+fn refuse_open_files(outputs: &[Output]) -> Result<(), String> {
+    let Some(open) = outputs.iter().find(|it| is_held_open(&it.path)) else { return Ok(()) };
+    Err(format!(
+        "--out: {} is open in another program, such as Excel; nothing was written. Save and close it, then run this command again",
+        open.path.display()
+    ))
 }
 
 /// The children of each cause, in one line.

@@ -1,5 +1,6 @@
 //! The councils of a command: those of the configuration, or the files of `--rulebook`.
 
+use std::env::consts::{DLL_PREFIX, DLL_SUFFIX};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -99,7 +100,9 @@ pub(super) fn library(text: &str) -> Result<LibraryConfig, String> {
     let file =
         Path::new(text).canonicalize().map_err(|cause| format!("it cannot be read: {cause}"))?;
     if FileKind::of(&file) != FileKind::Library {
-        return Err("expected a library, such as libpermanence_council_anytown.so".into());
+        return Err(format!(
+            "expected a library, such as {DLL_PREFIX}permanence_council_anytown{DLL_SUFFIX}"
+        ));
     }
     let opened = file::open(&file, Trust::development(), None)
         .map_err(|problems| problems.iter().join("; "))?;

@@ -90,9 +90,7 @@ pub(super) fn run(
         format!("port {port} of {host} cannot be used ({cause}); `--port 0` takes a free one")
     })?;
     let council = council(options, &config)?;
-    let folder = tempfile::Builder::new().prefix("permanence-sandbox-").tempdir();
-    let folder = folder
-        .map_err(|cause| format!("no temporary folder can be created ({cause}); set TMPDIR"))?;
+    let folder = permanence_os::temporary_folder("sandbox")?;
     let setup = Setup::new(config, council, folder.path(), options)?;
     system.block_on(async {
         tokio::select! {

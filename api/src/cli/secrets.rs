@@ -1,7 +1,6 @@
 //! `permanence secrets`, and what the start of the server and `config check` do to protect secrets and files.
 
 use std::io::Write;
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -104,7 +103,7 @@ pub(super) fn open_files(config: &Config) -> Vec<String> {
         files.extend(["", "-wal", "-shm"].map(beside));
     }
     let warning = |(file, (bits, cure)): (PathBuf, (u32, &str))| {
-        let mode = file.metadata().ok()?.permissions().mode() & 0o777;
+        let mode = permanence_os::files::mode(&file.metadata().ok()?)?;
         let file = file.display();
         (mode & bits != 0).then(|| {
             format!("other users can open {file} (mode {mode:04o}); unless they need it, run chmod {cure} on it")

@@ -5,8 +5,8 @@ use std::net::TcpListener;
 use permanence_events::mail::Mailer;
 use permanence_http::app::{AppState, StartError};
 use permanence_imports::service::release_all;
+use permanence_os::signals::Reloads;
 use permanence_service::config::{Config, ConfigError, LogFormat};
-use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
 use super::rulebooks::compile;
@@ -37,7 +37,7 @@ pub(super) fn run_with(
     }
     actix_web::rt::System::new().block_on(async {
         // First, because the signal would end the process while it starts.
-        let hangup = signal(SignalKind::hangup())?;
+        let hangup = Reloads::listen()?;
         let listener = TcpListener::bind((config.server.host.as_str(), config.server.port))
             .map_err(StartError::Io)?;
         let address = listener.local_addr()?;

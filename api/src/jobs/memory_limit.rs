@@ -3,6 +3,7 @@
 use std::io;
 use std::time::Duration;
 
+use permanence_os::machine::used_memory_kib;
 use permanence_service::{Services, return_free_memory};
 
 /// A variable, because a new key of the configuration would break Rust code that builds one.
@@ -28,7 +29,7 @@ impl MemoryLimit {
         let mib = text.to_str().and_then(|text| text.parse().ok()).filter(|mib| *mib > 0);
         let mib =
             mib.ok_or_else(|| invalid("must be a whole number of MiB above 0, such as 512"))?;
-        used_kib().ok_or_else(|| invalid("needs Linux, with /proc/self/status"))?;
+        used_memory_kib().ok_or_else(|| invalid("needs Linux, with /proc/self/status"))?;
         Ok(Some(Self { mib }))
     }
 
@@ -58,12 +59,6 @@ impl MemoryLimit {
     }
 
     fn is_above(self, percent: u64) -> bool {
-        used_kib().is_some_and(|used| used > u64::from(self.mib) * 1024 * percent / 100)
+        used_memory_kib().is_some_and(|used| used > u64::from(self.mib) * 1024 * percent / 100)
     }
-}
-
-/// The resident memory without mapped files, such as the program and an SQLite database: the kernel drops those by itself.
-fn used_kib() -> Option<u64> {
-    let status = std::fs::read_to_string("/proc/self/status").ok()?;
-    status.split_once("RssAnon:")?.1.split_whitespace().next()?.parse().ok()
 }

@@ -26,9 +26,9 @@ use std::{fs, io, thread};
 use permanence_core::ClauseId;
 use permanence_core::story::{Claims, Standing, standings};
 use permanence_host::plugins::Council;
+use permanence_os::{files, signals};
 use permanence_store::migrations;
 use tempfile::TempDir;
-use tokio::signal::unix::{SignalKind, signal};
 
 use play::Run;
 use script::Story;
@@ -234,15 +234,13 @@ fn run_story(job: &Job<'_>, verbose: bool, run: Run<'_>) -> Result<Outcome, Stri
     let folder = temporary_folder()?;
     let played: Result<(), String> = actix_web::rt::System::new().block_on(async {
         // The server takes over these signals, so without this they would end one story and not the command.
-        let mut interrupt = signal(SignalKind::interrupt()).map_err(|cause| cause.to_string())?;
-        let mut terminate = signal(SignalKind::terminate()).map_err(|cause| cause.to_string())?;
+        let interrupt = signals::interrupt().map_err(|cause| cause.to_string())?;
         let stage = Stage::open(book, &url, folder.path(), now)
             .await
             .map_err(|cause| format!("the server for a story does not start: {cause}"))?;
         let ended = tokio::select! {
             () = play::play(&stage, steps, verbose, run, &mut outcome) => true,
-            _ = interrupt.recv() => false,
-            _ = terminate.recv() => false,
+            () = interrupt => false,
         };
         stage.close().await;
         if ended { Ok(()) } else { Err("interrupted".to_owned()) }
@@ -271,10 +269,9 @@ fn name_of(file: &Path) -> Option<String> {
 
 /// A folder in memory if the system has one, because SQLite waits for the disk at every commit.
 fn temporary_folder() -> Result<TempDir, String> {
-    let mut builder = tempfile::Builder::new();
-    builder.prefix("permanence-story-");
-    builder
-        .tempdir_in("/dev/shm")
-        .or_else(|_| builder.tempdir())
-        .map_err(|cause| format!("no temporary folder can be created ({cause}); set TMPDIR"))
+    let create = |folder: &str| permanence_os::temporary_folder_in(Path::new(folder), "story").ok();
+    let in_memory = files::MEMORY_FOLDER.and_then(create);
+    in_memory
+        .map_or_else(|| permanence_os::temporary_folder("story"), Ok)
+        .map_err(|it| it.to_string())
 }

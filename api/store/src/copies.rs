@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
+use permanence_os::files;
 
 use super::migrations::folder_of;
 use super::sqlite::{self, RESTORED, SqliteConn};
@@ -89,7 +90,7 @@ pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<Pat
         }
     }
     rename(&fresh, database)?;
-    File::open(folder_of(database))?.sync_all()?;
+    files::sync(folder_of(database))?;
     Ok(former)
 }
 
@@ -107,7 +108,7 @@ fn finish(copy: &Path) -> Result<(), StoreError> {
     let mut conn = SqliteConnection::establish(text(copy)?).map_err(StoreError::unavailable)?;
     conn.batch_execute(RESTORED)?;
     drop(conn);
-    Ok(File::open(copy)?.sync_all()?)
+    Ok(files::sync(copy)?)
 }
 
 /// Moves the log into the database and removes it, which SQLite only does if nobody else has the database open.

@@ -1,11 +1,11 @@
 //! Tells a database from its copies by where it is.
 
-use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::UNIX_EPOCH;
 
 use diesel::dsl::sql;
 use diesel::sql_types::Text;
+use permanence_os::{files, machine};
 use sha2::{Digest as _, Sha256};
 
 use crate::conn::on;
@@ -33,7 +33,11 @@ impl Store {
                 let created = file.created().ok().and_then(|it| it.duration_since(UNIX_EPOCH).ok());
                 (
                     address_of(&pool.path)?,
-                    format!("{} {}", file.ino(), created.unwrap_or_default().as_nanos()),
+                    format!(
+                        "{} {}",
+                        files::id_at(&pool.path)?.number,
+                        created.unwrap_or_default().as_nanos()
+                    ),
                 )
             }
         };
@@ -43,9 +47,7 @@ impl Store {
 
 /// A digest of a file's machine and path.
 pub fn address_of(file: &Path) -> std::io::Result<String> {
-    // A container has no id.
-    let machine = std::fs::read_to_string("/etc/machine-id").unwrap_or_default();
-    Ok(digest(&format!("{machine} {}", file.canonicalize()?.display())))
+    Ok(digest(&format!("{} {}", machine::id(), file.canonicalize()?.display())))
 }
 
 impl Location {

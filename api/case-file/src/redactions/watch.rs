@@ -3,7 +3,6 @@
 //! It applies whatever protects, at the start and later. Whatever opens or destroys raises an alert.
 
 use std::collections::BTreeMap;
-use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
@@ -81,7 +80,7 @@ pub async fn forever(services: Services) {
             // A network folder can hang.
             let file =
                 tokio::task::spawn_blocking(move || path.metadata().ok()).await.ok().flatten();
-            let stamp = file.map(|it| (it.len(), it.ctime(), it.ctime_nsec()));
+            let stamp = file.map(|it| (it.len(), permanence_os::files::change_stamp(&it)));
             let has_alert =
                 services.logs().with(council, |it| it.alerts.is_failing || it.alerts.waiting > 0);
             let pause = if has_alert || stamp.is_none() {

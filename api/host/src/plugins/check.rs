@@ -3,7 +3,6 @@
 //! Each check runs in a separate child process, so that a crash does not affect the others.
 
 use std::fmt::Display;
-use std::os::fd::OwnedFd;
 use std::time::{Duration, Instant};
 
 use chrono::{Days, NaiveDate};
@@ -11,6 +10,8 @@ use itertools::Itertools as _;
 use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply};
 use permanence_core::rulebook::{CouncilPolicy, Mistake, Policy, Rule, mistakes};
 use permanence_core::{Capability, ClauseId, Code};
+use permanence_os::files::Descriptor;
+use permanence_os::library::Platform;
 use permanence_plugin_abi::{BATCH_LIMIT, operation, status};
 use serde_json::{Map, Value};
 
@@ -18,7 +19,6 @@ use super::digest::Digest;
 use super::failure::ErrorBody;
 use super::library::{CallFailure, Instance, Library};
 use super::load::{Inspected, inspect};
-use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 use super::rulebook;
 
@@ -116,7 +116,7 @@ impl Check {
     /// [`Check::Loads`] the code of the council, and for [`Check::Warnings`] one line for each.
     pub(super) fn perform(
         self,
-        file: OwnedFd,
+        file: Descriptor,
         name: &str,
         also: fn(&Policy) -> Vec<String>,
     ) -> Outcome {

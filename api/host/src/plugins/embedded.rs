@@ -6,10 +6,10 @@
 use std::io::Seek as _;
 
 use flate2::read::ZlibDecoder;
+use permanence_os::library::Platform;
 
 use super::digest::Digest;
 use super::file::CheckedFile;
-use super::platform::Platform;
 
 /// Packed by `build.rs`. It is empty in a checkout, where the libraries lie beside the program.
 pub(super) static EMBEDDED: &[EmbeddedLibrary] =

@@ -1,17 +1,17 @@
 //! Runs all checks of a library or a rulebook file, for developers and operators.
 
 use std::fmt;
-use std::os::fd::OwnedFd;
 use std::path::Path;
 use std::time::Duration;
 
+use permanence_os::files::Descriptor;
+use permanence_os::library::Platform;
 use serde::Serialize;
 
 use super::check::{Check, warnings};
 use super::digest::Digest;
 use super::file;
 use super::file::Trust;
-use super::platform::Platform;
 use super::probe::Probe;
 use super::problem::{LoadCode, LoadProblem};
 use super::rulebook::{self, Compile, FileKind};
@@ -119,7 +119,7 @@ pub fn examine_with(path: &Path, program: &Path, compile: Option<Compile>) -> Ex
 }
 
 /// One line for each mistake in the rulebook of a file that loads.
-fn warnings_of(kind: FileKind, program: &Path, file: OwnedFd, name: &str) -> String {
+fn warnings_of(kind: FileKind, program: &Path, file: Descriptor, name: &str) -> String {
     let lines = match kind {
         FileKind::Library => {
             let probe = Probe::first_steps(program, CHECK_TIMEOUT, MAX_PROCESSOR_SECONDS);
@@ -137,7 +137,7 @@ fn warnings_of(kind: FileKind, program: &Path, file: OwnedFd, name: &str) -> Str
     lines.unwrap_or_else(|| "its rulebook could not be searched for mistakes".to_owned())
 }
 
-fn problems_of(check: Check, program: &Path, library: &OwnedFd, name: &str) -> Vec<LoadProblem> {
+fn problems_of(check: Check, program: &Path, library: &Descriptor, name: &str) -> Vec<LoadProblem> {
     let here = Probe { check, ..Probe::first_steps(program, CHECK_TIMEOUT, MAX_PROCESSOR_SECONDS) };
     let result = match check {
         Check::Elsewhere => same_elsewhere(&here, library, name),
@@ -147,10 +147,14 @@ fn problems_of(check: Check, program: &Path, library: &OwnedFd, name: &str) -> V
 }
 
 /// Compares the answers of three processes with different time zones, languages and folders.
-fn same_elsewhere(here: &Probe<'_>, library: &OwnedFd, name: &str) -> Result<(), Vec<LoadProblem>> {
+fn same_elsewhere(
+    here: &Probe<'_>,
+    library: &Descriptor,
+    name: &str,
+) -> Result<(), Vec<LoadProblem>> {
     let tokyo = Probe {
         environment: &[("TZ", "Asia/Tokyo"), ("LC_ALL", "tr_TR.UTF-8")],
-        folder: "/tmp",
+        folder: permanence_os::process::OTHER_FOLDER,
         ..*here
     };
     let apia = Probe { environment: &[("TZ", "Pacific/Apia"), ("LANG", "C")], ..*here };

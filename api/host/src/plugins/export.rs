@@ -3,16 +3,16 @@
 use std::fs;
 use std::fs::File;
 use std::io::{Error, Read, Result, Seek as _, Write as _, copy};
-use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use permanence_core::CouncilCode;
+use permanence_os::files;
+use permanence_os::library::Platform;
 
 use super::embedded::EMBEDDED;
 use super::list;
 use super::list::Listed;
 use super::load::{LoadSettings, load_on};
-use super::platform::Platform;
 use super::source::Source;
 
 pub const LIST: &str = "plugins.toml";
@@ -62,7 +62,7 @@ fn replace(path: &Path, content: &mut impl Read) -> Result<()> {
     // What an interrupted run left behind may have another owner or mode.
     let _ = fs::remove_file(&new);
     let mut file =
-        File::options().write(true).create_new(true).mode(0o644).open(&new).map_err(failed)?;
+        files::options_with_mode(0o644).write(true).create_new(true).open(&new).map_err(failed)?;
     copy(content, &mut file).map_err(failed)?;
     file.flush()?;
     file.sync_all()?;

@@ -3,15 +3,14 @@
 //! The path is resolved once, without symbolic links. Everything afterwards uses the open file descriptor, so replacing the file
 //! after the check has no effect.
 
-use std::fs::File;
-use std::io::Read as _;
-use std::os::fd::{AsFd, OwnedFd};
+use std::io::{ErrorKind, Read as _};
 use std::path::Path;
 
-use rustix::fs::{CWD, FileType, Mode, OFlags, Stat, fstat, openat};
+use permanence_os::files::Descriptor;
+use permanence_os::library::Platform;
+use permanence_os::{NotOpened, Opened, Ownership};
 
 use super::digest::Digest;
-use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
 /// A larger file is rejected before it is read.
@@ -34,7 +33,7 @@ pub struct Trust {
 #[derive(Debug)]
 pub struct CheckedFile {
     /// The open file descriptor from which the library is loaded.
-    pub descriptor: OwnedFd,
+    pub descriptor: Descriptor,
     pub digest: Digest,
     /// Missing protection, if it is only a warning.
     pub warnings: Vec<LoadProblem>,
@@ -47,7 +46,17 @@ impl Trust {
     /// The developer can own the files, and missing protection is a warning.
     #[must_use]
     pub fn development() -> Self {
-        Self { owner: Some(rustix::process::geteuid().as_raw()), only_warn: true }
+        Self { owner: permanence_os::machine::user(), only_warn: true }
+    }
+
+    /// Refuses to load where protection is required and the platform cannot give it.
+    pub(super) fn check_platform(self, platform: Platform) -> Result<(), LoadProblem> {
+        if platform == Platform::Portable && !self.only_warn {
+            let message =
+                "production mode needs the loader for Linux; on other systems use development mode";
+            return Err(LoadProblem::new(LoadCode::NotProtected, message));
+        }
+        Ok(())
     }
 }
 
@@ -66,12 +75,16 @@ pub(super) fn open_on(
     trust: Trust,
     pin: Option<Digest>,
 ) -> Result<CheckedFile, Vec<LoadProblem>> {
-    let (folder, file) = open_without_links(platform, path)?;
-    let status = stat(&file)?;
-    if FileType::from_raw_mode(status.st_mode) != FileType::RegularFile {
+    let name = path.file_name().ok_or_else(|| refused("the path does not name a file"))?;
+    let folder = path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let Opened { mut file, ownership } = platform.open(folder, name).map_err(cannot_open)?;
+    let status = file
+        .metadata()
+        .map_err(|error| refused(format!("the file cannot be examined: {error}")))?;
+    if !status.is_file() {
         return Err(refused("it is not a regular file").into());
     }
-    let size = u64::try_from(status.st_size).unwrap_or(u64::MAX);
+    let size = status.len();
     if size > MAX_LIBRARY_BYTES {
         return Err(refused(format!(
             "the file has {size} bytes; the maximum is {MAX_LIBRARY_BYTES}"
@@ -80,11 +93,16 @@ pub(super) fn open_on(
     }
 
     let mut unprotected = Vec::new();
-    check_owner_and_mode(&status, "the file", trust, &mut unprotected);
-    check_folders(platform, folder, trust, &mut unprotected)?;
+    for (height, ownership) in ownership.into_iter().enumerate() {
+        let what = match height {
+            0 => "the file".to_owned(),
+            1 => "its folder".to_owned(),
+            height => format!("the folder {} level(s) above its folder", height - 1),
+        };
+        check_owner_and_mode(ownership, &what, trust, &mut unprotected);
+    }
 
     let mut problems = if trust.only_warn { Vec::new() } else { std::mem::take(&mut unprotected) };
-    let mut file = File::from(file);
     let digest = Digest::of_all(&mut file.by_ref().take(MAX_LIBRARY_BYTES + 1))
         .map_err(|error| refused(format!("the file cannot be read: {error}")))?;
     if let Some(pin) = pin.filter(|pin| *pin != digest) {
@@ -100,84 +118,20 @@ pub(super) fn open_on(
     }
 }
 
-/// Opens the folder and then the file in it, without following symbolic links.
-fn open_without_links(platform: Platform, path: &Path) -> Result<(OwnedFd, OwnedFd), LoadProblem> {
-    let name = path.file_name().ok_or_else(|| refused("the path does not name a file"))?;
-    let parent = match path.parent() {
-        Some(parent) if !parent.as_os_str().is_empty() => parent,
-        _ => Path::new("."),
-    };
-    let folder = open_folder(platform, parent).map_err(|errno| cannot_open("its folder", errno))?;
-    // Without NONBLOCK, opening a named pipe would block until there is a writer.
-    let flags = OFlags::RDONLY | OFlags::NONBLOCK | OFlags::NOFOLLOW | OFlags::CLOEXEC;
-    let file = openat(&folder, name, flags, Mode::empty())
-        .map_err(|errno| cannot_open("the file", errno))?;
-    Ok((folder, file))
-}
-
-/// Opens one part of the path after the other, and fails with `LOOP` at a symbolic link.
-///
-/// `openat2` does this in one call, but systemd's `RestrictSUIDSGID`, some containers and older kernels do not allow it.
-fn open_folder(platform: Platform, path: &Path) -> rustix::io::Result<OwnedFd> {
-    let flags = platform.folder_flags() | OFlags::NOFOLLOW | OFlags::CLOEXEC;
-    let mut folder: Option<OwnedFd> = None;
-    for part in path {
-        let next = openat(folder.as_ref().map_or(CWD, AsFd::as_fd), part, flags, Mode::empty())?;
-        match FileType::from_raw_mode(fstat(&next)?.st_mode) {
-            FileType::Directory => folder = Some(next),
-            FileType::Symlink => return Err(rustix::io::Errno::LOOP),
-            _ => return Err(rustix::io::Errno::NOTDIR),
-        }
-    }
-    folder.ok_or(rustix::io::Errno::NOENT)
-}
-
-/// Checks the folder and every folder above it, starting from the open file descriptor.
-fn check_folders(
-    platform: Platform,
-    folder: OwnedFd,
-    trust: Trust,
-    unprotected: &mut Vec<LoadProblem>,
-) -> Result<(), LoadProblem> {
-    let mut current = folder;
-    let mut status = stat(&current)?;
-    let mut height = 0_usize;
-    loop {
-        let what = match height {
-            0 => "its folder".to_owned(),
-            height => format!("the folder {height} level(s) above its folder"),
-        };
-        check_owner_and_mode(&status, &what, trust, unprotected);
-        let flags = platform.folder_flags() | OFlags::DIRECTORY | OFlags::CLOEXEC;
-        let above = openat(&current, "..", flags, Mode::empty())
-            .map_err(|errno| cannot_open("a folder above it", errno))?;
-        let above_status = stat(&above)?;
-        if (above_status.st_dev, above_status.st_ino) == (status.st_dev, status.st_ino) {
-            return Ok(());
-        }
-        (current, status, height) = (above, above_status, height + 1);
-    }
-}
-
 /// Reports users other than the trusted owners who can change this file or folder.
 fn check_owner_and_mode(
-    status: &Stat,
+    Ownership { user: owner, mode, is_sticky }: Ownership,
     what: &str,
     trust: Trust,
     unprotected: &mut Vec<LoadProblem>,
 ) {
-    let owner = status.st_uid;
     if owner != 0 && Some(owner) != trust.owner {
         unprotected.push(LoadProblem::new(
             LoadCode::NotProtected,
             format!("{what} belongs to user {owner}, who is not trusted; it must belong to root"),
         ));
     }
-    // In a sticky folder such as /tmp, other users can add files but not replace this one.
-    let is_folder = FileType::from_raw_mode(status.st_mode) == FileType::Directory;
-    let sticky = is_folder && status.st_mode & 0o1000 != 0;
-    let mode = status.st_mode & 0o777;
-    if mode & 0o022 != 0 && !sticky {
+    if mode & 0o022 != 0 && !is_sticky {
         unprotected.push(LoadProblem::new(
             LoadCode::NotProtected,
             format!(
@@ -187,46 +141,18 @@ fn check_owner_and_mode(
     }
 }
 
-fn stat(descriptor: impl AsFd) -> Result<Stat, LoadProblem> {
-    fstat(descriptor).map_err(|errno| refused(format!("the file cannot be examined: {errno}")))
-}
-
-fn cannot_open(what: &str, errno: rustix::io::Errno) -> LoadProblem {
-    match errno {
-        rustix::io::Errno::LOOP => {
-            refused(format!("the path of {what} contains a symbolic link; use the real path"))
+fn cannot_open(why: NotOpened) -> LoadProblem {
+    refused(match why {
+        NotOpened::Link(what) => {
+            format!("the path of {what} contains a symbolic link; use the real path")
         }
-        rustix::io::Errno::NOENT => refused(format!("{what} does not exist")),
-        errno => refused(format!("{what} cannot be opened: {errno}")),
-    }
+        NotOpened::Failed(what, error) if error.kind() == ErrorKind::NotFound => {
+            format!("{what} does not exist")
+        }
+        NotOpened::Failed(what, error) => format!("{what} cannot be opened: {error}"),
+    })
 }
 
 pub(super) fn refused(message: impl Into<String>) -> LoadProblem {
     LoadProblem::new(LoadCode::FileRefused, message)
-}
-
-#[cfg(test)]
-mod tests {
-    #![allow(clippy::unwrap_used)]
-    use super::*;
-
-    #[test]
-    fn a_link_is_refused_at_any_place_of_the_path() {
-        let folder = tempfile::tempdir().unwrap();
-        let home = folder.path().canonicalize().unwrap();
-        std::fs::create_dir_all(home.join("a/b")).unwrap();
-        std::fs::write(home.join("a/b/c"), "").unwrap();
-        for (target, link) in [("a", "link"), ("b", "a/link"), ("c", "a/b/link")] {
-            std::os::unix::fs::symlink(target, home.join(link)).unwrap();
-        }
-        for platform in [Platform::NATIVE, Platform::Portable] {
-            for path in ["link/b/c", "a/link/c", "a/b/link", "link/../a/b/c"] {
-                let problem = open_without_links(platform, &home.join(path)).unwrap_err();
-                assert!(problem.message.contains("symbolic link"), "{path}: {problem}");
-            }
-            for path in [home.join("a/../a/./b/c"), "Cargo.toml".into(), "src/lib.rs".into()] {
-                assert!(open_without_links(platform, &path).is_ok(), "{}", path.display());
-            }
-        }
-    }
 }

@@ -9,10 +9,11 @@
 
 use std::ffi::c_void;
 use std::mem::{ManuallyDrop, align_of, size_of};
-use std::os::fd::OwnedFd;
 
-use libloading::os::unix::{Library as Mapped, RTLD_LOCAL, RTLD_NOW, Symbol};
+use libloading::Symbol;
 use permanence_core::coded::InstanceSettings;
+use permanence_os::files::Descriptor;
+use permanence_os::library::Platform;
 use permanence_plugin_abi::{
     ABI_MAJOR, BODY_LIMIT, Bytes, CallFn, CreateFn, DestroyFn, ENTRY_SYMBOL_V1, EntryFn,
     FLAG_SERIAL, HostV1, MAGIC_V1, PluginV1, status,
@@ -21,7 +22,6 @@ use permanence_plugin_abi::{
 use super::failure::ErrorBody;
 use super::file::refused;
 use super::host::{ReplyBuffer, ReplyFault, describe};
-use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
 const MAX_MANIFEST_BYTES: usize = 64 * 1024;
@@ -67,22 +67,21 @@ impl Library {
     /// Loads an opened library and reads its descriptor. This runs code of the library for the first time.
     pub fn map(
         platform: Platform,
-        descriptor: OwnedFd,
+        descriptor: Descriptor,
         name: &str,
     ) -> Result<&'static Self, LoadProblem> {
-        let loadable = platform.loadable(descriptor).map_err(|error| {
-            refused(format!("it cannot be copied to a temporary folder: {error}"))
-        })?;
-        let flags = RTLD_NOW | RTLD_LOCAL | loadable.flags;
+        let loadable = platform
+            .loadable(descriptor)
+            .map_err(|error| refused(format!("it cannot be prepared for loading: {error}")))?;
         // SAFETY: this runs the constructors of the library. They are trusted as far as any native library can be:
         // owner, mode and digest were checked, and a child process has run the same steps before.
-        let mapped = unsafe { Mapped::open(Some(loadable.path.as_os_str()), flags) };
+        let mapped = unsafe { loadable.load() };
         let mapped = ManuallyDrop::new(mapped.map_err(|error| {
             let path = loadable.path.to_string_lossy();
             LoadProblem::new(LoadCode::NotALibrary, not_loadable(&error, &path))
         })?);
         // SAFETY: the header declares this symbol with this type.
-        let entry: Symbol<EntryFn> = unsafe { mapped.get(ENTRY_SYMBOL_V1) }.map_err(|_| {
+        let entry: Symbol<'_, EntryFn> = unsafe { mapped.get(ENTRY_SYMBOL_V1) }.map_err(|_| {
             LoadProblem::new(
                 LoadCode::NoEntry,
                 format!("it does not export the symbol {ENTRY_SYMBOL_V1}: it is not a permanence plugin, or its export line is missing"),
@@ -223,11 +222,7 @@ fn bad_descriptor(message: impl Into<String>) -> LoadProblem {
 }
 
 /// The message of the dynamic linker, without the path, which is only meaningful in this process.
-fn not_loadable(error: &libloading::Error, path: &str) -> String {
-    let said = match error {
-        libloading::Error::DlOpen { source } => source.to_string(),
-        other => other.to_string(),
-    };
+fn not_loadable(said: &str, path: &str) -> String {
     let said = said.trim_start_matches(path).trim_start_matches(": ");
     format!("this machine cannot load it as a library: {said}")
 }

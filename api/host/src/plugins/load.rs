@@ -8,6 +8,7 @@ use std::time::Duration;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::rulebook::CouncilPolicy;
+use permanence_os::library::Platform;
 use permanence_plugin_abi::operation;
 
 use super::breaker::BreakerLimits;
@@ -20,7 +21,6 @@ use super::handle::Handle;
 use super::library::{CallFailure, Instance, Library};
 use super::manifest::Manifest;
 use super::pair::with_library;
-use super::platform::Platform;
 use super::pool::PoolLimits;
 use super::probe::Probe;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
@@ -193,7 +193,7 @@ fn load_one(
     candidate: &Candidate,
     settings: &LoadSettings,
 ) -> Result<Council, Vec<LoadProblem>> {
-    platform.check_trust(settings.trust)?;
+    settings.trust.check_platform(platform)?;
     let name = name_of(candidate.path());
     let (file, check) = match candidate {
         Candidate::File { path, pin } if FileKind::of(path) != FileKind::Library => (

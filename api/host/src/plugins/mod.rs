@@ -25,7 +25,6 @@ mod list;
 mod load;
 mod manifest;
 mod pair;
-mod platform;
 mod pool;
 pub mod probe;
 pub mod problem;
@@ -45,7 +44,7 @@ pub use failure::EvaluateError;
 pub use handle::PluginHealth;
 pub use load::{LoadSettings, Loaded, load, load_again, load_on};
 pub use pair::with_library;
-pub use platform::Platform;
+pub use permanence_os::library::Platform;
 pub use pool::PoolLimits;
 pub use problem::{LoadError, RefusedLibrary};
 pub use rulebook::{

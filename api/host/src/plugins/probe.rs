@@ -4,20 +4,18 @@
 //! It runs the same steps as the server and writes its report as one marked line.
 
 use std::io::{BufRead as _, BufReader, Read};
-use std::os::fd::{AsFd as _, OwnedFd};
-use std::os::unix::process::{CommandExt as _, ExitStatusExt as _};
 use std::path::Path;
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 use permanence_core::rulebook::Policy;
-use rustix::io::Errno;
-use rustix::process::{Pid, Signal, WaitId, WaitIdOptions, kill_process_group, waitid};
+use permanence_os::files::Descriptor;
+use permanence_os::library::Platform;
+use permanence_os::process;
 use serde::{Deserialize, Serialize};
 
 use super::check::Check;
-use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 
 const LOG_TARGET: &str = "permanence_api::plugins::probe";
@@ -59,29 +57,31 @@ impl<'a> Probe<'a> {
     }
 
     /// Checks a library in a child process and returns the fingerprint of its answers.
-    pub fn run(&self, library: &OwnedFd, name: &str) -> Result<Option<String>, Vec<LoadProblem>> {
+    pub fn run(
+        &self,
+        library: &Descriptor,
+        name: &str,
+    ) -> Result<Option<String>, Vec<LoadProblem>> {
         self.run_on(Platform::NATIVE, library, name)
     }
 
     pub(super) fn run_on(
         &self,
         platform: Platform,
-        library: &OwnedFd,
+        library: &Descriptor,
         name: &str,
     ) -> Result<Option<String>, Vec<LoadProblem>> {
         let mut child = self.start(library, name).map_err(|error| {
             unavailable(format!("the process for the checks could not be started: {error}"))
         })?;
         // If this fails, the duration still has a limit.
-        if let Some(process) = pid_of(&child)
-            && let Err(error) = platform.limit_processor_time(process, self.processor_seconds)
-        {
+        if let Err(error) = platform.limit_processor_time(&child, self.processor_seconds) {
             tracing::debug!(target: LOG_TARGET, %error, "the processor time of a check has no limit");
         }
         let output = child.stdout.take().map(|stream| drain(stream, REPORT_PREFIX));
         let stderr = child.stderr.take().map(|stream| drain(stream, ""));
-        let in_time = has_ended_within(&child, self.limit);
-        let status = end(&mut child).map_err(|error| {
+        let in_time = has_ended_within(&mut child, self.limit);
+        let status = process::end(&mut child).map_err(|error| {
             unavailable(format!("the process for the checks could not be monitored: {error}"))
         })?;
         if !in_time {
@@ -91,7 +91,7 @@ impl<'a> Probe<'a> {
             );
             return Err(LoadProblem::new(LoadCode::TimedOut, message).into());
         }
-        if status.signal() == Some(Signal::XCPU.as_raw()) {
+        if process::is_out_of_time(status) {
             let message = format!(
                 "it did not finish within {} seconds of processor time; it has an endless loop",
                 self.processor_seconds
@@ -109,29 +109,32 @@ impl<'a> Probe<'a> {
         }
     }
 
-    fn start(&self, library: &OwnedFd, name: &str) -> std::io::Result<Child> {
-        Command::new(self.program)
+    fn start(&self, library: &Descriptor, name: &str) -> std::io::Result<Child> {
+        process::isolate(&mut Command::new(self.program))
             .args(["plugin", "probe", "--name", name, "--check", self.check.name()])
-            .env_clear()
             .envs(self.environment.iter().copied())
             .current_dir(self.folder)
-            .stdin(Stdio::from(library.as_fd().try_clone_to_owned()?))
+            .stdin(Stdio::from(library.try_clone()?))
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
-            .process_group(0)
             .spawn()
     }
 }
 
 /// Runs in the child: performs a check and writes the report.
-pub fn answer(library: OwnedFd, name: &str, check: Check) {
+pub fn answer(library: Descriptor, name: &str, check: Check) {
     answer_with(library, name, check, |_| Vec::new());
 }
 
 /// The same, with a further check of each edition that returns its errors. It is for what the loader cannot read, such as the
 /// templates of letters.
 #[expect(clippy::print_stdout, reason = "the report is read by the parent process")]
-pub fn answer_with(library: OwnedFd, name: &str, check: Check, also: fn(&Policy) -> Vec<String>) {
+pub fn answer_with(
+    library: Descriptor,
+    name: &str,
+    check: Check,
+    also: fn(&Policy) -> Vec<String>,
+) {
     let report = match check.perform(library, name, also) {
         Ok(fingerprint) => Report { problems: Vec::new(), fingerprint },
         Err(problems) => Report { problems, fingerprint: None },
@@ -145,36 +148,15 @@ pub fn answer_with(library: OwnedFd, name: &str, check: Check, also: fn(&Policy)
     }
 }
 
-/// Whether the child ends before the limit. It is not reaped yet, so that its process id still identifies its group.
-fn has_ended_within(child: &Child, limit: Duration) -> bool {
-    let Some(number) = pid_of(child) else {
-        return false;
-    };
+/// Whether the child ends before the limit.
+fn has_ended_within(child: &mut Child, limit: Duration) -> bool {
     let deadline = Instant::now() + limit;
-    let look = WaitIdOptions::EXITED | WaitIdOptions::NOWAIT | WaitIdOptions::NOHANG;
     loop {
-        match waitid(WaitId::Pid(number), look) {
-            Ok(None) | Err(Errno::INTR) => {}
-            Ok(Some(_)) => return true,
-            Err(_) => return false,
+        match process::has_ended(child) {
+            Ok(false) if Instant::now() < deadline => std::thread::sleep(POLL_INTERVAL),
+            ended => return ended.unwrap_or(false),
         }
-        if Instant::now() >= deadline {
-            return false;
-        }
-        std::thread::sleep(POLL_INTERVAL);
     }
-}
-
-/// Kills the child and all processes started by the library, which would otherwise keep the streams open.
-fn end(child: &mut Child) -> std::io::Result<ExitStatus> {
-    if let Some(group) = pid_of(child) {
-        let _ = kill_process_group(group, Signal::KILL);
-    }
-    child.wait()
-}
-
-fn pid_of(child: &Child) -> Option<Pid> {
-    i32::try_from(child.id()).ok().and_then(Pid::from_raw)
 }
 
 /// Reads a stream to its end on a separate thread, and returns the last line with the mark.
@@ -197,8 +179,8 @@ fn last_line(reader: JoinHandle<Option<String>>) -> Option<String> {
 }
 
 fn crashed(status: ExitStatus, stderr: Option<String>) -> LoadProblem {
-    let how = match (status.signal(), status.code()) {
-        (Some(signal), _) => format!("it crashed while loading ({})", signal_name(signal)),
+    let how = match (process::crash(status), status.code()) {
+        (Some(cause), _) => format!("it crashed while loading ({cause})"),
         (None, Some(code)) => {
             format!("it ended the process while loading, with exit status {code}")
         }
@@ -207,21 +189,6 @@ fn crashed(status: ExitStatus, stderr: Option<String>) -> LoadProblem {
     let said = stderr
         .map(|line| format!("; its last message: {}", line.chars().take(200).collect::<String>()));
     LoadProblem::new(LoadCode::Crashed, how + &said.unwrap_or_default())
-}
-
-fn signal_name(signal: i32) -> String {
-    let name = match Signal::from_named_raw(signal) {
-        Some(Signal::ILL) => "SIGILL: an instruction that this processor does not support",
-        Some(Signal::ABORT) => "SIGABRT: it aborted",
-        Some(Signal::BUS) => "SIGBUS: the file is truncated or damaged",
-        Some(Signal::FPE) => "SIGFPE: an invalid calculation",
-        Some(Signal::KILL) => {
-            "SIGKILL: killed from outside, possibly because of insufficient memory"
-        }
-        Some(Signal::SEGV) => "SIGSEGV: an invalid memory access",
-        _ => return format!("signal {signal}"),
-    };
-    name.to_owned()
 }
 
 fn unavailable(message: String) -> Vec<LoadProblem> {

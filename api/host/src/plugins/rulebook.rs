@@ -6,18 +6,18 @@
 
 use std::fs::File;
 use std::io::{Read as _, Seek as _};
-use std::os::fd::OwnedFd;
 use std::path::Path;
 
 use itertools::Itertools as _;
 use permanence_core::mechanism::Coded;
 use permanence_core::rulebook::{CouncilPolicy, Policy, PolicyDocument};
+use permanence_os::files::Descriptor;
+use permanence_os::library::Platform;
 use permanence_plugin_abi::BODY_LIMIT;
 
 use super::council::{Council, PluginIdentity};
 use super::digest::Digest;
 use super::file::{self, CheckedFile, Trust, refused};
-use super::platform::Platform;
 use super::problem::{LoadCode, LoadProblem};
 use super::schemas;
 
@@ -187,7 +187,7 @@ pub(super) fn open(
     Ok(CheckedFile { descriptor: copy.into(), digest, warnings })
 }
 
-pub(super) fn text_of(document: OwnedFd) -> Result<String, LoadProblem> {
+pub(super) fn text_of(document: Descriptor) -> Result<String, LoadProblem> {
     let (mut file, mut bytes) = (File::from(document), Vec::new());
     file.rewind()
         .and_then(|()| file.take(MAX_RULEBOOK_BYTES as u64 + 1).read_to_end(&mut bytes))

@@ -2,22 +2,22 @@
 //!
 //! Digests can be in a list that is replaced with the libraries, so that an upgrade does not change the configuration.
 
-use std::env::consts::DLL_EXTENSION;
+use std::env::consts::{DLL_EXTENSION, DLL_PREFIX};
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
 use permanence_core::CouncilCode;
+use permanence_os::library::Platform;
 
 use super::digest::Digest;
 use super::embedded::EmbeddedLibrary;
 use super::file;
 use super::file::{CheckedFile, Trust};
-use super::platform::Platform;
 use super::problem::{LoadCode, LoadError, LoadProblem, RefusedLibrary};
 use super::rulebook::{FileKind, RULEBOOK_SUFFIX};
 
-/// File name prefix of council plugins; other libraries in a folder are ignored.
-const LIBRARY_PREFIX: &str = "libpermanence_council_";
+/// File name prefix of council plugins, after the `lib` of Unix; other libraries in a folder are ignored.
+const LIBRARY_PREFIX: &str = "permanence_council_";
 
 /// Where the libraries are, and whether a faulty one prevents the start.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -108,7 +108,7 @@ fn scan(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     for entry in std::fs::read_dir(folder.canonicalize()?)? {
         let path = entry?.path();
         let name = path.file_name().and_then(OsStr::to_str).unwrap_or_default();
-        let is_library = name.starts_with(LIBRARY_PREFIX)
+        let is_library = after_prefix(name).is_some()
             && path.extension().is_some_and(|extension| extension == DLL_EXTENSION);
         if is_library || name.ends_with(RULEBOOK_SUFFIX) {
             files.push(path);
@@ -124,7 +124,11 @@ pub(super) fn council_of(file: &str) -> Option<CouncilCode> {
         return CouncilCode::new(Path::new(path).file_name()?.to_str()?).ok();
     }
     let name = name_of(Path::new(file));
-    CouncilCode::new(name.strip_prefix(LIBRARY_PREFIX)?.replace('_', "-")).ok()
+    CouncilCode::new(after_prefix(&name)?.replace('_', "-")).ok()
+}
+
+fn after_prefix(name: &str) -> Option<&str> {
+    name.strip_prefix(DLL_PREFIX)?.strip_prefix(LIBRARY_PREFIX)
 }
 
 pub fn name_of(path: &Path) -> String {
@@ -145,7 +149,8 @@ mod tests {
         let program = beside.join("permanence");
         assert_eq!(Source::of_program(&program), Source::Embedded);
         for folder in [installed, beside] {
-            let library = folder.join(format!("{LIBRARY_PREFIX}anytown.{DLL_EXTENSION}"));
+            let library =
+                folder.join(format!("{DLL_PREFIX}{LIBRARY_PREFIX}anytown.{DLL_EXTENSION}"));
             std::fs::write(library, "").unwrap();
             assert_eq!(Source::of_program(&program), Source::Folder(folder));
         }

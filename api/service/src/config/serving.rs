@@ -4,6 +4,10 @@ use std::path::PathBuf;
 
 use super::{Config, ConfigError, require};
 
+const ONLY_ON_LINUX: &str = "production mode runs only on Linux.
+  To try the API with invented children, run `permanence sandbox` or `permanence demo`.
+  For an empty development server, set the variable PERMANENCE__MODE to `development`, and run `permanence serve --migrate`";
+
 const NO_COUNCIL: &str = "no council's plugin is configured, so there is nothing to serve.
   To see the API with invented children, run `permanence demo`.
   For an empty development server, run `export PERMANENCE__MODE=development`, `permanence migrate` and `permanence serve`.
@@ -29,6 +33,7 @@ impl Config {
         if self.is_development() {
             return Ok(());
         }
+        require(permanence_os::HAS_PRODUCTION_MODE, "mode", ONLY_ON_LINUX)?;
         let has_list = !self.plugins.list.as_os_str().is_empty();
         require(has_list || !self.plugins.libraries.is_empty(), "plugins.libraries", NO_COUNCIL)?;
         require(!self.auth.issuers.is_empty(), "auth.issuers", NO_ISSUER)

@@ -1,11 +1,11 @@
 //! Backups in the format of `age`: one file with a tar archive of the folder of a backup.
 
-use std::fs::{self, File, Permissions};
+use std::fs::{self, File};
 use std::io::{self, BufReader, ErrorKind, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 
 use age::{DecryptError, Decryptor, Encryptor, Identity, IdentityFile, Recipient};
+use permanence_os::files;
 use permanence_service::config::Config;
 use permanence_store::private;
 use tempfile::TempDir;
@@ -131,15 +131,13 @@ impl PlainCopy {
         permanence_service::data_files::create_folder(scratch)?;
         for entry in scratch.read_dir()?.flatten() {
             if entry.file_name().to_string_lossy().starts_with(PLAIN)
-                && File::open(entry.path()).is_ok_and(|folder| folder.try_lock().is_ok())
+                && files::open_folder(&entry.path()).is_ok_and(|folder| folder.try_lock().is_ok())
             {
                 fs::remove_dir_all(entry.path())?;
             }
         }
-        let mode = Permissions::from_mode(0o700);
-        let folder =
-            tempfile::Builder::new().prefix(PLAIN).permissions(mode).tempdir_in(scratch)?;
-        let lock = File::open(folder.path())?;
+        let folder = permanence_os::temporary_folder_in(scratch, "plain-backup")?;
+        let lock = files::open_folder(folder.path())?;
         // Some network file systems cannot lock a folder. Then no other process removes it either.
         drop(lock.lock());
         remove_at_signal(folder.path().to_owned())?;

@@ -74,7 +74,7 @@ impl Series {
     /// Removes all but the newest backups. Call it only after a new one has succeeded.
     pub(super) fn prune(self, keep: NonZeroUsize, out: &mut impl Write) -> Result<(), Failure> {
         // The new backup must survive a power failure before an old one goes.
-        File::open(&self.folder).and_then(|it| it.sync_all()).map_err(at(&self.folder))?;
+        permanence_os::files::sync(&self.folder).map_err(at(&self.folder))?;
         for old in self.backups.iter().rev().filter(|it| it.exists()).skip(keep.get()) {
             // A backup that is half removed must not have the name of a complete one.
             fs::rename(old, unfinished(old)).map_err(at(old))?;

@@ -2,9 +2,9 @@
 
 use std::fs::File;
 use std::io::{self, ErrorKind, Read, Write};
-use std::os::unix::fs::MetadataExt as _;
 use std::path::{Component, Path};
 
+use chrono::{DateTime, Utc};
 use permanence_store::private;
 use tar::{EntryType, Header};
 
@@ -21,7 +21,8 @@ fn add(base: &Path, below: &Path, out: &mut impl Write) -> io::Result<()> {
         let entry = entry?;
         let (path, about) = (below.join(entry.file_name()), entry.metadata()?);
         let size = about.is_file().then_some(about.len());
-        out.write_all(header(&path, size, about.mtime())?.as_bytes())?;
+        let changed = DateTime::<Utc>::from(about.modified()?).timestamp();
+        out.write_all(header(&path, size, changed)?.as_bytes())?;
         match size {
             None => add(base, &path, out)?,
             Some(size) => {

@@ -1,8 +1,7 @@
 //! Imports the files into a temporary database and reads the weekly list from it, with the services of the API.
 
-use std::fs::{File, Permissions};
+use std::fs::File;
 use std::io::{Read as _, Write as _, stderr};
-use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,6 +18,7 @@ use permanence_imports::service;
 use permanence_imports::service::{Arriving, ImportResult, Progress};
 use permanence_imports::summary::counted;
 use permanence_imports::work::work_and_list_plans;
+use permanence_os::files::{TEMPORARY_VARIABLE, remove_temporary};
 use permanence_panel::people::names::Names;
 use permanence_returns::PlanText;
 use permanence_returns::format::Table;
@@ -70,11 +70,7 @@ pub(in crate::cli) fn with_temporary_database<T>(
 ) -> Result<T, Failure> {
     let runtime = crate::cli::runtime()?;
     let stopped = crate::cli::stop_signal(&runtime)?;
-    let folder = tempfile::Builder::new()
-        .prefix("permanence-report-")
-        .permissions(Permissions::from_mode(0o700))
-        .tempdir()
-        .map_err(|cause| format!("no temporary folder can be created ({cause}); set TMPDIR"))?;
+    let folder = permanence_os::temporary_folder("report")?;
     let report = runtime.block_on(async {
         let work = async { work(&open(config, councils, council, folder.path())?).await };
         tokio::select! {
@@ -84,7 +80,7 @@ pub(in crate::cli) fn with_temporary_database<T>(
     });
     // Waits for the threads that still write to the folder.
     drop(runtime);
-    folder.close()?;
+    remove_temporary(folder)?;
     report.unwrap_or_else(|| Err("interrupted; nothing was written".into()))
 }
 
@@ -322,10 +318,10 @@ async fn import(
     let import = service::get(services, caller, id).await?.import;
     match import.status {
         ImportStatus::Succeeded => Ok((import, plans)),
-        _ => Err(
-            "the files could not be imported; check that the temporary folder (TMPDIR) has room"
-                .into(),
-        ),
+        _ => Err(format!(
+            "the files could not be imported; check that the temporary folder ({TEMPORARY_VARIABLE}) has room"
+        )
+        .into()),
     }
 }
 

@@ -6,9 +6,8 @@ pub mod compare;
 mod trial;
 
 use std::fmt::Display;
-use std::fs::{File, Permissions};
+use std::fs::File;
 use std::io::Write;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use chrono::NaiveDate;
@@ -182,7 +181,7 @@ fn write_built(
         let target = std::path::absolute(&target)?;
         let mut whole = NamedTempFile::new_in(target.parent().unwrap_or(&target))?;
         whole.write_all(compiled.json.as_bytes())?;
-        whole.as_file().set_permissions(Permissions::from_mode(0o644))?;
+        permanence_os::files::set_mode(whole.path(), 0o644)?;
         whole.persist(&target)?;
         target.canonicalize()
     };

@@ -4,6 +4,7 @@ use std::fs::{File, TryLockError};
 use std::io::{self, BufReader, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
+use permanence_os::files;
 use serde_json::Value;
 use tempfile::NamedTempFile;
 
@@ -28,7 +29,7 @@ impl ConnectionFile {
         let prepare = || {
             remove_stale(path)?;
             let draft = NamedTempFile::new_in(path.parent().unwrap_or(path))?;
-            draft.as_file().lock()?;
+            files::try_lock(draft.as_file())?;
             Ok(Self { path: path.to_owned(), draft })
         };
         prepare().map_err(|cause| unusable(path, &cause))
@@ -64,7 +65,7 @@ fn remove_stale(path: &Path) -> io::Result<()> {
     if ["api", "council", "tokens"].iter().any(|field| content.get(field).is_none()) {
         return Err(foreign());
     }
-    match file.try_lock() {
+    match files::try_lock(&file) {
         Err(TryLockError::WouldBlock) => Err(io::Error::other("another sandbox is using it")),
         _ => std::fs::remove_file(path),
     }

@@ -2,6 +2,7 @@
 //!
 //! A reset replaces all of it, so no cache needs to know about resets.
 
+use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
@@ -14,7 +15,7 @@ use permanence_http::app::AppState;
 use permanence_service::Services;
 use permanence_service::config::Config;
 use permanence_store::clock::Clock;
-use permanence_store::{Store, StoreError, Tx};
+use permanence_store::{Store, StoreError, Tx, private};
 use tokio::sync::oneshot;
 use tokio::task::LocalSet;
 
@@ -143,9 +144,13 @@ fn work(
 }
 
 fn copy_database(from: &Path, to: &Path) -> std::io::Result<()> {
-    std::fs::copy(from.join(DATABASE), to.join(DATABASE))?;
+    // On Windows, `fs::copy` can refuse a file that is open for writing.
+    let copy = |name: &str| {
+        std::io::copy(&mut File::open(from.join(name))?, &mut private::create_file(&to.join(name))?)
+    };
+    copy(DATABASE)?;
     if from.join(DATABASE_LOG).exists() {
-        std::fs::copy(from.join(DATABASE_LOG), to.join(DATABASE_LOG))?;
+        copy(DATABASE_LOG)?;
     }
     Ok(())
 }

@@ -1,11 +1,11 @@
 //! The files of the read journal: one line for each read.
 
-use std::fs::{File, Metadata};
+use std::fs::File;
 use std::io::Write as _;
-use std::os::unix::fs::{FileExt as _, MetadataExt as _};
 use std::path::{Path, PathBuf};
 
 use permanence_core::CouncilCode;
+use permanence_os::{FileId, files};
 
 use super::read_journal::Line;
 use crate::StoreError;
@@ -40,7 +40,7 @@ impl OpenJournal {
         let unnamed = path.with_extension("new");
         let file =
             crate::private::file().read(true).append(true).create_new(true).open(&unnamed)?;
-        file.try_lock().map_err(std::io::Error::from)?;
+        files::try_lock(&file).map_err(std::io::Error::from)?;
         std::fs::rename(&unnamed, &path)?;
         Ok(Self { id, path, file, size: 0, torn: false })
     }
@@ -48,9 +48,8 @@ impl OpenJournal {
     /// Whether another line can be added. In a file that another program has shortened, new lines would lie before the stored
     /// position.
     pub(super) fn can_grow(&self) -> bool {
-        let open = self.file.metadata();
-        !self.is_full()
-            && open.is_ok_and(|open| open.len() >= self.size && self.is_named_like(&open))
+        let open = files::id_and_size(&self.file);
+        !self.is_full() && open.is_ok_and(|(id, size)| size >= self.size && self.is_named_like(id))
     }
 
     pub(super) fn is_full(&self) -> bool {
@@ -59,12 +58,11 @@ impl OpenJournal {
 
     /// Whether the path still leads to this file.
     pub(super) fn is_in_place(&self) -> bool {
-        self.file.metadata().is_ok_and(|open| self.is_named_like(&open))
+        files::id_and_size(&self.file).is_ok_and(|(id, _)| self.is_named_like(id))
     }
 
-    fn is_named_like(&self, open: &Metadata) -> bool {
-        std::fs::metadata(&self.path)
-            .is_ok_and(|named| (named.dev(), named.ino()) == (open.dev(), open.ino()))
+    fn is_named_like(&self, open: FileId) -> bool {
+        files::id_at(&self.path).is_ok_and(|named| named == open)
     }
 
     pub(super) fn append(&mut self, line: &[u8]) -> Result<(), StoreError> {
@@ -101,7 +99,7 @@ pub(super) fn read_lines(file: &File, position: i64) -> Result<(Vec<Line>, i64),
     // A line can be longer than a batch: a read of the whole caseload lists every case.
     while whole == 0 {
         let at = start.saturating_add(u64::try_from(bytes.len()).unwrap_or(u64::MAX));
-        let count = file.read_at(&mut chunk, at)?;
+        let count = files::read_at(file, &mut chunk, at)?;
         if count == 0 {
             break;
         }

@@ -226,7 +226,7 @@ impl ReadJournal {
             let Ok(file) = File::open(&path) else {
                 continue;
             };
-            if file.try_lock().is_ok() {
+            if permanence_os::files::try_lock(&file).is_ok() {
                 waiting.push(Waiting { council, id, file, then: Then::Delete(path) });
             }
         }

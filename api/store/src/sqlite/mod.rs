@@ -7,13 +7,13 @@ mod overwrite;
 mod rebuild;
 mod writer;
 
-use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use diesel::connection::SimpleConnection as _;
+use permanence_os::{FileId, files};
 use tokio::runtime::Handle;
 
 use super::StoreError;
@@ -58,24 +58,13 @@ pub(crate) struct SqlitePool {
     is_rebuilding: AtomicBool,
 }
 
-/// Identity of a file: its device and inode.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct FileId(u64, u64);
-
-impl FileId {
-    fn of(path: &Path) -> std::io::Result<Self> {
-        let file = std::fs::metadata(path)?;
-        Ok(Self(file.dev(), file.ino()))
-    }
-}
-
 impl SqlitePool {
     pub(crate) fn open(path: &Path, is_temporary: bool) -> Result<Self, StoreError> {
         let writer = connect_as(path, is_temporary)?;
         Ok(Self {
             is_temporary,
             path: path.to_owned(),
-            file: FileId::of(path)?,
+            file: files::id_at(path)?,
             readers: Mutex::default(),
             writer: Arc::new(tokio::sync::Mutex::new(Some(writer))),
             queue: Queue::default(),

@@ -81,8 +81,7 @@ impl SqlitePool {
 
 /// Fails unless the disk of a file has this many free bytes, and a reserve.
 pub(crate) fn require_room(file: &Path, bytes: u64) -> Result<(), StoreError> {
-    let disk = rustix::fs::statvfs(file).map_err(io::Error::from)?;
-    let (free, needed) = (disk.f_bavail.saturating_mul(disk.f_frsize), bytes + RESERVE);
+    let (free, needed) = (permanence_os::files::free_bytes(file)?, bytes + RESERVE);
     if free >= needed {
         return Ok(());
     }

@@ -15,7 +15,7 @@ use diesel::{QueryResult, SqliteConnection};
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;
 
-use super::{FileId, SqliteConn, SqlitePool};
+use super::{SqliteConn, SqlitePool};
 use crate::StoreError;
 use crate::audit::chain::append_recorded_in_txn;
 use crate::audit::recovery::recovery_record_in_txn;
@@ -122,7 +122,7 @@ impl SqlitePool {
     /// Starts a transaction. The first one in a restored file records the restore.
     async fn begin(&self, writer: &mut Option<SqliteConn>) -> Result<Tx, StoreError> {
         // After a removal SQLite would continue with a file that nobody can open again.
-        if FileId::of(&self.path)? != self.file {
+        if permanence_os::files::id_at(&self.path)? != self.file {
             return Err(StoreError::unavailable(
                 "the database file was replaced while the server was running; stop the server first",
             ));

@@ -1,5 +1,5 @@
 //! Dependencies between the crates: `core` and the ABI have none, the SDK depends on both, a council on `core` and the SDK,
-//! the loader on `core` and the ABI, the server's subjects on each other in one direction, and no crate depends on a council.
+//! the loader on `core`, `os` and the ABI, the server's subjects on each other in one direction, and no crate depends on a council.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -34,7 +34,7 @@ const NOT_IN_CORE: &[&str] = &[
 const NOT_IN_HOST: &[&str] = &["actix", "diesel", "libsqlite3-sys", "postgres", "tokio-postgres"];
 
 /// What the crates of the server build on.
-const BASE: [&str; 6] = ["core", "api-macros", "host", "pages", "returns", "store"];
+const BASE: [&str; 7] = ["core", "api-macros", "os", "host", "pages", "returns", "store"];
 
 /// The crates of the server, level by level. Each may depend on those of the levels before it.
 const LEVELS: [&[&str]; 7] = [
@@ -68,11 +68,12 @@ fn allowed_outside_server(name: &str) -> Option<&'static [&'static str]> {
         "permanence-core"
         | "permanence-plugin-abi"
         | "permanence-api-macros"
+        | "permanence-os"
         | "permanence-pages" => &[],
-        "permanence-plugin" | "permanence-host" => &["permanence-core", "permanence-plugin-abi"],
-        "permanence-returns" | "permanence-store" | "permanence-same-features" => {
-            &["permanence-core"]
-        }
+        "permanence-plugin" => &["permanence-core", "permanence-plugin-abi"],
+        "permanence-host" => &["permanence-core", "permanence-os", "permanence-plugin-abi"],
+        "permanence-store" => &["permanence-core", "permanence-os"],
+        "permanence-returns" | "permanence-same-features" => &["permanence-core"],
         council
             if council.starts_with("permanence-council-")
                 || council.starts_with("permanence-released-plugin") =>

@@ -107,6 +107,7 @@ const UNSAFE: &[&str] = &[
     "plugins/abi/",
     "plugins/sdk/",
     "api/host/src/plugins/",
+    "api/os/",
     "api/service/src/memory.rs",
     "tests/",
 ];
@@ -133,7 +134,7 @@ fn broken_rules(files: &[Source]) -> Vec<String> {
             found.extend(occurrences(
                 file,
                 &words,
-                "unsafe code is for the ABI, the SDK and the loader",
+                "unsafe code is for the ABI, the SDK, the loader and the calls of the system",
             ));
         }
     }

@@ -4,11 +4,12 @@ use std::ffi::c_int;
 use std::fs::File;
 use std::io::{Read, Result, copy};
 use std::os::fd::{IntoRawFd as _, OwnedFd};
+use std::process::Child;
 
 use rustix::fs::{MemfdFlags, OFlags, SealFlags, fcntl_add_seals, memfd_create};
 use rustix::process::{Pid, Resource, Rlimit, prlimit};
 
-use super::Loadable;
+use super::library::Loadable;
 
 /// Needs no permission to read the folder. Together with `NOFOLLOW` it opens a link itself.
 pub const FOLDER_FLAGS: OFlags = OFlags::PATH;
@@ -34,9 +35,9 @@ pub fn loadable(library: OwnedFd) -> Loadable {
 }
 
 /// The kernel sends `SIGXCPU` at the limit, and `SIGKILL` one second later.
-pub fn limit_processor_time(process: Pid, seconds: u64) -> Result<()> {
+pub fn limit_processor_time(process: &Child, seconds: u64) -> Result<()> {
     let limit = Rlimit { current: Some(seconds), maximum: Some(seconds.saturating_add(1)) };
-    prlimit(Some(process), Resource::Cpu, limit)?;
+    prlimit(Some(Pid::from_child(process)), Resource::Cpu, limit)?;
     Ok(())
 }
 
@@ -45,7 +46,7 @@ mod tests {
     use std::os::unix::fs::FileExt as _;
 
     use super::*;
-    use crate::plugins::Platform;
+    use crate::library::Platform;
 
     #[test]
     fn linux_uses_its_own_calls() {

@@ -1,14 +1,13 @@
 //! Loading with POSIX calls alone, for development on other Unix systems. It is compiled on Linux too, so that tests can run it.
 
 use std::env::consts::DLL_EXTENSION;
-use std::fs::{File, Permissions};
+use std::fs::File;
 use std::io::{Read, Result, Seek as _, copy};
 use std::os::fd::OwnedFd;
-use std::os::unix::fs::PermissionsExt as _;
 
 use rustix::fs::OFlags;
 
-use super::Loadable;
+use super::library::Loadable;
 
 /// Without `NONBLOCK`, a named pipe in the path would block until there is a writer.
 pub const FOLDER_FLAGS: OFlags = OFlags::RDONLY.union(OFlags::NONBLOCK);
@@ -22,9 +21,7 @@ pub fn temporary_file(content: &mut impl Read) -> Result<File> {
 /// Copies the open file into a private folder, because POSIX loads a library only by its path, and the original path may lead to
 /// another file by now.
 pub fn loadable(library: OwnedFd) -> Result<Loadable> {
-    let private = Permissions::from_mode(0o700);
-    let folder =
-        tempfile::Builder::new().prefix("permanence-plugin-").permissions(private).tempdir()?;
+    let folder = crate::temporary_folder("plugin")?;
     let path = folder.path().join("plugin").with_extension(DLL_EXTENSION);
     let mut library = File::from(library);
     library.rewind()?;
@@ -34,6 +31,8 @@ pub fn loadable(library: OwnedFd) -> Result<Loadable> {
 
 #[cfg(test)]
 mod tests {
+    use std::os::unix::fs::PermissionsExt as _;
+
     use super::*;
 
     #[test]
