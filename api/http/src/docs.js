@@ -1,7 +1,8 @@
-// The API reference: Swagger UI with groups in the order of the work, a search of all texts, and the guides.
+// The API reference: Swagger UI with groups in the order of the work, the manual, and a search of both.
 // @ts-check
 
 /** @typedef {{ name: string, description: string, operations: string[] }} Group */
+/** @typedef {{ title: string, address: string, text: string }} Section */
 /** @typedef {Record<string, string>} Guides The Markdown of each guide, by its name. */
 
 // Swagger UI shows code in bold purple, and breaks its lines within words.
@@ -11,9 +12,12 @@ const STYLE = `
   #swagger-ui .renderedMarkdown pre code { background: none; line-height: 1.5; padding: 0; }
   #swagger-ui .renderedMarkdown p { word-break: normal; }`;
 
-const TOKEN = "**Get a token:** `permanence demo` prints a line `export TOKEN=…`. Paste it into your shell for the `curl` samples, " +
-  "or paste the token under **Authorize** to send requests from this page. For another server in development mode, run " +
-  "`permanence token --council CODE --role ROLE`. In production, tokens come from [your identity provider](?guide=deployment).";
+const TOKEN = "**Get a token:** [the sandbox](?guide=sandbox) writes one for each role to `sandbox.json`, and `permanence demo` prints " +
+  "a line `export TOKEN=…`. Paste the token under **Authorize** to send requests from this page. For another server in development mode, " +
+  "run `permanence token --council CODE --role ROLE`. In production, tokens come from [your identity provider](?guide=deployment).";
+
+/** The most sections of the manual that a search shows. */
+const MAX_SECTIONS = 12;
 
 /** @param {string} address */
 async function read(address) {
@@ -77,11 +81,45 @@ function searchOf(spec, groups) {
 }
 
 /**
+ * The name of a heading in an address, as on GitHub.
+ * @param {string} heading
+ */
+function anchorOf(heading) {
+  return heading.trim().toLowerCase().replaceAll(" ", "-").replace(/[^\p{L}\p{N}_-]/gu, "");
+}
+
+/**
+ * The sections of the manual that have every word of a phrase: first those with the words in their heading, then those with the
+ * whole phrase.
+ * @param {Guides} guides
+ * @returns {(phrase: string) => Section[]}
+ */
+function manualSearchOf(guides) {
+  const sections = Object.entries(guides).flatMap(([name, page]) => {
+    const pageTitle = page.split("\n", 1)[0].slice(2);
+    // A comment in a block of code is no heading.
+    const parts = page.replace(/^```[^]*?^```$/gm, (code) => code.replace(/^#/gm, " ")).split(/^#+ /m).slice(1);
+    return parts.map((part, at) => {
+      const heading = part.split("\n", 1)[0].replaceAll("`", "");
+      const address = at ? `?guide=${name}#${anchorOf(heading)}` : `?guide=${name}`;
+      return { title: at ? `${pageTitle}: ${heading}` : pageTitle, address, text: part.toLowerCase() };
+    });
+  });
+  return (phrase) => {
+    const words = phrase.toLowerCase().split(/\s+/);
+    const hasAll = (/** @type {string} */ text) => words.every((word) => text.includes(word));
+    const rank = (/** @type {Section} */ { title, text }) => hasAll(title.toLowerCase()) ? 0 : text.includes(words.join(" ")) ? 1 : 2;
+    return sections.filter(({ text }) => hasAll(text)).sort((one, other) => rank(one) - rank(other));
+  };
+}
+
+/**
  * Makes Swagger UI show groups, or the hits of a search, instead of the tags.
  * @param {Group[]} groups
  * @param {(phrase: string) => Group[]} search
+ * @param {(phrase: string) => Section[]} searchManual
  */
-function grouping(groups, search) {
+function grouping(groups, search, searchManual) {
   return (/** @type {any} */ system) => {
     const { Im, React } = system;
     const phrase = () => {
@@ -100,14 +138,18 @@ function grouping(groups, search) {
     /** @type {(original: any) => (state: any, key: any, isOpen: boolean) => boolean} */
     const isShown = (original) => (_, key, isOpen) =>
       original(key, isOpen || (key[0] === "operations-tag" && (phrase() !== "" || key[1] === groups[0].name)));
+    const element = React.createElement;
+    const inManual = (/** @type {Section[]} */ found) => element("nav", { "aria-label": "Found in the manual" },
+      element("h3", null, `Found in the manual: ${found.length}`, found.length > MAX_SECTIONS && `, of which the first ${MAX_SECTIONS} are`),
+      element("ul", null, ...found.slice(0, MAX_SECTIONS).map(({ title, address }) => element("li", null, element("a", { href: address }, title)))));
     const FilterContainer = (/** @type {any} */ { layoutActions }) =>
-      React.createElement("div", { className: "filter wrapper" }, React.createElement("input", {
+      element("div", { className: "filter wrapper" }, element("input", {
         type: "search",
         className: "operation-filter-input",
-        placeholder: "Search operations, descriptions, parameters and fields",
+        placeholder: "Search the manual, operations, parameters and fields",
         "aria-label": "Search",
         onChange: (/** @type {any} */ event) => layoutActions.updateFilter(event.target.value),
-      }));
+      }), phrase() && inManual(searchManual(phrase())));
     return {
       components: { FilterContainer },
       statePlugins: { spec: { wrapSelectors: { taggedOperations } }, layout: { wrapSelectors: { isShown } } },
@@ -123,10 +165,21 @@ function grouping(groups, search) {
 function guideOf(guides, name) {
   const [title, ...lines] = guides[name].split("\n");
   const text = lines.join("\n").replace(/\[([^\]]+)\]\((?!https?:)([^)]+)\)/g, (_, label, target) => {
-    const other = new URL(target, `file:///${name}`).pathname.slice(1).replace(/\.md$/, "");
-    return Object.hasOwn(guides, other) ? `[${label}](?guide=${other})` : label;
+    const { pathname, hash } = new URL(target, `file:///docs/${name}.md`);
+    const other = pathname.replace(/^\/docs\/(.*)\.md$/, "$1");
+    return Object.hasOwn(guides, other) ? `[${label}](?guide=${other}${hash})` : label;
   });
-  return { openapi: "3.1.0", info: { title: title.slice(2), description: `[API reference](./)\n\n${text}` }, paths: {} };
+  const description = `[API reference and search](./) · [All pages](?guide=README)\n\n${text}`;
+  return { openapi: "3.1.0", info: { title: title.slice(2), description }, paths: {} };
+}
+
+/** Swagger UI gives a heading no id, and opens every link in a new tab. */
+function mendLinks() {
+  for (const heading of document.querySelectorAll(".renderedMarkdown :is(h2, h3, h4):not([id])")) {
+    heading.id = anchorOf(heading.textContent ?? "");
+    if (`#${heading.id}` === decodeURIComponent(location.hash)) heading.scrollIntoView();
+  }
+  for (const link of document.querySelectorAll('.renderedMarkdown a[target]:not([href^="http"])')) link.removeAttribute("target");
 }
 
 window.onload = async () => {
@@ -137,6 +190,7 @@ window.onload = async () => {
   // Without `validatorUrl`, the page would send the address of this server to a validator on the internet.
   const common = { dom_id: "#swagger-ui", validatorUrl: null };
   document.head.append(Object.assign(document.createElement("style"), { textContent: STYLE }));
+  new MutationObserver(mendLinks).observe(document.body, { childList: true, subtree: true });
   const asked = new URLSearchParams(location.search).get("guide") ?? "";
   const guide = Object.hasOwn(moved, asked) ? moved[asked] : asked;
   if (Object.hasOwn(guides, guide)) {
@@ -148,12 +202,12 @@ window.onload = async () => {
   const linked = location.hash.split("/")[2];
   const group = groups.slice(1).find((one) => one.operations.includes(linked));
   if (group) history.replaceState(null, "", `#/${encodeURIComponent(group.name)}/${linked}`);
-  const links = Object.entries(guides).map(([name, text]) => `[${text.split("\n", 1)[0].slice(2)}](?guide=${name})`);
   const [about, ...conventions] = spec.info.description.split("\n\n");
   spec.info.description = [
     about,
     TOKEN,
-    `**Guides:** ${links.join(" · ")}`,
+    "**The manual:** [How it works](?guide=how-it-works) · [The first panel](?guide=first-panel) · [The API](?guide=api) · " +
+      "[Everyday tasks](?guide=everyday-tasks) · [All pages](?guide=README)",
     `To generate a client, use [openapi.json](${address}), or [openapi-core.json](../openapi-core.json) for only the core operations.`,
     "<details><summary>Conventions and names</summary>",
     ...conventions,
@@ -167,7 +221,7 @@ window.onload = async () => {
   SwaggerUIBundle({
     ...common,
     spec,
-    plugins: [grouping(groups, searchOf(spec, groups))],
+    plugins: [grouping(groups, searchOf(spec, groups), manualSearchOf(guides))],
     deepLinking: true,
     displayOperationId: true,
     docExpansion: "none",

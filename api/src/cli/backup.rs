@@ -273,7 +273,7 @@ fn file_of(config: &Config) -> Result<PathBuf, Failure> {
     match Location::parse(&config.database.url)? {
         Location::Sqlite(file) => Ok(copies::target(&file)),
         Location::Postgres(_) => Err(
-            "this command is for SQLite; for PostgreSQL use pg_dump and pg_restore, as docs/operations.md describes".into(),
+            "this command is for SQLite; for PostgreSQL use pg_dump and pg_restore, as docs/restoring.md describes".into(),
         ),
     }
 }

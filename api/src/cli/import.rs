@@ -19,7 +19,7 @@ const MAX_SHOWN: usize = 20;
 
 const NOT_RECOGNISED: &str = r#"nothing was imported: no table was recognised. To import a spreadsheet of your own, name its columns in a file for --mapping, such as
   [{"table": "allocations", "sheet": "Tracker", "columns": {"reference": "Child ID", "socialWorker": "SW"}}]
-docs/first-day.md lists the tables and their columns"#;
+docs/imports.md lists the tables and their columns"#;
 
 /// Exit status of an incomplete import.
 pub(super) const INCOMPLETE: u8 = 3;
@@ -69,7 +69,7 @@ pub struct Options {
     /// Collection year of all files, such as 2025-26, if the files do not show it
     #[arg(long, value_parser = year)]
     year: Option<String>,
-    /// JSON file that names the columns of tables with other headings; see docs/first-day.md
+    /// JSON file that names the columns of tables with other headings; see docs/imports.md
     #[arg(long, value_name = "FILE")]
     mapping: Option<PathBuf>,
     /// Files or folders with CSV, XML, workbook or ZIP files, for any number of years. The report names files by their path below

@@ -74,7 +74,7 @@ pub struct Options {
     /// Collection year of all files, such as 2025-26, if the files do not show it
     #[arg(long)]
     year: Option<CollectionYear>,
-    /// JSON file that names the columns of tables with other headings; see docs/first-day.md
+    /// JSON file that names the columns of tables with other headings; see docs/imports.md
     #[arg(long, value_name = "FILE")]
     mapping: Option<PathBuf>,
 }

@@ -1,6 +1,6 @@
 //! Runs a council's stories: short data files that use the API as people do, and so prove the clauses of a rulebook.
 //!
-//! Each story has a server and a database of its own. `docs/rulebook-developers.md` describes the files.
+//! Each story has a server and a database of its own. `docs/rulebook-guide.md` describes the files.
 
 mod cited;
 mod clearing;

@@ -193,9 +193,9 @@ impl ExceptionSummary {
 
 /// List drift findings
 ///
-/// Returns the drift findings of the council's policy on open cases within the caller's scope. Each has the child, the
-/// clauses, the start and end of the time limit, the responsible role, its certainty, and the report on it if there is
-/// one. `listOverdueChildren` has one row for each child who needs action.
+/// Returns the findings of the law and of the council's policy within the caller's scope, for open cases and for closed ones
+/// whose child is still in care. Each has the child, the clauses, the start and end of the time limit, the responsible role, its
+/// certainty, and the report on it if there is one. `listOverdueChildren` has one row for each child who needs action.
 ///
 /// Findings are computed from the current records and the policy edition of the requested date; nothing is stored.
 /// With `caseId` the case may also be closed. A page can be shorter than the limit, or empty, and still have a next

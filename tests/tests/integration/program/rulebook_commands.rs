@@ -108,12 +108,12 @@ fn the_blocks_of_the_tutorial_are_a_rulebook_without_mistakes() {
         fs::write(&file, &text).unwrap();
         permanence_plugin::build::compile(&file).unwrap();
     }
-    text.extend(blocks("rulebook-developers.md", "anytown.yaml"));
+    text.extend(blocks("rulebook-guide.md", "anytown.yaml"));
     text.push_str("stories: stories\n");
     fs::write(&file, text).unwrap();
     let story = "stories/meeting.yaml";
     fs::create_dir(folder.path().join("stories")).unwrap();
-    fs::write(folder.path().join(story), blocks("rulebook-developers.md", story).concat()).unwrap();
+    fs::write(folder.path().join(story), blocks("rulebook-guide.md", story).concat()).unwrap();
     let checked = run(folder.path(), "check anytown.yaml").unwrap();
     assert!(checked.contains("ANY-MOVES-01: After 2 moves in 12 calendar months"), "{checked}");
     assert!(!checked.contains("warning"), "{checked}");

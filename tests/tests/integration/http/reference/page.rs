@@ -49,6 +49,19 @@ async fn eleven_calls_come_first_and_every_operation_is_in_one_small_group() {
     }
 }
 
+#[tokio::test]
+async fn every_page_of_the_manual_is_served() {
+    let reference = reference(&TestApp::on(TestDatabase::sqlite()).await).await;
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../docs")).expect("docs");
+    let files = files.map(|it| it.expect("a file").file_name().into_string().expect("a name"));
+    let pages: Vec<String> = files.filter_map(|it| Some(it.strip_suffix(".md")?.into())).collect();
+    assert!(pages.len() > 20, "the pages were not read");
+    for page in pages {
+        let now = reference["moved"][&page].as_str().unwrap_or(&page);
+        assert!(reference["guides"][now].is_string(), "add {page} to api/src/reference.rs");
+    }
+}
+
 /// Generated clients take their class names from the tags.
 #[test]
 fn released_operations_keep_their_tags() {

@@ -19,7 +19,7 @@ fn commands_name_the_path() {
     std::os::unix::fs::symlink("permanence.db", home.join("copy/permanence.db")).unwrap();
     fails(home, &["restore", "copy"], &[], "copy/permanence.db: ");
     let postgres = [("PERMANENCE__DATABASE__URL", "postgres://localhost/unused")];
-    fails(home, &["backup", "new"], &postgres, "docs/operations.md");
+    fails(home, &["backup", "new"], &postgres, "docs/restoring.md");
 
     fails(home, &["redactions", "apply"], &[], "`database.checkpoints` is not set");
     fails(home, &["redactions", "apply", "copy"], &[], "copy has no destruction log");
