@@ -21,7 +21,7 @@ pub use self::windows::{files, library, machine, process, signals};
 /// Only Linux has the protection of plugins and of private files that production mode needs.
 pub const HAS_PRODUCTION_MODE: bool = cfg!(target_os = "linux");
 
-/// Tells a file from all others on this machine, whatever its name is.
+/// Tells a file from another that has taken its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FileId {
     pub device: u64,

@@ -74,7 +74,8 @@ pub fn id_and_size(file: &File) -> io::Result<(FileId, u64)> {
     checked(unsafe { GetFileInformationByHandle(file.as_raw_handle(), &raw mut about) })?;
     let whole = |high: u32, low: u32| u64::from(high) << 32 | u64::from(low);
     let number = whole(about.nFileIndexHigh, about.nFileIndexLow);
-    let id = FileId { device: about.dwVolumeSerialNumber.into(), number };
+    // Callers compare files at one path, so the disk is left out. Wine does not name it for every handle.
+    let id = FileId { device: 0, number };
     Ok((id, whole(about.nFileSizeHigh, about.nFileSizeLow)))
 }
 

@@ -14,6 +14,7 @@ use super::routes::SandboxView;
 pub(super) struct ConnectionFile {
     path: PathBuf,
     draft: NamedTempFile,
+    locked: File,
 }
 
 /// The file is removed with this value.
@@ -29,17 +30,21 @@ impl ConnectionFile {
         let prepare = || {
             remove_stale(path)?;
             let draft = NamedTempFile::new_in(path.parent().unwrap_or(path))?;
-            files::try_lock(draft.as_file())?;
-            Ok(Self { path: path.to_owned(), draft })
+            // On Windows, many programs cannot read a file that is open for writing.
+            let locked = File::open(draft.path())?;
+            // A network file system may have no such lock. Then a second sandbox replaces the file.
+            drop(files::try_lock(&locked));
+            Ok(Self { path: path.to_owned(), draft, locked })
         };
         prepare().map_err(|cause| unusable(path, &cause))
     }
 
     pub fn publish(self, content: &SandboxView) -> Result<Published, String> {
-        let Self { path, mut draft } = self;
+        let Self { path, mut draft, locked } = self;
         let publish = || {
             writeln!(draft, "{}", serde_json::to_string_pretty(content)?)?;
-            Ok(Published { _file: draft.persist_noclobber(&path)?, path: path.clone() })
+            draft.into_temp_path().persist_noclobber(&path)?;
+            Ok(Published { _file: locked, path: path.clone() })
         };
         publish().map_err(|cause| unusable(&path, &cause))
     }

@@ -126,11 +126,11 @@ fn parse_roots(value: &str) -> Roots {
 }
 
 fn is_remote(host: &Host) -> bool {
-    let Host::Tcp(name) = host else {
-        return false;
+    let is_local = |name: &str| {
+        name.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback())
+            || name.eq_ignore_ascii_case("localhost")
     };
-    let is_loopback = name.parse::<std::net::IpAddr>().is_ok_and(|address| address.is_loopback());
-    !(is_loopback || name.eq_ignore_ascii_case("localhost"))
+    matches!(host, Host::Tcp(name) if !is_local(name))
 }
 
 /// The names of the options are in the cause, their values are not.

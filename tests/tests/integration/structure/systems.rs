@@ -87,8 +87,8 @@ fn a_call_of_unix_in_another_crate_is_found() {
 
 #[test]
 fn a_call_of_linux_in_another_file_is_found() {
-    let planted =
-        [LINUX, "api/os/src/unix/process.rs"].map(|path| Source::planted(path, "prlimit(child);\n"));
+    let planted = [LINUX, "api/os/src/unix/process.rs"]
+        .map(|path| Source::planted(path, "prlimit(child);\n"));
     assert_finds(&stray_calls(&planted, LINUX_ONLY, LINUX), "process.rs:1: `prlimit`");
 }
 
