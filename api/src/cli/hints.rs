@@ -16,8 +16,9 @@ const OWN_SETTINGS: &str =
 /// The text of an error; with the hint if the file does not exist.
 pub(super) fn if_missing(cause: &io::Error, hint: &str) -> String {
     match cause.kind() {
+        ErrorKind::NotFound => format!("{cause}; {hint}"),
         // Windows calls a wildcard that matches nothing an invalid name.
-        ErrorKind::NotFound | ErrorKind::InvalidFilename => format!("{cause}; {hint}"),
+        ErrorKind::InvalidFilename => format!("no file matches this name; {hint}"),
         _ => cause.to_string(),
     }
 }

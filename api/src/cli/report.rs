@@ -206,7 +206,11 @@ impl Output {
     }
 
     fn unwritable(&self, cause: &std::io::Error) -> String {
-        format!("--out: {} cannot be written: {}", self.path.display(), cause.kind())
+        let why = match cause.kind() {
+            std::io::ErrorKind::NotFound => "its folder does not exist".to_owned(),
+            other => other.to_string(),
+        };
+        format!("--out: {} cannot be written: {why}", self.path.display())
     }
 }
 

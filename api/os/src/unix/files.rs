@@ -3,7 +3,8 @@
 use std::ffi::OsStr;
 use std::fs::{DirBuilder, File, Metadata, OpenOptions, Permissions, TryLockError};
 use std::io;
-use std::os::fd::OwnedFd;
+/// An open file that can be passed to another process. It converts to and from [`File`].
+pub use std::os::fd::OwnedFd as Descriptor;
 use std::os::unix::fs::{
     DirBuilderExt as _, FileExt as _, MetadataExt as _, OpenOptionsExt as _, PermissionsExt as _,
     fchown, lchown,
@@ -16,9 +17,6 @@ use rustix::process::geteuid;
 use tempfile::TempDir;
 
 use crate::FileId;
-
-/// An open file that can be passed to another process. It converts to and from [`File`].
-pub type Descriptor = OwnedFd;
 
 /// The variable that names the folder for temporary files.
 pub const TEMPORARY_VARIABLE: &str = "TMPDIR";
@@ -86,7 +84,7 @@ pub fn create_file_for_owner(path: &Path) -> io::Result<()> {
 /// The owner of the folder could replace a path with a link, so this works on open files.
 fn create_for_owner(
     path: &Path,
-    create: impl FnOnce(&File, &OsStr) -> Result<OwnedFd, Errno>,
+    create: impl FnOnce(&File, &OsStr) -> Result<Descriptor, Errno>,
 ) -> io::Result<()> {
     let (Some(folder), Some(name), true) = (path.parent(), path.file_name(), geteuid().is_root())
     else {

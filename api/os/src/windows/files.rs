@@ -4,7 +4,8 @@ use std::fs::{DirBuilder, File, Metadata, OpenOptions, TryLockError};
 use std::io;
 use std::os::windows::ffi::OsStrExt as _;
 use std::os::windows::fs::{FileExt as _, MetadataExt as _, OpenOptionsExt as _};
-use std::os::windows::io::{AsRawHandle as _, OwnedHandle};
+use std::os::windows::io::AsRawHandle as _;
+pub use std::os::windows::io::OwnedHandle as Descriptor;
 use std::path::Path;
 use std::ptr::null_mut;
 
@@ -17,8 +18,6 @@ use windows_sys::Win32::Storage::FileSystem::{
 
 use super::{checked, cleaner};
 use crate::FileId;
-
-pub type Descriptor = OwnedHandle;
 
 pub const TEMPORARY_VARIABLE: &str = "TMP";
 

@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 use std::fs::File;
-use std::io;
+use std::io::{self, Write as _};
 use std::os::windows::io::AsHandle as _;
 use std::os::windows::process::CommandExt as _;
 use std::process::{Child, Command, ExitStatus};
@@ -30,6 +30,12 @@ const TICKS_A_SECOND: i64 = 10_000_000;
 pub fn begin() -> Vec<OsString> {
     if std::env::args_os().skip(1).eq([cleaner::COMMAND]) {
         std::process::exit(i32::from(!cleaner::clean()));
+    }
+    // The backslash turns the closing quotation mark into a letter of the path, with the rest of the line.
+    let is_cut = |text: &str| text.matches('"').count() == 1;
+    if std::env::args_os().any(|it| is_cut(&it.to_string_lossy())) {
+        let tip = "a path in quotation marks must not end with a backslash";
+        drop(writeln!(io::stderr(), "permanence: warning: {tip}"));
     }
     std::env::args_os().flat_map(wildcards::expand).collect()
 }
