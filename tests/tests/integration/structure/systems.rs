@@ -33,8 +33,17 @@ const NOT_PORTABLE: &[&str] = &[
     "::tempdir()",
 ];
 
-const LINUX_ONLY: &[&str] =
-    &["os::linux", "memfd", "SealFlags", "OFlags::PATH", "openat2", "prctl", "prlimit", "pidfd"];
+const LINUX_ONLY: &[&str] = &[
+    "os::linux",
+    "memfd",
+    "SealFlags",
+    "OFlags::PATH",
+    "openat2",
+    "prctl",
+    "prlimit",
+    "pidfd",
+    "RTLD_NODELETE",
+];
 
 fn stray_calls(files: &[Source], words: &[&str], place: &str) -> Vec<String> {
     let mut found = Vec::new();
