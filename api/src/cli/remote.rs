@@ -89,6 +89,11 @@ impl Remote {
         }
     }
 
+    /// Changes any version of a record, and returns the JSON response.
+    pub async fn change(&self, method: Method, path: &str, body: &Value) -> Result<Value, Failure> {
+        answer(self.request(method, path).header(IF_MATCH, "*").json(body).send().await?).await
+    }
+
     /// Sends the file of a paper.
     pub async fn upload(&self, path: &str, content: Vec<u8>) -> Result<Value, Failure> {
         let form = Form::new().part("file", Part::bytes(content));

@@ -10,6 +10,7 @@ mod records;
 mod routes;
 mod staff;
 mod tokens;
+mod work;
 
 use std::io::Write;
 use std::net::{IpAddr, Ipv4Addr, TcpListener};
@@ -51,9 +52,12 @@ pub(super) struct Options {
     /// Time of the clock at the start and after a reset
     #[arg(long, value_name = "TIME", default_value = "2026-03-02T09:00:00Z", value_parser = start)]
     now: DateTime<Utc>,
-    /// Number of looked-after children, 24 to 2,000
-    #[arg(long, default_value_t = 24, value_parser = clap::value_parser!(u32).range(24..=2_000))]
+    /// Number of looked-after children, 24 to 2,000; or 0, to import files of your own
+    #[arg(long, default_value_t = 24, value_parser = children)]
     children: u32,
+    /// Start in the middle of the work: with a decided sitting, open tasks, and bookings for a later sitting
+    #[arg(long)]
+    with_work: bool,
     /// Seed of the random data; another number gives other children
     #[arg(long, default_value_t = 1)]
     seed: u64,
@@ -71,6 +75,9 @@ pub(super) fn run(
     config_file: Option<&Path>,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
+    if options.with_work && options.children == 0 {
+        return Err("--with-work needs children to book; leave out `--children 0`".into());
+    }
     let config = configuration(options)?;
     super::serve::log(&config)?;
     let is_setting =
@@ -156,6 +163,11 @@ fn start(text: &str) -> Result<DateTime<Utc>, &'static str> {
     // The children have five years of returns, and the law is applied from 2011 on.
     let time = text.parse().ok().filter(|time: &DateTime<Utc>| (2017..2100).contains(&time.year()));
     time.ok_or("expected a time from 2017 to 2099, such as 2026-03-02T09:00:00Z")
+}
+
+fn children(text: &str) -> Result<u32, &'static str> {
+    let count = text.parse().ok().filter(|count| *count == 0 || (24..=2_000).contains(count));
+    count.ok_or("expected 0, or a number from 24 to 2000")
 }
 
 fn origin(text: &str) -> Result<String, &'static str> {

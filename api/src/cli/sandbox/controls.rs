@@ -1,7 +1,5 @@
 //! The reset and the clock of a running sandbox.
 
-use std::sync::atomic::Ordering;
-
 use actix_web::web::Data;
 use chrono::{DateTime, SubsecRound as _, TimeDelta, Utc};
 use permanence_http::app::LatestState;
@@ -40,7 +38,7 @@ impl Sandbox {
     pub async fn reset(&self) -> Result<DateTime<Utc>, Failure> {
         let mut instance = self.instance.lock().await;
         let fresh = Instance::start(&self.setup, Some(&self.snapshot)).await?;
-        self.set_clock(self.setup.start);
+        self.setup.set_clock(self.setup.start);
         self.state.replace(Data::new(fresh.state.clone()));
         *instance = fresh;
         Ok(self.setup.clock().now())
@@ -64,15 +62,11 @@ impl Sandbox {
         let end = now + distance;
         loop {
             now = end.min(now + TimeDelta::days(1));
-            self.set_clock(now);
+            self.setup.set_clock(now);
             jobs::run(services, services.today(), None).await?;
             if now == end {
                 return Ok(now);
             }
         }
-    }
-
-    fn set_clock(&self, time: DateTime<Utc>) {
-        self.setup.now.store(time.timestamp(), Ordering::SeqCst);
     }
 }

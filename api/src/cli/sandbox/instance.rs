@@ -5,7 +5,7 @@
 use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::AtomicI64;
+use std::sync::atomic::{AtomicI64, Ordering};
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
@@ -35,7 +35,7 @@ pub(super) struct Setup {
     pub tokens: Tokens,
     pub start: DateTime<Utc>,
     /// The clock, in seconds since 1970.
-    pub now: &'static AtomicI64,
+    now: &'static AtomicI64,
     config: Config,
     folder: PathBuf,
     delivers_webhooks: bool,
@@ -71,6 +71,10 @@ impl Setup {
 
     pub fn clock(&self) -> Clock {
         Clock::Moved(self.now)
+    }
+
+    pub fn set_clock(&self, time: DateTime<Utc>) {
+        self.now.store(time.timestamp(), Ordering::SeqCst);
     }
 }
 

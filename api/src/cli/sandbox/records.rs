@@ -14,7 +14,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use super::instance::{Instance, Setup, Snapshot};
-use super::{Options, staff};
+use super::{Options, staff, work};
 use crate::cli::Failure;
 use crate::cli::demo::{Council, children};
 use crate::cli::remote::Remote;
@@ -36,18 +36,24 @@ pub(super) async fn create(setup: &Setup, options: &Options) -> Result<Snapshot,
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let token =
         setup.tokens.mint("sandbox", &[Role::PanelAdministrator, Role::DataAnalyst], &[])?;
-    let remote = Remote::new(&format!("http://{}", listener.local_addr()?), token)?;
+    let address = format!("http://{}", listener.local_addr()?);
+    let remote = Remote::new(&address, token)?;
     let server = build_server_with(instance.state.clone(), listener, crate::routes::configure)?;
     let handle = server.handle();
     actix_web::rt::spawn(server);
 
     let (code, name) = (setup.council.code().to_string(), editions.council.name.clone());
     let base = format!("/v1/councils/{code}");
-    let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, today) };
-    let files = well_run(&wanted).files.into_iter().map(without_allocations).collect();
-    children::fill(&remote, &Council { code, name, children: options.children }, files).await?;
+    if options.children > 0 {
+        let wanted = Wanted { seed: options.seed, ..Wanted::new(options.children, today) };
+        let files = well_run(&wanted).files.into_iter().map(without_allocations).collect();
+        children::fill(&remote, &Council { code, name, children: options.children }, files).await?;
+    }
     prepare_panels(&remote, &base, policy, today).await;
     allocate(&remote, &base).await?;
+    if options.with_work {
+        work::begin(setup, &address, &base).await?;
+    }
     jobs::run(&instance.state.services, today, None).await?;
 
     drop(remote);

@@ -12,6 +12,7 @@ mod operating;
 mod plugin_authors;
 mod rulebook_commands;
 mod sandbox;
+mod sandbox_starts;
 mod scheduled_backups;
 mod secrets;
 mod stories;
