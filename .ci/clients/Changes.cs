@@ -54,7 +54,7 @@ static class Changes
         });
         faults += Compare("team", person, people.UpdatePerson(Council, person.Id, "*", new PersonUpdate { Team = "south" }));
 
-        var panel = new PanelApi(settings);
+        var panel = new SittingsApi(settings);
         var sitting = panel.ListSittings(Council, heldFrom: new DateOnly(2026, 4, 1), limit: 50).Items.Last(one => one.Status == "scheduled");
         var place = new SittingUpdate { Location = $"Room of {agent}" };
         return faults + Compare("location", sitting, panel.UpdateSitting(Council, sitting.Id, "*", place));

@@ -22,7 +22,7 @@ return faults == 0 ? 0 : 1;
 
 static void Send(JToken call)
 {
-    var name = $"Permanence.Api.{$"{call["tag"]}".Replace(" ", "")}Api";
+    var name = $"Permanence.Api.{string.Concat($"{call["tag"]}".Split(' ').Select(word => char.ToUpperInvariant(word[0]) + word[1..]))}Api";
     var type = typeof(Configuration).Assembly.GetType(name, throwOnError: true, ignoreCase: true)!;
     var method = type.GetMethods().Single(one => one.Name.Equals($"{call["id"]}", StringComparison.OrdinalIgnoreCase));
     var arguments = method.GetParameters().Zip(call["arguments"]!, (parameter, given) =>

@@ -1,10 +1,14 @@
-# The `curl` samples of the API description. They run in this order against a new demo.
+# The `curl` samples of the API description. They run in this order against a new sandbox.
 
 ## getCouncil
-# First paste the line `export TOKEN=...` that the demo printed. To repeat the samples, restart the demo.
-API=${PERMANENCE_URL:-http://127.0.0.1:8080}/v1/councils/bradford
-AUTH="Authorization: Bearer $TOKEN"
+# Start `permanence sandbox`, and work in the same folder. To repeat the samples, restart it.
+URL=$(jq -r .url sandbox.json) API=$(jq -r .api sandbox.json)
 JSON="Content-Type: application/json"
+# One token with two roles keeps the samples short. In `sandbox.json`, each role has its own.
+TOKEN=$(curl -sS -H "$JSON" "$URL/sandbox/tokens" -d '{
+  "subject": "panel_administrator", "roles": ["panel_administrator", "integration_client"]
+}' | jq -r .token)
+AUTH="Authorization: Bearer $TOKEN"
 curl -sS -H "$AUTH" "$API" | jq '{name, currentEdition}'
 
 ## syncCases
@@ -25,7 +29,7 @@ jq '.items[] | {reference, reason: .reason.message}' <<<"$ANSWER"
 # The sitting was yesterday, so that its decision can be recorded now.
 DAY=$(jq -nr --arg day "$TODAY" '$day + "T00:00:00Z" | fromdate - 86400 | todate[:10]')
 ANSWER=$(curl -sS -H "$AUTH" -H "$JSON" "$API/sittings" -d '{"heldOn": "'$DAY'"}')
-SITTING=$(jq -r '.made[0].id' <<<"$ANSWER")
+SITTING=$(jq -r .id <<<"$ANSWER")
 jq '.made[0] // .' <<<"$ANSWER"
 
 ## createBooking
@@ -33,7 +37,7 @@ ANSWER=$(curl -sS -H "$AUTH" -H "$JSON" "$API/bookings" -d '{
   "caseId": "'$CASE'", "sittingId": "'$SITTING'",
   "requestType": "permanent_fostering_match", "requestedBy": "social_worker"
 }')
-BOOKING=$(jq -r .booking.id <<<"$ANSWER")
+BOOKING=$(jq -r .id <<<"$ANSWER")
 jq '.checklist // .' <<<"$ANSWER"
 
 ## submitPaperwork
@@ -53,16 +57,16 @@ curl -sS -X PUT -H "$AUTH" -H "$JSON" -H "If-Match: *" "$API/sittings/$SITTING/a
 ## getBooking
 # The booking has the version that a decision needs, and the outcomes, each with the `schema` of its form.
 ANSWER=$(curl -sS -H "$AUTH" "$API/bookings/$BOOKING")
-VERSION=$(jq -r .booking.etag <<<"$ANSWER")
+VERSION=$(jq -r .etag <<<"$ANSWER")
 jq '[.outcomes[].code]' <<<"$ANSWER"
 
 ## recordDecision
 curl -sS -H "$AUTH" -H "$JSON" -H "If-Match: $VERSION" "$API/bookings/$BOOKING/decision" -d '{
-  "outcome": "approved", "rationale": "The carers meet the needs of the child."
+  "outcome": "approved", "rationale": "The carers meet the needs of the child.", "onBehalfOf": "Alex Example"
 }' | jq '.errors // {id, outcome, status}'
 
 ## listTasks
-curl -sS -H "$AUTH" "$API/tasks?caseId=$CASE" | jq '.items[].followUp | {kind, code, responsibleRole, dueOn}'
+curl -sS -H "$AUTH" "$API/tasks?caseId=$CASE" | jq '.items[] | {title, role: .followUp.responsibleRole, dueOn: .followUp.dueOn}'
 
 ## listEvents
 curl -sS -H "$AUTH" "$API/events?caseId=$CASE" | jq -r '.items[].type'

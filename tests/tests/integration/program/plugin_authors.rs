@@ -2,7 +2,6 @@
 
 use std::env::consts::{DLL_PREFIX, DLL_SUFFIX};
 use std::fs;
-use std::net::TcpListener;
 use std::path::Path;
 use std::process::Command;
 
@@ -10,7 +9,7 @@ use permanence_api::cases::care_events::kinds::CareEventKind;
 use permanence_core::contract::record::CARE_EVENT_KINDS;
 use serde_json::{Value, json};
 
-use crate::support::{build_folder, library};
+use crate::support::{Sandbox, build_folder, library};
 
 /// What a command prints; it must succeed.
 fn output(command: &mut Command) -> String {
@@ -32,19 +31,20 @@ fn blocks(page: &Path, language: &str) -> String {
 
 /// Runs the shell blocks of a page, and returns what they print.
 fn follow(page: &Path, folder: &Path) -> String {
-    let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-    let path = format!(
-        "{}:{}",
-        library("permanence").parent().unwrap().display(),
-        std::env::var("PATH").unwrap()
-    );
-    let script = format!("trap 'kill $(jobs -p) 2>/dev/null || true' EXIT\n{}", blocks(page, "sh"));
-    let mut bash = Command::new("bash");
+    let programs = library("permanence").parent().unwrap().to_owned();
+    let path = format!("{}:{}", programs.display(), std::env::var("PATH").unwrap());
+    let start = blocks(page, "console");
+    let start = start.lines().find_map(|it| it.strip_prefix("$ permanence sandbox ")).unwrap();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+    let _sandbox = runtime.block_on(Sandbox::start(folder, &Vec::from_iter(start.split(' '))));
+    let commands = blocks(&page.with_file_name("first-panel.md"), "sh");
+    let commands = &commands[commands.find("URL=").unwrap()..commands.find("CASE=").unwrap()];
+    let script = format!("{commands}{}", blocks(page, "sh"));
     output(
-        bash.args(["-ec", &script])
+        Command::new("bash")
+            .args(["-ec", &script])
             .env_clear()
             .env("PATH", path)
-            .env("PORT", port.to_string())
             .current_dir(folder),
     )
 }
@@ -132,7 +132,14 @@ fn a_new_plugin_builds_from_what_the_command_wrote() {
     );
     let printed = follow(&tutorial, &written);
     assert!(printed.contains("1 story passed") && !printed.contains("warning"), "{printed}");
-    assert!(printed.ends_with(&blocks(&tutorial, "text")), "{printed}");
+    let coded = written.join("rulebook/coded.yaml");
+    let lower = "quorum_percent: { initially: 75, 2026-03-02: 60 }";
+    assert!(fs::read_to_string(&tutorial).unwrap().contains(lower));
+    fs::write(&coded, fs::read_to_string(&coded).unwrap().replace("quorum_percent: 75", lower))
+        .unwrap();
+    let again = follow(&tutorial, &written);
+    let last = |text: &str| format!("{}\n", text.lines().last().unwrap());
+    assert_eq!(last(&printed) + &last(&again), blocks(&tutorial, "text"), "{printed}{again}");
 
     add_threshold_with_misspelt_value(&written);
     cargo(&["build"]);
