@@ -1,11 +1,18 @@
 //! The core operations, and how the page `/docs/` presents the API: its groups of operations and its guides.
 //!
-//! The groups are not the tags of the API description, because generated clients take their class names from the tags.
+//! The groups are the tags of `/openapi-grouped.json`. Generated clients take their class names from them, so do not rename a group
+//! or move an operation.
 
 use permanence_http::{Group, Reference};
 
 macro_rules! guides {
-    ($($name:literal),*) => { &[$(($name, include_str!(concat!("../../docs/", $name, ".md")))),*] };
+    ($($name:literal),*) => {
+        &[
+            $(($name, include_str!(concat!("../../docs/", $name, ".md"))),)*
+            // It has the steps of older upgrades.
+            ("CHANGELOG", include_str!("../../CHANGELOG.md")),
+        ]
+    };
 }
 
 /// Groups and operations are in the order of the work. A group has at most 20 operations.
@@ -18,11 +25,11 @@ pub const REFERENCE: Reference = Reference {
         submitPaperwork uploadPaperFile downloadPaperFile
         recordLegalAdvice recordAttendance recordRecommendation recordDecision listDecisions getDecision
         draftMinutes listMinutes getMinutes getMinutesPage updateMinutes approveSittingMinutes distributeMinutes
-        listTasks getFollowUp completeTask draftLetter getLetterPage",
+        listTasks getTask getFollowUp completeTask draftLetter getLetterPage",
     samples: include_str!("first_calls.sh"),
     first: Group {
         name: "Start here",
-        about: "Send a child, find who needs action, take the child through a sitting, and follow the changes. Each call has a `curl` sample for the demo: run them in this order in one shell, with `jq` installed.",
+        about: "Send a child, find who needs action, take the child through a sitting, and follow the changes. Each call has a `curl` sample for the sandbox: run them in this order in one shell, with `jq` installed.",
         operations:
             "getCouncil syncCases listOverdueChildren createSitting createBooking submitPaperwork
             recordAttendance getBooking recordDecision listTasks listEvents",
@@ -48,7 +55,6 @@ pub const REFERENCE: Reference = Reference {
         "front-ends",
         "sandbox",
         "clients",
-        "tour",
         "permissions",
         "data-protection",
         "deployment",
@@ -57,7 +63,6 @@ pub const REFERENCE: Reference = Reference {
         "mail",
         "upgrading",
         "performance",
-        "development",
         "commands",
         "codes",
         "life-cycles",
@@ -74,6 +79,8 @@ pub const REFERENCE: Reference = Reference {
         ("to-do-list", "panels"),
         ("panel-documents", "panels"),
         ("minutes-and-letters", "panels"),
+        ("tour", "first-panel"),
+        ("development", "README"),
         ("first-day", "imports"),
         ("conflicts", "integration"),
         ("missing-data", "weekly-list"),
@@ -157,7 +164,7 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Tasks",
         about: "Follow-ups: actions, letters, records, distributions and notices.",
-        operations: "listTasks completeTask getFollowUp updateFollowUp createAction approveMinutes
+        operations: "listTasks getTask completeTask getFollowUp updateFollowUp createAction approveMinutes
             escalateFollowUp cancelFollowUp reopenFollowUp",
     },
     Group {
@@ -196,7 +203,7 @@ const GROUPS: &[Group] = &[
     Group {
         name: "Service",
         about: "Health of the service, and its API description.",
-        operations: "getLiveness getReadiness getOpenApi getCoreOpenApi getOpenApi30 getSwagger",
+        operations: "getLiveness getReadiness getGroupedOpenApi getOpenApi getCoreOpenApi getOpenApi30 getSwagger",
     },
     Group {
         name: "Deprecated",

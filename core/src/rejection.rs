@@ -1,6 +1,7 @@
 //! Why the rules of the domain reject a request.
 
 use crate::code::ClauseId;
+use crate::lists::distinct;
 
 /// An error in the request. It never contains the submitted value.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,5 +57,18 @@ impl Rejection {
 
     pub(crate) fn conflict_at(pointer: &str, code: &str, message: &str) -> Self {
         Self::ConflictAt(Fault::new(pointer, code, message))
+    }
+}
+
+/// The most codes that a message lists.
+const MAX_CHOICES: usize = 30;
+
+/// A message about a wrong code, with the codes that would be accepted: "… Use one of: approved, deferred."
+pub fn with_choices(message: &str, codes: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    let codes = distinct(codes.into_iter().map(|it| it.as_ref().to_owned()));
+    match codes.len() {
+        0 => message.to_owned(),
+        1..=MAX_CHOICES => format!("{message} Use one of: {}.", codes.join(", ")),
+        _ => format!("{message} `listCodes` has the codes."),
     }
 }

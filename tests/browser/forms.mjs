@@ -42,6 +42,9 @@ const accepted = {};
 const faults = new Set();
 let address = "";
 
+/** @type {(forms: { operation: string, schema: any }[], operation: string) => any} */
+const formOf = (forms, operation) => forms.find((it) => it.operation === operation)?.schema;
+
 /** The panel administrator of one council. */
 class Desk {
   /** @type {{ panel: any, id: string }[]} */
@@ -97,6 +100,13 @@ class Desk {
         const heldOn = `2026-04-${`${this.sittings.length + 7}`.padStart(2, "0")}`;
         const [{ id: sittingId }] = (await this.call("/sittings", { panel: panel.code, heldOn })).made;
         this.sittings.push({ panel, id: sittingId });
+        const schema = formOf((await this.call(`/sittings/${sittingId}`)).forms, "createBooking");
+        schema.properties.caseId.default = await this.child();
+        schema.properties.requestType.default = requestType;
+        await this.submit("booking", requestType, schema, false, async (body) => {
+          const { id, etag } = await this.call("/bookings", body);
+          await this.call(`/bookings/${id}/withdrawal`, { reason: "It only tried the form." }, etag);
+        }, BOOKED_ON);
         const { outcomes } = await this.call("/evaluations/decision", { facts: { requestType } });
         for (const { code, schema, favourable } of outcomes) {
           const isNew = !known.has(JSON.stringify(schema));
@@ -116,14 +126,17 @@ class Desk {
   async decide() {
     for (const { panel, id } of this.sittings) {
       const present = panel.posts.map((/** @type {string} */ role) => ({ role, capacity: "member" }));
-      await this.call(`/sittings/${id}/attendance`, { present, chair: panel.chair[0] }, "*", "PUT");
+      const record = (/** @type {object} */ body) => this.call(`/sittings/${id}/attendance`, body, "*", "PUT");
+      const { forms } = await record({ present, chair: panel.chair[0] });
+      await this.submit("attendance", panel.code, formOf(forms, "recordAttendance"), false, record);
     }
     for (const { id, outcome, all } of this.bookings) {
-      const { outcomes, booking } = await this.call(`/bookings/${id}`);
+      const { outcomes, booking, forms } = await this.call(`/bookings/${id}`);
       const form = outcomes.find((/** @type {any} */ it) => it.code === outcome);
       assert(form, `${this.council}: ${booking.requestType} is ${booking.status}, and has no form for ${outcome}`);
       if (form.recommendationFirst) {
-        await this.call(`/bookings/${id}/recommendation`, { outcome, rationale: "It suits the child.", onBehalfOf: "Robin Invented" }, booking.etag);
+        const send = (/** @type {object} */ body) => this.call(`/bookings/${id}/recommendation`, { ...body, outcome }, booking.etag);
+        await this.submit("recommendation", outcome, formOf(forms, "recordRecommendation"), all, send);
       }
       await this.submit("outcome", `${outcome} of ${booking.requestType}`, form.schema, all, (body) => this.call(`/bookings/${id}/decision`, body, "*"));
     }
@@ -235,7 +248,7 @@ try {
   });
   console.log(`The browser submitted ${results.size} forms. The server accepted:`, accepted);
   assert.equal(faults.size, 0, "some forms failed");
-  assert.deepEqual(Object.keys(accepted).sort(), ["action", "distribution", "form", "letter", "notice", "outcome", "paper", "record", "tracker"]);
+  assert.deepEqual(Object.keys(accepted).sort(), ["action", "attendance", "booking", "distribution", "form", "letter", "notice", "outcome", "paper", "recommendation", "record", "tracker"]);
 } finally {
   for (const fault of faults) console.error(fault);
   await browser.close();

@@ -30,7 +30,7 @@ pub enum Symptom {
 }
 
 impl Symptom {
-    /// The number in `docs/development.md`.
+    /// The number in `CONTRIBUTING.md`.
     pub fn invariant(self) -> u8 {
         match self {
             Self::NoOpenCase

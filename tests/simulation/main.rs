@@ -1,4 +1,4 @@
-//! A simulated council: random years of lives and work on a real server, with invariants. See `docs/development.md`.
+//! A simulated council: random years of lives and work on a real server, with invariants. See `CONTRIBUTING.md`.
 #![allow(clippy::expect_used, clippy::panic, clippy::indexing_slicing, clippy::print_stdout)]
 
 mod councils;

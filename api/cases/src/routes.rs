@@ -1,6 +1,5 @@
 //! Cases. Permissions: `cases.read` and `cases.write`, within the caller's scope.
 
-use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::{dto, op};
 use permanence_core::identifier::spellings;
@@ -216,6 +215,8 @@ impl Clearable for CaseUpdate {
 /// Returns the cases within the caller's scope: a social worker's own cases, those of a manager's teams, the cases on a
 /// panel member's sittings, or all cases of the council. To find a child by name or date of birth use `searchCases`,
 /// which keeps personal data out of URLs.
+///
+/// A case in the list has its `retention` only if you filter by `disposalDueOn` or `adopted`.
 #[op(get "/v1/councils/{council}/cases", tag = "Cases")]
 async fn list_cases(
     who: Authz<scope::CasesRead>,
@@ -260,6 +261,12 @@ async fn list_cases(
 /// The council's reference must be unique. If another case has it, the response is 409, and `Location` has that case's
 /// address if the caller may see it. A caller limited to their own cases becomes the case's social worker, unless the
 /// request names another one; the case must then belong to one of the caller's teams.
+///
+/// A new case without a `team` gets the team in its social worker's record. If a child's case was disposed of and the child has
+/// left care, imports and syncs create no case for them, unless you first create it here.
+///
+/// For a panel's request about a carer, create a case in the carer's name. An adult's case with only such bookings and no care
+/// events is not listed under missing data.
 #[op(post "/v1/councils/{council}/cases", tag = "Cases", also(409))]
 async fn create_case(
     who: Authz<scope::CasesWrite>,
@@ -291,6 +298,16 @@ async fn create_case(
 ///
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. Callers limited to their own
 /// cases cannot reassign a case if that would end their access to it.
+///
+/// In strict mode, staff in `people` who are not the child's social worker or manager cannot change the date of birth, team,
+/// service, staff or episodes of care. Nor can they withdraw a booking, or close, reopen or merge the case. They get
+/// `post_not_held`.
+///
+/// Without `panel.manage`, you cannot add yourself to `people` in a post that your token lacks. A carer stays in `people` until
+/// you remove them.
+///
+/// You can name the new carers' supervising social worker up to four weeks before a child moves. They keep their access after
+/// the move if you named them in place of the former one, or if the child had no foster carers.
 #[op(patch "/v1/councils/{council}/cases/{caseId}", tag = "Cases", also(409))]
 async fn update_case(
     who: Authz<scope::CasesWrite>,
@@ -312,17 +329,9 @@ async fn update_case(
 
 /// Converts an error; if another case has the reference, adds that case's address as `Location`.
 pub(super) fn with_the_first(error: ServiceError, caller: &Caller) -> Problem {
-    let place = match &error {
-        ServiceError::AlreadyExists(Some(id)) => {
-            HeaderValue::from_str(&format!("/v1/councils/{}/cases/{id}", caller.council)).ok()
-        }
-        _ => None,
-    };
-    let problem = naming_duplicate(error, "/reference", "Another case has this reference.");
-    match place {
-        Some(place) => problem.header(LOCATION, place),
-        None => problem,
-    }
+    let first = if let ServiceError::AlreadyExists(id) = error { id } else { None };
+    naming_duplicate(error, "/reference", "Another case has this reference.")
+        .naming(caller, "cases", first)
 }
 
 fn order(sort: Option<&str>) -> (CaseSort, bool) {

@@ -43,6 +43,9 @@ pub struct CaseReopen {
 /// child in care, the response has `warnings`, and the child stays on the weekly list, also under `questions`. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
 /// episode up to the day of the closure, new or changed, that puts a child who had left back in care. Reopen the case before
 /// you record a later one.
+///
+/// A closed case does not stay on the weekly list if the young person is an adult, if the newest files lack the child, or if
+/// the data ends over a year before the closure.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
     who: Authz<scope::CasesWrite>,

@@ -33,6 +33,8 @@ async fn get_external_case(
 /// Fields that are absent or null keep their value, so the request can be repeated at any time. To end an allocation, name
 /// `socialWorker` and `team` in `clear`. The ids of systems that `externalRefs` does not name stay. A case
 /// with the same reference and another id in that system returns 409.
+///
+/// Write the id in the path as percent-encoded UTF-8. Two cases cannot share an id, but a case and a person can.
 #[op(put "/v1/councils/{council}/external/{system}/cases/{externalId}", tag = "Cases", also(409))]
 async fn put_external_case(
     who: Authz<scope::CasesWrite>,

@@ -1,6 +1,7 @@
 //! The feed of changes for other systems, as CloudEvents. Permission: `events.read`.
 
 use permanence_api_macros::{dto, op};
+use permanence_core::rejection::with_choices;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
 use permanence_http::{Listing, Page, Query, Reply, Routes};
@@ -46,6 +47,10 @@ pub struct ListEvents {
 /// `sequence`. A position that the feed has not reached returns 400 with the error `unknown_position`.
 ///
 /// A page can be shorter than the limit, or empty, and still have a next page.
+///
+/// A merge gives two events for each moved record, one under each `caseId`. The earlier events of a removed record leave the
+/// list. The withdrawal of a decision is a `permanence.decision.changed` whose `data.operation` is `withdrawDecision` or
+/// `correctDecision`.
 #[op(get "/v1/councils/{council}/events", tag = "Integration")]
 async fn list_events(
     who: Authz<scope::EventsRead>,
@@ -59,8 +64,9 @@ async fn list_events(
         return Err(unknown_position());
     }
     if !query.record_kind.iter().all(|kind| kinds::in_feed().any(|(known, _)| known == kind)) {
-        let message = "The feed has no type of record with this name.";
-        return Err(Problem::bad_query("/recordKind", "unknown_code", message));
+        let known = kinds::in_feed().map(|(kind, _)| kind);
+        let message = with_choices("The feed has no type of record with this name.", known);
+        return Err(Problem::bad_query("/recordKind", "unknown_code", &message));
     }
     let (mut events, next) =
         service::changes(who.services(), &caller, filter, after, query.limit).await?;

@@ -90,6 +90,9 @@ pub struct AuditEventView {
 ///
 /// Returns the changes to the council's records and the reads of cases, in the order of the hash chain. The content of the
 /// records is not included.
+///
+/// After a restore, a failover or a crash of PostgreSQL, the next change adds the event `recoverDatabase`. Positions then jump
+/// to 16 digits, so that none is used twice.
 #[op(get "/v1/councils/{council}/audit-events", tag = "Audit")]
 async fn list_audit_events(
     who: Authz<scope::AuditRead>,

@@ -9,11 +9,12 @@ use permanence_service::config::Auth;
 use serde_json::Value;
 use tokio::sync::OnceCell;
 
+use crate::openapi::grouped::grouped;
 use crate::openapi::{LiveExamples, document, downgrade, set, subset, swagger};
 use crate::problem::Problem;
 use crate::{Configure, Routes, published};
 
-/// The API description in its three formats, and its core.
+/// The API description in each of its formats.
 #[derive(Debug)]
 pub(super) struct Description {
     routes: Configure,
@@ -21,6 +22,7 @@ pub(super) struct Description {
     examples: LiveExamples,
     current: OnceCell<Bytes>,
     core: OnceCell<Bytes>,
+    grouped: OnceCell<Bytes>,
     v3_0: OnceCell<Bytes>,
     v2_0: OnceCell<Bytes>,
 }
@@ -33,6 +35,7 @@ impl Description {
             examples,
             current: OnceCell::new(),
             core: OnceCell::new(),
+            grouped: OnceCell::new(),
             v3_0: OnceCell::new(),
             v2_0: OnceCell::new(),
         }
@@ -46,6 +49,12 @@ impl Description {
     /// The same with only the core operations.
     pub(super) async fn core(&self) -> Result<Bytes, Problem> {
         self.with_examples(self.kept(&self.core, subset::core_only).await?)
+    }
+
+    /// The same for new clients.
+    pub(super) async fn grouped(&self) -> Result<Bytes, Problem> {
+        let routes = self.routes;
+        self.with_examples(self.kept(&self.grouped, move |all| grouped(all, routes)).await?)
     }
 
     fn with_examples(&self, text: Bytes) -> Result<Bytes, Problem> {
@@ -81,7 +90,7 @@ impl Description {
     async fn kept(
         &self,
         text: &OnceCell<Bytes>,
-        convert: fn(Value) -> Value,
+        convert: impl FnOnce(Value) -> Value + Send + 'static,
     ) -> Result<Bytes, Problem> {
         let (routes, path) = (self.routes, self.published_path.clone());
         let build = move || {

@@ -12,8 +12,8 @@ const STYLE = `
   #swagger-ui .renderedMarkdown pre code { background: none; line-height: 1.5; padding: 0; }
   #swagger-ui .renderedMarkdown p { word-break: normal; }`;
 
-const TOKEN = "**Get a token:** [the sandbox](?guide=sandbox) writes one for each role to `sandbox.json`, and `permanence demo` prints " +
-  "a line `export TOKEN=…`. Paste the token under **Authorize** to send requests from this page. For another server in development mode, " +
+const TOKEN = "**Get a token:** [the sandbox](?guide=sandbox) writes one for each role to `sandbox.json`. " +
+  "Paste one under **Authorize** to send requests from this page. For another server in development mode, " +
   "run `permanence token --council CODE --role ROLE`. In production, tokens come from [your identity provider](?guide=deployment).";
 
 /** The most sections of the manual that a search shows. */
@@ -165,8 +165,8 @@ function grouping(groups, search, searchManual) {
 function guideOf(guides, name) {
   const [title, ...lines] = guides[name].split("\n");
   const text = lines.join("\n").replace(/\[([^\]]+)\]\((?!https?:)([^)]+)\)/g, (_, label, target) => {
-    const { pathname, hash } = new URL(target, `file:///docs/${name}.md`);
-    const other = pathname.replace(/^\/docs\/(.*)\.md$/, "$1");
+    const { pathname, hash } = new URL(target, `file:///${name === "CHANGELOG" ? "" : "docs/"}${name}.md`);
+    const other = pathname.replace(/^\/(?:docs\/|(?=CHANGELOG))(.*)\.md$/, "$1");
     return Object.hasOwn(guides, other) ? `[${label}](?guide=${other}${hash})` : label;
   });
   const description = `[API reference and search](./) · [All pages](?guide=README)\n\n${text}`;
@@ -208,7 +208,7 @@ window.onload = async () => {
     TOKEN,
     "**The manual:** [How it works](?guide=how-it-works) · [The first panel](?guide=first-panel) · [The API](?guide=api) · " +
       "[Everyday tasks](?guide=everyday-tasks) · [All pages](?guide=README)",
-    `To generate a client, use [openapi.json](${address}), or [openapi-core.json](../openapi-core.json) for only the core operations.`,
+    `To [generate a client](?guide=clients), use [openapi-grouped.json](../openapi-grouped.json). This page shows [openapi.json](${address}).`,
     "<details><summary>Conventions and names</summary>",
     ...conventions,
     "</details>",

@@ -6,10 +6,13 @@ use std::str::FromStr;
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::Policy;
+use permanence_core::rulebook::Rulebook;
 use permanence_core::{ClauseId, Code, statute};
 use permanence_host::plugins::Council;
 use permanence_service::codes;
+use std::slice::from_ref;
 
 use crate::Reply;
 use crate::problem::{FieldError, Place, Problem, ProblemCode};
@@ -77,6 +80,9 @@ impl<'a> Filters<'a> {
             "The council's code list {} does not contain this code.",
             list.as_ref().map(Code::as_str).unwrap_or_default()
         );
+        let lists = self.editions.iter().filter(|_| !texts.is_empty());
+        let lists = lists.filter_map(|it| it.dictionary().vocabulary().list(list.as_ref()?));
+        let message = with_choices(&message, lists.flat_map(|it| it.codes.keys()));
         self.read(name, texts, UNKNOWN_CODE, &message, known)
     }
 
@@ -100,29 +106,33 @@ impl<'a> Filters<'a> {
 
     pub fn panel(&mut self, name: &str, text: Option<&String>) -> Option<Code> {
         let message = "The council has no panel with this code.";
-        self.one(name, text, message, |policy, code| policy.panel(Some(code.as_str())).is_some())
+        let texts = text.map(from_ref).unwrap_or_default();
+        self.among(name, texts, message, |rulebook| {
+            rulebook.panels.iter().map(|it| &it.code).collect()
+        })
+        .pop()
     }
 
     pub fn tracker(&mut self, name: &str, text: Option<&String>) -> Option<Code> {
         let message = "The council has no tracker with this code.";
-        self.one(name, text, message, |policy, code| {
-            let trackers = &policy.rulebook.trackers;
-            trackers.iter().any(|tracker| tracker.code == *code)
+        let texts = text.map(from_ref).unwrap_or_default();
+        self.among(name, texts, message, |rulebook| {
+            rulebook.trackers.iter().map(|it| &it.code).collect()
         })
+        .pop()
     }
 
     pub fn sections(&mut self, name: &str, texts: &[String]) -> Vec<Code> {
         let message = "None of the council's trackers has a section with this code.";
-        self.read(name, texts, UNKNOWN_CODE, message, |policy, code| {
-            let trackers = &policy.rulebook.trackers;
-            trackers.iter().any(|tracker| tracker.section(code).is_some())
+        self.among(name, texts, message, |rulebook| {
+            rulebook.trackers.iter().flat_map(|it| &it.sections).map(|it| &it.code).collect()
         })
     }
 
     pub fn forms(&mut self, name: &str, texts: &[String]) -> Vec<Code> {
         let message = "The council has no form with this code.";
-        self.read(name, texts, UNKNOWN_CODE, message, |policy, code| {
-            policy.rulebook.forms.iter().any(|form| form.code == *code)
+        self.among(name, texts, message, |rulebook| {
+            rulebook.forms.iter().map(|it| &it.code).collect()
         })
     }
 
@@ -134,15 +144,16 @@ impl<'a> Filters<'a> {
         Err(Problem::new(ProblemCode::BadQuery, detail).with(self.faults))
     }
 
-    fn one(
+    /// Codes that a rulebook defines.
+    fn among(
         &mut self,
         name: &str,
-        text: Option<&String>,
+        texts: &[String],
         message: &str,
-        known: impl Fn(&Policy, &Code) -> bool,
-    ) -> Option<Code> {
-        let texts = text.map(std::slice::from_ref).unwrap_or_default();
-        self.read(name, texts, UNKNOWN_CODE, message, known).pop()
+        all: fn(&Rulebook) -> Vec<&Code>,
+    ) -> Vec<Code> {
+        let message = with_choices(message, self.editions.iter().flat_map(|it| all(&it.rulebook)));
+        self.read(name, texts, UNKNOWN_CODE, &message, |it, code| all(&it.rulebook).contains(&code))
     }
 
     fn read<T: FromStr>(

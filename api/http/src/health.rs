@@ -28,6 +28,7 @@ pub fn configure(routes: &mut Routes) {
         .add(get_liveness)
         .add(get_readiness)
         .add(get_open_api)
+        .add(get_grouped_open_api)
         .add(get_core_open_api)
         .add(get_open_api_3_0)
         .add(get_swagger);
@@ -93,6 +94,11 @@ async fn get_liveness() -> Reply<Json<Health>> {
 ///
 /// Checks that the database and the folder for read events can be used. Stop routing traffic here while this returns 503.
 /// `degraded` instances still serve requests for all other councils.
+///
+/// The check writes to the disk, so it notices a full one. It does not search the database for damage.
+///
+/// If the server rejected a council's plugin at the start, all of that council's operations return 503. If the plugin failed
+/// later, only the operations that need its code do.
 #[op(get "/health/ready", tag = "Service", public)]
 async fn get_readiness(state: State) -> Reply<Json<Health>> {
     let services = state.services.clone();
@@ -135,6 +141,15 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
 #[op(get "/openapi.json", tag = "Service", public)]
 async fn get_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {
     Ok(OpenApiJson(description.current().await?))
+}
+
+/// Get the API description for new clients
+///
+/// Returns the description of `getOpenApi` with the groups of `/docs/` as its tags, without deprecated operations, and with types for
+/// open objects of a known shape, such as the `details` of a task. Generate a new client from this one.
+#[op(get "/openapi-grouped.json", tag = "Service", public)]
+async fn get_grouped_open_api(description: web::Data<Description>) -> Reply<OpenApiJson> {
+    Ok(OpenApiJson(description.grouped().await?))
 }
 
 /// Get the API description of the core

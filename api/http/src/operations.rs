@@ -122,6 +122,12 @@ impl Operations {
         }
     }
 
+    /// Whether a caller with these permissions gets the offer, at least for some case.
+    #[must_use]
+    pub fn offers(&self, name: &str, rights: Rights) -> bool {
+        self.all.iter().any(|it| it.0 == name && rights.has(it.1) && it.2.is_none())
+    }
+
     /// The other operations, with their reasons.
     #[must_use]
     pub fn not_offered(&self) -> NotOffered {

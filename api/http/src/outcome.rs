@@ -2,10 +2,12 @@
 
 use std::sync::{Arc, Mutex};
 
+use actix_web::http::header::{HeaderValue, LOCATION};
 use permanence_service::{Admits, Caller, Creation, Fault, Idempotent, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::causes::with_causes;
 use serde::Serialize;
+use std::fmt::Display;
 
 use crate::problem::{FieldError, Problem, ProblemCode};
 use crate::{Created, Idempotency, IfMatch, Reply, Restrict, StoredAnswer};
@@ -75,6 +77,18 @@ pub fn naming_duplicate(error: ServiceError, pointer: &str, message: &str) -> Pr
         ServiceError::AlreadyExists(_) => Problem::new(ProblemCode::AlreadyExists, message)
             .with([FieldError::body(pointer, "already_used", message)]),
         other => other.into(),
+    }
+}
+
+impl Problem {
+    /// Names the record with which the request conflicts, as `Location`. It must be one that the caller can read.
+    #[must_use]
+    pub fn naming(self, caller: &Caller, list: &str, id: Option<impl Display>) -> Self {
+        let place = id.map(|id| format!("/v1/councils/{}/{list}/{id}", caller.council));
+        match place.and_then(|place| HeaderValue::from_str(&place).ok()) {
+            Some(place) => self.header(LOCATION, place),
+            None => self,
+        }
     }
 }
 

@@ -102,7 +102,7 @@ mod tests {
         let wanted = json!([
             group("Formats", json!(["getSwagger", "getOpenApi"])),
             group("Health", json!(["getReadiness", "getLiveness"])),
-            group(OTHERS, json!(["getCoreOpenApi", "getOpenApi30"])),
+            group(OTHERS, json!(["getGroupedOpenApi", "getCoreOpenApi", "getOpenApi30"])),
         ]);
         assert_eq!(page.get("groups"), Some(&wanted));
     }

@@ -14,7 +14,7 @@ const LEFT_OUT: [&str; 4] = ["etag", "operations", "notOffered", "nextOperation"
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 10] = [
+const APPENDED: [(&str, &str); 12] = [
     ("BookingSummary", "heldOn"),
     ("BookingSummary", "about"),
     ("CareEventView", "counts"),
@@ -25,6 +25,8 @@ const APPENDED: [(&str, &str); 10] = [
     ("RedactionView", "preview.discussionLeftTo"),
     ("TaskView", "schema"),
     ("TaskView", "openDays"),
+    ("TaskView", "id"),
+    ("TaskView", "title"),
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.

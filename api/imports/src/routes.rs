@@ -100,8 +100,8 @@ pub struct ImportCreate {
 /// A file to import.
 #[dto(both)]
 pub struct ImportFileCreate {
-    /// File name or path, for the report. Must not contain control characters. The name does not matter: tables are recognised by
-    /// their columns.
+    /// File name or path, for the report. Must not contain control characters. Tables are recognised by their columns, but a
+    /// date in the name can give the day of an extract.
     #[rule(len(1, 1000))]
     #[schema(pattern = r"^[^\x00-\x1F\x7F-\x9F]*$")]
     #[schema(example = "2024-25-reviews.csv")]
@@ -133,6 +133,9 @@ pub struct ListImportIssues {
 /// List imports
 ///
 /// Returns the latest import first, each with its progress and result.
+///
+/// Each request to `syncCases` is listed too: filter by `system` to find them. In the issues of a sync, `row` is the child's
+/// position in the request.
 #[op(get "/v1/councils/{council}/imports", tag = "Integration")]
 async fn list_imports(
     who: Authz<scope::ImportsRead>,
@@ -160,6 +163,16 @@ async fn list_imports(
 /// columns. A mapping that does not fit the files is a 422. What a user entered stays.
 /// Sending the same files again returns the same import, as long as it is the latest, unless `again` is true or they have the
 /// council's own tables.
+///
+/// File names must be unique, with at most 1,000 characters. A request with over 500 files returns 422, and one above the
+/// server's size limit returns 413.
+///
+/// A change waits for `confirm` in these situations:
+///
+/// - A table would withdraw over 5% of its records or values, and at least two. For placements and steps to adoption in Annex
+///   A, the limit is over half, and at least three.
+/// - Over 5% of a table's children (at least ten), or over half (at least three), leave care in one week. All departures that
+///   are dated before the end of the previous extract count as one week.
 #[op(post "/v1/councils/{council}/imports", tag = "Integration")]
 async fn create_import(
     who: Authz<scope::ImportsWrite>,
@@ -216,6 +229,17 @@ async fn create_import(
 ///
 /// While the import is running, `stage` and `progress` show how far it is; afterwards `result` contains the totals.
 /// `undo` is present once a request to undo the import has been made.
+///
+/// The server runs at most two imports at a time, and one for each council. After a restart, an unfinished import continues
+/// after a minute.
+///
+/// Until the import ends, the whole files are in the database table `import_chunks` and in a private folder below
+/// `database.scratch`. SQLite then overwrites them within seconds, unless a long read such as a backup delays it. PostgreSQL
+/// keeps the bytes in its data files and its log until it reuses the space. If the server is killed during an upload, the part
+/// that has arrived stays for a day.
+///
+/// If the server is killed during an import, the next process continues the import after a minute. After a second crash the
+/// import fails, because it would probably cause a third.
 #[op(get "/v1/councils/{council}/imports/{importId}", tag = "Integration")]
 async fn get_import(
     who: Authz<scope::ImportsRead>,
@@ -234,6 +258,16 @@ async fn get_import(
 ///
 /// Returns the issues of an import's report, sorted by file and row.
 /// The list grows while the import is running, and is complete when the import has ended.
+///
+/// A table is still used after the warnings `reviews_implausible`, `leavers_implausible` and `row_too_short`. A list with
+/// `list_stale` is used unless the import has a newer one. After `row_too_short`, the episode counts as open, or the missing
+/// Annex A values as unknown.
+///
+/// `reviews_implausible` means that the reviews end long before the episodes, or are under a quarter of those expected (two a
+/// year for each episode). In Annex A list 8, it means that over a third of the rows have no review. `column_empty` is reported
+/// only for a list of at least ten rows.
+///
+/// In your own tables, a restricted case to which you have no access is reported like an unknown reference.
 #[op(get "/v1/councils/{council}/imports/{importId}/issues", tag = "Integration")]
 async fn list_import_issues(
     who: Authz<scope::ImportsRead>,

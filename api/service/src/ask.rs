@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Capability, CouncilCode, Effect, FactName, Facts, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
@@ -95,7 +96,13 @@ impl CouncilContext {
                 None if self.policy(on).is_ok_and(|it| it.rulebook.panels.is_empty()) => {
                     "The council's policy has no panel. Add one to its rulebook first.".to_owned()
                 }
-                None => "The council has no panel with this code.".to_owned(),
+                None => {
+                    let panels = self.policy(on).into_iter().flat_map(|it| &it.rulebook.panels);
+                    with_choices(
+                        "The council has no panel with this code.",
+                        panels.map(|it| &it.code),
+                    )
+                }
             };
             ServiceError::invalid(pointer, "unknown_code", message)
         })

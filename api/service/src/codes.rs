@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_core::Code;
 pub use permanence_core::contract::code::postpones as postpones_in;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::Policy;
 use permanence_host::plugins::Council;
 
@@ -54,12 +55,12 @@ pub fn known_code(
     pointer: &str,
     code: &Code,
 ) -> Result<(), ServiceError> {
-    let list = Code::new(list).ok().and_then(|list| policy.dictionary().vocabulary().list(&list));
-    if list.is_none_or(|list| list.open || list.codes.contains_key(code)) {
+    let known = policy.dictionary().vocabulary().lists().get(list);
+    let Some(known) = known.filter(|it| !it.open && !it.codes.contains_key(code)) else {
         return Ok(());
-    }
-    let message = "The council's code list does not contain this code.";
-    Err(ServiceError::invalid(pointer, "unknown_code", message))
+    };
+    let message = format!("The council's code list `{list}` does not contain this code.");
+    Err(ServiceError::invalid(pointer, "unknown_code", with_choices(&message, known.codes.keys())))
 }
 
 /// The edition with this id, or the edition in force on a day.

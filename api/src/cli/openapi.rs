@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use permanence_http::openapi::document;
 use permanence_http::openapi::downgrade::{v2_0, v3_0};
+use permanence_http::openapi::grouped::grouped;
 use permanence_http::openapi::postman::collection;
 use permanence_http::openapi::subset::core_only;
 use serde_json::Value;
@@ -31,6 +32,8 @@ enum Format {
     /// OpenAPI 3.1
     #[value(name = "3.1")]
     Current,
+    /// OpenAPI 3.1 for new clients: grouped as at /docs/, and without deprecated operations
+    Grouped,
     /// OpenAPI 3.1 with only the core operations
     Core,
     /// OpenAPI 3.0.3
@@ -47,6 +50,7 @@ enum Format {
 pub fn run(options: &Options) -> Result<(), Failure> {
     let written = match options.format {
         Format::Current => text()?,
+        Format::Grouped => converted(|all| grouped(all.clone(), crate::routes::configure))?,
         Format::Core => converted(|all| core_only(all.clone()))?,
         Format::V3_0 => converted(v3_0)?,
         Format::V2_0 => converted(v2_0)?,

@@ -1,4 +1,4 @@
-//! An example route file as in `docs/development.md`, without a service. The behaviour shared by all routes is tested with
+//! An example route file as in `CONTRIBUTING.md`, without a service. The behaviour shared by all routes is tested with
 //! it.
 
 use permanence_api_macros::{dto, op};

@@ -2,7 +2,7 @@
 //!
 //! The server has one file of queries for each kind of record. A missing row is `None` and not an error.
 //! Function names start with the resource and end with the verb (`case_create_in_txn`); those ending in `_in_txn` take a [`Tx`].
-//! `docs/development.md` explains how to add a query or a table.
+//! `CONTRIBUTING.md` explains how to add a query or a table.
 //!
 //! Each module that logs has a `LOG_TARGET` below `permanence_api`, because operators select the server's lines by that name.
 //!

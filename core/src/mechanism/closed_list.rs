@@ -95,8 +95,12 @@ impl Works for ClosedList {
         if wrong {
             let vocabulary = context.policy().dictionary().vocabulary();
             let mut finding = context.finding(rule, &self.error, self.effect, |label| {
-                let list: Vec<_> =
-                    allowed.iter().map(|code| vocabulary.label(code).to_lowercase()).collect();
+                // A refusal is for the program that sent the code; other findings are for people.
+                let name = |code: &Code| match refused {
+                    true => code.to_string(),
+                    false => vocabulary.label(code).to_lowercase(),
+                };
+                let list: Vec<_> = allowed.iter().map(name).collect();
                 format!("{label}. Allowed: {}.", list.join(", "))
             });
             if lacking {

@@ -8,6 +8,7 @@ use crate::code::Code;
 use crate::ids::Ids;
 use crate::life_cycle::BookingMove;
 use crate::rejection::Rejection;
+use crate::rejection::with_choices;
 
 /// Code of the error for a slot that is taken.
 pub const SLOT_TAKEN: &str = "slot_taken";
@@ -88,7 +89,10 @@ fn placed<I: Ids>(
     sitting: &Sitting<I>,
     others: &[Booking<I>],
 ) -> Result<(), Rejection> {
-    let unknown = || Rejection::invalid("/session", "unknown_code", NO_SUCH_SESSION);
+    let unknown = || {
+        let message = with_choices(NO_SUCH_SESSION, sitting.sessions.iter().map(|it| &it.session));
+        Rejection::invalid("/session", "unknown_code", message)
+    };
     let session = match &place.session {
         Some(code) => Some(sitting.session(Some(code)).ok_or_else(unknown)?),
         None => sitting.session_for(&booking.request_type, service),
@@ -242,6 +246,10 @@ pub fn from_waiting_list<I: Ids>(
     Some(listed)
 }
 
+/// Why a second booking of a case is refused.
+pub const BOOKED_TWICE: &str =
+    "The case is already booked on this sitting for the same type of request.";
+
 /// Checks that a booking can have its place among the others of its sitting, or has to wait for one.
 pub fn check_place<I: Ids>(
     booking: &Booking<I>,
@@ -264,9 +272,7 @@ pub fn check_place<I: Ids>(
             && (other.is_active() || other.is_waiting())
     });
     match twice {
-        true => Err(Rejection::Conflict(
-            "The case is already booked on this sitting for the same type of request.",
-        )),
+        true => Err(Rejection::Conflict(BOOKED_TWICE)),
         false => Ok(()),
     }
 }

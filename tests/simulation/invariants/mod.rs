@@ -1,4 +1,4 @@
-//! What has to hold after every step. `docs/development.md` lists the invariants by number.
+//! What has to hold after every step. `CONTRIBUTING.md` lists the invariants by number.
 
 mod children;
 pub mod copies;

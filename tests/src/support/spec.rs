@@ -30,6 +30,15 @@ impl Spec {
         Self(&DOCUMENT)
     }
 
+    /// The description for new clients of this build.
+    pub fn grouped() -> Self {
+        static DOCUMENT: LazyLock<Value> = LazyLock::new(|| {
+            let whole = Spec::of_this_build().0.clone();
+            permanence_api::openapi::grouped::grouped(whole, permanence_api::routes::configure)
+        });
+        Self(&DOCUMENT)
+    }
+
     /// The whole document.
     pub fn document(&self) -> &Value {
         self.0

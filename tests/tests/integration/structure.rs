@@ -36,6 +36,14 @@ fn server_crate(path: &str) -> Option<&str> {
     (is_server && path.contains("/src/")).then_some(folder)
 }
 
+/// The text of a file, or of each Rust file in a folder.
+pub fn texts_below(path: &str) -> Vec<String> {
+    match fs::read_to_string(root().join(path)) {
+        Ok(text) => vec![text],
+        Err(_) => sources(path, "rs").into_iter().map(|it| it.text).collect(),
+    }
+}
+
 /// A text file of the repository: its path from the root, and what it holds.
 struct Source {
     path: String,

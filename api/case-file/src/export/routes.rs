@@ -190,6 +190,11 @@ async fn exported(
 ///
 /// Send `Accept: application/zip` to get the files of the child's papers too: the zip file has `records.json`, `records.html` and
 /// a folder for each paper with every version of its file.
+///
+/// The JSON has more than the document of `exportCasePage`, such as ids, the notes of imports and the facts of decisions.
+///
+/// The zip file has the papers in the folders `papers/`, `withdrawn/` and `restricted/`. With `leaveOut=restricted` only
+/// `papers/` remains, and with `leaveOut=marked` no folder does. The generated clients cannot request the zip file.
 #[op(get "/v1/councils/{council}/cases/{caseId}/export", tag = "Cases")]
 async fn export_case(
     who: Authz<scope::CasesExport>,
@@ -250,6 +255,12 @@ impl Answers for Exported {
 /// Returns what `exportCase` returns as a document for the child or care leaver: why the record is held and their rights, a chronology
 /// in sentences, corrections and letters. An event that several sources have appears once. Without `leaveOut`, `omit` and `keep`
 /// it is the copy for staff, which shows the marks and the id of each part.
+///
+/// The export includes duplicate cases that were merged into this one. The mark `restricted` also covers the legal advice and
+/// privileged minutes of siblings who were heard together, and copies of withdrawn text.
+///
+/// With `leaveOut=marked`, the dates, codes, numbers, and the child's names and references remain. For `omit`, a sentence ends
+/// at a line break, or at `.`, `!` or `?` before a space. `keep` has no effect on a part inside a larger part that is left out.
 #[op(get "/v1/councils/{council}/cases/{caseId}/export/page", tag = "Cases")]
 async fn export_case_page(
     who: Authz<scope::CasesExport>,

@@ -14,6 +14,7 @@ use permanence_core::facts::Dictionary;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::outcome::admits;
 use permanence_http::problem::Problem;
+use permanence_http::problem::ProblemCode;
 use permanence_http::values::Reason;
 use permanence_http::{
     ETag, IfMatch, Json, Listing, MaybeMatch, NoContent, Operations, Page, Path, Query, Reply,
@@ -140,6 +141,18 @@ fn operations(fact: &KnownFact) -> Operations {
 /// Returns every fact that the rules use about the child, sorted by name: facts set on the case, and those that follow
 /// from care events, imports, forms, bookings and decisions. Each has the value that applies with its source, and the
 /// values of the other sources.
+///
+/// Only facts about the present time in care, plan and placement count, and the latest plan wins. For other facts, the first of
+/// these applies:
+///
+/// 1. A value that was set with `putCaseFact`.
+/// 2. Care events entered through the API, unless an import has a later time in care.
+/// 3. The source with the latest date. For the same date, the order is `ssda903`, `ssd`, `csc_api`, `annex_a`, a form, the
+/// panel's records.
+///
+/// The council's own table of facts comes before returns and Annex A lists, but after the care events, forms and decisions that
+/// users enter. Facts that belong together, such as a placement's type and first day, come from one source. Other sources only
+/// fill its gaps.
 #[op(get "/v1/councils/{council}/cases/{caseId}/facts", tag = "Care history")]
 async fn list_case_facts(
     who: Authz<scope::CasesRead>,
@@ -173,6 +186,21 @@ async fn get_case_fact(
 /// The value overrides those of other sources until the time in care, plan or placement to which the fact belongs has ended.
 /// A later record replaces a null, a no, and the `option`. The council's dictionary defines the available
 /// facts and their types. To change a fact that already has a value, send its `ETag` as `If-Match`.
+///
+/// To say that there is none, or that a step has not happened, send `null`, or `[]` for a fact with several values. For a legal
+/// approval or assessment, a date in the future or before the child's birth means the same.
+///
+/// A fact that is a date belongs to the time in care, plan or placement that contains that date. For any other fact, its
+/// `datedOn` decides, or else the day on which it was entered. Only one value is kept for each fact, so do not enter an earlier
+/// placement's value over the present one. A list of conditions, such as `longTermFosteringConditions`, has no date: set it
+/// again for a later placement.
+///
+/// If a clause needs a value that is not in the council's code lists, the weekly list has the child under missing data with
+/// `fact_not_accepted`.
+///
+/// A rulebook's own fact with `per` can have a date up to four weeks before a new plan, placement or legal status, and still
+/// count for it. This does not apply before a breakdown. If nothing from before a move may count, give the fact `type: boolean`
+/// in the rulebook.
 #[op(put "/v1/councils/{council}/cases/{caseId}/facts/{fact}", tag = "Care history", also(409))]
 async fn put_case_fact(
     who: Authz<scope::CasesWrite>,
@@ -231,6 +259,10 @@ fn named(
     let council = services.council(caller)?;
     let policy = council.policy().on(services.today()).ok_or(ServiceError::NotFound)?;
     let dictionary = policy.dictionary();
-    let (name, _) = dictionary.by_wire_name(wire).ok_or(ServiceError::NotFound)?;
+    let (name, _) = dictionary.by_wire_name(wire).ok_or_else(|| {
+        let closest = dictionary.closest(wire).map(|it| format!(" Did you mean `{}`?", it.camel()));
+        let detail = "The council has no fact with this name. `listFacts` has the names.";
+        Problem::new(ProblemCode::NotFound, detail.to_owned() + &closest.unwrap_or_default())
+    })?;
     Ok((name.clone(), dictionary.clone()))
 }

@@ -131,6 +131,19 @@ impl From<Outcome> for CaseMergeView {
 /// Repeating the request changes nothing and returns the same merge. A 409 has the code `birth_differs` if the dates of birth
 /// differ without `confirm`, `booked_twice` if a panel has already sat on both cases for the same request, or `case_merged` if
 /// the duplicate was merged into a third case.
+///
+/// After a merge, the longer retention period applies, but the duplicate's reason for closure is ignored. To correct the
+/// duplicate's records, undo the merge. A hold on either case covers both.
+///
+/// An exclusion or a hold on either case covers both. Access that was granted to a person carries over only if it was to a
+/// restricted case. A double booking is deferred, and a double task is cancelled. After `booked_twice`, withdraw one of the two
+/// bookings. Minutes and issued letters keep their text. The duplicate is in no weekly list, report or national export.
+///
+/// While imported files still have both references, the duplicate's rows are not used, and no import closes the child's case
+/// before they are 18.
+///
+/// If your system still has two records, use `caseId` and `duplicateId`. The remaining case then gets the care events that you
+/// sync under both ids, and each sync warns with `case_merged`.
 #[op(
     post "/v1/councils/{council}/case-merges",
     tag = "Cases",
@@ -172,6 +185,17 @@ fn name(stem: &str, id: Option<Uuid>, key: Option<ExternalRef>) -> Result<Name, 
 /// the remaining case, unless they belong to a booking, a decision or a follow-up that goes back. Both cases keep any restriction
 /// and all exclusions. A 409 has the code `not_merged`; `later_merge` if a later merge must be undone first; `decided_since` if
 /// a booking of the duplicate was decided since; or `changed_since` or `already_used` if a record or an id cannot go back.
+///
+/// After `decided_since`, withdraw that decision. After `already_used`, remove the external id from the case that has it now.
+/// After `changed_since`, change the edited record back.
+///
+/// Facts get their earlier values. Details that the merge copied to the remaining case are emptied, unless they were changed
+/// since.
+///
+/// Each case's history and export then omit the other child's records, but the audit log keeps them. To remove those records,
+/// request a redaction on the case of the child whom they are about: on the other case, it removes only that case's copy. A
+/// pending redaction on either case must be decided first. If a user edited the merged case, a hold on that case also stops
+/// removals on the other.
 #[op(post "/v1/councils/{council}/cases/{caseId}/merge-undo", tag = "Cases", also(409))]
 async fn undo_case_merge(
     who: Authz<scope::CasesWrite>,

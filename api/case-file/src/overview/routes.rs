@@ -28,6 +28,14 @@ pub(crate) async fn also<T: Scope>(who: &Authz<impl Scope>) -> Reply<Option<Coun
 /// Returns the case with its facts, care events, bookings, decisions, open tasks, findings of drift, reports, tracker entries
 /// and forms, and what the council's rules say about its route, plan and tracking, for a screen about one child. Each list has
 /// the entries of the operation that it names, at most 200.
+///
+/// A time in care ends when the child leaves care. A placement ends with a change of carer (an episode whose `start` is `P` or
+/// `B`). A temporary stay, such as in hospital, ends it only if the records show a breakdown or another home. A breakdown ends
+/// the match too, but not the plan.
+///
+/// A plan ends with a plan for another option, on its `endedOn`, or when the decision for adoption is reversed. Adoption, early
+/// permanence and fostering for adoption count as one plan. The latest plan wins, whatever its source. `permanencePlanOn` is
+/// the date of the first plan in this time in care, and `optionChosenOn` that of the present plan.
 #[op(get "/v1/councils/{council}/cases/{caseId}/overview", tag = "Cases", also(422, 503))]
 async fn get_case_overview(
     who: Authz<scope::CasesRead>,

@@ -17,6 +17,15 @@ pub fn configure(routes: &mut Routes) {
 /// Get a case
 ///
 /// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
+///
+/// For `retention`, an adoption order's day is the latest end of an episode with `E11` or `E12`, or the fact `adoptionOrderOn`.
+/// A death is an episode that ends with `E2`, with no later care event.
+///
+/// Three things show an adoption without its day: a care event `adoption`, whose date is that of the council's decision; an
+/// order dated before the birth; and a reason for closure such as "Adopted", unless the last episode ended for another reason.
+///
+/// Withdrawn records do not count. Nor does an earlier adoption in `previous_permanence`, because another agency keeps that
+/// record.
 #[op(get "/v1/councils/{council}/cases/{caseId}", tag = "Cases")]
 async fn get_case(
     who: PendingAuthz<scope::CasesRead>,

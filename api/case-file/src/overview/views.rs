@@ -11,6 +11,7 @@ use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
 use permanence_panel::forms::views::FormSubmissionView;
+use uuid::Uuid;
 
 use super::views_timeline::CareTimeline;
 use crate::facts::routes::CaseFactView;
@@ -18,6 +19,12 @@ use crate::facts::routes::CaseFactView;
 /// A case with its records. A list that the caller may not read is null; any other has at most 200 entries.
 #[dto]
 pub struct CaseOverview {
+    /// Id of the case.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// The case.
     pub case: CaseView,
     /// Every fact that the rules use about the child, as in `listCaseFacts`.

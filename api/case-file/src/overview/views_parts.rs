@@ -91,6 +91,8 @@ pub(super) async fn overview(
     }
     let [route, plan, tracking] = drift.assessments;
     Ok(CaseOverview {
+        id: case.id,
+        etag: case.etag.clone(),
         case,
         facts: of_sheet(sheet, &Seal::of_request())
             .iter()

@@ -58,6 +58,18 @@ impl Answers for PackFile {
 /// once. A paper that is missing, linked, of another type, encrypted or damaged gets a page that says so. With
 /// `Accept: application/zip` it returns the original files instead. The pack has only what the caller may read, and carries
 /// their name.
+///
+/// A paper is too large for the pack if it has over 2,000 pages, or if reading it needs over 256 MiB or 20 seconds of processor
+/// time. A server builds two packs at a time, in `database.scratch`. After two minutes of waiting, or if that folder cannot be
+/// written, the response is 503.
+///
+/// A PDF file that is only protected from changes or printing is included. A damaged picture inside a PDF file is not detected.
+/// A paper keeps its notes, web links and the answers in its form fields, and loses scripts, attachments and bookmarks. A
+/// digital signature keeps only its picture, and an XFA form only its placeholder page.
+///
+/// A child's summary shows the history and the plan only with `cases.read`, and findings only with `exceptions.read`. Each
+/// child's audit log records the download. The files in the ZIP archive do not carry the reader's name. A reader who is not
+/// recorded as a person is named by the subject of their token.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}/pack", tag = "Panel", also(503))]
 async fn get_sitting_pack(
     who: Authz<scope::PanelRead>,

@@ -44,6 +44,16 @@ pub struct ListRedactions {
 ///
 /// The scope `person` erases a person with their earlier values and calendars. While another record names them, the 409 has
 /// the code `still_named` and lists the kinds of record.
+///
+/// The scope `text` puts `[removed]` in place of the words, and searches codes only in forms and the facts of decisions. The
+/// scopes `record` and `earlier_versions` both remove quotations of the removed text from letters, minutes and decisions.
+///
+/// The scope `person` also deletes the person's ids in other systems. A name or reference that now belongs to another person
+/// does not prevent the erasure. Other users' changes wait while the server searches for the name, so on a large database erase
+/// people outside working hours.
+///
+/// A 409 with the code `chain_broken` means that the audit log fails verification, and the redaction would hide the altered
+/// event.
 #[op(
     post "/v1/councils/{council}/redactions",
     tag = "Audit",
@@ -165,6 +175,15 @@ async fn get_redaction(
 /// hash of the audit log changes. It must come from another person than the request, or the 409 has the code `same_person`.
 /// The checks of `createRedaction` apply again, and `preview_changed` means that it would remove more than the preview of the
 /// request had. Anyone with the permission can reject. Repeating a decision changes nothing.
+///
+/// Afterwards, imports and syncs leave out a removed care event, task, past decision, fact, text or synced name. A care event
+/// stays out even under another id or from another source, unless it has a new note.
+///
+/// After a disposal, the child's reference and ids in other systems can be used again, as can the `Idempotency-Key` of each
+/// deleted response. If the case was once merged with another and the merge was undone, the child's data is removed from that
+/// case too. An import or a sync recognises a disposed child only if the disposal has a `fingerprint` in the destruction log.
+///
+/// Redacting papers needs a little more free disk space than their size. Without it, the approval returns 503.
 #[op(
     post "/v1/councils/{council}/redactions/{redactionId}/decision",
     tag = "Audit",

@@ -122,6 +122,12 @@ impl Clearable for CareEventUpdate {
 /// List a case's care events
 ///
 /// Returns the events in the order in which they were recorded, including withdrawn ones.
+///
+/// Two sources can have the same event. Episodes with the same codes count once if they begin at most seven days apart, unless
+/// one ended before the other began.
+///
+/// When a sync sends an event that a user has already entered, it takes over the user's record. Otherwise both records stay,
+/// and one has `counts: false`. A sync's record counts before a user's, and a user's before a return's.
 #[op(get "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history")]
 async fn list_care_events(
     who: Authz<scope::CasesRead>,
@@ -153,6 +159,13 @@ impl Scope for RecordsEvents {
 /// together. Two reviews within a week, or two meetings or episodes of one day, count once. An event that does not fit the others
 /// is stored, with `warnings`. To send whole histories, use `syncCases`.
 /// An independent reviewing officer can record a `review` without the permission.
+///
+/// Staff can take over a child's records by entering a later episode or review. They can take over from files at any time, and
+/// from a sync once it has paused for over three days.
+///
+/// A plan counts for a time in care if it is dated up to six months before the admission. Episodes that overlap are one time in
+/// care, unless an admission follows six months without a record. Of two episodes with the same first day, the longer counts. A
+/// series of short breaks is over after six months without one, or at 18.
 #[op(post "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history", also(409))]
 async fn create_care_event(
     who: Authz<RecordsEvents>,

@@ -116,6 +116,11 @@ async fn list_exception_reports(
 ///
 /// Creates a report about a current drift finding on the case. The report stores a copy of the finding with its clauses
 /// and policy edition. The response lists the roles that have to sign under the council's policy.
+///
+/// To accept a delay, send `acceptedUntil`. That needs no signature and no booking. A later report on the same finding without
+/// `acceptedUntil` ends the accepted delay. Accepting one slow step, such as a long wait for a match, also accepts the child's
+/// whole wait, and the reverse. If you accept a plan that is late under the policy, the child returns to the weekly list once
+/// the plan is late under the law too.
 #[op(post "/v1/councils/{council}/cases/{caseId}/exception-reports", tag = "Drift", also(409, 503))]
 async fn create_exception_report(
     who: Authz<scope::ExceptionsWrite>,
@@ -176,6 +181,11 @@ async fn get_exception_report(
 /// Sign for a post that you hold. A `panel_administrator` or an `integration_client` can record the signature of another person,
 /// with their `name`. Other callers get 422 with `post_not_held`; without strict mode it is only a warning. One person's
 /// signatures never count for two posts, so a child's social worker cannot sign off their own report.
+///
+/// The child's social worker can sign only as the social worker.
+///
+/// If no rule of the policy says who must sign, the report stores signatures but is never signed off: its status stays
+/// `no_signature_rule`.
 #[op(post "/v1/councils/{council}/exception-reports/{reportId}/signatures", tag = "Drift", also(409, 503))]
 async fn sign_off_exception_report(
     who: Authz<scope::ExceptionsWrite>,

@@ -200,6 +200,9 @@ impl ExceptionSummary {
 /// Findings are computed from the current records and the policy edition of the requested date; nothing is stored.
 /// With `caseId` the case may also be closed. A page can be shorter than the limit, or empty, and still have a next
 /// page.
+///
+/// Findings on the limits of good practice, such as a long wait, are not returned here and create no task.
+/// `listOverdueChildren` has them in the list `waiting_longest`.
 #[op(get "/v1/councils/{council}/exceptions", tag = "Drift", also(422, 503))]
 async fn list_exceptions(
     who: Authz<scope::ExceptionsRead>,
@@ -230,6 +233,8 @@ async fn list_exceptions(
 /// Returns the number of findings of `listExceptions` by clause and certainty, and the counts of
 /// `listOverdueChildren`, without identifying a child. Callers with `reports.read` get the numbers of the whole council, others
 /// those of the cases within their scope.
+///
+/// The counts are rounded up for callers who cannot see the children.
 #[op(get "/v1/councils/{council}/exceptions/summary", tag = "Drift", also(422, 503))]
 async fn get_exception_summary(
     who: Authz<scope::ExceptionsCount>,
@@ -258,6 +263,14 @@ async fn get_exception_summary(
 ///
 /// Returns the answers of the policy's clauses on reviews, plans, assessments and meetings as of a day: due dates with
 /// their status under `results.byClause`, and a finding for each overdue one.
+///
+/// The law's results are under `statute`. A due date on a weekend or bank holiday has `dueOnNonWorkingDay: true`.
+///
+/// A legal duty that no import shows, such as approving a placement with a parent, has the status `not_known` until you set one
+/// of its facts. Its result names the required conditions and the missing ones. Missing conditions are a finding on every
+/// decision about the child, and reach the weekly list once the placement has begun or care has ended. After a late approval,
+/// the finding leaves the weekly list, but this operation still shows that the approval was late. A carer's temporary approval
+/// counts for a placement that began up to four weeks after it.
 #[op(get "/v1/councils/{council}/cases/{caseId}/checkpoints", tag = "Drift", also(422, 503))]
 async fn list_checkpoints(
     who: Authz<scope::ExceptionsRead>,

@@ -16,7 +16,7 @@ use permanence_http::{
     Reply, Routes, Tagged,
 };
 use permanence_panel::people::names::Names;
-use permanence_service::CouncilContext;
+use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 use uuid::Uuid;
 
@@ -249,9 +249,17 @@ async fn record_tracker_entry(
         Ok(Created::new(view, location, entry.version))
     };
     let (once, created) = once(&key, &context.caller, answer);
-    let naming =
-        |error| naming_duplicate(error, "/tracker", "The child is already on this tracker.");
-    created(service::record(&context, new, once).await.map_err(naming)?)
+    let (case_id, tracker) = (Some(new.case_id), new.tracker.clone());
+    match service::record(&context, new, once).await {
+        Err(error @ ServiceError::AlreadyExists(_)) => {
+            let filter = EntryFilter { case_id, tracker, ..EntryFilter::default() };
+            let (first, _) = super::lists::list(&context, filter, None, 1).await?;
+            let problem =
+                naming_duplicate(error, "/tracker", "The child is already on this tracker.");
+            Err(problem.naming(&context.caller, "tracker-entries", first.first().map(|it| it.id)))
+        }
+        made => created(made?),
+    }
 }
 
 /// Get a tracker entry

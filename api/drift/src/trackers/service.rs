@@ -5,6 +5,7 @@ use itertools::Itertools as _;
 use permanence_cases::child::{Child, child_of, with_child};
 use permanence_cases::closure::{refuse_closed, refuse_closed_in_txn};
 use permanence_core::contract::fact;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
@@ -85,7 +86,8 @@ async fn plan(
     }
     let policy = context.policy(joined_on)?;
     let tracker = tracker_of(policy, new.tracker.as_ref()).ok_or_else(|| {
-        let message = "The council's policy has no tracker with this code.";
+        let trackers = policy.rulebook.trackers.iter().map(|it| &it.code);
+        let message = with_choices("The council's policy has no tracker with this code.", trackers);
         ServiceError::invalid("/tracker", "unknown_code", message)
     })?;
     let lead = lead_in(tracker, "/section", new.section.as_ref(), new.lead)?;
@@ -225,7 +227,8 @@ pub(crate) fn lead_in(
         return Err(ServiceError::invalid(pointer, "missing_member", message));
     };
     let known = tracker.section(section).ok_or_else(|| {
-        let message = "The tracker has no section with this code.";
+        let sections = tracker.sections.iter().map(|it| &it.code);
+        let message = with_choices("The tracker has no section with this code.", sections);
         ServiceError::invalid(pointer, "unknown_code", message)
     })?;
     Ok(lead.or_else(|| known.lead.iter().exactly_one().ok().cloned()))

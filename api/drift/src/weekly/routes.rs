@@ -72,6 +72,23 @@ pub struct ListOverdueChildren {
 ///
 /// With `fillIn` the response is always CSV and has no pages: one row for each child and missing fact, with the columns
 /// `reference`, `fact`, `label`, `expectedForm` and an empty `value`. `createImport` reads that file once it is filled in.
+///
+/// `since` compares with the records as they were on that day, so a review held in May and entered in June is resolved in June.
+/// If the server had no records then, or `asOf` is in the past, the earlier list is calculated from today's records.
+///
+/// `due_soon` also has due dates of the past four weeks if the data is too old to show whether they were met. In
+/// `waiting_longest`, the longest wait as a share of life comes first.
+///
+/// `nextStep` changes as staff report a delay, sign the report and book the child. The social worker owns the row of a
+/// restricted case. Siblings are linked by the fact `siblingGroupId`, a joint booking or a care event `sibling`.
+///
+/// A child who was only in older files moves to the list `not_in_files`, except in these situations:
+///
+/// - The child is synced, or a user created the case or added a later record.
+/// - The child has short breaks, or one of their rows was refused.
+/// - The child is in Annex A list 8 or the return of the same import, and that file is at most four weeks older than the other.
+/// - The newest file is not confirmed, and lacks at least two children and over a quarter of all. Over 5% is enough if those
+///   children were in a file of the last six months.
 #[op(get "/v1/councils/{council}/overdue-children", tag = "Drift", also(422, 503))]
 async fn list_overdue_children(
     who: Authz<scope::ExceptionsRead>,

@@ -178,6 +178,12 @@ fn warnings(record_kinds: &[String]) -> Vec<WebhookWarning> {
 /// A webhook with the key that signs its deliveries. The key is returned only here.
 #[dto]
 pub struct WebhookSecretView {
+    /// Id of the webhook.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// The webhook.
     pub webhook: WebhookView,
     /// Key to verify the signatures, as in Standard Webhooks.
@@ -196,7 +202,8 @@ fn operations() -> Operations {
 
 impl From<&Webhook> for WebhookSecretView {
     fn from(webhook: &Webhook) -> Self {
-        Self { webhook: webhook.into(), signing_key: webhook.secret.0.clone() }
+        let (signing_key, webhook) = (webhook.secret.0.clone(), WebhookView::from(webhook));
+        Self { id: webhook.id, etag: webhook.etag.clone(), webhook, signing_key }
     }
 }
 
@@ -219,6 +226,10 @@ async fn list_webhooks(
 /// Each change to the council's records is sent to the address, as the same CloudEvent that `listEvents` returns: ids and types,
 /// no content. Deliveries are signed as in Standard Webhooks; `signingKey` is the key, and is returned only once. A delivery
 /// that fails is repeated for several days.
+///
+/// The webhook has the access of the caller who last set its address. A redirect counts as a failed delivery. A 410 disables
+/// the webhook until you resume it with `updateWebhook`. `Retry-After` is respected. A failing address gets at most one attempt
+/// a second, and later one in five minutes.
 #[op(post "/v1/councils/{council}/webhooks", tag = "Integration")]
 async fn create_webhook(
     who: Authz<scope::WebhooksManage>,

@@ -100,7 +100,8 @@ fn open_nullable(value: &mut Value, schemas: &Value) -> bool {
 pub(super) fn remove_unused(document: &mut Value) {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
     let mut used = BTreeSet::new();
-    for part in operations(document).chain(document.pointer("/components/responses")) {
+    let shared = ["/components/responses", "/webhooks"].map(|part| document.pointer(part));
+    for part in operations(document).chain(shared.into_iter().flatten()) {
         gather(part, &schemas, &mut used);
     }
     if let Some(Value::Object(all)) = document.pointer_mut("/components/schemas") {

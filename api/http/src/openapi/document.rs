@@ -16,7 +16,7 @@ use crate::problem::{PROBLEM_JSON, ProblemBody, ProblemCode};
 use crate::{Configure, Routes, filters};
 
 const ABOUT: &str = "Permanence panels of English councils: cases, sittings, bookings, decisions and drift, under each council's own policy.\n\n\
-     Each council's policy is a plugin. Its rules can be evaluated without storing anything, and every answer cites the clauses that it is based on.\n\n\
+     Each council's policy is a rulebook. Its rules can be evaluated without storing anything, and every answer cites the clauses that it is based on.\n\n\
      - Errors are `application/problem+json` (RFC 9457) with a stable `code`; `errors` has a pointer to each error in the request.\n\
      - A record outside your scope returns 404, exactly like one that does not exist.\n\
      - A change requires `If-Match` with the `ETag` that you have read: 428 without it, 412 if the record was changed in the meantime.\n\
@@ -26,7 +26,7 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - `PATCH` takes a JSON merge patch, as `application/merge-patch+json` or `application/json`. Null clears a field, and so does naming it under `clear`. The generated C# client must send `clear`. On a server without strict mode, null keeps a value if the patch has `clear`.\n\
      - Every request accepts the header `X-Request-ID`, your id for it. The response returns it if it has at most 64 letters, digits, `.`, `-` or `_`.\n\
      - The `x-status` of an operation is `stable` or `deprecated`. A deprecated operation keeps working; its description and the header `Successor-Operation` name the one to use instead.\n\
-     - Begin with the core operations, which have `x-core`. `/openapi-core.json` describes only these.\n\n\
+     - Begin with the core operations, which have `x-core`. `/openapi-core.json` describes only these. Generate a new client from `/openapi-grouped.json`.\n\n\
      Some records have more than one name:\n\n\
      - A *follow-up* is an action, a letter, a record, a distribution or a notice. A *task* is a follow-up with its child, under the same id. `listTasks` and `completeTask` work for every kind.\n\
      - *Paperwork* and *papers* are the same. `submitPaperwork` submits one paper.\n\
@@ -34,7 +34,8 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - `approveSittingMinutes` approves minutes that are written here. `approveMinutes` is for minutes that are kept in another system.\n\
      - `why` and `reason` both explain a change. Patches of cases, care events, forms and tracker entries have `why`; other requests have `reason`.\n\
      - An extract of the Standard Safeguarding Dataset has the import kind `ssd`. The kind `ssda903` is for the statutory return, but reads such extracts too.\n\
-     - A single booking is returned with its assessment, so its id is `booking.id`; `getSitting` and `recordAttendance` have `sitting.id`. In lists, and for cases and decisions, it is `id`.";
+     - Some responses wrap a record with what belongs to it, such as `booking` with its papers. They have the record's `id` and `etag` at the top too.\n\
+     - Name a member of staff by their `reference`, which is the `sub` claim of their token. `socialWorker`, `person`, `personRef` and `assigneeRef` all take it.";
 
 const TAGS: &[(&str, &str)] = &[
     ("Service", "Health of the service, and its API description."),

@@ -8,6 +8,7 @@ mod codes;
 pub mod document;
 pub mod downgrade;
 mod examples;
+pub mod grouped;
 mod live;
 mod open;
 pub mod postman;

@@ -26,17 +26,22 @@ pub(super) fn mark(document: &mut Value, reference: &Reference) {
     }
 }
 
-/// The core operations, with only the tags, errors and schemas that they need.
+/// The description of the core operations.
 #[must_use]
 pub fn core_only(mut document: Value) -> Value {
+    if let Value::Object(parts) = &mut document {
+        parts.shift_remove("webhooks");
+    }
+    only(document, |operation| operation.get(CORE).is_some())
+}
+
+/// Some operations, with only the tags, errors and schemas that they need.
+pub(super) fn only(mut document: Value, is_kept: fn(&Value) -> bool) -> Value {
     for item in members_mut(document.get_mut("paths")).filter_map(Value::as_object_mut) {
-        item.retain(|_, operation| operation.get(CORE).is_some());
+        item.retain(|_, operation| is_kept(operation));
     }
     if let Some(Value::Object(paths)) = document.get_mut("paths") {
         paths.retain(|_, item| item.as_object().is_some_and(|methods| !methods.is_empty()));
-    }
-    if let Value::Object(parts) = &mut document {
-        parts.shift_remove("webhooks");
     }
     let tags: Vec<Value> =
         operations(&document).flat_map(|it| list(it.get("tags"))).cloned().collect();

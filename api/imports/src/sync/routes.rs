@@ -169,6 +169,20 @@ pub struct CareEventSync {
 ///
 /// An invalid value loses only itself, or its event: read `notUsed`, `warnings` and each result. A loss of records or an end of care that an
 /// unusual share of the children would have waits for `confirm`.
+///
+/// If `completeKinds` does not name `review`, the reviews count as complete as far as your imported files have them, or up to
+/// today once staff enter one.
+///
+/// A child is `refused` if their id or reference is missing, repeated or another child's, or if their case was merged or
+/// disposed of. The whole request returns 422 only for an unknown field, or an error outside `cases`.
+///
+/// Dates and codes are read like the cells of a file: `9999-12-31` and `NULL` mean no date. `07/04/2025` is not used, because
+/// it could be in April or July.
+///
+/// A change of staff counts from the day of the sync. To name yourself as staff, you need `cases.write` for the whole council.
+///
+/// Without `extractedOn`, a child whose latest time in care has vanished is `held_back` with `care_taken_back`. Send that child
+/// again with `extractedOn` or `confirm`.
 #[op(post "/v1/councils/{council}/external/{system}/cases", tag = "Integration", also(409))]
 async fn sync_cases(
     who: Authz<scope::ImportsWrite>,

@@ -105,6 +105,13 @@ impl TryFrom<&ImportUndo> for ImportUndoView {
 /// The response is immediate; poll its `Location` until `undo.status` is `succeeded` or `failed`.
 /// Repeating the request has no effect, except after a failure: then the work resumes where it stopped.
 /// A 409 lists later changes that depend on the import. Undo those first, and later imports before earlier ones.
+///
+/// Tasks that the import created are cancelled, and staff whom it created are marked as having left.
+///
+/// A 409 has the code `later_import` if a later import must be undone first, `later_change` if an edited record must be changed
+/// back first, or `later_record` if a case that the import created now has a booking, a decision or another record. With
+/// `redacted`, a redaction has removed the values that the undo would restore. If a case that the import created was merged,
+/// undo the merge first.
 #[op(post "/v1/councils/{council}/imports/{importId}/undo", tag = "Integration", also(409))]
 async fn undo_import(
     who: Authz<scope::ImportsWrite>,

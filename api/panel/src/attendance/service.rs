@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use permanence_core::contract::{Quorum, fact};
 use permanence_core::panel::AttendanceDetails;
+use permanence_core::rejection::with_choices;
 use permanence_core::{Answer, Capability, Code, Facts};
 use permanence_service::ask::refuse_blocked;
 use permanence_service::codes::known_code;
@@ -291,7 +292,10 @@ fn check(
             return Err(ServiceError::invalid(
                 pointer,
                 "unknown_code",
-                "The sitting has no session with this code.",
+                with_choices(
+                    "The sitting has no session with this code.",
+                    sitting.sessions.iter().map(|it| &it.session),
+                ),
             ));
         }
     }

@@ -21,7 +21,9 @@ use uuid::Uuid;
 use super::lists::DatedBooking;
 use super::record::ABOUT;
 use super::record::{BookingFilter, BookingStatus};
+use super::routes_duplicate::naming_first;
 use super::service::NewBooking;
+use super::service::load_as_stored;
 use super::views::BookingView;
 use super::views_summary::BookingSummary;
 use super::{adjournment, lists, moves, service};
@@ -219,6 +221,14 @@ async fn list_bookings(
 /// The council's policy checks the session, slot, type of request and remit. If it forbids the booking, the response is
 /// 422 with the clause; if it only flags a problem, the booking is created and the finding returned. The response
 /// includes the checklist of papers and all dates of the booking.
+///
+/// If `about` is an option such as `adoption`, the hearing is about the current plan if that plan is adoption, or else about
+/// the child's next plan. Without `about`, an option that the booking's facts or type of request name is used:
+/// `special_guardianship_support` is about special guardianship.
+///
+/// A fostering match with `next_carers` lapses if the child moves somewhere else, such as to a children's home. After a
+/// placement breaks down, that match counts only if the next placement is coded as long-term fostering. Without `about`, a
+/// match counts for the next carers only if the move is planned and the new placement is coded as long-term.
 #[op(post "/v1/councils/{council}/bookings", tag = "Panel", also(409, 503))]
 async fn create_booking(
     who: Authz<scope::PanelBook>,
@@ -234,8 +244,12 @@ async fn create_booking(
         checks.get_or_init(|| found);
         Ok(())
     };
+    let wanted = (new.case_id, new.place.sitting_id, new.request_type.clone());
     let create = async |once| service::create_with(&context, new, (&with, check), once).await;
-    BookingView::created_by(&context, &key, Arc::clone(&checks), create).await
+    match BookingView::created_by(&context, &key, Arc::clone(&checks), create).await {
+        Err(problem) => Err(Box::pin(naming_first(&context, problem, wanted)).await),
+        created => created,
+    }
 }
 
 pub(super) fn new_booking(caller: &Caller, mut body: BookingCreate) -> Reply<NewBooking> {
@@ -270,6 +284,18 @@ pub(super) fn new_booking(caller: &Caller, mut body: BookingCreate) -> Reply<New
 ///
 /// Returns the booking with its checklist of papers, its dates, and the policy's status and findings. With `asOf` the
 /// policy assesses it for another day, past or future. `outcomes` has all that a form for `recordDecision` needs.
+///
+/// A booking and its papers belong to the time in care, plan and placement on the day of the sitting. When the child leaves
+/// care, a booking on a later sitting is deferred, unless it was made or changed after the end of care was recorded.
+///
+/// If the booking has no `about`, an approval of carers still counts after the child moves to them. But an approval for early
+/// permanence, long-term fostering or a children's home lapses if the child moves more than three months later. A match with
+/// adopters ends if the plan changes before the child moves in.
+///
+/// When the rulebook changes, a booking keeps the edition of the day on which it was made, unless the sitting's edition gives
+/// more time for papers. So a booking's deadline for papers can be later than its sitting's, but never earlier. A new edition
+/// cannot make papers due before its own first day. If it starts on 1 September and would make papers due on 24 August, all
+/// bookings for that sitting keep the earlier edition.
 #[op(get "/v1/councils/{council}/bookings/{bookingId}", tag = "Panel", also(503))]
 async fn get_booking(
     who: Authz<scope::PanelRead>,
@@ -336,6 +362,10 @@ async fn adjourn_booking(
 ///
 /// Moves a booking to another sitting, or to another slot of the same sitting. The policy checks it like a new booking.
 /// Its status becomes `listed` again, and it keeps its papers.
+///
+/// Only this child moves, even if siblings share the item. The deadline for papers moves with the booking. But a move within
+/// one panel never brings the deadline forward to today or earlier. The booking then keeps its old deadline, up to the day of
+/// the sitting, and the administrator gets the task `papers_deadline_kept`.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/relocation", tag = "Panel", also(409, 503))]
 async fn move_booking(
     who: Authz<scope::PanelManage>,
@@ -352,6 +382,14 @@ async fn move_booking(
         with: body.with_booking_id.map(Into::into),
     };
     let (context, id) = (who.context()?, path.booking_id.into());
-    let judged = moves::move_to(&context, id, admits(version), to, body.0.reason).await?;
-    BookingView::tagged(&context, &judged).await
+    let sitting = to.sitting_id;
+    match moves::move_to(&context, id, admits(version), to, body.0.reason).await {
+        Ok(judged) => BookingView::tagged(&context, &judged).await,
+        Err(error @ ServiceError::Conflict(_)) => {
+            let own = load_as_stored(&context, id).await?.booking;
+            let wanted = (own.case_id, sitting, own.request_type.clone());
+            Err(naming_first(&context, error.into(), wanted).await)
+        }
+        Err(error) => Err(error.into()),
+    }
 }

@@ -7,6 +7,7 @@ use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 use super::external;
 use super::routes::{BookingCreate, new_booking};
+use super::routes_duplicate::naming_first;
 use super::views::BookingView;
 
 pub fn configure(routes: &mut Routes) {
@@ -40,6 +41,9 @@ async fn put_external_booking(
     let context = who.context()?;
     let with = body.0.sent_with()?;
     let (key, new) = (path.key()?, new_booking(&context.caller, body.0)?);
-    let judged = external::put_with(&context, &key, version.admits(), new, &with).await?;
-    BookingView::tagged(&context, &judged).await
+    let wanted = (new.case_id, new.place.sitting_id, new.request_type.clone());
+    match external::put_with(&context, &key, version.admits(), new, &with).await {
+        Ok(judged) => BookingView::tagged(&context, &judged).await,
+        Err(error) => Err(naming_first(&context, error.into(), wanted).await),
+    }
 }

@@ -19,11 +19,13 @@ use super::lists::DatedBooking;
 use super::moves::Target;
 use super::service::Judged;
 use super::views_checklist::{ChecklistEntryView, paper_forms};
+use super::views_forms::of_booking;
 use super::views_summary::{BookingSummary, operations};
 use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::bookings::checks;
 use crate::offers::forms::outcomes_for_caller;
+use crate::offers::schemas::OperationForm;
 use crate::offers::tasks::TaskOffers;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
@@ -61,6 +63,12 @@ pub struct AdjournmentView {
 /// A booking with its checklist of papers, its dates and the policy's assessment as of a day.
 #[dto]
 pub struct BookingView {
+    /// Id of the booking.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// The booking.
     pub booking: BookingSummary,
     /// Date of the sitting.
@@ -129,6 +137,10 @@ pub struct BookingView {
     #[rule(items(0, 200))]
     #[schema(example = json!(["approved", "deferred"]))]
     pub offered_outcomes: Option<Vec<String>>,
+    /// The forms for legal advice and for a recommendation, if the booking offers them. Only in a response that has `outcomes`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[rule(items(0, 50))]
+    pub forms: Option<Vec<OperationForm>>,
 }
 
 impl From<&Judged> for BookingView {
@@ -142,9 +154,12 @@ impl From<&Judged> for BookingView {
         let operations = operations(&item.booking, case, (held_on, today), item.awaited.is_some());
         let entry = |entry| ChecklistEntryView::new(entry, judged);
         let notice = |notice| FollowUpView::new(notice, today).about(&item.child.case);
+        let booking = BookingSummary { operations, ..BookingSummary::new(&listed, case, today) };
         Self {
-            not_offered: operations.not_offered(),
-            booking: BookingSummary { operations, ..BookingSummary::new(&listed, case, today) },
+            id: booking.id,
+            etag: booking.etag.clone(),
+            not_offered: booking.operations.not_offered(),
+            booking,
             held_on: item.sitting.held_on,
             facts: Value::Object(item.booking.facts.clone()),
             as_of: judgement.as_of,
@@ -172,6 +187,7 @@ impl From<&Judged> for BookingView {
             on_behalf: OnBehalfView::all(&item.on_behalf()),
             outcomes: None,
             offered_outcomes: None,
+            forms: None,
             target: target.map(TargetSitting::from),
             notices: item.notices.iter().map(notice).collect(),
         }
@@ -216,10 +232,12 @@ impl BookingView {
         judged: &Judged,
     ) -> Reply<Tagged<Self>> {
         let (outcomes, offered) = Box::pin(outcomes_for_caller(context, &judged.item)).await?;
+        let view = Self::checked(context, judged).await?;
         let view = Self {
+            forms: Some(of_booking(context, &view, &outcomes)?),
             outcomes: Some(outcomes),
             offered_outcomes: Some(offered),
-            ..Self::checked(context, judged).await?
+            ..view
         };
         Ok(Tagged::computed(view, judged.item.booking.version))
     }

@@ -117,6 +117,12 @@ pub struct CalendarFeedView {
 /// A new calendar feed with its address. The address is returned only here.
 #[dto]
 pub struct CalendarAddressView {
+    /// Id of the calendar feed.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// The calendar feed.
     pub feed: CalendarFeedView,
     /// Path of the calendar on this server. Everybody who knows it can read the calendar.
@@ -148,6 +154,9 @@ async fn list_calendar_feeds(
 /// panel has its sittings and their deadlines; that of a person has the sittings of their panels, the slots of their cases with
 /// the deadlines for their papers, and their tasks, without the cases that are hidden from that person or from the caller. It
 /// ends when the person leaves. Cancelled entries stay, marked in their titles. None of them names a child.
+///
+/// The address also stops working when its creator has left (`leftOn` in their person record). A person's calendar names a task
+/// only if the person is among the people of its case. Otherwise the day has the entry "Due: see your tasks".
 #[op(post "/v1/councils/{council}/calendar-feeds", tag = "Integration")]
 async fn create_calendar_feed(
     who: Authz<scope::PanelRead>,
@@ -158,7 +167,9 @@ async fn create_calendar_feed(
     let council = context.caller.council.clone();
     let answer = move |made: &WithKey| {
         let path = format!("/v1/councils/{council}/calendars/{}/calendar.ics", made.key);
-        let view = CalendarAddressView { feed: (&made.feed).into(), path: path.clone() };
+        let feed = CalendarFeedView::from(&made.feed);
+        let view =
+            CalendarAddressView { id: feed.id, etag: feed.etag.clone(), feed, path: path.clone() };
         Ok(Created::new(view, path, made.feed.version))
     };
     let new = NewFeed {
@@ -188,6 +199,9 @@ async fn revoke_calendar_feed(
 ///
 /// Returns the sittings and due dates of a calendar feed in iCalendar format. The address itself gives access, because calendar
 /// programs cannot send a token.
+///
+/// Cancelled entries stay for a year, and a moved entry keeps its `UID`. A booking on a waiting list is marked "Not confirmed".
+/// After a change of the rulebook, a sitting's deadlines in the calendar change when that sitting is next updated.
 #[op(get "/v1/councils/{council}/calendars/{calendarKey}/calendar.ics", tag = "Integration", public)]
 async fn get_calendar(path: Path<CalendarPath>, state: State) -> Reply<ICalendar> {
     let council = CouncilCode::new(path.council.as_str()).map_err(|_| Problem::not_found())?;

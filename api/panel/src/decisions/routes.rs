@@ -200,6 +200,16 @@ pub(super) async fn record_once(
 /// 422 with the clauses, and nothing is stored. Otherwise the decision is stored with the edition and plugin that assessed
 /// it. Its follow-ups are created at the same time: actions, letters, records and distribution, with responsible roles and
 /// due dates.
+///
+/// `onBehalfOf` cannot name the child's social worker.
+///
+/// If the rulebook lists no `outcomes` for the panel, the usual ones are `approved`, `rejected`, `deferred` and those that its
+/// clauses name. If the panel recommended a request that only the head of service may approve, the head of service may also
+/// reject or defer it.
+///
+/// To correct what the hearing was about, send `hearingAbout` under `facts`. With `forSiblings`, the warning
+/// `decided_for_other_carers` means that the siblings may have different carers. If a task from an earlier postponement is
+/// still open and this decision creates the same task, only the new one stays.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/decision", tag = "Panel", also(409, 503))]
 async fn record_decision(
     who: Authz<scope::PanelRecord>,

@@ -149,6 +149,9 @@ async fn record_urgent_decision(
 /// `ratify_urgent_decision`. The panel's decision on the booking is recorded by the same rules as any other. A
 /// favourable outcome ratifies the urgent decision, a deferral leaves the ratification open, and any other outcome
 /// refuses it.
+///
+/// `recordDecision` on such a booking also settles an urgent decision. If several are waiting, it settles the latest, so use
+/// this operation to settle another.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/ratification", tag = "Panel", also(409, 503))]
 async fn ratify_urgent_decision(
     who: Authz<scope::PanelRecord>,

@@ -49,6 +49,8 @@ pub struct DecisionCorrection {
 /// In strict mode, you must have recorded it, have chaired its item, hold the post that decided or be the head of service.
 /// Otherwise the response is 422 with `post_not_held`.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
+///
+/// Approved minutes and sent letters keep their text, and get a dated note.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
 async fn withdraw_decision(
     who: Authz<CorrectsDecisions>,
@@ -77,6 +79,11 @@ async fn withdraw_decision(
 /// In strict mode, you must have recorded it, have chaired its item, hold the post that decided or be the head of service.
 /// Otherwise the response is 422 with `post_not_held`.
 /// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
+///
+/// If you recorded the decision and have `panel.decide`, you can correct or withdraw it for six weeks. After that, you can do
+/// so while you can still open the case.
+///
+/// If the panel only recommended and another post decided, the chair can correct that decision only if they hold that post too.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/correction", tag = "Panel", also(409, 503))]
 async fn correct_decision(
     who: Authz<CorrectsDecisions>,

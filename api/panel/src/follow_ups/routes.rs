@@ -147,6 +147,21 @@ async fn list_distribution(
 /// Get a follow-up
 ///
 /// Returns an action, a letter, a record, a distribution or a notice as its list has it, with its version as `ETag`.
+///
+/// A task is cancelled when the time in care, plan or placement to which it belongs ends. It opens again if you correct the
+/// record that ended it. Letters, minutes, the tasks to file them, and tasks from `createAction` stay open. When a child moves,
+/// a task from a panel's decision is cancelled only if it is to book the child again, or its scope is `placement`.
+///
+/// Only callers with access to all cases see a repeating task of the council, such as a monthly report.
+///
+/// An action has a due date only if the panel, a user or the rulebook gives one. `openDays` says how long it has waited.
+///
+/// If the policy has its own task to bring back a postponed request, `book_case_again` appears only once the request has missed
+/// its sitting. `review_decision` is completed by the next hearing of the request, and is not listed for a person who also has
+/// `book_case_again` for it. `sign_exception_report` is created only for a report from the last three months.
+///
+/// An overdue repeating task sends no reminder, because the next period's task serves as one. If a form completed a repeating
+/// task, the task opens again when the form gets another date.
 #[op(get "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel")]
 async fn get_follow_up(
     who: Authz<scope::PanelRead>,

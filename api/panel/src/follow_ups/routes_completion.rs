@@ -187,6 +187,10 @@ async fn complete_action(
 /// Stores a draft of the letter and replaces any earlier one. `details.draft.missing` in the response lists the content
 /// that the council's policy still requires; the letter cannot be issued until it is complete. The names of the child, the
 /// chair and the addressees come from the records; state them only if they are missing or wrong.
+///
+/// The addressees are the people of the case, or else those in the facts that the rulebook's letter lists under `names`, or
+/// else the people who attended for this child only. Carers of an earlier placement are not used. Each sibling's file keeps
+/// only their own part of a joint letter. Only a redaction can change the text of a sent letter.
 #[op(put "/v1/councils/{council}/letters/{letterId}/draft", tag = "Panel", also(409, 503))]
 async fn draft_letter(
     who: Authz<scope::ActionsWrite>,

@@ -201,6 +201,9 @@ async fn update_follow_up(
 ///
 /// For an action or a notice that is no longer needed. What a decision requires by the council's policy, such as its letter,
 /// returns 409: it is cancelled only if the decision is withdrawn.
+///
+/// To give up a postponed or deferred request, cancel its task. If the booking is still on an agenda, call `withdrawBooking`
+/// instead. Cancel `withdraw_decided_item` if the panel should still hear a request that was decided outside panel.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/cancellation", tag = "Panel", also(409))]
 async fn cancel_follow_up(
     who: Authz<scope::ActionsWrite>,

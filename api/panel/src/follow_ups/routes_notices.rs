@@ -114,6 +114,9 @@ async fn approve_minutes(
 ///
 /// For an action, letter, record, distribution or notice that was completed by mistake. Its completion stays in the history,
 /// with the reason.
+///
+/// A notice is complete once the mail server has accepted it for all recipients. If you reopen it, the server sends it again,
+/// at most once a day.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/reopening", tag = "Panel", also(409))]
 async fn reopen_follow_up(
     who: Authz<scope::ActionsWrite>,

@@ -164,7 +164,7 @@ pub async fn list(
 }
 
 /// A follow-up as [`list`] has it, after the due work.
-pub(super) async fn get(
+pub(crate) async fn get(
     context: &CouncilContext,
     id: FollowUpId,
 ) -> Result<FollowUp, ServiceError> {

@@ -1,12 +1,14 @@
 //! The forms that a council's policy defines. Permission: `policy.read`.
 
 use permanence_api_macros::{dto, op};
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook;
 use permanence_core::rulebook::{Form, Policy};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::InEdition;
 use permanence_http::filters::edition;
 use permanence_http::problem::Problem;
+use permanence_http::problem::ProblemCode;
 use permanence_http::values::form_schema;
 use permanence_http::{ETag, Listing, Page, Path, Query, Reply, Routes, Tagged};
 use serde_json::Value;
@@ -131,8 +133,14 @@ async fn get_form(
 ) -> Reply<Tagged<FormView>> {
     let council = &who.context()?.council;
     let policy = edition(council, query.edition.as_deref(), who.services().today())?;
-    let mut forms = policy.rulebook.forms.iter();
-    let form = forms.find(|form| form.code == *path.form).ok_or_else(Problem::not_found)?;
+    let forms = &policy.rulebook.forms;
+    let form = forms.iter().find(|form| form.code == *path.form).ok_or_else(|| {
+        let codes = forms.iter().map(|it| &it.code);
+        Problem::new(
+            ProblemCode::NotFound,
+            with_choices("The policy has no form with this code.", codes),
+        )
+    })?;
     let etag = ETag::named(&format!("{}-{}", council.plugin().digest, policy.rulebook.edition.id));
     Ok(Tagged::with_tag(FormView::new(form, policy), etag))
 }

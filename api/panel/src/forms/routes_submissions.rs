@@ -144,6 +144,9 @@ async fn list_form_submissions(
 /// The content is validated against the form's schema. Each error returns 422 with a pointer below `/content`.
 /// Further requirements of the policy do not reject the form: `check` lists what is missing, with the clause that requires it.
 /// If one person submits the same content twice in a row on one day, rules count it once, until both have been changed.
+///
+/// A form belongs to the time in care, plan or placement on the day of its meeting, or else on the day on which it was
+/// submitted.
 #[op(post "/v1/councils/{council}/cases/{caseId}/form-submissions", tag = "Forms", also(409, 503))]
 async fn submit_form(
     who: Authz<scope::FormsWrite>,
@@ -200,6 +203,8 @@ async fn submit_council_form(
 /// Get a submitted form
 ///
 /// Returns the content of the form, and the result of the policy check on the day of the last change.
+///
+/// The check treats an empty field as unknown, even if the case has a value for that fact.
 #[op(get "/v1/councils/{council}/form-submissions/{submissionId}", tag = "Forms", also(503))]
 async fn get_form_submission(
     who: Authz<scope::FormsRead>,

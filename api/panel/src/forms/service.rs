@@ -7,6 +7,7 @@ use permanence_cases::merged::unmerged_in_txn;
 use permanence_cases::store::case_get;
 use permanence_core::Code;
 use permanence_core::calendar::london;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{About, Form, Policy};
 use permanence_host::plugins::What;
 use permanence_service::access::chairs::Chairing;
@@ -86,7 +87,8 @@ async fn plan(
     let (child, booking) = child_and_booking(context, new.case_id, new.booking_id).await?;
     let policy = context.policy(context.services.today())?;
     let form = form_of(policy, &new.form).ok_or_else(|| {
-        let message = "The council's policy has no form with this code.";
+        let forms = policy.rulebook.forms.iter().map(|it| &it.code);
+        let message = with_choices("The council's policy has no form with this code.", forms);
         ServiceError::invalid("/form", "unknown_code", message)
     })?;
     match (form.about, new.case_id) {

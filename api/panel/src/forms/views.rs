@@ -66,6 +66,14 @@ pub struct FormSubmissionView {
 /// A submitted form with the result of its policy check.
 #[dto(from(checked: &CheckedForm))]
 pub struct FormSubmissionDetail {
+    /// Id of the submitted form.
+    #[value(checked.submission.id.into())]
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(ETag::version(checked.submission.version).into())]
+    pub etag: String,
     /// The form.
     pub submission: FormSubmissionView,
     /// Result of the policy check.

@@ -217,6 +217,9 @@ async fn list_members(
 ///
 /// Appoints a member of staff to a post on a panel, or as substitute for the holder of a post. The council's policy
 /// defines the posts; a post that the panel does not have returns 422.
+///
+/// `independent` applies only to this panel. `qualifiedOn` applies to all the person's appointments, and experience counts up
+/// to the day of the sitting.
 #[op(post "/v1/councils/{council}/members", tag = "Panel", also(409, 503))]
 async fn appoint_member(
     who: Authz<scope::PanelManage>,
@@ -272,6 +275,9 @@ async fn get_member(
 ///
 /// Applies a JSON merge patch, for example to end the term or to correct a mistake. The panel and the post cannot be
 /// changed; create a new appointment instead.
+///
+/// If you correct `independent` or `qualifiedOn`, the quorum of a sitting changes at once. Recorded decisions keep their quorum
+/// until you record the attendance again.
 #[op(patch "/v1/councils/{council}/members/{memberId}", tag = "Panel", also(503))]
 async fn update_member(
     who: Authz<scope::PanelManage>,

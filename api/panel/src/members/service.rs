@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::Panel;
 use permanence_service::{
     Admits, CouncilContext, Creation, Fault, Idempotent, ServiceError, audited, current,
@@ -107,7 +108,10 @@ fn no_post(panel: &Panel, pointer: &str, role: &Code) -> Option<Fault> {
     let has_chair = !panel.chair.is_empty() || panel.sessions.iter().any(|it| !it.chair.is_empty());
     let there = panel.members.iter().any(|post| post.role == *role)
         || (*role == *PANEL_CHAIR && !has_chair);
-    (!there).then(|| Fault::new(pointer, "unknown_code", "The panel does not have this post."))
+    let posts = panel.members.iter().map(|it| it.role.as_str());
+    let posts = posts.chain((!has_chair).then_some(PANEL_CHAIR));
+    let message = with_choices("The panel does not have this post.", posts);
+    (!there).then(|| Fault::new(pointer, "unknown_code", message))
 }
 
 fn ends_early(from_on: NaiveDate, to_on: Option<NaiveDate>) -> Option<Fault> {

@@ -5,11 +5,13 @@ use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::clearing::Members;
 use permanence_http::outcome::{admits, once};
+use permanence_http::problem::Problem;
 use permanence_http::{
     About, Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path,
     Printed, Query, Reply, Routes, Tagged,
 };
 use permanence_service::CouncilContext;
+use permanence_service::ServiceError;
 use permanence_store::CaseScope;
 use uuid::Uuid;
 
@@ -167,6 +169,13 @@ async fn list_minutes(
 ///
 /// A draft always has the attendance, apologies, interests, decisions and actions of the records; `updateMinutes` adds what was said. If
 /// the chair has approved minutes of the sitting, this drafts a corrected revision, which replaces them once it is approved.
+///
+/// The draft leaves out the legal advice, and any case that was closed before the panel reached it. A corrected revision goes
+/// to everyone who had the earlier one.
+///
+/// Three tasks follow in turn: the `record` with the code `minutes` (send the draft to the chair), the `action`
+/// `approve_minutes`, and the `distribution` with the code `minutes`. Each is due when the policy says, or else after two
+/// weeks. If mail is set up, the server sends the draft to the chair on the day after its last change.
 #[op(post "/v1/councils/{council}/sittings/{sittingId}/minutes", tag = "Panel", also(409, 503))]
 async fn draft_minutes(
     who: Authz<scope::PanelRecord>,
@@ -188,7 +197,14 @@ async fn draft_minutes(
     let (once, created) = once(&key, &context.caller, answer);
     let privileged = privileged(&who).await?;
     let (id, reason) = (path.sitting_id.into(), body.0.reason);
-    created(service::draft_for_caller(&context, id, reason, privileged, once).await?)
+    match service::draft_for_caller(&context, id, reason, privileged, once).await {
+        Err(error @ ServiceError::Conflict(_)) => {
+            let all = service::list(&context, id).await.unwrap_or_default();
+            let draft = all.iter().find(|it| it.status == MinutesStatus::Draft);
+            Err(Problem::from(error).naming(&context.caller, "minutes", draft.map(|it| it.id)))
+        }
+        made => created(made?),
+    }
 }
 
 /// Get minutes
@@ -211,6 +227,10 @@ async fn get_minutes(
 /// Update minutes
 ///
 /// Changes the typed text of a draft. Absent fields keep their value, null removes it.
+///
+/// Legally privileged text is kept out of the audit log, because auditors can read the log. Siblings on one item share a
+/// discussion, unless it was typed for a restricted child. If one of the siblings is hidden from a reader, that reader gets a
+/// note in place of the discussion.
 #[op(patch "/v1/councils/{council}/minutes/{minutesId}", tag = "Panel", also(409, 503))]
 async fn update_minutes(
     who: Authz<scope::PanelRecord>,

@@ -82,6 +82,12 @@ pub struct MinutesSummary {
 /// The minutes of a sitting, with the cases that the caller may see.
 #[dto]
 pub struct MinutesView {
+    /// Id of the minutes.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// Revision and status.
     pub minutes: MinutesSummary,
     /// Role that chaired the sitting.
@@ -267,8 +273,11 @@ impl From<&MinutesForCaller> for MinutesView {
                 missing.push(MissingRecipient { role: role.into(), clauses });
             }
         }
+        let minutes = MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft);
         Self {
-            minutes: MinutesSummary::new(&shown.minutes, !missing.is_empty(), *has_draft),
+            id: minutes.id,
+            etag: minutes.etag.clone(),
+            minutes,
             missing_recipients: missing,
             not_offered: None,
             complete: *is_complete,

@@ -7,6 +7,7 @@ pub mod bookings;
 pub mod decisions;
 pub(crate) mod forms;
 pub(crate) mod minutes;
+pub(crate) mod schemas;
 pub mod tasks;
 
 use permanence_service::ServiceError;

@@ -108,6 +108,13 @@ pub struct RemovalOverride {
 /// it stays off; use `overridePaperworkRemoval` to restore it. Returns the booking with its updated checklist.
 /// To approve a paper that has arrived, send only its `document` and your post in `approvals`; they are added to that paper.
 /// A paper after the decision, such as a signed agreement, is kept with the booking but is not in its checklist or pack.
+///
+/// If the paper came in time but was not entered, send `receivedAt`: a removed booking then returns to the agenda. A paper of
+/// an unknown type is accepted with the warning `unknown_document`.
+///
+/// An approval after the deadline is stored as a second paper, so that the record shows it was late. When you approve late,
+/// also name the posts that have already approved. An approver without the permission `panel.book` approves by completing their
+/// task `approve_paper`.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/papers", tag = "Panel", also(409, 503))]
 async fn submit_paperwork(
     who: Authz<scope::PanelBook>,
@@ -141,6 +148,10 @@ fn new_paper(body: PaperSubmission) -> Reply<DatedPaper> {
 /// For a paper that was recorded by mistake, for example on the wrong child. It no longer counts for the booking, which may
 /// come off the agenda if the paper is now missing. Returns the booking with its updated checklist; the history keeps the
 /// paper with the reason.
+///
+/// If the paper was copied to a later booking of the wrong child, withdraw that copy too, or it still counts for the checklist
+/// there. Name no child in `reason`: it stays in the wrong child's history until the right child's paper is redacted. Without
+/// `rightBookingId`, the paper's files can no longer be downloaded, but they stay in the export of the case.
 #[op(post "/v1/councils/{council}/papers/{paperId}/withdrawal", tag = "Panel", also(409, 503))]
 async fn withdraw_paper(
     who: Authz<scope::PanelBook>,
@@ -160,6 +171,9 @@ async fn withdraw_paper(
 /// Restores a booking that was removed from the agenda because of missing papers. The council's policy determines which
 /// roles may request and approve this; any other role returns 422 with the clause. A panel administrator records it for the
 /// post in `decidedBy`.
+///
+/// In strict mode, any other caller must hold the post in `decidedBy`, or be the head of service. If that post is the chair's,
+/// they must be the chair for this booking.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/removal-override", tag = "Panel", also(409, 503))]
 async fn override_paperwork_removal(
     who: Authz<scope::PanelRecord>,

@@ -79,6 +79,10 @@ pub struct PaperFileQuery {
 /// unless the server has other settings. The name of the file is not stored. A withdrawn paper, or one whose booking is decided
 /// or withdrawn, returns 409. `If-Match` is optional, and takes the `etag` of the paper. Only those who may read a file of
 /// the type `written_legal_advice` can add a version to it.
+///
+/// A file can have up to 100 versions. With a new version, the paper keeps its time of receipt and its approvals. You can
+/// safely repeat an upload that broke off. The server checks that the file's name and media type agree with its content. It
+/// does not scan for viruses, or check that the file can be opened.
 #[op(put "/v1/councils/{council}/papers/{paperId}/file", tag = "Panel", also(409, 503))]
 async fn upload_paper_file(
     who: Authz<scope::PanelBook>,
@@ -197,6 +201,8 @@ fn no_disk(cause: io::Error) -> Problem {
 ///
 /// Returns the file as an attachment with its own media type, and records the read. A withdrawn paper, or one without a file,
 /// returns 404. The file of a paper of the type `written_legal_advice` is only for those who may call `listLegalAdvice`.
+///
+/// The server checks the file's SHA-256 digest, and never completes the download of a damaged file.
 #[op(get "/v1/councils/{council}/papers/{paperId}/file", tag = "Panel", also(503))]
 async fn download_paper_file(
     who: Authz<scope::PanelRead>,

@@ -5,6 +5,7 @@ pub mod external;
 pub mod names;
 pub mod record;
 pub mod routes;
+mod routes_duplicate;
 pub mod routes_external;
 pub mod service;
 pub mod store;

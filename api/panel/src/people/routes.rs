@@ -5,20 +5,21 @@ use permanence_api_macros::{dto, op};
 use permanence_core::identifier::{owned_id, spellings};
 use permanence_http::auth::{Authz, Right, Role, scope};
 use permanence_http::clearing::{Members, cleared};
-use permanence_http::outcome::{admits, naming_duplicate, once};
+use permanence_http::outcome::{admits, once};
 use permanence_http::problem::{Problem, ProblemCode};
 use permanence_http::values::{codes, kept};
 use permanence_http::{
     Changes, Clearable, Created, ETag, Idempotency, IfMatch, Json, Listing, Operations, Page,
     Patch, Path, Query, Reply, Routes, Tagged,
 };
+use permanence_service::CouncilContext;
 use permanence_service::access::chairs::Chairing;
 use permanence_service::external::record::ExternalRef;
-use permanence_service::{CouncilContext, ServiceError};
 use uuid::Uuid;
 
 use super::cover::CoverChanges;
 use super::record::{Person, PersonFilter, PersonKind};
+use super::routes_duplicate::naming_other;
 use super::service;
 use super::service::{NewPerson, PersonChanges};
 
@@ -288,6 +289,9 @@ async fn list_people(
 ///
 /// The reference must be unique; a second person with the same one returns 409. For a user of this API it is the `sub` claim
 /// of their tokens, so that `listTasks` finds what is assigned to them.
+///
+/// An `integration_client` gets no post from a person's record, a case or an appointment, because it could write those records
+/// itself.
 #[op(post "/v1/councils/{council}/people", tag = "People", also(409))]
 async fn create_person(
     who: Authz<scope::PanelManage>,
@@ -302,8 +306,8 @@ async fn create_person(
     };
     body.cleared()?;
     let new = new_person(body.0)?;
-    let (once, created) = once(&key, &context.caller, answer);
-    created(service::create(&context, new, once).await.map_err(naming_reference)?)
+    let (reference, (once, created)) = (new.reference.clone(), once(&key, &context.caller, answer));
+    created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
 }
 
 /// Converts a request.
@@ -371,6 +375,10 @@ pub(super) fn shown(context: &CouncilContext, person: &Person) -> Tagged<PersonV
 ///
 /// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts and tasks. The person, the
 /// manager of their team, the panel administrator and the head of service can set them.
+///
+/// Cover lasts for up to a year. To end it early, clear `coveredBy`.
+///
+/// With `dailySummary`, changes to the person's calendar, or to their cases at a sitting, are still sent separately.
 #[op(patch "/v1/councils/{council}/people/{personId}", tag = "People", also(409))]
 async fn update_person(
     who: Authz<scope::PanelRead>,
@@ -423,10 +431,7 @@ async fn update_person(
                 changes.only_own(&person).filter(is_allowed).ok_or_else(|| forbidden(detail))?;
         }
     }
+    let reference = changes.reference.clone().flatten();
     let updated = service::update_with_cover(&context, id, admits(version), changes, cover).await;
-    Ok(shown(&context, &updated.map_err(naming_reference)?))
-}
-
-pub(super) fn naming_reference(error: ServiceError) -> Problem {
-    naming_duplicate(error, "/reference", "Another person has this reference.")
+    Ok(shown(&context, &naming_other(&context, reference, updated).await?))
 }

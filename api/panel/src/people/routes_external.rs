@@ -6,7 +6,8 @@ use permanence_http::external::ExternalPath;
 use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 use super::external;
-use super::routes::{PersonCreate, PersonView, naming_reference, new_person, shown};
+use super::routes::{PersonCreate, PersonView, new_person, shown};
+use super::routes_duplicate::naming_other;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_external_person).add(put_external_person);
@@ -39,7 +40,8 @@ async fn put_external_person(
 ) -> Reply<Tagged<PersonView>> {
     let (context, key) = (who.context()?, path.key()?);
     let (cleared, new) = (body.cleared()?, new_person(body.0)?);
+    let reference = new.reference.clone();
     let person = external::put_clearing(&context, &key, version.admits(), new, &cleared).await;
-    let person = person.map_err(naming_reference)?;
+    let person = naming_other(&context, reference, person).await?;
     Ok(shown(&context, &person))
 }

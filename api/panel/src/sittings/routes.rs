@@ -1,6 +1,5 @@
 //! Sittings of panels, and their agendas. Permissions: `panel.read` and `panel.manage`.
 
-use actix_web::http::header::{HeaderValue, LOCATION};
 use chrono::NaiveDate;
 use futures_util::future::try_join;
 use permanence_api_macros::{dto, op};
@@ -244,15 +243,22 @@ fn with_the_other(error: ServiceError, caller: &Caller) -> Problem {
         ProblemCode::AlreadyExists,
         "The panel already has a sitting on this date. To hold a second one, give both a startTime, and an endTime to the first, so that they do not overlap.",
     );
-    match HeaderValue::from_str(&format!("/v1/councils/{}/sittings/{id}", caller.council)) {
-        Ok(place) => problem.header(LOCATION, place),
-        Err(_) => problem,
-    }
+    problem.naming(caller, "sittings", Some(id))
 }
 
 /// Get a sitting
 ///
 /// Returns the sitting with its attendance, and whether the panel is quorate, with the reasons.
+///
+/// `quorate` is false if a requirement of the quorum is not met, and null if the answer depends on something that is not
+/// recorded.
+///
+/// Each member counts once, even with several roles or appointments. Several people in the same role each count. A substitute
+/// counts in the role of the absent member, unless the rulebook's `substitutes` says otherwise.
+///
+/// Observers, presenters, support staff and people who sent apologies do not count. Nor does a member who stands down for the
+/// booking, or whose term does not include the day. If the rulebook lists the panel's members, a person counts only if their
+/// role is under `chair`, `members` or `quorum`.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}", tag = "Panel", also(503))]
 async fn get_sitting(
     who: Authz<scope::PanelRead>,
@@ -269,6 +275,15 @@ async fn get_sitting(
 ///
 /// Returns the bookings that are listed or decided, in the order of time. Each has the child's name and
 /// social worker, and the papers that were received. Those that were removed for late papers are in a list of their own.
+///
+/// Siblings on one item share the papers and forms about their carers only if the carers are the same. If both cases name
+/// carers and have none in common, nothing about carers is shared, even with `sameCarers: true`. Equal names are not enough if
+/// the placements began on different days, or only one child is with a relative. Then give the carers by `person`, or book with
+/// `sameCarers`. "Unknown" does not count as a name. If one child has moved since the booking, it gets the finding
+/// `same_carers_unknown`.
+///
+/// A shared paper still counts if one booking moves. Free text, answers about the child and a restricted child's answers are
+/// never copied from a form to a sibling's facts.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel", also(503))]
 async fn get_agenda(
     who: Authz<scope::PanelRead>,
@@ -293,8 +308,11 @@ async fn get_agenda(
     )
     .await?;
     let entry = |item| AgendaEntry::new(item, sitting.held_on, today, &offers);
+    let view = SittingView::new(&sitting, &drafts, today);
     let agenda = Agenda {
-        sitting: SittingView::new(&sitting, &drafts, today),
+        id: view.id,
+        etag: view.etag.clone(),
+        sitting: view,
         entries: entries.iter().map(entry).collect(),
         removed: removed.iter().map(summary).collect(),
         complete: lists::is_complete(&context, sitting.id).await?,

@@ -125,6 +125,10 @@ impl SittingUpdate {
 /// moves too: the deadlines, the due dates of open follow-ups, and the booked slots. If a booked slot would then be
 /// outside the sitting, the response is 422. Cancelling a sitting defers its bookings, each with an event in the history
 /// of its case; `reinstateSitting` undoes it.
+///
+/// A move never brings a booking's deadline for papers forward to today or earlier. The booking then keeps its old deadline, up
+/// to the day of the sitting, and the administrator gets the task `papers_deadline_kept`. If a sitting completed a repeating
+/// task, cancelling the sitting opens that task again.
 #[op(patch "/v1/councils/{council}/sittings/{sittingId}", tag = "Panel", also(409, 503))]
 async fn update_sitting(
     who: Authz<scope::PanelManage>,

@@ -15,12 +15,14 @@ use super::changes::changeable;
 use super::deadlines::stored_list;
 use super::record::{Sitting, SittingStatus};
 use super::reinstatement::{can_return, reinstatable};
+use super::views_forms::of_sitting;
 use super::views_sessions::SessionView;
 use crate::attendance::quorum::ItemQuorum;
 use crate::attendance::record::Attendance;
 use crate::attendance::service as attendance;
 use crate::attendance::views::{ApologyRecord, AttendanceView};
 use crate::minutes::service::{has_taken_place, refuse_second_draft, with_draft};
+use crate::offers::schemas::OperationForm;
 use crate::views::{NamedDayView, QuorumView};
 
 // `drafts` are the sittings whose minutes have a draft.
@@ -106,6 +108,12 @@ pub struct SittingView {
 /// A sitting with its attendance.
 #[dto]
 pub struct SittingDetail {
+    /// Id of the sitting.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// The sitting.
     pub sitting: SittingView,
     /// Everyone whose attendance is recorded.
@@ -125,6 +133,9 @@ pub struct SittingDetail {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<UnofferedOperation>)]
     pub not_offered: NotOffered,
+    /// The forms for a booking and for the attendance list, if the sitting offers them.
+    #[rule(items(0, 50))]
+    pub forms: Vec<OperationForm>,
 }
 
 /// The quorum for one booking.
@@ -187,7 +198,10 @@ impl SittingDetail {
         let named = attended.attendance.iter().flat_map(Attendance::bookings);
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
         let sitting = SittingView::checked(context, &attended.sitting).await?;
-        let detail = Self {
+        let mut detail = Self {
+            id: sitting.id,
+            etag: sitting.etag.clone(),
+            forms: Vec::new(),
             not_offered: sitting.operations.not_offered(),
             sitting,
             attendance: entries
@@ -201,6 +215,7 @@ impl SittingDetail {
                 .map(|(session, answer)| QuorumView::new(session.as_ref(), answer))
                 .collect(),
         };
+        detail.forms = of_sitting(context, &attended.sitting, &detail).await?;
         let cases = bookings.filter_map(|id| visible.case_of(id));
         Ok(About::cases(cases, Tagged::computed(detail, attended.sitting.version)))
     }

@@ -17,6 +17,12 @@ use crate::papers::views::PaperView;
 /// The agenda of a sitting.
 #[dto]
 pub struct Agenda {
+    /// Id of the sitting.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
     /// The sitting.
     pub sitting: SittingView,
     /// Bookings in the order of sessions and slots.

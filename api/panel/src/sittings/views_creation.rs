@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_http::ETag;
 use uuid::Uuid;
 
 use super::creation::SittingsMade;
@@ -11,6 +12,14 @@ use super::views::SittingView;
 /// Result of a request to create sittings.
 #[dto(from(result: &SittingsMade, today: NaiveDate))]
 pub struct SittingsMadeView {
+    /// Id of the first created sitting; null if none was created.
+    #[value(result.made.first().map(|it| it.id.into()))]
+    pub id: Option<Uuid>,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    #[value(result.made.first().map(|it| ETag::version(it.version).into()))]
+    pub etag: Option<String>,
     /// Created sittings, in date order.
     #[rule(items(0, 120))]
     #[value(result.made.iter().map(|sitting| SittingView::new(sitting, &[], today)).collect())]

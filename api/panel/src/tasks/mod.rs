@@ -3,4 +3,5 @@
 pub mod routes;
 pub mod routes_completion;
 pub mod service;
+mod views;
 mod views_schema;

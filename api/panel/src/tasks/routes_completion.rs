@@ -76,6 +76,10 @@ pub struct TaskCompletion {
 ///
 /// Completion after the due date is accepted and reported as late. The response is 422 with the clause if the policy forbids the
 /// completion: for example, a letter lacks required content, or the chair has not approved the minutes.
+///
+/// For a letter, people who only get a copy do not keep the task open. A letter or other task about the carers whom siblings
+/// share is listed once, and completing it completes it for all the siblings. For this, the children need the same outcome and
+/// assignee, and their cases must be unrestricted and visible to you.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/completion", tag = "Panel", also(409, 503))]
 async fn complete_task(
     who: Authz<scope::PanelRead>,

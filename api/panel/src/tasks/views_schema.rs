@@ -11,15 +11,20 @@ use serde_json::{Map, Value, json};
 
 use crate::follow_ups::distribution::recipients;
 use crate::follow_ups::record::{FollowUp, FollowUpKind};
+use crate::offers::schemas::{day, text, with};
 
 pub(super) fn schema(policy: &Policy, task: &FollowUp) -> Value {
-    let day = json!({ "title": "Completed on", "type": "string", "format": "date" });
-    let mut members =
-        Map::from_iter([("completedOn".into(), day), ("note".into(), text("Note", 2000))]);
+    let day = with(day(), "title", "Completed on");
+    let mut members = Map::from_iter([
+        ("completedOn".into(), day),
+        ("note".into(), with(text(2000), "title", "Note")),
+    ]);
     let mut required: Vec<&str> = Vec::new();
     match task.kind {
         FollowUpKind::Action => {}
-        FollowUpKind::Record => drop(members.insert("reference".into(), text("Reference", 200))),
+        FollowUpKind::Record => {
+            drop(members.insert("reference".into(), with(text(200), "title", "Reference")))
+        }
         _ => {
             let roles = recipients(task);
             required.extend(roles.is_empty().then_some("sentTo"));
@@ -37,7 +42,7 @@ pub(super) fn schema(policy: &Policy, task: &FollowUp) -> Value {
     if task.kind == FollowUpKind::Letter {
         // The result replaces the draft, so the form begins with all that the draft has.
         let draft = task.details().draft.unwrap_or_default();
-        let further = text("Further text", 20000);
+        let further = with(text(20000), "title", "Further text");
         members.insert(
             "text".into(),
             draft.text.into_iter().fold(further, |field, it| with(field, "default", it)),
@@ -111,15 +116,4 @@ fn shape_of(value: &Value) -> Value {
             json!({ "type": "object", "properties": members })
         }
     }
-}
-
-fn text(title: &str, longest: u32) -> Value {
-    json!({ "title": title, "type": "string", "minLength": 1, "maxLength": longest })
-}
-
-fn with(mut schema: Value, keyword: &str, value: impl Into<Value>) -> Value {
-    if let Value::Object(keywords) = &mut schema {
-        keywords.insert(keyword.into(), value.into());
-    }
-    schema
 }

@@ -178,6 +178,9 @@ async fn list_clauses(
 ///
 /// Returns the clause, a JSON Schema of the facts that it reads and the names of its results.
 /// These are the input and output of `evaluateClause`.
+///
+/// To read a clause as it applied to a past decision, pass the decision's `judgedBy.pluginDigest` as `sha256`, and its
+/// `judgedBy.edition` as `edition`.
 #[op(get "/v1/councils/{council}/clauses/{clauseId}", tag = "Councils")]
 async fn get_clause(
     who: Authz<scope::PolicyRead>,

@@ -216,6 +216,9 @@ async fn list_councils(
 ///
 /// Returns the council, the editions of its policy, its panels and the plugin that provides the policy.
 /// To read the rules that judged a decision, pass its digest as `sha256`.
+///
+/// The digest is the decision's `judgedBy.pluginDigest`. The audit log has the event `activateRulebook` for each rulebook that
+/// was in service. Rules that were replaced before database format 13 were not stored.
 #[op(get "/v1/councils/{council}", tag = "Councils")]
 async fn get_council(
     who: Authz<scope::PolicyRead>,

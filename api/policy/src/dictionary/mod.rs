@@ -1,3 +1,4 @@
 //! A council's code lists and facts, with their labels.
 
 pub mod routes;
+mod server_codes;

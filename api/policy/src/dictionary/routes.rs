@@ -1,6 +1,6 @@
 //! A council's code lists and facts. Permission: `policy.read`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api_macros::{dto, op};
 use permanence_core::contract::source::places;
@@ -13,6 +13,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::{Listing, Page, Query, Reply, Routes};
 use serde_json::Value;
 
+use super::server_codes;
 use crate::clauses::routes::policy_of;
 
 pub fn configure(routes: &mut Routes) {
@@ -115,7 +116,11 @@ pub struct FactDescription {
 ///
 /// Returns the label of every code that responses of this council contain. Beside lists such as `roles`, `outcomes`,
 /// `documents` and `actions`, `findings` has the codes of all findings, `facts` the names in `missing`, `results` the names in
-/// `results` and `dates`, and `other` the remaining codes of the rules. New codes can be added at any time.
+/// `results` and `dates`, and `other` the remaining codes of the rules. The server's own codes follow, in `stages`, `problems`,
+/// `import_issues` and `server`, which has statuses and kinds. New codes can be added at any time.
+///
+/// In a menu, offer only the codes marked `used`. Look up a task's code in `actions`. For a code that has no list named here,
+/// use the first list that has it.
 #[op(get "/v1/councils/{council}/codes", tag = "Councils")]
 async fn list_codes(
     who: Authz<scope::PolicyRead>,
@@ -124,16 +129,25 @@ async fn list_codes(
 ) -> Reply<Page<CodeListView>> {
     let after: Option<String> = listing.after(&query.0)?;
     let policy = policy_of(&who, query.edition.as_deref())?;
-    let lists = labels::lists(policy, statute::on(who.services().today())).into_iter();
-    let rest = lists.filter(|(name, _)| after.as_ref().is_none_or(|after| name > after));
-    let views = rest.map(|(name, list)| CodeListView::of(name, list));
-    listing.keyed(views, query.limit, |view| view.name.clone())
+    let mut lists = labels::lists(policy, statute::on(who.services().today()));
+    let of_policy: BTreeSet<String> = lists.keys().cloned().collect();
+    server_codes::add_to(&mut lists, policy);
+    // The policy's lists come first, so that a client which reads only one page has them.
+    let key =
+        |name: &String| if of_policy.contains(name) { name.clone() } else { format!("~{name}") };
+    let mut lists: Vec<_> = lists.into_iter().filter(|(name, _)| Some(key(name)) > after).collect();
+    lists.sort_by_cached_key(|(name, _)| key(name));
+    let views = lists.into_iter().map(|(name, list)| CodeListView::of(name, list));
+    listing.keyed(views, query.limit, |view| key(&view.name))
 }
 
 /// List facts
 ///
 /// Returns the council's fact dictionary, sorted by name: each fact with its meaning and type, the clauses that read it and the
 /// records that give it. `listCaseFacts` returns the values for one child.
+///
+/// Let users enter a fact directly only if its `recordedIn` is empty, because the other facts come from records such as care
+/// events.
 #[op(get "/v1/councils/{council}/facts", tag = "Councils")]
 async fn list_facts(
     who: Authz<scope::PolicyRead>,

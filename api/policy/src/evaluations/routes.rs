@@ -221,6 +221,10 @@ async fn evaluate_checkpoints(
 ///
 /// Returns every drift finding on the facts of a case on `asOf`: the clause, the start and end of the time limit, and the facts
 /// that are missing.
+///
+/// If your data ends before `asOf`, send its last day as the fact `recordsKnownTo`, or as `factsKnownTo` for single facts.
+/// Otherwise the policy's clauses treat a step that you did not send as not done. You cannot send a derived fact: send the
+/// facts that `missing` names.
 #[op(
     post "/v1/councils/{council}/evaluations/exceptions",
     tag = "Policy",

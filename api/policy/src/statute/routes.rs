@@ -72,6 +72,15 @@ pub struct StatutoryRule {
 /// Returns the rules on reviews, plans, care proceedings, placements and leaving care, with citations.
 /// They are added to the answers on checkpoints and exceptions of every council, and those on conditions also to decisions. They do
 /// not change the results of a council's policy, and a stricter council rule still applies.
+///
+/// For the limit on a child's whole wait, a secure unit or a hospital is not a permanent home. Neither are foster carers whose
+/// match the panel refused. A planned move from long-term carers to adopters, to a parent, or at 16 to supported accommodation
+/// is not the loss of a home. Neither is a move during proceedings.
+///
+/// A foster home left at five or older may have been long-term, so it adds at most two years to the child's rank. So does the
+/// time before the first placement on record. With a placement order, all the time counts.
+///
+/// The finding on revoking a placement order ends when you set the fact `revocationApplicationOn`.
 #[op(get "/v1/statute", tag = "Policy")]
 async fn list_statutory_rules(
     _who: Permitted<scope::PolicyRead>,

@@ -104,3 +104,9 @@ pub fn code_of(defined: &Defined<'_>) -> String {
         Defined::Clause(clause) => clause.id.as_str().to_lowercase().replace('-', "_"),
     }
 }
+
+/// The code of every report that can be calculated.
+pub(super) fn codes(policy: &Policy) -> Vec<String> {
+    let defined = definitions(&policy.rulebook).into_iter().map(|it| code_of(&it).to_string());
+    [ACTIVITY, MEASURES].map(str::to_owned).into_iter().chain(defined).collect()
+}

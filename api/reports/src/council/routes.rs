@@ -98,6 +98,18 @@ pub struct ReportClause {
 /// A clause on reports without a definition in the rulebook is listed as a report of its own. Every council has
 /// `national_measures`.
 /// `getReport` calculates a report from the records, and `evaluateReports` returns the reports that are due.
+///
+/// In a policy's reports:
+///
+/// - A decision counts unless it was withdrawn. A recommendation does not count.
+/// - Long-term care is twelve unbroken months in care (or a clause's `long_term_care_after`), or a long-term foster placement
+///   (`U1`, `U4`).
+/// - An arrangement is the child's foster home at the decision, or else the next one. It ends when the child leaves that home,
+///   but not when care ends by an order or at 18.
+/// - A permanence decision is a favourable decision whose arrangement continues, a placement order, or a placement for
+///   adoption.
+/// - The reason for having no permanence decision is the fact `undecided_reason`, or else the reasons in the child's last
+///   exception report.
 #[op(get "/v1/councils/{council}/reports", tag = "Councils")]
 async fn list_reports(
     who: Authz<scope::PolicyRead>,

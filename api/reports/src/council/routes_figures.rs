@@ -7,12 +7,14 @@ use chrono::{Datelike as _, Months, NaiveDate};
 use permanence_api_macros::{dto, op};
 use permanence_cases::service::visible;
 use permanence_core::calendar::Period;
+use permanence_core::rejection::with_choices;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
+use permanence_http::problem::ProblemCode;
 use permanence_http::{About, Heading, Path, Printed, Query, Reply, Routes, Spreadsheet, Tagged};
 use permanence_store::ids::CaseId;
 
-use super::calculation::{calculate, usual_start};
+use super::calculation::{calculate, codes, usual_start};
 use super::figures::Calculated;
 use super::page;
 use super::views::{Reader, ReportFigures};
@@ -123,6 +125,11 @@ async fn calculated(
         let to = to.unwrap_or(today);
         period(from.or_else(|| start(to)), to, today)?
     };
+    let known = codes(context.policy(period.to)?);
+    if !known.iter().any(|code| code == report) {
+        let detail = with_choices("The council has no report with this code.", known);
+        return Err(Problem::new(ProblemCode::NotFound, detail));
+    }
     let report = calculate(&context, report, period).await?;
     let listed = listed.unwrap_or(report.names_children);
     let forms = who
@@ -155,6 +162,18 @@ async fn calculated(
 /// and `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
 /// from 1 to 4 are null. If the server has strict access, callers who read only some cases or none get whole quarters and
 /// rounded numbers.
+///
+/// If a total would give away a hidden count, a second count is null too. A mean or share is null if a count in its group is
+/// hidden or rounded.
+///
+/// Reasons for delays, and feedback on trackers under `notes`, need `exceptions.read`. The texts of the report's form need
+/// `forms.read` for the whole council.
+///
+/// In `panel_activity`, a child with two bookings counts twice, but a child who moved twice counts once. Cancelled tasks and
+/// routine ones, such as submitting papers, are left out.
+///
+/// `national_measures` says how many children it could not count; S1 and S2 are then a range. If the data ends within the
+/// period, they are for its last day. In A2, a match before the order counts as 0 days.
 #[op(get "/v1/councils/{council}/reports/{report}", tag = "Panel", also(503))]
 async fn get_report(
     who: Authz<scope::ReportsRead>,
@@ -198,6 +217,8 @@ impl Heading for Figures {
 /// Calculate a report as a table
 ///
 /// Returns the same figures as `getReport` as CSV. It names no child.
+///
+/// A count that is hidden from the caller appears as a text.
 #[op(get "/v1/councils/{council}/reports/{report}/table", tag = "Panel", also(503))]
 async fn get_report_table(
     who: Authz<scope::ReportsRead>,

@@ -124,6 +124,9 @@ impl Answers for Rows {
 /// decision that a child should be placed for adoption, and the steps after it. Columns that this system does not hold are empty.
 /// `perm_person_id` is the reference of the case, unchanged. The header `Export-Complete` is `false` if children may be missing;
 /// `unsent` of `exportAdoptions` names those whose reference the table cannot hold.
+///
+/// Each decision on adoption has one row, even if it was reversed. A date is empty if the step was taken on an unknown day
+/// before the first episode on record.
 #[op(get "/v1/councils/{council}/exports/ssd-permanence", tag = "Integration")]
 async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Rows>> {
     let who = who.without_sealed_cases();
@@ -142,6 +145,10 @@ async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Row
 /// `la_child_id` is the reference of the case. `social_care_episode_id` is `details.referral` of the care events, which an SSD extract
 /// or a payload fills. An external id of the case in the system `la_child_id` or `social_care_episode_id` takes their place. A child
 /// without valid ids is in `unsent`, with the cause and the remedy.
+///
+/// Each batch has up to 100 children. The server never invents or shortens an id, and SSDA903 returns lack the id of the
+/// referral. To supply an id, call `putExternalCase` with the id's name as the system, and the case's `reference` in the body:
+/// `PUT external/social_care_episode_id/cases/R-5120`. The id applies to the latest decision, and imports keep it.
 #[op(get "/v1/councils/{council}/exports/csc-adoptions", tag = "Integration")]
 async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<AdoptionExport>>> {
     let who = who.without_sealed_cases();

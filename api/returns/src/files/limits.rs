@@ -1,6 +1,6 @@
 //! Limits for one file. They are far above the data of any council, and keep a small file from using all memory.
 //!
-//! The text of each rule in the report states its limit, and so does `docs/imports.md`.
+//! The text of each rule in the report states its limit, and so does `docs/codes.md`.
 
 use std::cell::Cell;
 use std::fmt;

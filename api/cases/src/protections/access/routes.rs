@@ -121,6 +121,16 @@ async fn get_case_restriction(
 /// A restricted case and all its records are hidden from everyone without access to it, whatever their role: they look like
 /// records that do not exist. Reports still count the child. With `restricted` set to false, everyone with the usual
 /// permissions can read it again.
+///
+/// When a user saves a record of a sitting, the parts that are hidden from them stay unchanged.
+///
+/// If you lift a restriction after the child's adoption order, the case is not sealed again. Withdrawing an adoption that was
+/// recorded by mistake does not lift the restriction. If you complete the task `seal_adopted_case` without restricting the
+/// case, the task returns after a week.
+///
+/// If a sealed child returns to care, staff need a grant to read the care events, decisions and carers up to the order. They
+/// also need it for the panel records, tasks, forms and notes that were entered before the return was recorded. Without it, the
+/// case's history, earlier states and export return 403.
 #[op(put "/v1/councils/{council}/cases/{caseId}/restriction", tag = "Cases", also(409))]
 async fn set_case_restriction(
     who: Authz<scope::AccessManage>,
@@ -144,6 +154,16 @@ async fn set_case_restriction(
 ///
 /// With `excluded` the case is hidden from the person instead, whether it is restricted or not. No role, access or emergency
 /// overrides this, and the person cannot revoke it.
+///
+/// If you exclude another system from a case, its sync is refused for that child.
+///
+/// The task `give_case_access` ends when the posts in its `details.posts` have access, or the work passes to someone else. The
+/// task `check_case_access` ends when it is completed, or the newly named person gets a grant or an exclusion. The task
+/// `oversee_restricted_child` ends when its cause is put right, or when the child's manager, a reviewing officer or a head of
+/// service has access.
+///
+/// For these tasks, the server learns who holds a post from each person's record, their appointments, and the roles with which
+/// they worked in the last four weeks.
 #[op(post "/v1/councils/{council}/cases/{caseId}/access", tag = "Cases", also(409))]
 async fn grant_case_access(
     who: Authz<scope::AccessManage>,
@@ -208,6 +228,8 @@ async fn revoke_case_access(
 ///
 /// If the server has strict access, it allows only reading, and returns 409 to other systems and after a revocation.
 /// With the setting `emergency_outside_scope`, a social worker or team manager can also read an unrestricted case outside their scope.
+///
+/// A person who is excluded from the case cannot take emergency access to it.
 #[op(post "/v1/councils/{council}/emergency-access", tag = "Cases", also(404, 409))]
 async fn take_emergency_access(
     who: Authz<scope::CasesRead>,

@@ -97,6 +97,9 @@ pub struct HoldView {
 ///
 /// A hold stops every redaction and disposal of a case, or of all cases of the council, for example during an inquiry. It
 /// follows the case through a merge. Readers of the case see `retention.onHold`, but not the reason.
+///
+/// A hold on one child also stops the redaction of text that they share with another child: a joint discussion, or the opening
+/// or closing of a sitting's minutes. A hold on the whole council also stops the erasure of a person.
 #[op(post "/v1/councils/{council}/holds", tag = "Cases", also(404, 409))]
 async fn create_hold(
     who: Authz<scope::RetentionManage>,

@@ -7,12 +7,13 @@ use crate::on_both_servers;
 use crate::support::{Answered, Operation, Spec};
 
 /// The public operations. Do not add to this list.
-const PUBLIC: [&str; 7] = [
+const PUBLIC: [&str; 8] = [
     "getLiveness",
     "getReadiness",
     "getSwagger",
     "getOpenApi30",
     "getCoreOpenApi",
+    "getGroupedOpenApi",
     "getOpenApi",
     "getCalendar",
 ];

@@ -2,6 +2,7 @@
 
 mod compatibility;
 mod errors;
+mod labels;
 mod live;
 mod recorded;
 mod released;

@@ -1,5 +1,6 @@
 //! The API as a newcomer and their tools meet it: the reference page, Power Platform, browsers and proxies.
 
+mod grouped;
 mod guides;
 mod page;
 mod power_platform;

@@ -6,6 +6,7 @@ mod etags;
 mod labels;
 mod offers;
 mod pressing;
+mod whole_panel;
 
 use permanence_api::auth::Role;
 use permanence_core::Capability;

@@ -1,0 +1,65 @@
+//! The forms that a booking offers beside those of its papers and outcomes: for legal advice, and for a recommendation.
+
+use itertools::Itertools as _;
+use permanence_core::outcomes::AllowedOutcome;
+use permanence_core::rulebook::Policy;
+use permanence_service::rights::Right;
+use permanence_service::{CouncilContext, ServiceError};
+use serde_json::Value;
+
+use super::views::BookingView;
+use crate::offers::schemas::{OperationForm, day, form, listed, object, text, tick};
+
+const ADVISES: &str = "recordLegalAdvice";
+const RECOMMENDS: &str = "recordRecommendation";
+
+/// The fields that a recommendation shares with a decision.
+const OF_RECOMMENDATION: [&str; 3] = ["conditions", "memberViews", "decidedOn"];
+
+pub(super) fn of_booking(
+    context: &CouncilContext,
+    view: &BookingView,
+    outcomes: &[AllowedOutcome],
+) -> Result<Vec<OperationForm>, ServiceError> {
+    let offers = |name| view.booking.operations.offers(name, context.caller.rights);
+    let policy = context.policy(view.as_of)?;
+    let advice = offers(ADVISES).then(|| form(ADVISES, legal_advice(policy)));
+    let recommended =
+        offers(RECOMMENDS).then(|| form(RECOMMENDS, recommendation(context, policy, outcomes)));
+    Ok(advice.into_iter().chain(recommended).collect())
+}
+
+fn legal_advice(policy: &Policy) -> Value {
+    let kinds = policy.dictionary().choice(&listed(policy, "legal_advice"));
+    let fields = [
+        ("kind", "How it was given", kinds),
+        ("advice", "Advice", text(20000)),
+        ("givenOn", "Date, if not today", day()),
+        ("exceptionalReason", "Reason for remote advice", text(2000)),
+        ("confirmedOn", "Confirmed by the lawyer on", day()),
+        ("forSiblings", "Also for the siblings who are heard together", tick()),
+    ];
+    object(fields, &["kind"])
+}
+
+fn recommendation(context: &CouncilContext, policy: &Policy, outcomes: &[AllowedOutcome]) -> Value {
+    let codes = outcomes.iter().map(|it| it.code.clone()).collect_vec();
+    let codes = if codes.is_empty() { listed(policy, "outcomes") } else { codes };
+    let mut required = vec!["outcome", "rationale"];
+    required.extend((!context.caller.rights.has(Right::PanelDecide)).then_some("onBehalfOf"));
+    let fields = [
+        ("outcome", "Recommended outcome", policy.dictionary().choice(&codes)),
+        ("rationale", "Reasons", text(20000)),
+        ("onBehalfOf", "Who chaired, if you record it for them", text(200)),
+    ];
+    let mut form = object(fields, &required);
+    if let Some(Value::Object(own)) = form.get_mut("properties") {
+        for name in OF_RECOMMENDATION {
+            let shared = outcomes.first().and_then(|it| it.schema.get("properties")?.get(name));
+            if let Some(field) = shared {
+                own.entry(name).or_insert_with(|| field.clone());
+            }
+        }
+    }
+    form
+}

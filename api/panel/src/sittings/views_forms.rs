@@ -1,0 +1,143 @@
+//! The forms that a sitting offers: for a booking, and for the attendance list.
+
+use itertools::Itertools as _;
+use permanence_core::Code;
+use permanence_core::contract::code::{PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER};
+use permanence_core::rulebook::{Panel, Policy};
+use permanence_service::codes::{known_code, label};
+use permanence_service::{CouncilContext, ServiceError};
+use serde_json::{Value, json};
+
+use super::record::Sitting;
+use super::views::SittingDetail;
+use crate::attendance::terms::all_terms;
+use crate::members::record::PanelMember;
+use crate::offers::schemas::{OperationForm, form, listed, object, text, tick, with};
+
+const BOOKS: &str = "createBooking";
+const ATTENDS: &str = "recordAttendance";
+
+pub(super) async fn of_sitting(
+    context: &CouncilContext,
+    sitting: &Sitting,
+    view: &SittingDetail,
+) -> Result<Vec<OperationForm>, ServiceError> {
+    let offers = |name| view.sitting.operations.offers(name, context.caller.rights);
+    let policy = context.policy(sitting.held_on).ok();
+    let Some((policy, panel)) =
+        policy.and_then(|it| Some((it, it.panel(Some(sitting.panel.as_str()))?)))
+    else {
+        return Ok(Vec::new());
+    };
+    let mut forms = Vec::new();
+    if offers(BOOKS) {
+        forms.push(form(BOOKS, booking(policy, panel, sitting)));
+    }
+    if offers(ATTENDS) {
+        let members = all_terms(context).await?;
+        forms.push(form(ATTENDS, attendance(policy, panel, (sitting, view), &members)));
+    }
+    Ok(forms)
+}
+
+fn booking(policy: &Policy, panel: &Panel, sitting: &Sitting) -> Value {
+    let choice = |codes: &[Code]| policy.dictionary().choice(codes);
+    let requests = match panel.request_types.is_empty() {
+        true => listed(policy, "request_types"),
+        false => panel.request_types.clone(),
+    };
+    let carers = ["present_carers", "next_carers"].into_iter().filter_map(|it| Code::new(it).ok());
+    let about: Vec<Code> = listed(policy, "options").into_iter().chain(carers).collect();
+    let id = sitting.id.to_string();
+    let fields = [
+        ("caseId", "Case", json!({ "type": "string", "format": "uuid" })),
+        ("sittingId", "Sitting", json!({ "type": "string", "const": id, "default": id })),
+        ("requestType", "Request", choice(&requests)),
+        ("requestedBy", "Requested by", choice(&roles(policy, panel))),
+        ("about", "What it is about, if not the present plan or carers", choice(&about)),
+        ("waitIfFull", "Wait for a place if the sitting is full", tick()),
+    ];
+    object(fields, &["caseId", "sittingId", "requestType", "requestedBy"])
+}
+
+/// The result replaces the list, so the form begins with all that is recorded.
+fn attendance(
+    policy: &Policy,
+    panel: &Panel,
+    (sitting, view): (&Sitting, &SittingDetail),
+    members: &[PanelMember],
+) -> Value {
+    let (dictionary, details) = (policy.dictionary(), sitting.read_details().ok());
+    let (chairing, chairs) = details.map(|it| (it.chair, it.chairs)).unwrap_or_default();
+    let present: Vec<_> = view.attendance.iter().filter(|it| it.absent.is_none()).collect();
+    let recorded = present.iter().flat_map(|it| it.substitute_for.iter().chain([&it.role]));
+    let recorded = recorded.chain(view.apologies.iter().map(|it| &it.role));
+    let recorded = recorded.filter_map(|it| Code::new(it.as_str()).ok());
+    let known = roles(policy, panel)
+        .into_iter()
+        .chain(recorded)
+        .chain(chairing.iter().chain(chairs.values()).cloned());
+    let role = dictionary.choice(&known.unique().collect_vec());
+    let capacities = ["member", "substitute", "presenter", "observer"];
+    let capacities = capacities.into_iter().filter_map(|it| Code::new(it).ok()).collect_vec();
+    let is_named = |id| present.iter().any(|it| it.member_id == Some(id));
+    let members = members.iter().filter(|it| {
+        it.panel == sitting.panel && (it.includes(sitting.held_on) || is_named(it.id.into()))
+    });
+    let members = members.map(|it| {
+        json!({ "const": it.id, "title": format!("{}, {}", it.name, label(policy, it.role.as_str())) })
+    });
+    let members = members.collect_vec();
+    let member = (!members.is_empty())
+        .then(|| ("memberId", "Member", json!({ "type": "string", "oneOf": members })));
+    let person = [
+        ("role", "Post", role.clone()),
+        ("capacity", "Attends as", dictionary.choice(&capacities)),
+        ("substituteFor", "Substitutes for", role.clone()),
+        ("mode", "Takes part", dictionary.choice(&listed(policy, "attendance_modes"))),
+    ];
+    let person = object(person.into_iter().chain(member), &["role", "capacity"]);
+    let apology =
+        object([("role", "Post", role.clone()), ("reason", "Reason", text(2000))], &["role"]);
+    let sessions = sitting.sessions.iter().map(|it| it.session.clone()).collect_vec();
+    let chair =
+        [("session", "Session", dictionary.choice(&sessions)), ("chair", "Chair", role.clone())];
+    let chairs =
+        chairs.iter().map(|(session, chair)| json!({ "session": session, "chair": chair }));
+    let chairs = list(object(chair, &["session", "chair"]), chairs);
+    let fields = [
+        ("present", "Present", list(person, present.iter().map(|it| json!(it)))),
+        ("chair", "Chair, if not the planned one", with_default(role, json!(chairing))),
+        ("apologies", "Apologies", list(apology, view.apologies.iter().map(|it| json!(it)))),
+        ("reason", "Reason for a correction", text(2000)),
+    ];
+    let chairs =
+        (!sessions.is_empty()).then_some(("sessionChairs", "Other chairs of sessions", chairs));
+    object(fields.into_iter().chain(chairs), &["present"])
+}
+
+/// The posts of the panel, and the other roles that have work under the policy.
+fn roles(policy: &Policy, panel: &Panel) -> Vec<Code> {
+    let usual = [SOCIAL_WORKER, TEAM_MANAGER].into_iter().filter_map(|it| Code::new(it).ok());
+    let posts = panel.members.iter().map(|it| it.role.clone());
+    let responsible = policy.rulebook.rules.iter().filter_map(|it| it.responsible.clone());
+    let all = usual.chain(posts).chain(Code::new(PANEL_CHAIR)).chain(responsible).unique();
+    all.filter(|it| known_code(policy, "roles", "", it).is_ok()).collect()
+}
+
+/// A list that begins with these records, without their empty fields and those that only a response has.
+fn list(items: Value, recorded: impl Iterator<Item = Value>) -> Value {
+    let sent = |mut record: Value| {
+        if let Value::Object(fields) = &mut record {
+            fields.retain(|name, it| !it.is_null() && !["id", "name"].contains(&name.as_str()));
+        }
+        record
+    };
+    let recorded = recorded.map(sent).collect_vec();
+    let recorded = if recorded.is_empty() { Value::Null } else { recorded.into() };
+    with_default(with(json!({ "type": "array" }), "items", items), recorded)
+}
+
+fn with_default(schema: Value, value: Value) -> Value {
+    if value.is_null() { schema } else { with(schema, "default", value) }
+}

@@ -1,0 +1,168 @@
+//! A task as the to-do list has it: with its child, its form and its next step.
+
+use chrono::NaiveDate;
+use permanence_api_macros::dto;
+use permanence_cases::record::CaseStatus;
+use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::task::GIVE_ADVICE;
+use permanence_core::contract::tasks::{is_done_by_booking, request_to_book};
+use permanence_core::rulebook::Policy;
+use permanence_http::auth::Right;
+use permanence_http::{Operations, Reply};
+use permanence_service::CouncilContext;
+use permanence_service::codes::label;
+use permanence_service::fact_sheet::local_day;
+use permanence_store::ids::FollowUpId;
+use serde_json::Value;
+use uuid::Uuid;
+
+use super::service::Task;
+use super::views_schema::schema;
+use crate::decisions::ratification::steps_to_ratify;
+use crate::follow_ups::for_post::right_for_work;
+use crate::follow_ups::owner::Owner;
+use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpState};
+use crate::follow_ups::stand_ins::without_minutes;
+use crate::follow_ups::views::FollowUpView;
+use crate::mail::CASE_HIDDEN;
+use crate::offers::tasks::{COMPLETE, TaskOffers, completed_by};
+use crate::people::names::Names;
+
+/// A task with its child.
+#[dto]
+pub struct TaskView {
+    /// Id of the task.
+    pub id: Uuid,
+    /// Its version, to send as `If-Match`.
+    #[rule(len(1, 100))]
+    #[schema(example = "\"v1\"")]
+    pub etag: String,
+    /// The record of the task.
+    pub follow_up: FollowUpView,
+    /// Like `nextOperation`, but it can name a deprecated operation.
+    #[rule(len(1, 80))]
+    #[schema(example = "completeAction")]
+    pub operation: String,
+    /// The council's reference for the child's case; null if the task is about a sitting.
+    #[rule(len(1, 100))]
+    #[schema(example = "CH-20417")]
+    pub reference: Option<String>,
+    /// Given names of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Wren")]
+    pub given_name: Option<String>,
+    /// Family name of the child.
+    #[rule(len(1, 200))]
+    #[schema(example = "Finch")]
+    pub family_name: Option<String>,
+    /// JSON Schema (2020-12) of the body of `completeTask` for this task, with the recipients and content that the policy asks for.
+    #[schema(value_type = Object, example = json!({"type": "object", "required": []}))]
+    pub schema: Value,
+    /// Number of days since the task was created; null unless it is open. It shows the delay of a task without a due date.
+    #[schema(example = 12)]
+    pub open_days: Option<u32>,
+    /// Operation that does the task: `completeTask`, or the step that it waits for, such as `moveBooking`.
+    #[rule(len(1, 80))]
+    #[schema(example = "completeTask")]
+    pub next_operation: String,
+    /// What is to be done: the task's own description, or else the label of its code.
+    #[rule(len(0, 4000))]
+    #[schema(example = "Send the decision letter")]
+    pub title: String,
+}
+
+impl TaskView {
+    /// Each task with the next step of this caller. Also returns the ratifications that wait for their sitting.
+    pub(super) async fn all(
+        context: &CouncilContext,
+        found: &[Task],
+        owner: Option<&Owner<'_>>,
+        grants_access: bool,
+    ) -> Reply<(Vec<Self>, Vec<FollowUpId>)> {
+        let today = context.services.today();
+        let completes_all = context.caller.rights.has(Right::ActionsWrite);
+        let follow_ups: Vec<FollowUp> = found.iter().map(|task| task.follow_up.clone()).collect();
+        let cases = follow_ups.iter().filter_map(|it| it.case_id);
+        let names =
+            Names::load(context, cases, follow_ups.iter().filter_map(|it| it.assignee_id), [])
+                .await?;
+        let policy = context.policy(today)?;
+        let offers =
+            TaskOffers::with_owner(context, &follow_ups, |id| names.case(id), owner).await?;
+        let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
+        let to_draft = without_minutes(context, &follow_ups).await?;
+        let view = |task: &Task| {
+            let mut view = Self::new(policy, task, today, &names, &offers);
+            if to_book.contains(&task.follow_up.id) {
+                // A ratification outlasts the time in care, and a closed case cannot be booked.
+                let is_closed =
+                    task.case.as_ref().is_some_and(|it| it.status == CaseStatus::Closed);
+                let step = if is_closed { "reopenCase" } else { "createBooking" };
+                step.clone_into(&mut view.next_operation);
+            } else if to_draft.contains(&task.follow_up.id) {
+                "draftMinutes".clone_into(&mut view.next_operation);
+            }
+            let lacks_right =
+                right_for_work(&task.follow_up).is_some_and(|it| !context.caller.rights.has(it));
+            let only_completes = (!completes_all || lacks_right)
+                && task.follow_up.status == FollowUpState::Open
+                && offers.is_own(&task.follow_up)
+                && !(task.follow_up.code == *GIVE_ADVICE
+                    && context.caller.rights.has(Right::LegalAdvice));
+            // A person who cannot give access arranges for another one to act.
+            if only_completes || (task.follow_up.code == *CASE_HIDDEN && !grants_access) {
+                (view.operation, view.next_operation) = (COMPLETE.to_owned(), COMPLETE.to_owned());
+            }
+            // Those who manage access learn only the reference of a hidden child.
+            if task.case.as_ref().is_some_and(|it| context.caller.scope.hidden.contains(&it.id)) {
+                (view.given_name, view.family_name) = (None, None);
+                view.follow_up = FollowUpView::new(&task.follow_up, today);
+                (view.follow_up.note, view.follow_up.operations) = (
+                    None,
+                    Operations::of([(
+                        COMPLETE,
+                        Right::AccessManage,
+                        task.follow_up.code == *CHECK_ACCESS,
+                    )]),
+                );
+            }
+            view
+        };
+        Ok((found.iter().map(view).collect(), waiting.into_iter().collect()))
+    }
+
+    fn new(
+        policy: &Policy,
+        Task { follow_up, case }: &Task,
+        today: NaiveDate,
+        names: &Names,
+        offers: &TaskOffers,
+    ) -> Self {
+        let case = case.as_ref();
+        let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
+        let step = follow_up.details().operation.or_else(ratifies);
+        let books = is_done_by_booking(policy, &follow_up.code).then(|| "createBooking".to_owned());
+        let mut view = FollowUpView::listed(follow_up, today, names, offers);
+        if let Some((details, request)) =
+            view.details.as_object_mut().zip(request_to_book(policy, &follow_up.code))
+        {
+            details.entry("requestType").or_insert(request.into());
+        }
+        let description = view.details.get("description").and_then(Value::as_str);
+        Self {
+            id: view.id,
+            etag: view.etag.clone(),
+            title: description.map_or_else(|| label(policy, &view.code), str::to_owned),
+            follow_up: view,
+            operation: step.clone().unwrap_or_else(|| completed_by(follow_up.kind).to_owned()),
+            next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
+            reference: case.map(|case| case.reference.clone()),
+            given_name: case.and_then(|case| case.given_name.clone()),
+            family_name: case.and_then(|case| case.family_name.clone()),
+            schema: schema(policy, follow_up),
+            open_days: u32::try_from((today - local_day(follow_up.created_at)).num_days())
+                .ok()
+                .filter(|_| follow_up.status == FollowUpState::Open),
+        }
+    }
+}

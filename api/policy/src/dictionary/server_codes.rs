@@ -1,0 +1,177 @@
+//! The codes that the server has under every policy. A test finds those that are missing here.
+
+use std::collections::BTreeMap;
+
+use permanence_core::labels::{Label, Labels};
+use permanence_core::rulebook::Policy;
+use permanence_service::codes::words;
+
+struct List {
+    name: &'static str,
+    /// Unused if a policy has a list of this name.
+    title: &'static str,
+    /// Separated by white space.
+    codes: &'static str,
+}
+
+/// The labels that are not simply the words of their code.
+const LABELS: &[(&str, &str)] = &[
+    ("annex_a", "Annex A"),
+    ("annex_a_list_8", "Annex A list 8"),
+    ("api", "API"),
+    ("csc_api", "Children's social care API"),
+    ("dns", "DNS"),
+    ("ssd", "Standard Safeguarding Dataset"),
+    ("ssda903", "SSDA903 return"),
+    ("tls", "TLS"),
+];
+
+const LISTS: &[List] = &[
+    List {
+        name: "actions",
+        title: "Tasks",
+        codes: "case_hidden_from_recipient check_restored_protections correct_email_address restore_mail restore_sync",
+    },
+    List {
+        name: "findings",
+        title: "Findings",
+        codes: "adoption_not_decided adoption_plan_without_order awaits_panel care_denied_by_fact care_starts_in_future
+            care_taken_back chair_not_present closed_while_in_care decided_for_other_carers decided_outside_panel
+            end_before_change end_does_not_fit episode_never_ended episodes_overlap fact_not_accepted
+            left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
+            long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
+            long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
+            next_episode_missing not_in_office person_unknown placement_order_without_plan placement_unknown
+            plan_outside_care plan_past_its_date post_not_held postponed_request_overdue record_after_end_of_care
+            reopened_without_care repeated_moves review_after_end_of_care review_outside_care reviews_within_a_week
+            same_carers_unknown short_break_under_order signature_not_counted time_in_care transfer_not_due
+            unknown_document unknown_outcome unlisted_placement_under_16 young_child_under_section_20",
+    },
+    List {
+        name: "stages",
+        title: "How far a child has come towards a permanent home",
+        codes: "no_plan plan_not_known waiting_for_court looking_for_family matched waiting_for_order going_home
+            preparing_for_independence settled",
+    },
+    List {
+        name: "server",
+        title: "Codes of the server's own fields, such as status, kind and certainty",
+        codes: "action active address_not_allowed adoption adoption_order_on after_dissent all annex_a annex_a_list_8
+            api appears approved asked_again assessment asylum_status at_least attendance auditor awaited
+            awaiting_signatures awaits_ratification becomes_overdue beyond_end birth block body booking
+            booking_moved calendar_feed cancelled cannot_be_known care_event carer case case_closed case_fact
+            case_reopened certain certificate chair changed changed_code changes checkpoints child
+            child_id_ambiguous child_id_invalid child_id_shared child_not_used closed coded codes column_not_used
+            comparison completed_late completed_on_time connected_person connection consideration corrected council
+            cover create_action created csc_api data data_analyst date_moves date_of_birth dates death decided
+            decision decision_withdrawn deferred degraded deleted delivered differs disabled distributed
+            distribution dns draft earlier_versions edited edition emergency emergency_access entered_in_error
+            entries episode episode_id_ambiguous episode_id_invalid episode_id_missing error escalated
+            exception_report exceptions fact failed file_not_used files flag follow_up follow_up_closed
+            for_and_against form form_submission free_text glossary grant guidance header held held_back history
+            history_edited hold import import_undone in_force information inserted integration_client
+            kept_as_it_stands later_value_kept latest_date law legal_advice legal_adviser legal_obligation letter
+            letter_template liberty_order listed loan log_entries_waiting log_failing log_lost lost_in_recovery
+            matches member minutes minutes_approval missing moves name national_measures no_longer_overdue
+            no_quorum_rule no_response no_signature_rule not_quorate not_ratified not_reached not_recorded notice
+            observer ok open operation other other_files other_people other_subject overdue own panel panel_activity
+            panel_member paper paper_of_sibling papers paperwork path pending permanence_plan person
+            placed_for_adoption placement plan plan_and_placement plan_check planning_meeting policy post posts
+            practice presenter previous_permanence proxy query queued quorate quorum ratified reached read reading
+            reason received recommendation recommended record records records_withdrawn recovery redaction
+            reference_invalid refused rejected removed_from_list report reports request_ended requests restricted
+            retention_ended retrying review role routing row_not_used rule rulebook running scenario scheduled seat
+            sender sibling sign_in signed_off sitting sittings skipped social_worker source_facts ssd ssda903 staff
+            stated stored_data_kept substitute succeeded superseded table_not_kept tables team text time_in_care
+            timeout tls tracker tracker_entry tracker_feedback tracker_move tracking unchanged urgent
+            urgent_decision value_not_used values vanishes warning webhook weekly_list withdrawn withheld write
+            writing wrong_child",
+    },
+    List {
+        name: "problems",
+        title: "Problems and their field errors",
+        codes: "already_decided already_exists already_pending already_used bad_cursor bad_name bad_query bad_request
+            before_its_start before_start birth_differs booked_twice case_closed case_merged case_open chain_broken
+            changed_since code conflict contradiction contradicts council_unavailable day_taken decided_since
+            derived_fact disclosure_not_allowed draft_too_large draft_too_slow duplicate_member edition_changes
+            empty_file excluded forbidden given_twice has_left has_password host_not_allowed import_running
+            in_the_future in_the_past in_use internal invalid invalid_draft invalid_template invalid_value
+            key_reused later_change later_import later_merge later_record length malformed_body method_not_allowed
+            missing missing_member missing_parameter no_change no_sitting_in_period no_such_finding not_acceptable
+            not_allowed not_base64 not_both not_corrected not_found not_https not_in_office not_merged not_movable
+            not_of_a_caseload not_of_this_kind not_panel_business not_postponed not_quorate not_unique
+            not_whole_quarters not_with_draft not_withdrawn not_yourself on_hold one_of_two other_council
+            out_of_order out_of_range out_of_scope outside_the_sitting pattern payload_too_large plugin_failed
+            post_not_held precondition_required preview_changed private_address privileged range rationale_missing
+            redacted repeated request_timeout request_type_not_panel_business required rule_refused same_case
+            same_person set_by_policy sitting_full slot_taken slots_outside still_named still_retained still_running
+            stored_fact_does_not_fit too_few too_long too_many too_many_requests unauthorized unavailable unchanged
+            unknown_clause unknown_code unknown_council unknown_digest unknown_edition unknown_fact unknown_member
+            unknown_outcome unknown_parameter unknown_part unknown_position unsupported_file_type
+            unsupported_media_type version_conflict wrong_file_type wrong_subject wrong_type",
+    },
+    List {
+        name: "import_issues",
+        title: "Issues of imports and syncs",
+        codes: "1004 1005 1006 1009 101 102 104 112 113 114 115 116 119 120 141 142 143 144 145 146 147 148 149 166 167
+            178 203 302 352 353 354 355 356 380 381 385 388 501 522 551 553 563 564 567 631 632 635 SW04STG1
+            SW05STG1 SW13STG1 action_finished allocation_ahead allocation_not_usable already_used
+            archive_not_readable archive_too_large before_care came_into_care care_breaks_off care_leaver
+            care_start_moved case_ambiguous case_closed case_merged case_restricted case_similar case_unknown
+            cell_error cell_merged child_ambiguous child_disposed child_missing child_not_a_reference
+            child_not_in_care child_not_in_extract child_not_in_return child_not_linked child_not_usable
+            child_other_birth child_repeated child_shortened code_not_that_year code_unknown column_empty
+            column_missing column_required column_twice column_unknown complete_not_used contradiction copy_older
+            correction_kept data_redacted date_after_year date_invalid date_of_birth_doubtful date_order_mixed
+            date_order_not_known decision_recorded element_too_large episode_not_continued episode_not_linked
+            extract_older fact_unknown file_compressed file_empty file_ignored file_is_document file_is_web_page
+            file_not_readable file_not_recognised file_not_utf8 file_protected former_reference
+            formula_without_value full_sync_needed history_begins_earlier id_of_other_child id_repeated
+            import_too_large in_care_again in_the_future last_day_assumed last_day_earlier leavers_implausible
+            left_care legacy_id_used legal_status_not_of_care liberty_order_end_invalid liberty_order_start_invalid
+            list_adoption_decision_invalid list_adoption_reversal_invalid list_date_invalid list_end_in_future
+            list_end_invalid list_end_without_reason list_legal_status_since_invalid list_legal_status_unknown
+            list_older list_placed_invalid list_placement_unknown list_plan_unknown list_provider_unknown
+            list_review_invalid list_row_older list_stale list_start_invalid lists_differ many_children_leave
+            many_children_missing marked_for_removal missing_member name_not_usable names_not_in_files no_children
+            owner_not_worker permission_missing person_left person_other person_unknown placement_changed
+            plans_not_declared quotation_mark_open record_not_in_extract record_withdrawn reference_assumed
+            reference_changed removes_many_records required review_booked review_cancelled_not_readable
+            review_cancelled_unknown review_not_held reviews_implausible role_not_allocated_worker row_contradicted
+            row_end_invalid row_repeated row_start_invalid row_too_large row_too_long row_too_short
+            rows_not_recognised rows_older rows_without_value sheet_hidden sheet_not_recognised sheet_too_large
+            sheet_with_records social_worker_ended_first sources_differ start_without_end_of_care table_empty
+            table_not_kept table_not_refreshed table_not_used too_many_children too_many_issues
+            too_many_rows_of_child too_many_tables value_invalid value_missing value_removed value_synced
+            value_too_long workbook_not_readable workbook_too_large year_ambiguous year_name_differs year_not_known",
+    },
+];
+
+/// Adds the server's codes, and the codes of the policy's forms, trackers and reports.
+pub(super) fn add_to(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
+    let rulebook = &policy.rulebook;
+    let forms = rulebook.forms.iter().map(|it| (&it.code, &it.title));
+    let trackers = rulebook.trackers.iter().map(|it| (&it.code, &it.title));
+    let reports = rulebook.reports.iter().map(|it| (&it.code, &it.title));
+    let titled = forms.chain(trackers).chain(reports);
+    let titled =
+        titled.map(|(code, title)| (("other", "Other codes"), code.as_str(), title.clone()));
+    let own = LISTS.iter().flat_map(|list| {
+        list.codes.split_whitespace().map(|code| ((list.name, list.title), code, label(code)))
+    });
+    for ((name, title), code, text) in own.chain(titled) {
+        let empty = || Labels { title: title.to_owned(), open: true, codes: BTreeMap::new() };
+        let list = lists.entry(name.to_owned()).or_insert_with(empty);
+        list.codes.entry(code.to_owned()).or_insert(Label { text, group: None, used: true });
+    }
+}
+
+fn label(code: &str) -> String {
+    match LABELS.iter().find(|(known, _)| *known == code) {
+        Some((_, label)) => (*label).to_owned(),
+        None if code.starts_with(|it: char| it.is_ascii_digit()) => {
+            format!("Validation rule {code}")
+        }
+        None => words(code),
+    }
+}
