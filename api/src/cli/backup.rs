@@ -187,7 +187,7 @@ fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), F
     Ok(files::sync(folder)?)
 }
 
-/// Puts a backup in the place of the configured database, and verifies its audit trail.
+/// Puts a backup in the place of the configured database, and verifies its audit log.
 ///
 /// # Errors
 ///
@@ -258,14 +258,14 @@ pub fn restore(
     verify::restored(backup, config, out)
 }
 
-/// Lets every council's audit trail continue at positions that were never used.
+/// Lets every council's audit log continue at positions that were never used.
 fn record_recovery(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let recorded = runtime()?.block_on(async {
         let store = Store::connect(&config.database.url).await?;
         store.write(async |tx: &mut Tx| recovery_record_in_txn(tx).await).await
     });
     recorded.map_err(|cause| explain("database", &cause))?;
-    Ok(writeln!(out, "Recorded the restore in the audit trail of every council.")?)
+    Ok(writeln!(out, "Recorded the restore in the audit log of every council.")?)
 }
 
 /// The path of the SQLite file itself, if the configuration names a link to it.

@@ -25,7 +25,19 @@ pub struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Check the keys, the plugins, the database, the folders and the mail server
+    /// Check the settings, the rulebooks, the database, the folders and the mail server
+    ///
+    /// The command prints a line for each part: the configuration's keys, the identity providers, the rulebooks (as
+    /// `plugins`), the database and the read journal. If they are configured, it also checks the folder
+    /// `database.checkpoints`, the mail server, the secrets and the recipients of backups. It fails if a part cannot be
+    /// used, or if the database may have lost an entry of the destruction log.
+    ///
+    /// It warns of files that other users can open, of an identity provider's council that is not loaded, and of a
+    /// rulebook that drops something which open records use.
+    ///
+    /// After a redaction, the server rebuilds SQLite's tables of records. That needs free space of 2.5 times their
+    /// size, including one copy of them in `SQLITE_TMPDIR`. This command warns if there is less. The server would then
+    /// skip the rebuild with an error, and the scheduled jobs would try again.
     Check,
 }
 

@@ -31,13 +31,14 @@ pub struct Options {
     /// Write JSON
     #[arg(long)]
     json: bool,
-    /// Run the story in this file, or those in this folder, in place of the stories in the plugin
+    /// Run the story in this file, or those in this folder, in place of the rulebook's own; needs --council or
+    /// --rulebook
     #[arg(long, value_name = "PATH", requires = "chosen")]
     stories: Option<PathBuf>,
     /// Run no story, and show only how the clauses are implemented
     #[arg(long, conflicts_with_all = ["stories", "verbose"])]
     no_stories: bool,
-    /// Run each story again with every variation that fits, or with those named [default: moved]
+    /// Run each story again with every variation that fits, or with those named, separated by commas [default: moved]
     #[arg(long, value_name = "NAME", num_args = 0.., value_delimiter = ',', conflicts_with = "no_stories")]
     variations: Option<Vec<Variation>>,
     /// Show every request of the stories with its response

@@ -34,7 +34,7 @@ const TOKEN_LIFETIME_SECONDS: i64 = 8 * 3600;
 /// Options of the command.
 #[derive(Debug, Args)]
 pub struct Options {
-    /// Folder for the database and the e-mails [default: a new temporary folder]
+    /// Folder for the database, and for the e-mails in `mail/` [default: a new temporary folder]
     #[arg(long)]
     folder: Option<PathBuf>,
     /// Another database without cases, such as postgres://user:password@host/name; its tables are created or updated
@@ -43,7 +43,7 @@ pub struct Options {
     /// Port; 0 lets the operating system choose
     #[arg(long, default_value_t = 8080)]
     port: u16,
-    /// Number of looked-after children in each council, 24 to 20,000 [default: the council's usual number]
+    /// Number of children in care in each council, 24 to 20,000 [default: the council's usual number]
     #[arg(long, value_parser = clap::value_parser!(u32).range(24..=20_000))]
     children: Option<u32>,
     /// Seed of the random data; another number gives other children

@@ -70,7 +70,7 @@ pub fn run(
     let totals = judge(&councils, &settings, &mut input, &mut output)?;
     writeln!(
         std::io::stderr(),
-        "{} children evaluated, {} lines rejected: {} exceptions ({} certain), {} checkpoint findings; {:.2} s, of which {:.2} s for loading {} councils",
+        "{} children evaluated, {} lines rejected: {} findings of delay ({} certain), {} findings on due dates; {:.2} s, of which {:.2} s for loading {} councils",
         totals.judged,
         totals.refused,
         totals.exceptions,

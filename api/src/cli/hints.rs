@@ -36,7 +36,7 @@ pub(super) fn with_token_tip(mut error: clap::Error) -> clap::Error {
 
 pub(super) fn no_database(file: &Path) -> String {
     format!(
-        "there is no database at {}. If the service uses another one, {OWN_SETTINGS}; otherwise run `permanence migrate`",
+        "there is no database at {}. If the server uses another one, {OWN_SETTINGS}; otherwise run `permanence migrate`",
         file.display()
     )
 }

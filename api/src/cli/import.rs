@@ -45,7 +45,7 @@ pub struct Options {
     /// Code of the council
     #[arg(long)]
     council: String,
-    /// URL of the service
+    /// URL of the server
     #[arg(long, env = "PERMANENCE_URL", default_value = "http://127.0.0.1:8080")]
     url: String,
     /// Access token with the permission imports.write; for a development server, `permanence token` creates one
@@ -63,7 +63,7 @@ pub struct Options {
     /// The SSD extract has all that the case system holds on the children in it: withdraw their other records
     #[arg(long)]
     complete: bool,
-    /// Store the children's names from ssd_person or Annex A list 8
+    /// Store the children's names from an SSD extract or Annex A list 8
     #[arg(long)]
     store_names: bool,
     /// Collection year of all files, such as 2025-26, if the files do not show it

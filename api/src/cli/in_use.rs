@@ -1,6 +1,6 @@
 //! A server in production mode keeps a locked file in `database.reads`, named after its database.
 //!
-//! It shows that there was a database, and keeps a copy from the folder: each would move the other's reads to its audit trail.
+//! It shows that there was a database, and keeps a copy from the folder: each would move the other's reads to its audit log.
 
 use std::fs::{File, TryLockError};
 use std::path::PathBuf;

@@ -27,7 +27,7 @@ const MAX_IN_COUNCIL: u32 = 100_000;
 /// Options of the command.
 #[derive(Debug, Args)]
 pub struct Options {
-    /// Number of children
+    /// Number of children, up to 10,000,000; with --files, up to 100,000
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u32).range(1..=10_000_000))]
     children: u32,
     /// Last date of their histories [default: today]
@@ -40,7 +40,7 @@ pub struct Options {
     /// up to 25 children with a delay: some are overdue under the law, and the others only wait too long
     #[arg(long, value_name = "FOLDER", conflicts_with = "rulebook")]
     files: Option<PathBuf>,
-    /// With --files, give the council England's proportions: 25 children drift among many ordinary waits
+    /// With --files, give the council England's proportions: 25 children with a delay among many ordinary waits
     #[arg(long, requires = "files")]
     england: bool,
     #[command(flatten)]

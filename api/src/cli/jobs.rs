@@ -27,9 +27,15 @@ pub(crate) struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Perform everything that is due: reminders, papers to the chair, removal of items, overdue notices, mail, deletion of expired keys
+    /// Do the work that is due now, and send today's mail
+    ///
+    /// The command creates reminders and overdue notices, sends papers to the chair, removes bookings from agendas, and
+    /// deletes expired idempotency keys.
+    ///
+    /// It fails if a council's rulebook could not be loaded, a part of the work failed, or mail cannot be sent. The
+    /// other work is still done.
     Run {
-        /// Perform tasks due up to this date [default: today]
+        /// Do the work that is due up to this date [default: today]
         #[arg(long, value_name = "DATE")]
         as_of: Option<NaiveDate>,
         /// Only this council
@@ -56,7 +62,7 @@ pub(crate) fn run(options: &Options, config: Config, out: &mut impl Write) -> Re
             failures.extend(sent.err().map(|cause| explain(code.as_str(), cause.as_ref())));
         }
         for code in state.councils.not_loaded().filter(wanted) {
-            writeln!(out, "{code}: skipped, because its plugin could not be loaded")?;
+            writeln!(out, "{code}: skipped, because its rulebook could not be loaded")?;
         }
         let missing: Vec<String> =
             state.councils.missing().iter().map(ToString::to_string).collect();

@@ -132,7 +132,7 @@ pub(super) async fn compare(
         }
         if found.is_behind {
             warnings
-                .push(format!("the audit trail of {council} has lost events, as after a restore"));
+                .push(format!("the audit log of {council} has lost events, as after a restore"));
         }
         for entry in found.waiting.iter().filter(|it| !it.stops_start()) {
             warnings.push(match entry.needs_decision() {

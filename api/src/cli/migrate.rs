@@ -43,7 +43,7 @@ pub fn run(database: &str, out: &mut impl Write) -> Result<(), StoreError> {
     let recorded = std::thread::scope(|scope| scope.spawn(|| record_changes(database)).join());
     match recorded.unwrap_or(Err(StoreError::Abandoned))? {
         0 => {}
-        count => writeln!(out, "Recorded the change of {count} notice(s) in the audit trail.")?,
+        count => writeln!(out, "Recorded the change of {count} notice(s) in the audit log.")?,
     }
     Ok(())
 }
@@ -59,7 +59,7 @@ pub(super) fn refuse_other_database(config: &Config) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Adds to the audit trail what migrations have changed in records.
+/// Adds to the audit log what migrations have changed in records.
 fn record_changes(database: &str) -> Result<usize, StoreError> {
     runtime()?.block_on(async {
         let store = match Store::connect(database).await {

@@ -40,11 +40,16 @@ use permanence_store::migrations::FORMAT;
 use self::rulebooks::Rulebooks;
 
 /// Permanence panels of English councils, under each council's own policy.
+///
+/// To try the API, begin with `permanence sandbox`. `permanence help COMMAND` describes a command in full.
+///
+/// Write a DATE as 2026-03-31. Every command accepts --config, but `import`, `openapi`, `plugin` and `sandbox` do not
+/// read the file.
 #[derive(Debug, Parser)]
 #[command(name = "permanence", version = version())]
 struct Cli {
-    /// Configuration file; see `permanence.toml` in the repository for all keys
-    #[arg(long, global = true, env = "PERMANENCE_CONFIG")]
+    /// Configuration file; `permanence.toml` in the repository has all keys
+    #[arg(long, global = true, value_name = "FILE", env = "PERMANENCE_CONFIG")]
     config: Option<PathBuf>,
     #[command(subcommand)]
     command: Command,
@@ -58,58 +63,179 @@ fn version() -> &'static str {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Start a server for tests: one small council, a token for each role, a reset and a movable clock
+    ///
+    /// On Windows, a sandbox that is killed leaves `sandbox.json` behind. The next sandbox replaces that file.
     Sandbox(sandbox::Options),
     /// Start a server with invented children
+    ///
+    /// The server runs in development mode, and the command prints an access token. To try the API or to test a client,
+    /// use `permanence sandbox`.
+    ///
+    /// One webhook fails on purpose, as an example. So the server does not log failed deliveries;
+    /// `listWebhookDeliveries` shows them.
     Demo(demo::Options),
-    /// Write the list of overdue children from a council's files, without a server
+    /// Write the weekly list from a council's files, without a server
+    ///
+    /// The command lists the rows that it cannot read, and carries on. It warns you if most children are overdue, or if
+    /// the data on a child in care is over 14 days old. Without Annex A list 10, a policy's clauses on matches with
+    /// adopters are not checked.
+    ///
+    /// In Annex A list 8, "other" and a parallel plan each count as a plan. That list has only the latest review, so
+    /// earlier reviews since the last return are unknown. Moves since the last return are counted from the list's
+    /// number of placements.
+    ///
+    /// Names come from an SSD extract, from your own table, or from columns that you add to Annex A list 8: "Name", or
+    /// "Forename" and "Surname". To list siblings together, add a column "Family identifier" to list 8 or 10, or set
+    /// the fact `siblingGroupId`.
+    ///
+    /// Prefer the workbook for --since: the .html page does not hold every child, so it can miss a change that was
+    /// entered late. A move or a match dated over three months ago counts as a correction, not as a change. "No longer
+    /// known" means that the new files lack the child, or no longer show whether the child is overdue.
+    ///
+    /// A note without a date accepts no delay, and stays until the finding ends. If you give several copies of the
+    /// workbook, all notes are kept, and of two dates for one delay the earlier counts. A workbook whose notes were not
+    /// read is never overwritten.
+    ///
+    /// On Windows, nothing is written while Excel has an output file open. On Linux, only you can read the output
+    /// files. The command works in a private folder below `TMPDIR`, which it removes at the end. After `kill -9` or a
+    /// power failure, delete `permanence-report-*` there.
     Report(report::Options),
     /// Start the server; SIGHUP reloads the councils' rules
+    ///
+    /// SIGTERM stops the server. It accepts --rulebook only in development mode, which `PERMANENCE__MODE=development`
+    /// turns on.
+    ///
+    /// The variable `PERMANENCE_MEMORY_LIMIT_MIB`, such as 512, limits the server's memory (Linux's `RssAnon`). By
+    /// default there is no limit. Above 70% of the limit, the scheduled jobs no longer calculate findings in advance.
+    /// Above 80%, the server drops the findings of the councils that have been idle longest, and logs each council.
+    /// Their next weekly list is slower. Rulebooks, open requests and the council that was used last always stay in
+    /// memory. If they exceed the limit, the server only warns.
     Serve {
         #[command(flatten)]
         rulebooks: Rulebooks,
         /// Start although entries of the destruction log cannot be applied, to correct the records that they need
         #[arg(long)]
         repair: bool,
-        /// Run `migrate` first
+        /// Run `migrate` first, as the container image does
         #[arg(long)]
         migrate: bool,
     },
-    /// Update the database schema to this version
+    /// Create the database's tables, or update them to this version
+    ///
+    /// The command prints the path of a new SQLite file. Several servers can safely migrate one PostgreSQL database at
+    /// the same time.
+    ///
+    /// The systemd service never creates a database, so that it cannot start empty just because a disk is not mounted.
+    /// Run `migrate --new` before its first start.
+    ///
+    /// If an upgrade says that the database is missing, or "Created a new, empty database", this command did not find
+    /// your database. Check --config and `database.url`.
+    ///
+    /// If an upgrade says "its destruction log is missing", you have also moved the database, such as with a dump.
+    /// Bring the old folder `database.checkpoints` along. If there never was one, and this is your latest data, run
+    /// `permanence redactions review --accept-loss`.
     Migrate {
         /// Create an empty database, also if these settings have had one before
         #[arg(long)]
         new: bool,
-        /// Fail if there is no database; the package's service uses this
+        /// Fail if there is no database; the systemd service uses this
         #[arg(long, conflicts_with = "new")]
         existing: bool,
     },
-    /// Create an access token with the development key
+    /// Print an access token; this works only in development mode
     Token(token::Options),
-    /// Import files into a running service
+    /// Import files into a running server
+    ///
+    /// Workbooks: save formulas with their results. A merged cell counts for each of its rows, but only for its first
+    /// column. An .xls file can have at most 128 MiB.
+    ///
+    /// Dates: a time with a zone is converted to the day in England, except that midnight keeps its date. In your own
+    /// tables, the month comes first only if the table has at least three dates like 01/30/2025, and none like
+    /// 30/01/2025. A day in a file's name is ignored if it is in the future, or if the file has a later date other than
+    /// that of a review.
+    ///
+    /// Annex A: lists of different children, such as one for each team, are read as one list.
+    ///
+    /// Dates of birth: a new date is accepted as a correction if the same source repeats the first day, last day or id
+    /// of one of the child's episodes. It is also accepted if the dates of care fit together and only the day, the
+    /// month or the year differs, or day and month are swapped.
+    ///
+    /// With --complete, a new date of birth is used unless a user set the date or created the case. The records of a
+    /// missing child or table stay. If a child has no episode, or the table of reviews is empty, the stored records
+    /// stay until you add --confirm.
     Import(import::Options),
     /// Work on a council's rulebook
     Rulebook(rulebook::Options),
     /// Check a council's plugin, or create a new one
     Plugin(plugin::Options),
     /// Show how each clause of the loaded councils is implemented, and run the stories that prove it
+    ///
+    /// The command fails if a clause is not implemented, or if a story fails.
+    ///
+    /// With --json, `proofs` has each clause's story, or the reason why it has none. `rulebook explain --page` shows
+    /// the same results, but assumes that the stories pass.
+    ///
+    /// Two variations check less than the plain story: `moved` does not check reports, and `day-passes` stops comparing
+    /// dates once it has moved the clock.
+    ///
+    /// A story whose clauses read a plan or a placement also runs for a child who left care 80 days before and has come
+    /// back. That child's earlier time in care has a plan, a review, a meeting and every date that the clauses read.
     Coverage(coverage::Options),
     /// Write invented children for `evaluate`, or the files of an invented council
+    ///
+    /// Without --files, the children go to standard output, one on each line.
+    ///
+    /// With --files, the command names more children than `report` finds overdue under the law alone. Some of their
+    /// delays, such as a year with parents under a care order, pass only limits that councils set.
     Invent(invent::Options),
-    /// Evaluate exceptions and checkpoints for many children, one JSON document on each line
+    /// Calculate findings and due dates for many children, without a server or a database
+    ///
+    /// The command writes one line of JSON for each child, and the totals to standard error. Its memory use does not
+    /// grow with the file. If it rejects a line, it still evaluates the others, and then fails.
     Evaluate(evaluate::Options),
     /// Check the configuration and everything that it names
     Config(config::Options),
     /// Ask the server of this configuration whether it is ready
+    ///
+    /// The command prints the server's answer, and fails if the server is not ready.
     Health(health::Options),
-    /// Perform scheduled tasks
+    /// Run the scheduled jobs
     Jobs(jobs::Options),
     /// Copy an SQLite database, also while the server works
+    ///
+    /// A backup gets its name only when it is complete and has passed SQLite's integrity check.
+    ///
+    /// --keep removes only the backups that it created, which it lists beside the database, such as in
+    /// `permanence.db.backups`. If that file is lost, or you move the backups or the database, delete the earlier
+    /// backups yourself.
+    ///
+    /// Without a key the backup is a plain folder, even if its name ends in `.age`. With a key, the command needs room
+    /// for a plain copy in `database.scratch`. If a crash leaves that copy behind, the next encrypted backup removes
+    /// it. SSH keys and passphrases are not supported.
     Backup(backup::BackupOptions),
     /// Put a backup of an SQLite database in its place
     Restore(backup::RestoreOptions),
-    /// Verify the audit trail and the records of every council in the database
+    /// Verify the audit log and the records of every council in the database
+    ///
+    /// The command works while the server runs, and prints only tables and ids, never content.
+    ///
+    /// It fails if an audit log is broken, an audit checkpoint is not in it, a record differs from it, or the database
+    /// may have lost an entry of the destruction log. It also fails if it can verify nothing: the database does not
+    /// exist, needs `migrate`, or is from a newer version.
+    ///
+    /// The file for --checkpoint has lines of the form `permanence-checkpoint COUNCIL POSITION HASH TIME`. The time is
+    /// optional, and an unknown position is `-`. The file can have several councils, empty lines, and comments that
+    /// begin with `#`. Each backup has such a file, `checkpoints.txt`, and `permanence checkpoint` prints such lines.
+    /// The check fails for a council that is in the file but not in the database. It skips lines that a copy of the
+    /// database wrote to `database.checkpoints`.
+    ///
+    /// After a restore, audit checkpoints that are newer than the backup fail. If you know of that restore, put `#`
+    /// before them.
+    ///
+    /// Give --continue a file of its own, because the server writes its audit checkpoints without verifying the events
+    /// before them.
     Verify(verify::Options),
-    /// Print a checkpoint of each council's audit trail, to keep elsewhere
+    /// Print a checkpoint of each council's audit log, to keep elsewhere
     Checkpoint,
     /// Write the destruction log, apply it after a restore, or review the entries that the database lacks
     Redactions(redactions::Options),

@@ -27,6 +27,8 @@ pub struct Options {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// Check a library or a rulebook file as the server does, and print its SHA-256
+    ///
+    /// The command fails if one of the checks fails.
     Check {
         /// Path of the library or the rulebook
         file: PathBuf,
@@ -34,7 +36,7 @@ enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Write the libraries that come with this program, and a list of them for `plugins.list`
+    /// Write the plugins that come with this program, and a list of them for `plugins.list`
     Export {
         /// Folder to write them to; files of the same names are replaced
         folder: PathBuf,

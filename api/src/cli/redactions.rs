@@ -33,9 +33,17 @@ pub(crate) struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Write the approved redactions, the restrictions and the holds of every council, one line of JSON for each
+    /// Print the destruction log of every council: its approved redactions, restrictions and holds, as lines of JSON
     Export,
-    /// Put back the restrictions, holds and revocations of these logs, and list what waits for `review`
+    /// After a restore, put back the restrictions, holds and revocations of these logs, and list what waits for
+    /// `review`
+    ///
+    /// The command fails if an entry cannot be read or applied, or while a removal waits for `review`. The other
+    /// entries are still applied.
+    ///
+    /// If a restricted or held case was created after the backup, the restore loses the case. It is protected again
+    /// when a case with the same reference or id is entered. If this command says "protect it when it is entered
+    /// again", the log cannot recognise the child, and staff must protect the new case themselves.
     Apply {
         /// Output of `export`, a file `COUNCIL.destruction.jsonl`, or a folder of such files. Default: `database.checkpoints`
         #[arg(value_name = "PATH")]
@@ -45,6 +53,12 @@ enum Command {
         accept_missing: Vec<RedactionId>,
     },
     /// Show the entries that would open or destroy something, and apply or reject them
+    ///
+    /// These are entries of the destruction log that the database lacks. The command also shows who wrote them.
+    ///
+    /// To look up or correct a case before you decide, run `permanence serve --repair` where users cannot reach it. If
+    /// a redaction cannot find the data to remove, have the case checked. Then add --accept-missing with the
+    /// redaction's id.
     Review(review::Options),
 }
 

@@ -192,7 +192,7 @@ async fn answer(response: Response) -> Result<Value, Failure> {
         return Ok(body);
     }
     let detail = text(&body, "detail").unwrap_or("no reason given");
-    let mut report = format!("the service returned status {}: {detail}", status.as_u16());
+    let mut report = format!("the server returned status {}: {detail}", status.as_u16());
     for error in list(body.get("errors")) {
         let [pointer, message] = ["pointer", "message"].map(|name| text(error, name).unwrap_or(""));
         match message == detail {

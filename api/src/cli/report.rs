@@ -53,7 +53,8 @@ pub struct Options {
     /// Name of the council, for the title [default: that in its rulebook]
     #[arg(long, value_name = "NAME")]
     council_name: Option<String>,
-    /// File to write: .xlsx for all lists, .html for the weekly page, .csv for the children who need action; repeat it for several
+    /// File to write: .xlsx for all lists, .html for a page to print, .csv for the children who need action; repeat it
+    /// for several
     #[arg(long, value_name = "FILE", value_parser = output, required = true)]
     out: Vec<Output>,
     /// Show `initials` or `full` names beside the references, if the files have names
@@ -65,10 +66,13 @@ pub struct Options {
     /// An earlier report as .xlsx or .html, to show what has changed and to read its notes; it can be a file of --out. For several copies, repeat it or name their folder
     #[arg(long, value_name = "FILE")]
     since: Vec<PathBuf>,
-    /// Number of weeks in which a time limit is due soon
+    /// Number of weeks that "due soon" looks ahead, 1 to 13
     #[arg(long, default_value_t = Window::WEEKS, value_parser = clap::value_parser!(u8).range(1..=13))]
     weeks: u8,
-    /// Day from which the council's own process steps, such as panel hearings, are tracked in the tables of decisions or facts
+    /// Day from which the council's own process steps, such as panel hearings, are tracked in the tables of decisions
+    /// or facts [default: as configured]
+    ///
+    /// A kind of step that the files show for no child is reported once as not checked.
     #[arg(long, value_name = "DATE", value_parser = date)]
     steps_tracked_from: Option<NaiveDate>,
     /// Collection year of all files, such as 2025-26, if the files do not show it

@@ -35,7 +35,7 @@ use super::{Failure, hints};
 /// Options of the command.
 #[derive(Debug, Args)]
 pub(super) struct Options {
-    /// Code of the council [default: the first one]
+    /// Code of the council [default: the first one, `bradford`]
     #[arg(long, value_name = "CODE")]
     council: Option<CouncilCode>,
     #[command(flatten)]
@@ -43,16 +43,16 @@ pub(super) struct Options {
     /// File for the address and the tokens; it appears when the server is ready
     #[arg(long, default_value = "sandbox.json")]
     file: PathBuf,
-    /// Port; 0 takes a free one
+    /// Port; 0 lets the operating system choose
     #[arg(long, default_value_t = 8080)]
     port: u16,
-    /// Address to listen on; everyone who can reach it gets the tokens
+    /// IP address to listen on, such as 0.0.0.0 in a container; everyone who can reach it gets the tokens
     #[arg(long, default_value = "127.0.0.1")]
     host: IpAddr,
     /// Time of the clock at the start and after a reset
     #[arg(long, value_name = "TIME", default_value = "2026-03-02T09:00:00Z", value_parser = start)]
     now: DateTime<Utc>,
-    /// Number of looked-after children, 24 to 2,000; or 0, to import files of your own
+    /// Number of children in care, 24 to 2,000; or 0, to import files of your own
     #[arg(long, default_value_t = 24, value_parser = children)]
     children: u32,
     /// Start in the middle of the work: with a decided sitting, open tasks, and bookings for a later sitting

@@ -24,6 +24,12 @@ pub struct Options {
 #[derive(Debug, Subcommand)]
 enum Command {
     /// After the loss of a key: disable the webhooks whose keys `secrets.key_file` cannot read, so that the server starts
+    ///
+    /// Create a new key first: the command refuses to run without `secrets.key_file`.
+    ///
+    /// For each webhook that it lists, rotate its secret, give the secret to the receiver, and set the webhook's
+    /// `status` to `active`. The receiver then gets the changes that it missed. No other data is lost, and calendars
+    /// keep working.
     DiscardLost,
 }
 

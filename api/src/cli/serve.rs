@@ -13,7 +13,7 @@ use super::rulebooks::compile;
 use super::{Failure, hints, in_use, losses, reload, secrets};
 use crate::server::build_server;
 
-/// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit trail.
+/// Serves requests until SIGTERM or SIGINT, then lets open requests finish and moves their reads to the audit log.
 pub fn run(config: Config) -> Result<(), Failure> {
     let same = config.clone();
     run_with(config, false, move || Ok(same.clone()))
@@ -66,7 +66,7 @@ losses::check_logs(&services).await;
         if let Err(cause) = services.reads.drain(&services.store).await {
             tracing::error!(
                 error = &cause as &dyn std::error::Error,
-                "reads not moved to the audit trail; keep the folder in `database.reads` for the next start"
+                "reads not moved to the audit log; keep the folder in `database.reads` for the next start"
             );
         }
         Ok(())

@@ -12,7 +12,7 @@ use super::Failure;
 
 const ONLY_IN_DEVELOPMENT: &str = "configuration key `mode`: tokens can only be created in development mode.
   For a development server, run `export PERMANENCE__MODE=development`, and then this command again in the server's folder.
-  `permanence demo` prints its own token. In production, tokens come from your identity provider; see docs/deployment.md";
+  `permanence sandbox` creates its own tokens. In production, tokens come from your identity provider; see docs/deployment.md";
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -20,16 +20,16 @@ pub struct Options {
     /// Council that the caller has access to; repeat for several
     #[arg(long = "council", required = true)]
     councils: Vec<String>,
-    /// Role of the caller; repeat for several
+    /// Role of the caller, such as `social_worker`; repeat for several
     #[arg(long = "role", required = true)]
     roles: Vec<String>,
     /// Team of the caller; repeat for several
     #[arg(long = "team")]
     teams: Vec<String>,
-    /// Name of the caller in the audit trail; any text
+    /// Name of the caller in the audit log; any text
     #[arg(long, default_value = "developer")]
     subject: String,
-    /// Validity in hours
+    /// Validity in hours, 1 to 168
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u16).range(1..=168))]
     hours: u16,
 }

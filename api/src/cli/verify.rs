@@ -1,4 +1,4 @@
-//! `permanence verify` and `permanence checkpoint`: the audit trail of every council in the database.
+//! `permanence verify` and `permanence checkpoint`: the audit log of every council in the database.
 
 use std::collections::BTreeSet;
 use std::io::Write;
@@ -24,7 +24,7 @@ const CHECKPOINTS: &str = "checkpoints.txt";
 /// Options of `permanence verify`.
 #[derive(Debug, Default, Args)]
 pub struct Options {
-    /// Also check that every checkpoint in this file or server log is in the audit trail; can be repeated
+    /// Also check that every checkpoint in this file or server log is in the audit log; can be repeated
     #[arg(long, value_name = "FILE")]
     checkpoint: Vec<PathBuf>,
     /// Verify only the events since the last checkpoint in this file, and no records; then add a checkpoint to it
@@ -34,10 +34,10 @@ pub struct Options {
 
 /// The schema of the database is not that of this program.
 #[derive(Debug, thiserror::Error)]
-#[error("the audit trail was not verified: {0}")]
+#[error("the audit log was not verified: {0}")]
 struct OtherVersion(String);
 
-/// Verifies the audit trail and the records of every council in the database.
+/// Verifies the audit log and the records of every council in the database.
 ///
 /// # Errors
 ///
@@ -80,7 +80,7 @@ pub(super) fn restored(
         // The backup of another version is restored all the same.
         Err(failure) => {
             let other = failure.downcast::<OtherVersion>()?;
-            Ok(writeln!(out, "The audit trail was not verified: {}.", other.0)?)
+            Ok(writeln!(out, "The audit log was not verified: {}.", other.0)?)
         }
     }
 }
@@ -101,7 +101,7 @@ pub(super) fn before_pruning(config: &Config, out: &mut impl Write) -> Result<()
 fn broken(councils: usize) -> Result<(), Failure> {
     match councils {
         0 => Ok(()),
-        count => Err(format!("the audit trail of {count} council(s) is broken").into()),
+        count => Err(format!("the audit log of {count} council(s) is broken").into()),
     }
 }
 
@@ -163,7 +163,7 @@ fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Fau
     })
 }
 
-/// What was found in one council. An intact trail without checkpoints and redactions has one line.
+/// What was found in one council. An intact audit log without checkpoints and redactions has one line.
 fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
     let Verified { chain, continued_from, unmet, records } = found;
     let state = if unmet.is_empty() { "is intact" } else { "agrees only with itself" };
@@ -174,13 +174,13 @@ fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
     };
     let mut lines = vec![match (chain.broken_at, continued_from) {
         (Some(at), _) if chain.beyond_head => format!(
-            "the head of the audit trail is missing or was moved back: the events from {at} lie beyond it"
+            "the head of the audit log is missing or was moved back: the events from {at} lie beyond it"
         ),
-        (Some(at), _) => format!("event {at} of the audit trail is missing or altered"),
+        (Some(at), _) => format!("event {at} of the audit log is missing or altered"),
         (None, Some(from)) => {
-            format!("the audit trail {state} from event {from}, {events}")
+            format!("the audit log {state} from event {from}, {events}")
         }
-        (None, None) => format!("the audit trail {state}, {events}"),
+        (None, None) => format!("the audit log {state}, {events}"),
     }];
     if chain.redacted > 0 {
         lines.push(format!("redactions have changed the content of {} events", chain.redacted));
@@ -191,14 +191,14 @@ fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
         ));
     }
     if checkpoints > 0 && unmet.is_empty() {
-        lines.push(format!("{checkpoints} checkpoint(s) are in the audit trail"));
+        lines.push(format!("{checkpoints} checkpoint(s) are in the audit log"));
     }
     for (checkpoint, place) in unmet {
         let name = checkpoint.position.map_or_else(|| checkpoint.hash.clone(), |it| it.to_string());
         let time = checkpoint.at.map(|at| format!(" of {at}")).unwrap_or_default();
         let why = match place {
-            Found::Event(_) | Found::Other => "is not in the audit trail".to_owned(),
-            Found::End => "lies beyond the end of the audit trail: events were removed, or the database was restored and has had no change since".to_owned(),
+            Found::Event(_) | Found::Other => "is not in the audit log".to_owned(),
+            Found::End => "lies beyond the end of the audit log: events were removed, or the database was restored and has had no change since".to_owned(),
             Found::Gap { recovered_at, last_kept } => format!(
                 "lies in the gap of a recovery: a restore or a failover before {} lost the events after {last_kept}",
                 recovered_at.format("%F %T UTC")
@@ -209,7 +209,7 @@ fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
     for row in records.iter().flat_map(|records| &records.differences) {
         let fault = match row.fault {
             RowFault::Changed => "differs from its last event",
-            RowFault::Inserted => "is not in the audit trail",
+            RowFault::Inserted => "is not in the audit log",
             RowFault::Deleted => "is missing from the table",
         };
         lines.push(format!("{} {} {fault}", row.table, row.id));

@@ -68,7 +68,7 @@ pub(in crate::cli) async fn fill(
         .map(|(path, (given, family))| async move {
             let body = json!({ "givenName": given, "familyName": family });
             let named = remote.attempt(Method::PATCH, path, &body).await?;
-            named.ok_or_else(|| Failure::from("the service refused the name of an invented child"))
+            named.ok_or_else(|| Failure::from("the server refused the name of an invented child"))
         })
         .buffer_unordered(MAX_CONCURRENT_REQUESTS)
         .try_for_each(|_| {

@@ -30,9 +30,9 @@ pub struct Options {
     /// The draft: a YAML file, a folder or a built file
     #[arg(value_parser = rulebook)]
     file: PathBuf,
-    /// Files or folders with the council's returns, to compare on these without a service
+    /// Files or folders with the council's returns, to compare on these without a server
     returns: Vec<PathBuf>,
-    /// URL of the service
+    /// URL of the server
     #[arg(long, env = "PERMANENCE_URL", default_value = "http://127.0.0.1:8080")]
     url: String,
     /// Access token of a user who may read the cases and the weekly list; for a development server, `permanence token` creates one
@@ -45,7 +45,7 @@ pub struct Options {
     /// Edition of the draft [default: the one in force on that day]
     #[arg(long, value_name = "ID")]
     edition: Option<String>,
-    /// Print the whole answer as JSON
+    /// Print the whole answer of `compareCouncils` as JSON
     #[arg(long)]
     json: bool,
     /// With returns: the active rulebook [default: the installed one of the draft's council]
@@ -54,7 +54,8 @@ pub struct Options {
     /// With --against: the library that has the code of its coded rules
     #[arg(long, value_name = "FILE", value_parser = library, requires = "against")]
     library: Option<LibraryConfig>,
-    /// With returns: day from which the council's own process steps are tracked
+    /// With returns: day from which the council's own process steps are tracked; unlike in `report`, every kind of step
+    /// counts as tracked
     #[arg(long, value_name = "DATE", value_parser = date, requires = "returns")]
     steps_tracked_from: Option<NaiveDate>,
     /// With returns: their collection year, such as 2025-26, if the files do not show it

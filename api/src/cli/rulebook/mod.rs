@@ -32,14 +32,23 @@ pub struct Options {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Write CODE.yaml: a small rulebook to start from
+    /// Write CODE.yaml, unless it exists: a small rulebook to start from
     New {
         /// Code of the council, such as `anytown`
         code: CouncilCode,
     },
     /// Report mistakes, try each clause on invented children, and run the examples and stories
+    ///
+    /// The command fails if the rulebook has a mistake, or if an example or a story fails.
+    ///
+    /// Each clause is tried on 100 invented cases, and on up to 900 if it seldom applies. A clause gets a warning if it
+    /// never gives a finding, always gives one, or reads a fact that it can never have. It also gets one if it would
+    /// put a quarter of the children under missing data, and hardly any on the weekly list.
+    ///
+    /// A rulebook can have 2 MB of files, 2 MB of stories, and 40 levels of nesting. One file can have 250,000 words,
+    /// including those that YAML aliases repeat. There can be 50 editions, with 500,000 words in all.
     Check(check::Options),
-    /// Show the rules that a rulebook is expanded into, or the page for officers
+    /// Show the long form that a rulebook is expanded into, or the page for officers
     Explain {
         /// The rulebook: a YAML file or a folder
         file: PathBuf,
@@ -52,7 +61,7 @@ enum Command {
         #[arg(long, conflicts_with_all = ["clause", "on"])]
         page: bool,
     },
-    /// Check a rulebook, and write the file that a server loads
+    /// Check a rulebook, write the file that a server loads, and print its SHA-256
     Build {
         /// The rulebook: a YAML file or a folder
         file: PathBuf,
@@ -73,6 +82,17 @@ enum Command {
         long: bool,
     },
     /// Show what a draft would change on the weekly list
+    ///
+    /// The command asks a running server. If you give it returns, it compares on those, without a server.
+    ///
+    /// The law, accepted delays and `steps_tracked_from` apply under both rulebooks. Rules in a plugin's code keep
+    /// their present answers, and a new one gives no answer.
+    ///
+    /// "Newly overdue" and "no longer overdue" refer to one clause. "Past the new date, but not known to be overdue"
+    /// usually means that the records end before the draft's due date; --json counts such a child as
+    /// `no_longer_overdue`. "With another date" means that a due date moves. For a rule with `for_each`, a moved date
+    /// is shown only once it has passed. A clause applies "to no child" if no child is known to meet its conditions, or
+    /// to have the date from which it counts.
     Compare(compare::Options),
 }
 

@@ -114,7 +114,7 @@ impl Instance {
         Ok(instance)
     }
 
-    /// Copies the files while it holds the write lock. A backup would put a recovery into the audit trail and the feed.
+    /// Copies the files while it holds the write lock. A backup would put a recovery into the audit log and the feed.
     pub async fn into_snapshot(self, setup: &Setup) -> Result<Snapshot, StoreError> {
         let AppState { store, services, .. } = &self.state;
         services.reads.drain(store).await?;

@@ -91,7 +91,7 @@ async fn allocate(remote: &Remote, base: &str) -> Result<(), Failure> {
     for (path, (worker, team)) in paths.iter().zip(staff::allocations()) {
         let body = json!({ "socialWorker": worker, "team": team });
         let allocated = remote.attempt(Method::PATCH, path, &body).await?;
-        allocated.ok_or("the service refused the worker of an invented child")?;
+        allocated.ok_or("the server refused the worker of an invented child")?;
     }
     Ok(())
 }

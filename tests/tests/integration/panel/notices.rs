@@ -114,7 +114,7 @@ on_both_databases!(
         for is_first in [true, false] {
             let mut said = Vec::new();
             permanence_api::cli::migrate::run(database.url(), &mut said).expect("it migrates");
-            assert_eq!(String::from_utf8_lossy(&said).contains("audit trail"), is_first);
+            assert_eq!(String::from_utf8_lossy(&said).contains("audit log"), is_first);
         }
 
         let day = Day::at(database, "derby", "2026-04-02T09:00:00Z").await;

@@ -108,5 +108,5 @@ async fn the_metric_has_the_time_of_the_newest_backup() {
 
     let other = tempfile::tempdir().unwrap();
     let restored = run(other.path(), &["restore", backup.to_str().unwrap()], &[]).unwrap();
-    assert!(restored.contains("the audit trail is intact"), "{restored}");
+    assert!(restored.contains("the audit log is intact"), "{restored}");
 }

@@ -13,7 +13,7 @@ on_both_servers!(
         let before = chain(app, "").await;
         keep(home.path(), &before);
         let said = succeeds(home.path(), database, &["verify"]).await;
-        assert_eq!(said, "derby: the audit trail is intact, 5 events\n");
+        assert_eq!(said, "derby: the audit log is intact, 5 events\n");
         database.unguard().await;
         let cut =
             "DELETE FROM audit_events WHERE seq > 3; DELETE FROM cases WHERE reference > 'V-2'";
@@ -41,7 +41,7 @@ on_both_servers!(
         create_cases(app, 0..4).await;
 
         succeeds(home.path(), database, &["verify"]).await;
-        fails(home.path(), database, WITH_KEPT, "is not in the audit trail").await;
+        fails(home.path(), database, WITH_KEPT, "is not in the audit log").await;
         fails(home.path(), database, &["verify", "--continue", "kept"], "is not in the audit")
             .await;
         let now = chain(app, &format!("{}&fromCheckpoint=true", since(&before))).await;
@@ -61,7 +61,7 @@ on_both_servers!(
         database.unguard().await;
         database.run("DELETE FROM audit_events").await;
         let said = fails(home.path(), database, &["verify"], "derby: cases ").await;
-        assert_eq!(said.matches("is not in the audit trail").count(), 5, "{said}");
+        assert_eq!(said.matches("is not in the audit log").count(), 5, "{said}");
     }
 
     async fn a_verification_continues_from_its_last_checkpoint(app: &TestApp) {
@@ -86,7 +86,7 @@ on_both_servers!(
 
         create_cases(app, 6..8).await;
         database.run("UPDATE audit_events SET actor = 'other' WHERE seq = 7").await;
-        fails(home.path(), database, &daily, "event 7 of the audit trail is missing or").await;
+        fails(home.path(), database, &daily, "event 7 of the audit log is missing or").await;
         let file = std::fs::read_to_string(home.path().join("verified")).unwrap();
         assert_eq!(file.lines().count(), 2, "{file}");
     }

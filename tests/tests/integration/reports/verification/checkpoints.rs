@@ -83,7 +83,7 @@ async fn the_server_writes_checkpoints_to_its_log_and_its_folder() {
     std::fs::write(home.path().join("printed"), printed).unwrap();
     let more = ["--checkpoint", "elsewhere/derby.checkpoints", "--checkpoint", "printed"];
     let said = succeeds(home.path(), &database, &[WITH_KEPT, &more].concat()).await;
-    assert!(said.contains("derby: 4 checkpoint(s) are in the audit trail"), "{said}");
+    assert!(said.contains("derby: 4 checkpoint(s) are in the audit log"), "{said}");
 }
 
 #[tokio::test]
@@ -99,7 +99,7 @@ async fn after_a_restore_the_later_checkpoints_lie_in_the_gap_of_a_recovery() {
     server.stop();
 
     let said = succeeds(home, &database, &["restore", "monday", "--replace"]).await;
-    assert!(said.contains("derby: 1 checkpoint(s) are in the audit trail"), "{said}");
+    assert!(said.contains("derby: 1 checkpoint(s) are in the audit log"), "{said}");
     fails(home, &database, WITH_KEPT, "the database was restored and has had no change").await;
     let server = Process::start(home, &settings);
     server.create_case("new").await.expect(201);

@@ -181,9 +181,9 @@ on_both_databases!(
             changes.iter().filter(|(table, _)| !said.contains(&format!("derby: {table} ")));
         assert_eq!(unnoticed.collect::<Vec<_>>(), Vec::<&(&str, String)>::new());
         for (table, fault) in [
-            ("case_access", "is not in the audit trail"),
+            ("case_access", "is not in the audit log"),
             ("case_facts", "is missing from the table"),
-            ("external_refs", "is not in the audit trail"),
+            ("external_refs", "is not in the audit log"),
             ("external_refs", "is missing from the table"),
         ] {
             assert!(
