@@ -127,7 +127,7 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Drift",
-        about: "Children who are overdue, the reports that explain a delay, and trackers.",
+        about: "The weekly list, findings and due dates, the reports that explain a delay, and trackers.",
         operations: "listOverdueChildren listExceptions getExceptionSummary listCheckpoints
             createExceptionReport listExceptionReports getExceptionReport signOffExceptionReport
             listTrackerSections recordTrackerEntry listTrackerEntries getTrackerEntry updateTrackerEntry
@@ -163,7 +163,7 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Tasks",
-        about: "Follow-ups: actions, letters, records, distributions and notices.",
+        about: "The to-do list: actions, letters, records, distributions and notices.",
         operations: "listTasks getTask completeTask getFollowUp updateFollowUp createAction approveMinutes
             escalateFollowUp cancelFollowUp reopenFollowUp",
     },
@@ -187,7 +187,7 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Access and audit",
-        about: "Restricted cases, who changed and read what, and subject access requests.",
+        about: "Restricted cases, the audit log, subject access requests, holds and redactions.",
         operations: "setCaseRestriction getCaseRestriction grantCaseAccess takeEmergencyAccess listCaseAccess
             revokeCaseAccess getCaseHistory getCaseAsOf listAuditEvents verifyAuditChain exportCase
             exportCasePage createHold listHolds releaseHold createRedaction listRedactions getRedaction
@@ -202,7 +202,7 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Service",
-        about: "Health of the service, and its API description.",
+        about: "Health of the server, and its API description.",
         operations: "getLiveness getReadiness getGroupedOpenApi getOpenApi getCoreOpenApi getOpenApi30 getSwagger",
     },
     Group {

@@ -258,15 +258,15 @@ async fn list_cases(
 
 /// Create a case
 ///
-/// The council's reference must be unique. If another case has it, the response is 409, and `Location` has that case's
-/// address if the caller may see it. A caller limited to their own cases becomes the case's social worker, unless the
-/// request names another one; the case must then belong to one of the caller's teams.
+/// Creates the record of one child. The council's reference must be unique. If another case has it, the response is 409, and
+/// `Location` has that case's address if the caller may see it. A caller limited to their own cases becomes the case's social
+/// worker, unless the request names another one; the case must then belong to one of the caller's teams.
 ///
 /// A new case without a `team` gets the team in its social worker's record. If a child's case was disposed of and the child has
 /// left care, imports and syncs create no case for them, unless you first create it here.
 ///
-/// For a panel's request about a carer, create a case in the carer's name. An adult's case with only such bookings and no care
-/// events is not listed under missing data.
+/// For a panel's request about a carer, create a case in the carer's name. Such an adult's case is not listed under missing data,
+/// as long as it has only bookings about a carer and no care events.
 #[op(post "/v1/councils/{council}/cases", tag = "Cases", also(409))]
 async fn create_case(
     who: Authz<scope::CasesWrite>,
@@ -306,8 +306,8 @@ async fn create_case(
 /// Without `panel.manage`, you cannot add yourself to `people` in a post that your token lacks. A carer stays in `people` until
 /// you remove them.
 ///
-/// You can name the new carers' supervising social worker up to four weeks before a child moves. They keep their access after
-/// the move if you named them in place of the former one, or if the child had no foster carers.
+/// You can name the new carers' supervising social worker up to four weeks before a child moves. That worker keeps their access
+/// after the move if you named them in place of the former one, or if the child had no foster carers.
 #[op(patch "/v1/councils/{council}/cases/{caseId}", tag = "Cases", also(409))]
 async fn update_case(
     who: Authz<scope::CasesWrite>,

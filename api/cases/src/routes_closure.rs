@@ -37,15 +37,17 @@ pub struct CaseReopen {
 
 /// Close a case
 ///
-/// The case and its history are kept, and records of the time before the closure can still be corrected. New work on the
-/// child returns 409 with the code `case_closed`: bookings, tracker entries, exception reports, urgent decisions, and care
-/// events after the closure. Its bookings on sittings that have not taken place are deferred. If current records have the
-/// child in care, the response has `warnings`, and the child stays on the weekly list, also under `questions`. Closing a case that is already closed returns 409; `reopenCase` opens it again. So does an
-/// episode up to the day of the closure, new or changed, that puts a child who had left back in care. Reopen the case before
-/// you record a later one.
+/// Closes the case, and defers its bookings on sittings that have not taken place. The case and its history are kept, and records
+/// of the time before the closure can still be corrected. New work on the child returns 409 with the code `case_closed`:
+/// bookings, tracker entries, exception reports, urgent decisions, and care events after the closure. Closing a closed case
+/// returns 409 too.
 ///
-/// A closed case does not stay on the weekly list if the young person is an adult, if the newest files lack the child, or if
-/// the data ends over a year before the closure.
+/// `reopenCase` opens the case again. So does a new or changed episode that puts a child who had left back in care, if it is
+/// dated up to the day of the closure. To record a later episode, reopen the case first.
+///
+/// If current records show that the child is still in care, the response has `warnings`, and the child stays on the weekly list,
+/// also under `questions`. They do not stay on it if they are an adult, if the newest imported files lack them, or if the data
+/// ends over a year before the closure.
 #[op(put "/v1/councils/{council}/cases/{caseId}/closure", tag = "Cases", also(409))]
 async fn close_case(
     who: Authz<scope::CasesWrite>,

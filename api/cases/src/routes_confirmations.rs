@@ -30,19 +30,22 @@ pub struct RecordsConfirm {
 
 /// Confirm that unusual records are right
 ///
-/// Ends a question of the weekly list, such as two reviews within a week, until those records change. The records count as
-/// before. Confirming an end of care closes the case, and the weekly page names the child for four weeks. Missing data cannot
-/// be confirmed, and returns 422. The response has the remaining questions in `warnings`.
+/// Ends a finding that asks you to check records, such as two reviews within a week, until those records change. The weekly list
+/// has these findings under `questions`, and the response has the remaining ones in `warnings`. The records count as before.
+/// Missing data cannot be confirmed, and returns 422.
 ///
-/// Reopening the case takes back the confirmation of an end of care.
+/// Confirming an end of care closes the case, and the printed weekly list names the child for four weeks. Reopening the case
+/// takes that confirmation back.
 ///
 /// Until doubtful records are corrected or confirmed, a child who counts as in care keeps their overdue findings, even if the
 /// case is closed. If the files have a doubtful end of care, the due dates after that day are under missing data.
 ///
-/// The check `end_does_not_fit` uses the child's age on the day after the end of care, and skips a condition if the records
-/// lack the value. Adults get no such finding. A finding about an imported record that is dated after the end of care lasts for
-/// a year. If the last episode ends without a reason, an Annex A list that has the child in care ends the finding only if the
-/// list is over four weeks newer.
+/// The check `end_does_not_fit` asks whether the reason for an end of care fits the child, for example their age or legal status.
+/// It uses the age on the day after the end of care, skips a condition whose value the records lack, and does not apply to
+/// adults.
+///
+/// A finding about an imported record that is dated after the end of care lasts for a year. If the last episode ends without a
+/// reason, an Annex A list that has the child in care ends the finding only if the list is over four weeks newer.
 #[op(post "/v1/councils/{council}/cases/{caseId}/confirmation", tag = "Cases", also(409))]
 async fn confirm_records(
     who: Authz<scope::ExceptionsAccept>,

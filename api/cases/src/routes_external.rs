@@ -28,11 +28,12 @@ async fn get_external_case(
 
 /// Create or update a case by its id in another system
 ///
-/// Updates the case that has this id in `externalRefs`. Otherwise the case with this `reference` gets the id, also if the
-/// reference differs in leading zeros or letter case, and if there is none, it is created.
-/// Fields that are absent or null keep their value, so the request can be repeated at any time. To end an allocation, name
-/// `socialWorker` and `team` in `clear`. The ids of systems that `externalRefs` does not name stay. A case
-/// with the same reference and another id in that system returns 409.
+/// Updates the case that has this id in `externalRefs`. If no case has it, the case with this `reference` gets the id, even if
+/// the reference differs in leading zeros or letter case. If there is no such case either, one is created. If the case with this
+/// reference has another id in that system, the response is 409.
+///
+/// Fields that are absent or null keep their value, so the request can be repeated at any time. Ids in systems that
+/// `externalRefs` does not name stay too. To end an allocation, name `socialWorker` and `team` in `clear`.
 ///
 /// Write the id in the path as percent-encoded UTF-8. Two cases cannot share an id, but a case and a person can.
 #[op(put "/v1/councils/{council}/external/{system}/cases/{externalId}", tag = "Cases", also(409))]

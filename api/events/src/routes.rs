@@ -48,9 +48,9 @@ pub struct ListEvents {
 ///
 /// A page can be shorter than the limit, or empty, and still have a next page.
 ///
-/// A merge gives two events for each moved record, one under each `caseId`. The earlier events of a removed record leave the
-/// list. The withdrawal of a decision is a `permanence.decision.changed` whose `data.operation` is `withdrawDecision` or
-/// `correctDecision`.
+/// Merging two cases gives two events for each moved record, one under each `caseId`. The earlier events of a removed record
+/// leave the list. The withdrawal of a decision is a `permanence.decision.changed` whose `data.operation` is `withdrawDecision`
+/// or `correctDecision`.
 #[op(get "/v1/councils/{council}/events", tag = "Integration")]
 async fn list_events(
     who: Authz<scope::EventsRead>,

@@ -45,7 +45,7 @@ pub struct ListAuditEvents {
 pub struct AuditEventView {
     /// Id.
     pub id: Uuid,
-    /// Position in the council's hash chain. Numbers are left out only before an event of the type `recovery`.
+    /// Position in the council's audit log. Numbers are left out only before an event of the type `recovery`.
     #[schema(minimum = 1, example = 4711)]
     pub seq: i64,
     /// Time of the event.
@@ -86,10 +86,10 @@ pub struct AuditEventView {
     pub hash: String,
 }
 
-/// List audit events
+/// List the events of the audit log
 ///
-/// Returns the changes to the council's records and the reads of cases, in the order of the hash chain. The content of the
-/// records is not included.
+/// Returns the changes to the council's records and the reads of cases, in the order of the audit log. The content of the records
+/// is not included.
 ///
 /// After a restore, a failover or a crash of PostgreSQL, the next change adds the event `recoverDatabase`. Positions then jump
 /// to 16 digits, so that none is used twice.

@@ -34,12 +34,13 @@ pub fn configure(routes: &mut Routes) {
         .add(get_swagger);
 }
 
-/// Health of the service.
+/// Health of the server.
 #[dto]
 pub struct Health {
-    /// Status of the service.
+    /// Status of the server.
     pub status: HealthStatus,
-    /// Councils that are missing although the rest is ready: their codes, and the names of plugins that were rejected at the start.
+    /// Councils that are missing although the rest is ready: their codes, and the names of rulebooks or plugins that were
+    /// rejected at the start.
     #[rule(items(0, 1000))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(example = json!([]))]
@@ -66,13 +67,13 @@ pub enum HealthAlert {
     LogLost,
 }
 
-/// Status of the service.
+/// Status of the server.
 #[dto(code)]
 pub enum HealthStatus {
     /// Healthy.
     Ok,
-    /// Healthy, but at least one council is `missing`: its plugin was rejected at the start, or is out of service after repeated
-    /// failures. Or there are `alerts`.
+    /// Healthy, but at least one council is `missing`: its rulebook or plugin was rejected at the start, or its plugin is out of
+    /// service after repeated failures. Or there are `alerts`.
     Degraded,
 }
 
@@ -90,15 +91,15 @@ async fn get_liveness() -> Reply<Json<Health>> {
     }))
 }
 
-/// Check that the service is ready
+/// Check that the server is ready
 ///
-/// Checks that the database and the folder for read events can be used. Stop routing traffic here while this returns 503.
-/// `degraded` instances still serve requests for all other councils.
+/// Checks that the database and the folder for read events can be used. Stop routing traffic here while this returns 503. A
+/// server that is `degraded` still serves every council that is not in `missing`.
 ///
 /// The check writes to the disk, so it notices a full one. It does not search the database for damage.
 ///
-/// If the server rejected a council's plugin at the start, all of that council's operations return 503. If the plugin failed
-/// later, only the operations that need its code do.
+/// If the server rejected a council's rulebook or plugin at the start, all of that council's operations return 503. If a plugin
+/// failed later, only the operations that need its code do.
 #[op(get "/health/ready", tag = "Service", public)]
 async fn get_readiness(state: State) -> Reply<Json<Health>> {
     let services = state.services.clone();

@@ -84,9 +84,9 @@ problem_codes! {
     TooManyRequests = 429, "too_many_requests", "Too many requests";
     /// An internal error; its cause is in the log under the request id.
     Internal = 500, "internal", "Internal error";
-    /// The service is temporarily unavailable.
+    /// The server is temporarily unavailable.
     Unavailable = 503, "unavailable", "Temporarily unavailable";
-    /// The council belongs to this server, but its plugin could not be loaded at the start.
+    /// The council belongs to this server, but its rulebook or plugin could not be loaded at the start.
     CouncilUnavailable = 503, "council_unavailable", "The council is not available";
     /// The council's plugin failed. No default answer is substituted.
     PluginFailed = 503, "plugin_failed", "The council's plugin failed";
@@ -196,7 +196,7 @@ pub struct ProblemBody<'a> {
     /// Stable code of the problem type. Use this in programs.
     #[schema(max_length = 100, example = "not_found")]
     pub code: &'a str,
-    /// Id of the request, as in `X-Request-ID` and in the service's log.
+    /// Id of the request, as in `X-Request-ID` and in the server's log.
     #[schema(max_length = 64, example = "01980f0e-8a70-7c55-9d36-1b1f5a8f0c11")]
     pub request_id: &'a str,
     /// All errors found, each with its location.
@@ -235,7 +235,7 @@ impl Problem {
         tracing::error!(target: LOG_TARGET, cause = %cause, "internal error");
         Self::new(
             ProblemCode::Internal,
-            "An internal error occurred. The cause is in the service's log under this request id.",
+            "An internal error occurred. The cause is in the server's log under this request id.",
         )
     }
 
@@ -293,7 +293,7 @@ impl Problem {
                 "The media type of the body is not supported.",
             ),
             429 => Self::new(ProblemCode::TooManyRequests, "Too many requests."),
-            503 => Self::new(ProblemCode::Unavailable, "The service is temporarily unavailable."),
+            503 => Self::new(ProblemCode::Unavailable, "The server is temporarily unavailable."),
             400..=499 => Self::new(ProblemCode::BadRequest, "The request is invalid."),
             _ => Self::new(ProblemCode::Internal, "An internal error occurred."),
         }

@@ -153,21 +153,24 @@ async fn list_imports(
 
 /// Import files
 ///
-/// Files are recognised by their columns, and several collection years are merged into one history for each child.
-/// Send the files within JSON, or as a form (`multipart/form-data`) if they are large: a form is stored as it arrives.
-/// The response is immediate; poll its `Location` until `status` is `succeeded` or `failed`.
-/// One bad row does not reject the others: the report lists every row that was skipped or changed.
-/// A table that is older than the stored data, or lacks many of its records, is not used unless `confirm` is true.
-/// An SSD extract that is declared `complete` also withdraws the records that were deleted in the case system.
-/// The council's own tables of staff, allocations, facts, past decisions and open actions are read with a `mapping` of their
-/// columns. A mapping that does not fit the files is a 422. What a user entered stays.
-/// Sending the same files again returns the same import, as long as it is the latest, unless `again` is true or they have the
-/// council's own tables.
+/// Imports returns, extracts and the council's own tables. Files are recognised by their columns, and several collection years
+/// are merged into one history for each child. Send the files within JSON, or as a form (`multipart/form-data`) if they are
+/// large: a form is stored as it arrives. The response is immediate; poll its `Location` until `status` is `succeeded` or
+/// `failed`.
+///
+/// One bad row does not reject the others: the report lists every row that was skipped or changed. Values that a user entered
+/// stay. An SSD extract that is declared `complete` also withdraws the records that were deleted in the case system. The
+/// council's own tables of staff, allocations, facts, past decisions and open tasks are read with a `mapping` of their columns. A
+/// mapping that does not fit the files returns 422.
+///
+/// Sending the same files again returns the same import, as long as it is the latest, unless `again` is true or the files include
+/// the council's own tables.
 ///
 /// File names must be unique, with at most 1,000 characters. A request with over 500 files returns 422, and one above the
 /// server's size limit returns 413.
 ///
-/// A change waits for `confirm` in these situations:
+/// A table that is older than the stored data, or lacks many of its records, is not used unless `confirm` is true. These are the
+/// limits above which a change waits for `confirm`:
 ///
 /// - A table would withdraw over 5% of its records or values, and at least two. For placements and steps to adoption in Annex
 ///   A, the limit is over half, and at least three.
@@ -230,16 +233,13 @@ async fn create_import(
 /// While the import is running, `stage` and `progress` show how far it is; afterwards `result` contains the totals.
 /// `undo` is present once a request to undo the import has been made.
 ///
-/// The server runs at most two imports at a time, and one for each council. After a restart, an unfinished import continues
-/// after a minute.
+/// The server runs at most two imports at a time, and one for each council. After a restart or a crash, an unfinished import
+/// continues after a minute. After a second crash the import fails, because it would probably cause a third.
 ///
 /// Until the import ends, the whole files are in the database table `import_chunks` and in a private folder below
 /// `database.scratch`. SQLite then overwrites them within seconds, unless a long read such as a backup delays it. PostgreSQL
 /// keeps the bytes in its data files and its log until it reuses the space. If the server is killed during an upload, the part
 /// that has arrived stays for a day.
-///
-/// If the server is killed during an import, the next process continues the import after a minute. After a second crash the
-/// import fails, because it would probably cause a third.
 #[op(get "/v1/councils/{council}/imports/{importId}", tag = "Integration")]
 async fn get_import(
     who: Authz<scope::ImportsRead>,
@@ -259,9 +259,9 @@ async fn get_import(
 /// Returns the issues of an import's report, sorted by file and row.
 /// The list grows while the import is running, and is complete when the import has ended.
 ///
-/// A table is still used after the warnings `reviews_implausible`, `leavers_implausible` and `row_too_short`. A list with
-/// `list_stale` is used unless the import has a newer one. After `row_too_short`, the episode counts as open, or the missing
-/// Annex A values as unknown.
+/// A table is still used after the warnings `reviews_implausible`, `leavers_implausible` and `row_too_short`. An Annex A list
+/// with the warning `list_stale` is used unless the import has a newer one. After `row_too_short`, an episode counts as open, and
+/// the values that an Annex A row lacks count as unknown.
 ///
 /// `reviews_implausible` means that the reviews end long before the episodes, or are under a quarter of those expected (two a
 /// year for each episode). In Annex A list 8, it means that over a third of the rows have no review. `column_empty` is reported

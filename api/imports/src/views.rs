@@ -173,7 +173,7 @@ pub struct ImportResultView {
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
     pub events_withdrawn: u32,
-    /// People, facts, decisions and actions that the council's own tables created.
+    /// People, facts, decisions and tasks that the council's own tables created.
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
     pub records_created: u32,
@@ -236,7 +236,7 @@ pub struct ImportSectionView {
     #[schema(example = 0)]
     #[value(section.not_used)]
     pub rows_not_used: u32,
-    /// Columns of the table that this service does not store.
+    /// Columns of the table that this server does not store.
     #[rule(items(0, 100))]
     #[schema(example = json!(["DOB"]))]
     pub columns_not_kept: Vec<String>,

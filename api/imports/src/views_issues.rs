@@ -34,7 +34,7 @@ pub struct ImportIssueView {
     #[schema(example = "DECOM")]
     #[value(issue.field.clone())]
     pub column: Option<String>,
-    /// The rule: a number of the department's validation rules, or a name defined by this service. The guide "Codes" at `/docs/`
+    /// The rule: a number of the department's validation rules, or a name defined by this server. The guide "Codes" at `/docs/`
     /// lists them.
     #[rule(len(1, 50))]
     #[schema(example = "141")]

@@ -183,18 +183,17 @@ async fn exported(
 
 /// Export everything that is held on a child
 ///
-/// For a subject access request: the case with all its records and its part of the minutes, the issued letters, earlier values, and
-/// who read the records, by role. Parts that may be withheld and parts about other people are marked; a member of staff has to check
-/// them before the child or their representative gets the records. `leaveOut` gives a copy without them, and `omit` and `keep`
-/// choose single parts. Legally privileged text is included only for callers who may read it.
+/// Returns the data for a subject access request: the case with all its records and its part of the minutes, the issued letters,
+/// earlier values, and who read the records, by role. Parts that may be withheld and parts about other people are marked; a
+/// member of staff has to check them before the child or their representative gets the records. `leaveOut` gives a copy without
+/// them, and `omit` and `keep` choose single parts. Legally privileged text is included only for callers who may read it.
 ///
-/// Send `Accept: application/zip` to get the files of the child's papers too: the zip file has `records.json`, `records.html` and
-/// a folder for each paper with every version of its file.
+/// Send `Accept: application/zip` to get the files of the child's papers too. The zip file has `records.json`, `records.html` and
+/// every version of each paper's file, in a folder for that paper below `papers/`, `withdrawn/` or `restricted/`. With
+/// `leaveOut=restricted` only `papers/` remains, and with `leaveOut=marked` none of the three does. The generated clients cannot
+/// request the zip file.
 ///
 /// The JSON has more than the document of `exportCasePage`, such as ids, the notes of imports and the facts of decisions.
-///
-/// The zip file has the papers in the folders `papers/`, `withdrawn/` and `restricted/`. With `leaveOut=restricted` only
-/// `papers/` remains, and with `leaveOut=marked` no folder does. The generated clients cannot request the zip file.
 #[op(get "/v1/councils/{council}/cases/{caseId}/export", tag = "Cases")]
 async fn export_case(
     who: Authz<scope::CasesExport>,
@@ -252,9 +251,9 @@ impl Answers for Exported {
 
 /// Export everything that is held on a child, as a page
 ///
-/// Returns what `exportCase` returns as a document for the child or care leaver: why the record is held and their rights, a chronology
-/// in sentences, corrections and letters. An event that several sources have appears once. Without `leaveOut`, `omit` and `keep`
-/// it is the copy for staff, which shows the marks and the id of each part.
+/// Returns the records of `exportCase` as a document for the child or care leaver: why the record is held and their rights, a
+/// chronology in sentences, corrections and letters. An event that several sources have appears once. Without `leaveOut`, `omit`
+/// and `keep` it is the copy for staff, which shows the marks and the id of each part.
 ///
 /// The export includes duplicate cases that were merged into this one. The mark `restricted` also covers the legal advice and
 /// privileged minutes of siblings who were heard together, and copies of withdrawn text.

@@ -142,8 +142,8 @@ fn operations(fact: &KnownFact) -> Operations {
 /// from care events, imports, forms, bookings and decisions. Each has the value that applies with its source, and the
 /// values of the other sources.
 ///
-/// Only facts about the present time in care, plan and placement count, and the latest plan wins. For other facts, the first of
-/// these applies:
+/// Only facts about the present time in care, plan and placement count. If sources disagree about the plan, the latest plan wins.
+/// If they disagree about another fact, the first of these wins:
 ///
 /// 1. A value that was set with `putCaseFact`.
 /// 2. Care events entered through the API, unless an import has a later time in care.
@@ -183,9 +183,9 @@ async fn get_case_fact(
 
 /// Set a fact on a case
 ///
-/// The value overrides those of other sources until the time in care, plan or placement to which the fact belongs has ended.
-/// A later record replaces a null, a no, and the `option`. The council's dictionary defines the available
-/// facts and their types. To change a fact that already has a value, send its `ETag` as `If-Match`.
+/// Sets a value that overrides those of other sources. It applies until the end of the time in care, plan or placement to which
+/// the fact belongs. But if you set null, false or the fact `option`, a later record replaces your value. `listFacts` has the
+/// available facts and their types. To change a fact that already has a value, send its `ETag` as `If-Match`.
 ///
 /// To say that there is none, or that a step has not happened, send `null`, or `[]` for a fact with several values. For a legal
 /// approval or assessment, a date in the future or before the child's birth means the same.
@@ -195,12 +195,12 @@ async fn get_case_fact(
 /// placement's value over the present one. A list of conditions, such as `longTermFosteringConditions`, has no date: set it
 /// again for a later placement.
 ///
-/// If a clause needs a value that is not in the council's code lists, the weekly list has the child under missing data with
+/// If a clause needs a value that is not in the council's code lists, the weekly list shows the child under missing data with
 /// `fact_not_accepted`.
 ///
-/// A rulebook's own fact with `per` can have a date up to four weeks before a new plan, placement or legal status, and still
-/// count for it. This does not apply before a breakdown. If nothing from before a move may count, give the fact `type: boolean`
-/// in the rulebook.
+/// A rulebook can define its own fact with `per`, such as a meeting for each placement. Its date can be up to four weeks before a
+/// new plan, placement or legal status, and still count for the new one, unless it is before a breakdown. If nothing from before
+/// a move may count, give the fact `type: boolean` in the rulebook.
 #[op(put "/v1/councils/{council}/cases/{caseId}/facts/{fact}", tag = "Care history", also(409))]
 async fn put_case_fact(
     who: Authz<scope::CasesWrite>,

@@ -11,7 +11,7 @@ pub struct TimelineEntry {
     pub kind: TimelineKind,
     /// Id of the record that the entry is about.
     pub subject_id: AnyId,
-    /// Code that depends on the kind: the kind of care event, the request type, the outcome or the action.
+    /// Code that depends on the kind: the kind of care event, the request type, the outcome or the task.
     pub code: String,
     /// Last day, or due date.
     pub until: Option<NaiveDate>,
@@ -31,7 +31,7 @@ pub enum TimelineEntryKind {
     Booking,
     /// A decision.
     Decision,
-    /// A follow-up of a decision or a sitting, on the day it was completed or is due.
+    /// A task from a decision or a sitting, on the day it was completed or is due.
     FollowUp,
     /// An import that changed the case.
     Import,

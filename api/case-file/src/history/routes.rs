@@ -139,7 +139,7 @@ pub struct TimelineEntryView {
     pub kind: TimelineEntryKind,
     /// Id of the record that the entry is about.
     pub subject_id: Uuid,
-    /// Code that depends on the kind: the kind of care event, the request type, the outcome or the action.
+    /// Code that depends on the kind: the kind of care event, the request type, the outcome or the task.
     #[rule(len(1, 80))]
     #[schema(example = "review")]
     pub code: String,
@@ -202,7 +202,7 @@ async fn get_case_as_of(
 
 /// Get a case's timeline
 ///
-/// Returns care events, bookings, decisions, follow-ups and imports, in date order.
+/// Returns care events, bookings, decisions, tasks and imports, in date order.
 #[op(get "/v1/councils/{council}/cases/{caseId}/timeline", tag = "Cases")]
 async fn get_case_timeline(
     who: Authz<scope::CasesRead>,

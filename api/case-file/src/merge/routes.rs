@@ -125,19 +125,20 @@ impl From<Outcome> for CaseMergeView {
 
 /// Merge two cases of one child
 ///
-/// The records of the duplicate move to the remaining case, except those that it already has. Its empty details are filled, and
-/// the duplicate's references and ids in other systems find it from now on. It is restricted if either case was, and open if
-/// either was. The duplicate is closed, has `mergedIntoId`, and refuses changes and new records with 409 `case_merged`.
-/// Repeating the request changes nothing and returns the same merge. A 409 has the code `birth_differs` if the dates of birth
-/// differ without `confirm`, `booked_twice` if a panel has already sat on both cases for the same request, or `case_merged` if
-/// the duplicate was merged into a third case.
+/// Moves the records of the duplicate to the remaining case, except those that it already has, and fills that case's empty
+/// details. The duplicate's references and ids in other systems then find the remaining case. That case is restricted if either
+/// case was, and open if either was. Access that was granted to a person carries over only if it was to a restricted case. An
+/// exclusion or a hold on either case covers both. A double booking is deferred, and a double task is cancelled. Minutes and
+/// issued letters keep their text. The longer retention period applies, but the duplicate's reason for closure is ignored.
 ///
-/// After a merge, the longer retention period applies, but the duplicate's reason for closure is ignored. To correct the
-/// duplicate's records, undo the merge. A hold on either case covers both.
+/// The duplicate is closed, has `mergedIntoId`, and is in no weekly list, report or national export. It refuses changes and new
+/// records with 409 `case_merged`, so undo the merge to correct its records.
 ///
-/// An exclusion or a hold on either case covers both. Access that was granted to a person carries over only if it was to a
-/// restricted case. A double booking is deferred, and a double task is cancelled. After `booked_twice`, withdraw one of the two
-/// bookings. Minutes and issued letters keep their text. The duplicate is in no weekly list, report or national export.
+/// Repeating the request changes nothing and returns the same merge. A 409 has one of these codes:
+///
+/// - `birth_differs`: the dates of birth differ, and you did not send `confirm`.
+/// - `booked_twice`: a panel has already sat on both cases for the same request. Withdraw one of the two bookings.
+/// - `case_merged`: the duplicate was merged into a third case.
 ///
 /// While imported files still have both references, the duplicate's rows are not used, and no import closes the child's case
 /// before they are 18.
@@ -181,21 +182,23 @@ fn name(stem: &str, id: Option<Uuid>, key: Option<ExternalRef>) -> Result<Name, 
 
 /// Undo the merge of a duplicate
 ///
-/// The duplicate gets its records, references, ids in other systems and status back. Records that were created since stay with
-/// the remaining case, unless they belong to a booking, a decision or a follow-up that goes back. Both cases keep any restriction
-/// and all exclusions. A 409 has the code `not_merged`; `later_merge` if a later merge must be undone first; `decided_since` if
-/// a booking of the duplicate was decided since; or `changed_since` or `already_used` if a record or an id cannot go back.
+/// The duplicate gets its records, references, ids in other systems and status back. Records that were created since the merge
+/// stay with the remaining case, unless they belong to a booking, a decision or a task that goes back. Both cases keep any
+/// restriction and all exclusions. Facts get their earlier values. Details that the merge copied to the remaining case are
+/// emptied, unless they were changed since.
 ///
-/// After `decided_since`, withdraw that decision. After `already_used`, remove the external id from the case that has it now.
-/// After `changed_since`, change the edited record back.
+/// A 409 has one of these codes:
 ///
-/// Facts get their earlier values. Details that the merge copied to the remaining case are emptied, unless they were changed
-/// since.
+/// - `not_merged`: the case is not a merged duplicate.
+/// - `later_merge`: undo the later merge first.
+/// - `decided_since`: a booking of the duplicate was decided after the merge. Withdraw that decision.
+/// - `changed_since`: a record was edited after the merge. Change it back.
+/// - `already_used`: another case now has one of the duplicate's external ids. Remove the id from that case.
 ///
-/// Each case's history and export then omit the other child's records, but the audit log keeps them. To remove those records,
-/// request a redaction on the case of the child whom they are about: on the other case, it removes only that case's copy. A
-/// pending redaction on either case must be decided first. If a user edited the merged case, a hold on that case also stops
-/// removals on the other.
+/// After the undo, each case's history and export omit the other child's records, but the audit log keeps them. To remove those
+/// records, request a redaction on the case of the child whom they are about: on the other case, it removes only that case's
+/// copy. A pending redaction on either case must be decided first. If a user edited the merged case, a hold on that case also
+/// stops removals on the other.
 #[op(post "/v1/councils/{council}/cases/{caseId}/merge-undo", tag = "Cases", also(409))]
 async fn undo_case_merge(
     who: Authz<scope::CasesWrite>,

@@ -25,13 +25,13 @@ pub(crate) async fn also<T: Scope>(who: &Authz<impl Scope>) -> Reply<Option<Coun
 
 /// Get a case with its records
 ///
-/// Returns the case with its facts, care events, bookings, decisions, open tasks, findings of drift, reports, tracker entries
-/// and forms, and what the council's rules say about its route, plan and tracking, for a screen about one child. Each list has
-/// the entries of the operation that it names, at most 200.
+/// Returns the data for a screen about one child: the case with its facts, care events, bookings, decisions, open tasks,
+/// findings, exception reports, tracker entries and forms. It also has what the council's rules say about the child's route, plan
+/// and tracking. Each list has at most 200 entries, and names the operation that returns them all.
 ///
-/// A time in care ends when the child leaves care. A placement ends with a change of carer (an episode whose `start` is `P` or
-/// `B`). A temporary stay, such as in hospital, ends it only if the records show a breakdown or another home. A breakdown ends
-/// the match too, but not the plan.
+/// The rules read the child's present time in care, placement and plan. A time in care ends when the child leaves care. A
+/// placement ends with a change of carer (an episode whose `start` is `P` or `B`). A temporary stay, such as in hospital, ends
+/// the placement only if the records show a breakdown or another home. A breakdown ends the match too, but not the plan.
 ///
 /// A plan ends with a plan for another option, on its `endedOn`, or when the decision for adoption is reversed. Adoption, early
 /// permanence and fostering for adoption count as one plan. The latest plan wins, whatever its source. `permanencePlanOn` is

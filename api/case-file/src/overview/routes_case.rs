@@ -18,11 +18,14 @@ pub fn configure(routes: &mut Routes) {
 ///
 /// Returns the current state of the case and how long it must be kept. The `ETag` changes with either.
 ///
-/// For `retention`, an adoption order's day is the latest end of an episode with `E11` or `E12`, or the fact `adoptionOrderOn`.
-/// A death is an episode that ends with `E2`, with no later care event.
+/// `retention` depends on whether the child was adopted or has died. The day of an adoption order is the latest end of an episode
+/// with `E11` or `E12`, or the fact `adoptionOrderOn`. A death is an episode that ends with `E2`, with no later care event.
 ///
-/// Three things show an adoption without its day: a care event `adoption`, whose date is that of the council's decision; an
-/// order dated before the birth; and a reason for closure such as "Adopted", unless the last episode ended for another reason.
+/// A child counts as adopted on an unknown day if the case has one of these:
+///
+/// - A care event `adoption`. Its date is that of the council's decision, not of the order.
+/// - An adoption order that is dated before the birth.
+/// - A reason for closure such as "Adopted", unless the last episode ended for another reason.
 ///
 /// Withdrawn records do not count. Nor does an earlier adoption in `previous_permanence`, because another agency keeps that
 /// record.

@@ -60,8 +60,8 @@ impl Answers for PackFile {
 /// their name.
 ///
 /// A paper is too large for the pack if it has over 2,000 pages, or if reading it needs over 256 MiB or 20 seconds of processor
-/// time. A server builds two packs at a time, in `database.scratch`. After two minutes of waiting, or if that folder cannot be
-/// written, the response is 503.
+/// time. A server builds two packs at a time, in the folder `database.scratch`. The response is 503 if a request has waited two
+/// minutes for its turn, or if that folder cannot be written.
 ///
 /// A PDF file that is only protected from changes or printing is included. A damaged picture inside a PDF file is not detected.
 /// A paper keeps its notes, web links and the answers in its form fields, and loses scripts, attachments and bookmarks. A

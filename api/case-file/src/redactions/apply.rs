@@ -86,7 +86,7 @@ pub(super) async fn log(
         None => Ok(()),
         Some(seq) => {
             let message = format!(
-                "Event {seq} of the audit log was altered outside the service, and a redaction would hide that."
+                "Event {seq} of the audit log was altered outside the server, and a redaction would hide that."
             );
             Err(ServiceError::conflict_at("", "chain_broken", message))
         }

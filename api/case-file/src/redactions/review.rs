@@ -43,7 +43,7 @@ impl fmt::Display for Doubt {
         match self {
             Self::Stranger => write!(
                 out,
-                "the checkpoints show events that the audit trail lacks, and this database has never used their folder, so it may be an old or a wrong database"
+                "the checkpoints show events that the audit log lacks, and this database has never used their folder, so it may be an old or a wrong database"
             ),
             Self::NoLog => write!(
                 out,

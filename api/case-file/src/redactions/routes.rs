@@ -35,25 +35,27 @@ pub struct ListRedactions {
     pub case_id: Option<Uuid>,
 }
 
-/// Ask for the removal of data
+/// Request a redaction
 ///
-/// Returns a preview, and removes nothing until a second person approves with `decideRedaction`. The scope `case` is the
-/// disposal of a closed case with its merged duplicates. A 409 has the code `on_hold`, `still_retained`, `case_open`,
-/// `case_merged`, `already_pending` or `import_running`; `not_withdrawn` for a decision or a booking that still counts; or
-/// `in_use` for a text in the case's current reference.
+/// Asks for data to be removed for good, and returns a preview. Nothing is removed until a second person approves with
+/// `decideRedaction`.
 ///
-/// The scope `person` erases a person with their earlier values and calendars. While another record names them, the 409 has
-/// the code `still_named` and lists the kinds of record.
+/// The scope says what is removed:
 ///
-/// The scope `text` puts `[removed]` in place of the words, and searches codes only in forms and the facts of decisions. The
-/// scopes `record` and `earlier_versions` both remove quotations of the removed text from letters, minutes and decisions.
+/// - `case` disposes of a closed case with its merged duplicates.
+/// - `person` erases a person with their earlier values, calendars and ids in other systems. A name or reference that now belongs
+///   to another person does not prevent this. Other users' changes wait while the server searches for the name, so on a large
+///   database erase people outside working hours.
+/// - `text` puts `[removed]` in place of the words. It searches codes only in forms and in the facts of decisions.
+/// - `record` and `earlier_versions` both also remove quotations of the removed text from letters, minutes and decisions.
 ///
-/// The scope `person` also deletes the person's ids in other systems. A name or reference that now belongs to another person
-/// does not prevent the erasure. Other users' changes wait while the server searches for the name, so on a large database erase
-/// people outside working hours.
+/// A 409 has one of these codes:
 ///
-/// A 409 with the code `chain_broken` means that the audit log fails verification, and the redaction would hide the altered
-/// event.
+/// - `on_hold`, `still_retained`, `case_open`, `case_merged`, `already_pending` or `import_running`.
+/// - `not_withdrawn`: the decision or booking still counts.
+/// - `in_use`: the text is in the case's current reference.
+/// - `still_named`: other records name the person. The response lists their kinds.
+/// - `chain_broken`: the audit log fails verification, and the redaction would hide the altered event.
 #[op(
     post "/v1/councils/{council}/redactions",
     tag = "Audit",
@@ -171,10 +173,10 @@ async fn get_redaction(
 
 /// Approve or reject a redaction
 ///
-/// An approval removes the data from the records, their history and every copy, in one transaction, and cannot be undone. No
-/// hash of the audit log changes. It must come from another person than the request, or the 409 has the code `same_person`.
-/// The checks of `createRedaction` apply again, and `preview_changed` means that it would remove more than the preview of the
-/// request had. Anyone with the permission can reject. Repeating a decision changes nothing.
+/// An approval removes the data from the records, their history and every copy, in one transaction, and cannot be undone. No hash
+/// of the audit log changes. The person who requested the redaction cannot approve it (409 with `same_person`). The checks of
+/// `createRedaction` apply again, and `preview_changed` means that more would be removed than the preview showed. Anyone with the
+/// permission can reject. Repeating a decision changes nothing.
 ///
 /// Afterwards, imports and syncs leave out a removed care event, task, past decision, fact, text or synced name. A care event
 /// stays out even under another id or from another source, unless it has a new note.

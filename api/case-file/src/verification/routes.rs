@@ -21,14 +21,14 @@ pub fn configure(routes: &mut Routes) {
 /// What is verified.
 #[dto(query)]
 pub struct VerifyAuditChain {
-    /// Hash of a checkpoint that must be in the chain, such as an earlier `headHash`.
+    /// Hash of a checkpoint that must be in the audit log, such as an earlier `headHash`.
     #[rule(len(64, 64))]
     #[schema(example = "2c26b46b68ffc68ff99b453c1d30413413422d706483bfa0f98a5e886266e7ae")]
     pub checkpoint_hash: Option<String>,
-    /// Position of that checkpoint. Without it the whole chain is searched for the hash.
+    /// Position of that checkpoint. Without it the whole audit log is searched for the hash.
     #[schema(minimum = 1, example = 4711)]
     pub checkpoint_seq: Option<i64>,
-    /// Leave out the events before that checkpoint. If it is not in the chain, all are verified.
+    /// Leave out the events before that checkpoint. If it is not in the audit log, all are verified.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub from_checkpoint: bool,
@@ -38,14 +38,14 @@ pub struct VerifyAuditChain {
     pub compare_records: bool,
 }
 
-/// What the chain has in the place of a checkpoint.
+/// What the audit log has in the place of a checkpoint.
 #[dto(code)]
 pub enum CheckpointStatus {
     /// Its event.
     Matches,
-    /// Another event, or none: the chain was written again.
+    /// Another event, or none: the audit log was written again.
     Differs,
-    /// The chain ends before it: events were removed, or the database was restored and has had no change since.
+    /// The audit log ends before it: events were removed, or the database was restored and has had no change since.
     BeyondEnd,
     /// The gap before an event of the type `recovery`: a restore or a failover has lost its event.
     LostInRecovery,
@@ -65,13 +65,13 @@ pub struct RowDifference {
     pub fault: RowFault,
 }
 
-/// Result of verifying a hash chain.
+/// Result of verifying the audit log.
 #[dto]
 pub struct AuditChainView {
-    /// Whether no event is missing or altered. Also false if a checkpoint was sent and is not in the chain, or if records were
-    /// compared and one differs.
+    /// Whether no event is missing or altered. Also false if a checkpoint was sent and is not in the audit log, or if records
+    /// were compared and one differs.
     pub intact: bool,
-    /// Number of valid events from the start of the chain, or from the checkpoint with `fromCheckpoint`.
+    /// Number of valid events from the start of the audit log, or from the checkpoint with `fromCheckpoint`.
     #[schema(minimum = 0, example = 4711)]
     pub good_count: i64,
     /// Position of the first missing or altered event; null if there is none.
@@ -95,7 +95,7 @@ pub struct AuditChainView {
     pub redacted_count: i64,
     /// Result for `checkpointHash`; null without it.
     pub checkpoint_status: Option<CheckpointStatus>,
-    /// Number of records that were compared; null without `compareRecords`, or if the chain is broken.
+    /// Number of records that were compared; null without `compareRecords`, or if the audit log is broken.
     #[schema(minimum = 0, example = 1250)]
     pub compared_count: Option<u64>,
     /// Number of records whose privileged text or issued letter was not compared, because an older version stored it without a
@@ -107,12 +107,11 @@ pub struct AuditChainView {
     pub differences: Vec<RowDifference>,
 }
 
-/// Verify the audit chain
+/// Verify the audit log
 ///
-/// Recomputes every hash of the council's chain.
-/// If an event was altered outside the service, the first event that does not match is reported.
-/// A chain that was cut or written again is found only with a checkpoint: keep `headSeq` and `headHash` elsewhere, and send them
-/// the next time. With `fromCheckpoint` only the events since then are read.
+/// Recomputes every hash of the council's audit log. If an event was altered outside the server, the first event that does not
+/// match is reported. To detect a log that was cut short or rewritten, you need a checkpoint: keep `headSeq` and `headHash`
+/// elsewhere, and send them the next time. With `fromCheckpoint` only the events since then are read.
 #[op(get "/v1/councils/{council}/audit-chain", tag = "Audit")]
 async fn verify_audit_chain(
     who: Authz<scope::AuditRead>,

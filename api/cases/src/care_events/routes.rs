@@ -126,8 +126,8 @@ impl Clearable for CareEventUpdate {
 /// Two sources can have the same event. Episodes with the same codes count once if they begin at most seven days apart, unless
 /// one ended before the other began.
 ///
-/// When a sync sends an event that a user has already entered, it takes over the user's record. Otherwise both records stay,
-/// and one has `counts: false`. A sync's record counts before a user's, and a user's before a return's.
+/// When a sync sends an event that a user has already entered, it takes over the user's record. For other pairs of sources, both
+/// records stay, and one has `counts: false`: a sync's record wins over a user's, and a user's over that of an imported return.
 #[op(get "/v1/councils/{council}/cases/{caseId}/care-events", tag = "Care history")]
 async fn list_care_events(
     who: Authz<scope::CasesRead>,
@@ -155,13 +155,13 @@ impl Scope for RecordsEvents {
 
 /// Record a care event
 ///
-/// The kind determines which dates and which fields of `details` are required or allowed. All errors are returned
-/// together. Two reviews within a week, or two meetings or episodes of one day, count once. An event that does not fit the others
-/// is stored, with `warnings`. To send whole histories, use `syncCases`.
-/// An independent reviewing officer can record a `review` without the permission.
+/// Adds an entry to the child's care history, such as an episode, a review or a plan. The kind determines which dates and which
+/// fields of `details` are required or allowed. All errors are returned together. Two reviews within a week, or two meetings or
+/// episodes of one day, count once. An event that does not fit the others is stored, with `warnings`. To send whole histories,
+/// use `syncCases`. An independent reviewing officer can record a `review` without the permission.
 ///
-/// Staff can take over a child's records by entering a later episode or review. They can take over from files at any time, and
-/// from a sync once it has paused for over three days.
+/// If staff enter an episode or a review that is later than the imported ones, their entries take over as the source of the
+/// child's records. For a synced child, this happens only once the sync has paused for over three days.
 ///
 /// A plan counts for a time in care if it is dated up to six months before the admission. Episodes that overlap are one time in
 /// care, unless an admission follows six months without a record. Of two episodes with the same first day, the longer counts. A

@@ -84,15 +84,16 @@ pub struct ComparisonAgainst {
 /// A caseload is compared page by page (`cursor`, `limit`) and requires the permission `exceptions.read`; without it the response
 /// is 403.
 ///
-/// With `against.draft`, the field `draft` of the response shows what a changed rulebook would do to the weekly list: the
-/// children who join or leave it, moved dates, missing facts, and clauses that apply to no child. It has no pages.
-/// A draft can read any record of a child, so it covers only the cases for which the caller also has `cases.read`, `panel.read`
-/// and `forms.read`, and a read of each is recorded. A draft that is faulty, too large or too slow returns 422.
+/// To try a changed rulebook, send the file from `permanence rulebook build` as `against.draft`, with `caseload: true`. The field
+/// `draft` of the response then shows what it would do to the weekly list: the children who join or leave it, moved dates,
+/// missing facts, and clauses that apply to no child. It has no pages. A draft can read any record of a child, so it covers only
+/// the cases for which the caller also has `cases.read`, `panel.read` and `forms.read`, and a read of each is recorded. A draft
+/// that is faulty, too large or too slow returns 422.
 ///
 /// A draft that is larger than `server.body_limit` returns 413. `draft_too_large` means that the draft has over 100,000 values,
 /// 64 levels or 100 editions, or that one edition has over 2,000 clauses, 1,000 rules, or periods that add up to over 20,000
 /// working days. `draft_too_slow` means that it took over 10 seconds, plus 5 milliseconds for each child. All drafts share one
-/// processor. Send the file from `permanence rulebook build` as `against.draft`, with `caseload: true`.
+/// processor.
 #[op(
     post "/v1/councils/{council}/comparisons",
     tag = "Policy",
@@ -170,7 +171,7 @@ impl ComparisonRequest {
         if capabilities.is_empty() {
             capabilities = usual.to_vec();
         } else if self.facts.is_none() && !capabilities.iter().all(|it| usual.contains(it)) {
-            let message = "A caseload can only be compared on exceptions and checkpoints.";
+            let message = "A caseload can only be compared on `exceptions` and `checkpoints`.";
             return Err(ServiceError::invalid("/capabilities", "not_of_a_caseload", message));
         }
         Ok(Two {

@@ -114,13 +114,13 @@ async fn list_exception_reports(
 
 /// Create an exception report
 ///
-/// Creates a report about a current drift finding on the case. The report stores a copy of the finding with its clauses
-/// and policy edition. The response lists the roles that have to sign under the council's policy.
+/// Creates a report about a current finding on the case, to explain the delay. The report stores a copy of the finding with its
+/// clauses and policy edition. The response lists the roles that have to sign under the council's policy.
 ///
 /// To accept a delay, send `acceptedUntil`. That needs no signature and no booking. A later report on the same finding without
-/// `acceptedUntil` ends the accepted delay. Accepting one slow step, such as a long wait for a match, also accepts the child's
-/// whole wait, and the reverse. If you accept a plan that is late under the policy, the child returns to the weekly list once
-/// the plan is late under the law too.
+/// `acceptedUntil` ends the accepted delay. Accepting a finding on one slow step, such as a long wait for a match, also accepts
+/// the finding on the child's whole wait for a permanent home, and the reverse. If you accept a plan that is late under the
+/// policy, the child returns to the weekly list once the plan is late under the law too.
 #[op(post "/v1/councils/{council}/cases/{caseId}/exception-reports", tag = "Drift", also(409, 503))]
 async fn create_exception_report(
     who: Authz<scope::ExceptionsWrite>,
@@ -180,9 +180,8 @@ async fn get_exception_report(
 ///
 /// Sign for a post that you hold. A `panel_administrator` or an `integration_client` can record the signature of another person,
 /// with their `name`. Other callers get 422 with `post_not_held`; without strict mode it is only a warning. One person's
-/// signatures never count for two posts, so a child's social worker cannot sign off their own report.
-///
-/// The child's social worker can sign only as the social worker.
+/// signatures never count for two posts, and the child's social worker can sign only as the social worker, so they cannot sign
+/// off their own report.
 ///
 /// If no rule of the policy says who must sign, the report stores signatures but is never signed off: its status stays
 /// `no_signature_rule`.

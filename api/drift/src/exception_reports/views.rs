@@ -62,12 +62,12 @@ pub struct ExceptionReportView {
     #[schema(example = "1")]
     #[value(report.judged_by.edition.clone())]
     pub edition: String,
-    /// Id of the council's plugin.
+    /// Id of the council's rulebook or plugin.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
     #[value(report.judged_by.plugin_id.clone())]
     pub plugin: String,
-    /// SHA-256 of the plugin.
+    /// SHA-256 of the rulebook or plugin.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     #[value(report.judged_by.plugin_digest.clone())]

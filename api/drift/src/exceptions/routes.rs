@@ -191,17 +191,16 @@ impl ExceptionSummary {
     }
 }
 
-/// List drift findings
+/// List findings
 ///
 /// Returns the findings of the law and of the council's policy within the caller's scope, for open cases and for closed ones
 /// whose child is still in care. Each has the child, the clauses, the start and end of the time limit, the responsible role, its
-/// certainty, and the report on it if there is one. `listOverdueChildren` has one row for each child who needs action.
+/// certainty, and the exception report on it if there is one. `listOverdueChildren` has one row for each child who needs action.
 ///
-/// Findings are computed from the current records and the policy edition of the requested date; nothing is stored.
-/// With `caseId` the case may also be closed. A page can be shorter than the limit, or empty, and still have a next
-/// page.
+/// Findings are computed from the current records and the policy edition of the requested date; nothing is stored. With `caseId`
+/// you get the findings of any closed case too. A page can be shorter than the limit, or empty, and still have a next page.
 ///
-/// Findings on the limits of good practice, such as a long wait, are not returned here and create no task.
+/// Warnings of a long wait, which rest on good practice and not on a deadline, are not returned here and create no task.
 /// `listOverdueChildren` has them in the list `waiting_longest`.
 #[op(get "/v1/councils/{council}/exceptions", tag = "Drift", also(422, 503))]
 async fn list_exceptions(
@@ -261,16 +260,18 @@ async fn get_exception_summary(
 
 /// List the due dates of a case
 ///
-/// Returns the answers of the policy's clauses on reviews, plans, assessments and meetings as of a day: due dates with
-/// their status under `results.byClause`, and a finding for each overdue one.
+/// Returns the child's due dates for reviews, plans, assessments and meetings as of a day. Those of the policy are under
+/// `results.byClause` with their status, and each overdue one has a finding.
 ///
 /// The law's results are under `statute`. A due date on a weekend or bank holiday has `dueOnNonWorkingDay: true`.
 ///
-/// A legal duty that no import shows, such as approving a placement with a parent, has the status `not_known` until you set one
-/// of its facts. Its result names the required conditions and the missing ones. Missing conditions are a finding on every
-/// decision about the child, and reach the weekly list once the placement has begun or care has ended. After a late approval,
-/// the finding leaves the weekly list, but this operation still shows that the approval was late. A carer's temporary approval
-/// counts for a placement that began up to four weeks after it.
+/// Imports do not show some legal duties, such as approving a placement with a parent. Such a duty has the status `not_known`
+/// until you set one of its facts. Its result names the conditions that the law requires, and those that are missing. Missing
+/// conditions are a finding on every decision about the child, and reach the weekly list once the placement has begun or care has
+/// ended.
+///
+/// After a late approval, the finding leaves the weekly list, but this operation still shows that the approval was late. A
+/// carer's temporary approval counts for a placement that began up to four weeks after it.
 #[op(get "/v1/councils/{council}/cases/{caseId}/checkpoints", tag = "Drift", also(422, 503))]
 async fn list_checkpoints(
     who: Authz<scope::ExceptionsRead>,

@@ -49,7 +49,8 @@ pub struct ListOverdueChildren {
     #[serde(default)]
     #[schema(example = false)]
     pub fill_in: bool,
-    /// Whether to return the weekly page for the head of service, in place of a page of a list. The response is then always HTML.
+    /// Whether to return the printable weekly list for the head of service, in place of a page of a list. The response is then
+    /// always HTML.
     #[serde(default)]
     #[schema(example = false)]
     pub page_one: bool,
@@ -57,18 +58,19 @@ pub struct ListOverdueChildren {
     pub names: Option<NameStyle>,
 }
 
-/// List overdue children
+/// Get the weekly list
 ///
-/// Returns one row for each child within the caller's scope who needs action, with the reason, its clauses, the days
-/// overdue, the next step and its owner. A matter that both the law and the policy raise appears once.
+/// Returns one row for each overdue child within the caller's scope, with the finding, its clauses, the days overdue, the next
+/// step and its owner. A finding that both the law and the policy raise appears once.
 ///
 /// Legal duties come first, then the council's policy. Within each, the child for whom the delay is the largest part of
 /// their life comes first. The list `due_soon` is in the order of due dates, `accepted` in that of review dates.
 ///
-/// The list `tracker` has every child in care with their stage, and `waiting_longest` those with a warning of drift.
+/// The list `tracker` has every child in care with their stage. `waiting_longest` has those who have waited too long, and begins
+/// with the longest wait as a share of the child's life.
 ///
 /// Each page has a `summary` with the counts of the lists, the missing facts and the last day of the data. New and resolved
-/// matters are counted only if the list is compared with an earlier day: see `since`.
+/// findings are counted only if the list is compared with an earlier day: see `since`.
 ///
 /// With `fillIn` the response is always CSV and has no pages: one row for each child and missing fact, with the columns
 /// `reference`, `fact`, `label`, `expectedForm` and an empty `value`. `createImport` reads that file once it is filled in.
@@ -76,13 +78,13 @@ pub struct ListOverdueChildren {
 /// `since` compares with the records as they were on that day, so a review held in May and entered in June is resolved in June.
 /// If the server had no records then, or `asOf` is in the past, the earlier list is calculated from today's records.
 ///
-/// `due_soon` also has due dates of the past four weeks if the data is too old to show whether they were met. In
-/// `waiting_longest`, the longest wait as a share of life comes first.
+/// `due_soon` also has due dates of the past four weeks if the data is too old to show whether they were met.
 ///
 /// `nextStep` changes as staff report a delay, sign the report and book the child. The social worker owns the row of a
 /// restricted case. Siblings are linked by the fact `siblingGroupId`, a joint booking or a care event `sibling`.
 ///
-/// A child who was only in older files moves to the list `not_in_files`, except in these situations:
+/// A child who was in earlier imports, but is not in the newest files, moves to the list `not_in_files`, except in these
+/// situations:
 ///
 /// - The child is synced, or a user created the case or added a later record.
 /// - The child has short breaks, or one of their rows was refused.

@@ -227,9 +227,9 @@ async fn list_webhooks(
 /// no content. Deliveries are signed as in Standard Webhooks; `signingKey` is the key, and is returned only once. A delivery
 /// that fails is repeated for several days.
 ///
-/// The webhook has the access of the caller who last set its address. A redirect counts as a failed delivery. A 410 disables
-/// the webhook until you resume it with `updateWebhook`. `Retry-After` is respected. A failing address gets at most one attempt
-/// a second, and later one in five minutes.
+/// The webhook has the access of the caller who last set its address. A redirect counts as a failed delivery. If the receiver
+/// answers 410, the webhook is disabled until you resume it with `updateWebhook`. The server respects the receiver's
+/// `Retry-After`. A failing address gets at most one attempt a second, and later one in five minutes.
 #[op(post "/v1/councils/{council}/webhooks", tag = "Integration")]
 async fn create_webhook(
     who: Authz<scope::WebhooksManage>,

@@ -97,7 +97,7 @@ fn operations(delivery: &Delivery) -> Operations {
 /// Returns the events that were sent, latest first. Those that were delivered are kept for 30 days; events that still wait for
 /// their first attempt are not listed.
 ///
-/// With the id `00000000-0000-7000-8000-000000000001` it returns the same as `listMailDeliveries`.
+/// With the webhook id `00000000-0000-7000-8000-000000000001` it returns the same as `listMailDeliveries`.
 ///
 /// The cause `certificate` means that the receiver's certificate has expired, is for another name, or comes from an authority
 /// that is not installed on the server. `tls` can mean that the port has no TLS. The server's log has each failure as `webhook
@@ -117,12 +117,12 @@ async fn list_webhook_deliveries(
 /// Returns the council's e-mails of the last 30 days and those that wait, latest first. Each has its kind in `eventType` and its
 /// recipient in `personId`, but no text or address.
 ///
-/// A message that expires while it waits is `withheld`. If a case is removed from the agenda, its unsent notices are cancelled
+/// A message that expires while it waits is `withheld`. If a booking is removed from the agenda, its unsent notices are cancelled
 /// until it is put back.
 ///
-/// Mail for the chair goes to the chair on the attendance list, or else to the post that is to chair that sitting, or else to
-/// the other chairs. A family finder or supervising social worker whom the case does not name gets mail only if no one else
-/// holds that post. They get no reminders of tasks, because they could not open them.
+/// Mail for the chair goes to the chair on the attendance list, or else to the post that is to chair that sitting, or else to the
+/// other chairs. If a case names no family finder or supervising social worker, mail for that post is sent only if exactly one
+/// person holds it. That person gets no reminders of the case's tasks, because they could not open them.
 ///
 /// With several servers, only one sends at a time. After a crash, the last message can arrive twice, with the same
 /// `Message-ID`. After a restore, unexpired messages since the backup are sent again.

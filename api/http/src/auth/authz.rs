@@ -228,7 +228,7 @@ pub(super) fn held(principal: &Principal, right: Right) -> Result<Reach, Problem
         tracing::info!(target: LOG_TARGET, issuer, claim, "no role of the caller is mapped");
         return Err(Problem::new(
             ProblemCode::Forbidden,
-            "Your token is valid, but it gives you no role in this service. Ask your administrator to assign one.",
+            "Your token is valid, but it gives you no role on this server. Ask your administrator to assign one.",
         ));
     }
     if reach.is_none() {

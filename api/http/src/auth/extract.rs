@@ -34,7 +34,7 @@ pub use super::authz::Authz;
 
 /// Description of a council whose plugin was rejected at the start.
 const NOT_LOADED: &str =
-    "The plugin of this council could not be loaded. The service's log contains the reason.";
+    "This council's rulebook or plugin could not be loaded. The server's log contains the reason.";
 
 /// A caller with this permission, for paths without a council.
 pub struct Permitted<S> {

@@ -39,10 +39,10 @@ checks! {
     Key = "key", "The token's issuer has no matching key for this algorithm.";
     Signature = "signature", "The token's signature is wrong.";
     Expiry = "expiry", "The token has expired, or it does not say when it expires.";
-    NotBefore = "not_before", "The token is not valid yet: the clocks of its issuer and of this service differ.";
+    NotBefore = "not_before", "The token is not valid yet: the clocks of its issuer and of this server differ.";
     Audience = "audience", "The token was issued for a different audience.";
     Tenant = "tenant", "The token belongs to a different tenant.";
-    Scope = "scope", "The token does not have the scope that this service requires.";
+    Scope = "scope", "The token does not have the scope that this server requires.";
     ClientKey = "client_key", "The token is bound to a key of the client, which is not supported.";
     Subject = "subject", "The token does not identify the caller.";
     Overage = "overage", "You are in too many groups for the token to list, so your roles or teams are not known. \

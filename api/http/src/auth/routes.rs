@@ -63,8 +63,8 @@ pub struct Me {
 
 /// Get the caller
 ///
-/// Returns the caller's id, councils, roles, teams and permissions, as this service reads them from the access token.
-/// The API description names the permission of every operation, so a client can hide what the caller may not do.
+/// Returns the caller's id, councils, roles, teams and permissions, as this server reads them from the access token. The API
+/// description names the permission of every operation, so a client can hide what the caller may not do.
 #[op(get "/v1/me", tag = "Councils")]
 async fn get_me(who: Permitted<scope::PolicyRead>) -> Reply<Json<Me>> {
     Ok(Json(Me::from(&*who)))

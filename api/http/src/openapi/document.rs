@@ -28,9 +28,9 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - The `x-status` of an operation is `stable` or `deprecated`. A deprecated operation keeps working; its description and the header `Successor-Operation` name the one to use instead.\n\
      - Begin with the core operations, which have `x-core`. `/openapi-core.json` describes only these. Generate a new client from `/openapi-grouped.json`.\n\n\
      Some records have more than one name:\n\n\
-     - A *follow-up* is an action, a letter, a record, a distribution or a notice. A *task* is a follow-up with its child, under the same id. `listTasks` and `completeTask` work for every kind.\n\
+     - A *task* is an action, a letter, a record, a distribution or a notice. Names in the API also call it a *follow-up*: `getFollowUp` returns its record, and `getTask` adds the child, under the same id. `listTasks` and `completeTask` work for every kind.\n\
      - *Paperwork* and *papers* are the same. `submitPaperwork` submits one paper.\n\
-     - An *exception* is a finding that a child is overdue, which is *drift*. Begin with `listOverdueChildren`, which has one row for each child.\n\
+     - An *exception* is a *finding* that a child is overdue, which is *drift*. Begin with the *weekly list*, `listOverdueChildren`, which has one row for each child.\n\
      - `approveSittingMinutes` approves minutes that are written here. `approveMinutes` is for minutes that are kept in another system.\n\
      - `why` and `reason` both explain a change. Patches of cases, care events, forms and tracker entries have `why`; other requests have `reason`.\n\
      - An extract of the Standard Safeguarding Dataset has the import kind `ssd`. The kind `ssda903` is for the statutory return, but reads such extracts too.\n\
@@ -38,7 +38,7 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - Name a member of staff by their `reference`, which is the `sub` claim of their token. `socialWorker`, `person`, `personRef` and `assigneeRef` all take it.";
 
 const TAGS: &[(&str, &str)] = &[
-    ("Service", "Health of the service, and its API description."),
+    ("Service", "Health of the server, and its API description."),
     (
         "Councils",
         "The councils on this server, with the clauses of their policies and their code lists.",
@@ -49,7 +49,7 @@ const TAGS: &[(&str, &str)] = &[
         "Care history",
         "Episodes, reviews, plans, assessments and other events of a child's care, each with its source.",
     ),
-    ("Panel", "Sittings, bookings, papers, attendance, decisions and follow-up."),
+    ("Panel", "Sittings, bookings, papers, attendance, decisions and tasks."),
     ("People", "Members of staff, carers and others whom records refer to."),
     ("Forms", "The forms defined by a policy, and submitted forms."),
     ("Drift", "Due dates, and children who are overdue under their council's policy."),

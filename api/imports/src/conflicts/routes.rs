@@ -53,8 +53,8 @@ pub struct ConflictView {
 /// Returns each edit that overrides a sync or a file, with both values, for the cases within the caller's scope. To resolve
 /// one, correct the source, or enter `sourceValue` here with `updateCase`, `updateCareEvent`, `closeCase` or `reopenCase`.
 ///
-/// An episode that a user entered and the sync lacks is a conflict too, and counts meanwhile. So is a care event of a kind that
-/// the sync lists in `completeKinds`.
+/// An episode that a user entered and the sync lacks is a conflict too, and counts until the conflict is resolved. The same
+/// applies to any care event of a kind that the sync lists in `completeKinds`.
 ///
 /// Some edits always stay: a user's note on a care event, and the completion or cancellation of a task. If a user created the
 /// case, returns and Annex A lists never replace its name, date of birth or sex. Once a user has corrected a care event, the

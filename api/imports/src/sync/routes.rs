@@ -161,14 +161,15 @@ pub struct CareEventSync {
 
 /// Sync children with your case system
 ///
-/// Says "this is all that my system holds on these children": details, allocation, and care events such as episodes and
-/// reviews. The server finds each case by your id, or else by its reference as an import does. It creates, corrects and withdraws
-/// records, and closes or reopens the case when the last episode says so. An edit by a user stays until you send another value.
-/// Each child's records count as complete up to the day of their last extract, so send all children every night,
-/// or set `changesOnly`. A child whom you leave out for 14 days becomes a question on the weekly list.
+/// Send all that your system holds on each child: details, allocation, and care events such as episodes and reviews. The server
+/// finds each case by your id, or else by its reference as an import does. It creates, corrects and withdraws records, and closes
+/// or reopens the case when the last episode says so. An edit by a user stays until you send another value.
 ///
-/// An invalid value loses only itself, or its event: read `notUsed`, `warnings` and each result. A loss of records or an end of care that an
-/// unusual share of the children would have waits for `confirm`.
+/// Each child's records count as complete up to the day of their last extract, so send all children every night, or set
+/// `changesOnly`. A child whom you leave out for 14 days gets a finding under `questions` on the weekly list.
+///
+/// An invalid value is skipped, alone or with its care event, and the rest is stored: read `notUsed`, `warnings` and each result.
+/// If an unusual share of the children would lose records or leave care, those changes wait for `confirm`.
 ///
 /// If `completeKinds` does not name `review`, the reviews count as complete as far as your imported files have them, or up to
 /// today once staff enter one.
@@ -181,8 +182,8 @@ pub struct CareEventSync {
 ///
 /// A change of staff counts from the day of the sync. To name yourself as staff, you need `cases.write` for the whole council.
 ///
-/// Without `extractedOn`, a child whose latest time in care has vanished is `held_back` with `care_taken_back`. Send that child
-/// again with `extractedOn` or `confirm`.
+/// If a child's latest time in care is no longer in your data and you send no `extractedOn`, the child is `held_back` with
+/// `care_taken_back`. Send that child again with `extractedOn` or `confirm`.
 #[op(post "/v1/councils/{council}/external/{system}/cases", tag = "Integration", also(409))]
 async fn sync_cases(
     who: Authz<scope::ImportsWrite>,

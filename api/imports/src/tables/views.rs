@@ -3,21 +3,23 @@
 use permanence_api_macros::dto;
 use serde_json::{Map, Value};
 
-/// Kind of table, with its columns. Allocations, facts, decisions and actions may also have `dateOfBirth`, which is compared with
+/// Kind of table, with its columns. Allocations, facts, decisions and tasks may also have `dateOfBirth`, which is compared with
 /// the case.
 #[dto(code)]
 pub enum ImportTable {
-    /// People: `userId` (the `sub` claim of their tokens) and `name`; optional `email`, `phone`, `team` and `leftOn`.
+    /// People: `userId` (the `sub` claim of their tokens) and `name`; optional `email`, `phone`, `team`, `leftOn`, `roles` (the
+    /// person's posts, as codes or labels) and `registrationNumber`.
     Staff,
     /// The worker and team of a case: `reference`; optional `socialWorker` (user id, email address or name of a person), `team`,
-    /// `startedOn`, `endedOn`, and the child's `givenName` and `familyName`.
+    /// `startedOn`, `endedOn`, the child's `givenName` and `familyName`, and the people of the case: `teamManager`,
+    /// `reviewingOfficer`, `lawyer`, `familyFinder`, `supervisingSocialWorker` and `carers`.
     Allocations,
-    /// Facts about children: `reference`, `fact` and `value`.
+    /// Facts about children: `reference`, `fact` and `value`; optional `note`.
     Facts,
     /// Past decisions, stored as history: `reference`, `decidedOn` and `outcome`; optional `id`, `requestType`, `panel`,
     /// `option`, `rationale`, `decidedBy` and `reviewOn`.
     Decisions,
-    /// Actions on cases: `reference` and `description`; optional `id`, `owner` (a person), `responsibleRole`, `dueOn`, `status`
+    /// Tasks on cases: `reference` and `description`; optional `id`, `owner` (a person), `responsibleRole`, `dueOn`, `status`
     /// (`open`, `completed` or `cancelled`) and `completedOn`.
     Actions,
     /// Annex A list 8. In this and the following tables, the columns are their standard headings.

@@ -67,7 +67,7 @@ pub struct ImportUndoView {
     #[schema(example = 0)]
     #[value(result.events_restored)]
     pub events_restored: u32,
-    /// Facts, decisions and actions that the council's own tables created, now withdrawn, and people, who now count as having left.
+    /// Facts, decisions and tasks that the council's own tables created, now withdrawn, and people, who now count as having left.
     #[rule(range(0, 100000000))]
     #[schema(example = 0)]
     #[value(result.records_withdrawn)]
@@ -99,19 +99,18 @@ impl TryFrom<&ImportUndo> for ImportUndoView {
 
 /// Undo an import
 ///
-/// Restores what the import changed: cases that it created are closed, care events that it created are withdrawn, and all other
-/// changes are reverted.
-/// Nothing is deleted: the history keeps the import and the reason for undoing it.
-/// The response is immediate; poll its `Location` until `undo.status` is `succeeded` or `failed`.
+/// Reverts the import: cases that it created are closed, its care events are withdrawn, its tasks are cancelled, and staff whom
+/// it created are marked as having left. All other changes are reverted. Nothing is deleted: the history keeps the import and the
+/// reason for undoing it. The response is immediate; poll its `Location` until `undo.status` is `succeeded` or `failed`.
 /// Repeating the request has no effect, except after a failure: then the work resumes where it stopped.
-/// A 409 lists later changes that depend on the import. Undo those first, and later imports before earlier ones.
 ///
-/// Tasks that the import created are cancelled, and staff whom it created are marked as having left.
+/// If a case that the import created was merged, undo the merge first. A 409 lists the later changes that depend on the import,
+/// and has one of these codes:
 ///
-/// A 409 has the code `later_import` if a later import must be undone first, `later_change` if an edited record must be changed
-/// back first, or `later_record` if a case that the import created now has a booking, a decision or another record. With
-/// `redacted`, a redaction has removed the values that the undo would restore. If a case that the import created was merged,
-/// undo the merge first.
+/// - `later_import`: undo the later import first.
+/// - `later_change`: change the edited record back first.
+/// - `later_record`: a case that the import created now has a booking, a decision or another record.
+/// - `redacted`: a redaction has removed the values that the undo would restore.
 #[op(post "/v1/councils/{council}/imports/{importId}/undo", tag = "Integration", also(409))]
 async fn undo_import(
     who: Authz<scope::ImportsWrite>,

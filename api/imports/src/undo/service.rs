@@ -170,7 +170,7 @@ async fn may_be_undone(
         let number = |name: &&str| import.result.get(*name).and_then(Value::as_u64);
         if changed.iter().filter_map(number).any(|number| number > 0) {
             return conflict(
-                "This import cannot be undone: it was created by an earlier version of the service, which did not record enough information.",
+                "This import cannot be undone: it was created by an earlier version of the server, which did not record enough information.",
             );
         }
         return Ok(());

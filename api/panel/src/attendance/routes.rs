@@ -153,14 +153,14 @@ impl AttendanceRecord {
 /// the day of the sitting the list shows who is expected; from that day on, recording it marks the sitting as held.
 ///
 /// A correction also changes the `quorum` of decisions that are already recorded. If the panel was not quorate for one of them,
-/// its chair gets the action `confirm_decision`.
+/// its chair gets the task `confirm_decision`.
 ///
 /// Entries with the same `personRef` are one person, and each entry without a name counts as another person. If the quorum
 /// requires an independent or an experienced member, give that person's `memberId` or `personRef`.
 ///
-/// If you name no `chair`, or the chair is away for a booking, the first role present from the rulebook's `chair` line takes
-/// over. If several people present have that role, the quorum may be unknown, so list all but one of them in another role. Once
-/// the minutes are approved, a chair cannot add themselves to the list.
+/// If you name no `chair`, or the chair is away for a booking, the chair is the person present whose role comes first under
+/// `chair` in the rulebook. If several people present have that role, the quorum may be unknown, so list all but one of them in
+/// another role. Once the minutes are approved, a chair cannot add themselves to the list.
 #[op(put "/v1/councils/{council}/sittings/{sittingId}/attendance", tag = "Panel", also(409, 503))]
 async fn record_attendance(
     who: Authz<scope::PanelManage>,

@@ -105,8 +105,8 @@ pub struct BookingCreate {
     /// reason `waiting_list`, and gets the next free place. Default: false, and a full sitting returns 409.
     #[schema(example = false)]
     pub wait_if_full: Option<bool>,
-    /// Id of the booking of a brother or sister on this sitting. The children are then one item: they are heard together and
-    /// share one place, and each gets a decision of their own. `session` and the slot are those of that booking.
+    /// Id of the booking of a brother or sister on this sitting. The children are then heard together and share one place, and
+    /// each gets a decision of their own. `session` and the slot are those of that booking.
     #[schema(example = json!(null))]
     pub with_booking_id: Option<Uuid>,
     /// Id of an earlier booking of the case for the same type of request, if the panel postponed its decision. Its papers and
@@ -163,8 +163,9 @@ pub struct Relocation {
     #[rule(len(5, 5), pattern = "^([01][0-9]|2[0-3]):[0-5][0-9]$")]
     #[schema(example = "10:30")]
     pub slot_end_time: Option<String>,
-    /// Id of the booking of a brother or sister on that sitting with whom the case is to be heard as one item. Without it a
-    /// case leaves its item; without a session or a slot as well, it joins a sibling from that item who is on the sitting.
+    /// Id of the booking of a brother or sister on that sitting with whom the child is to be heard. Without it the child is no
+    /// longer heard with their siblings. But if you give no session or slot either, the child joins one of those siblings who is
+    /// on that sitting.
     #[schema(example = json!(null))]
     pub with_booking_id: Option<Uuid>,
     /// Reason, recorded in the history.
@@ -218,17 +219,17 @@ async fn list_bookings(
 
 /// Book a case on a sitting
 ///
-/// The council's policy checks the session, slot, type of request and remit. If it forbids the booking, the response is
-/// 422 with the clause; if it only flags a problem, the booking is created and the finding returned. The response
-/// includes the checklist of papers and all dates of the booking.
+/// Puts a child on a sitting's agenda with a request. The council's policy checks the session, slot, type of request and remit.
+/// If it forbids the booking, the response is 422 with the clause; if it only flags a problem, the booking is created and the
+/// finding returned. The response includes the checklist of papers and all dates of the booking.
 ///
-/// If `about` is an option such as `adoption`, the hearing is about the current plan if that plan is adoption, or else about
-/// the child's next plan. Without `about`, an option that the booking's facts or type of request name is used:
-/// `special_guardianship_support` is about special guardianship.
+/// `about` says which plan or carers the hearing is about. If it is an option such as `adoption`, the hearing is about the
+/// current plan if that plan is adoption, or else about the child's next plan. Without `about`, the server uses an option that
+/// the booking's facts or type of request name: for example, `special_guardianship_support` is about special guardianship.
 ///
-/// A fostering match with `next_carers` lapses if the child moves somewhere else, such as to a children's home. After a
-/// placement breaks down, that match counts only if the next placement is coded as long-term fostering. Without `about`, a
-/// match counts for the next carers only if the move is planned and the new placement is coded as long-term.
+/// A fostering match that is about `next_carers` lapses if the child moves somewhere else, such as to a children's home. After a
+/// placement breaks down, that match counts only if the next placement is coded as long-term fostering. Without `about`, a match
+/// counts for the next carers only if the move is planned and the new placement is coded as long-term.
 #[op(post "/v1/councils/{council}/bookings", tag = "Panel", also(409, 503))]
 async fn create_booking(
     who: Authz<scope::PanelBook>,
@@ -294,8 +295,8 @@ pub(super) fn new_booking(caller: &Caller, mut body: BookingCreate) -> Reply<New
 ///
 /// When the rulebook changes, a booking keeps the edition of the day on which it was made, unless the sitting's edition gives
 /// more time for papers. So a booking's deadline for papers can be later than its sitting's, but never earlier. A new edition
-/// cannot make papers due before its own first day. If it starts on 1 September and would make papers due on 24 August, all
-/// bookings for that sitting keep the earlier edition.
+/// cannot make papers due before its own first day. For example, if it starts on 1 September and would make papers due on 24
+/// August, all bookings for that sitting keep the earlier edition.
 #[op(get "/v1/councils/{council}/bookings/{bookingId}", tag = "Panel", also(503))]
 async fn get_booking(
     who: Authz<scope::PanelRead>,
@@ -363,9 +364,9 @@ async fn adjourn_booking(
 /// Moves a booking to another sitting, or to another slot of the same sitting. The policy checks it like a new booking.
 /// Its status becomes `listed` again, and it keeps its papers.
 ///
-/// Only this child moves, even if siblings share the item. The deadline for papers moves with the booking. But a move within
-/// one panel never brings the deadline forward to today or earlier. The booking then keeps its old deadline, up to the day of
-/// the sitting, and the administrator gets the task `papers_deadline_kept`.
+/// Only this child moves, even if siblings were to be heard with them. The deadline for papers moves with the booking. But a move
+/// within one panel never brings the deadline forward to today or earlier. The booking then keeps its old deadline, up to the day
+/// of the sitting, and the administrator gets the task `papers_deadline_kept`.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/relocation", tag = "Panel", also(409, 503))]
 async fn move_booking(
     who: Authz<scope::PanelManage>,

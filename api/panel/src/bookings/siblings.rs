@@ -152,7 +152,7 @@ impl Item {
                 && other.holds_place()
         };
         let is_unknown = self.households(context).await?.iter().any(is_open);
-        let message = "Do the children on this item have the same carers? Name the carers among the people of each case. Until then each child needs their own papers about the carers, and gets their own letter and tasks.";
+        let message = "Do the children who are heard together have the same carers? Name the carers among the people of each case. Until then each child needs their own papers about the carers, and gets their own letter and tasks.";
         let code = Code::new(CARERS_UNKNOWN).ok().filter(|_| is_unknown);
         Ok(code.map(|code| Finding::new(code, Effect::Flag, message)))
     }

@@ -72,7 +72,7 @@ pub struct BookingSummary {
     pub moved_from_id: Option<Uuid>,
     /// The child.
     pub child: Option<ChildName>,
-    /// Id of the item, if the case is heard together with those of siblings: their bookings have the same one.
+    /// Id that the bookings of siblings share if they are heard together.
     pub item_id: Option<Uuid>,
     /// Id of the earlier booking that this one continues.
     pub continues_id: Option<Uuid>,

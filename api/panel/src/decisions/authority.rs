@@ -70,7 +70,7 @@ impl Authority {
         }
         let message = match post_of(decision).as_str() {
             _ if !is_refused(context, decision, is_readable) => return Ok(true),
-            post if THE_CHAIR.contains(&post) => "Only the chair of this item or the head of service can change what the panel decided or recommended.".to_owned(),
+            post if THE_CHAIR.contains(&post) => "Only the chair for this booking or the head of service can change what the panel decided or recommended.".to_owned(),
             post => format!("This is a decision of the post `{post}`. Ask its holder or the head of service to change it."),
         };
         Err(ServiceError::invalid("", NOT_HELD, message))

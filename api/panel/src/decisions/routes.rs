@@ -120,11 +120,11 @@ pub struct DecisionRecord {
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     pub on_behalf_of: Option<String>,
-    /// Date on which the decision is reviewed, not before the decision. It adds the action `review_decision`.
+    /// Date on which the decision is reviewed, not before the decision. It adds the task `review_decision`.
     #[schema(example = "2026-08-26")]
     pub review_on: Option<NaiveDate>,
-    /// Whether the decision also applies to the brothers and sisters who are heard as one item with the child. Each gets a
-    /// decision of their own, or the response is an error and none is recorded. Cases outside your scope stay undecided.
+    /// Whether the decision also applies to the brothers and sisters who are heard together with the child. Each gets a decision
+    /// of their own, or the response is an error and none is recorded. Cases outside your scope stay undecided.
     #[schema(example = false)]
     pub for_siblings: Option<bool>,
 }
@@ -196,10 +196,9 @@ pub(super) async fn record_once(
 /// Record a decision
 ///
 /// A decision can be recorded from the day of the sitting on, also for the person who made it (`onBehalfOf`). The council's
-/// policy checks the quorum, if it has one, the outcome and the decision maker. If it forbids the decision, the response is
-/// 422 with the clauses, and nothing is stored. Otherwise the decision is stored with the edition and plugin that assessed
-/// it. Its follow-ups are created at the same time: actions, letters, records and distribution, with responsible roles and
-/// due dates.
+/// policy checks the quorum, if it has one, the outcome and the decision maker. If it forbids the decision, the response is 422
+/// with the clauses, and nothing is stored. Otherwise the decision is stored with the rulebook and edition that assessed it. Its
+/// tasks are created at the same time: actions, letters, records and distribution, with responsible roles and due dates.
 ///
 /// `onBehalfOf` cannot name the child's social worker.
 ///
@@ -226,8 +225,8 @@ async fn record_decision(
 
 /// List decisions
 ///
-/// Returns decisions in date order, on the cases within the caller's scope: those of panels, of chairs, and those made
-/// outside panel. `getDecision` adds the reasons, the policy's findings and the follow-ups.
+/// Returns decisions in date order, on the cases within the caller's scope: those of panels, of chairs, and those made outside
+/// panel. `getDecision` adds the reasons, the policy's findings and the tasks.
 #[op(get "/v1/councils/{council}/decisions", tag = "Panel")]
 async fn list_decisions(
     who: Authz<scope::PanelRead>,
@@ -258,8 +257,8 @@ async fn list_decisions(
 
 /// Get a decision
 ///
-/// Returns the decision with the edition and plugin that assessed it, and the current status of its follow-ups. `caseNote`
-/// has it in words, with labels and the ids of other systems. It can be a recommendation or withdrawn: see `caseNote.effect`.
+/// Returns the decision with the rulebook and edition that assessed it, and the current status of its tasks. `caseNote` has it in
+/// words, with labels and the ids of other systems. It can be a recommendation or withdrawn: see `caseNote.effect`.
 #[op(get "/v1/councils/{council}/decisions/{decisionId}", tag = "Panel")]
 async fn get_decision(
     who: Authz<scope::PanelRead>,

@@ -145,10 +145,9 @@ async fn record_urgent_decision(
 
 /// Ratify a decision outside panel
 ///
-/// For an urgent decision that the council's policy refers to the panel; the due date is in its action
-/// `ratify_urgent_decision`. The panel's decision on the booking is recorded by the same rules as any other. A
-/// favourable outcome ratifies the urgent decision, a deferral leaves the ratification open, and any other outcome
-/// refuses it.
+/// For an urgent decision that the council's policy refers to the panel; the due date is in its task `ratify_urgent_decision`.
+/// The panel's decision on the booking is recorded by the same rules as any other. A favourable outcome ratifies the urgent
+/// decision, a deferral leaves the ratification open, and any other outcome refuses it.
 ///
 /// `recordDecision` on such a booking also settles an urgent decision. If several are waiting, it settles the latest, so use
 /// this operation to settle another.

@@ -42,13 +42,13 @@ pub struct DecisionCorrection {
 
 /// Withdraw a decision
 ///
-/// For a decision that was recorded by mistake. It stays on record with the reason. Its booking is on the agenda again, its
-/// open follow-ups are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Follow-ups
-/// that are already completed stay completed.
+/// For a decision that was recorded by mistake. It stays on record with the reason. Its booking is on the agenda again, its open
+/// tasks are cancelled, and an urgent decision that it ratified or refused awaits ratification again. Tasks that are already
+/// completed stay completed.
 ///
-/// In strict mode, you must have recorded it, have chaired its item, hold the post that decided or be the head of service.
-/// Otherwise the response is 422 with `post_not_held`.
-/// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
+/// In strict mode, you must have recorded the decision, have chaired its booking, hold the post that decided or be the head of
+/// service. Otherwise the response is 422 with `post_not_held`. The panel administrator who recorded the decision needs no
+/// permission, until its minutes are approved or a letter is issued.
 ///
 /// Approved minutes and sent letters keep their text, and get a dated note.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/withdrawal", tag = "Panel", also(409))]
@@ -70,18 +70,18 @@ async fn withdraw_decision(
 
 /// Correct a decision
 ///
-/// Withdraws a panel's decision and records another one on the same booking, with its own follow-ups. The council's policy
-/// checks it like any other decision; if it forbids the correction, nothing changes.
+/// Withdraws a panel's decision and records another one on the same booking, with its own tasks. The council's policy checks it
+/// like any other decision; if it forbids the correction, nothing changes.
 ///
-/// The correction of a decision that is `history` is history too, and is not checked. It keeps the date, the panel and the type
-/// of request, unless it has `decidedOn`, `facts.panel` or `facts.requestType`.
+/// If the decision was imported as `history`, its correction is history too, and is not checked. The correction keeps the date,
+/// the panel and the type of request, unless you send `decidedOn`, `facts.panel` or `facts.requestType`.
 ///
-/// In strict mode, you must have recorded it, have chaired its item, hold the post that decided or be the head of service.
-/// Otherwise the response is 422 with `post_not_held`.
-/// The panel administrator who recorded it needs no permission, until its minutes are approved or a letter is issued.
+/// In strict mode, you must have recorded the decision, have chaired its booking, hold the post that decided or be the head of
+/// service. Otherwise the response is 422 with `post_not_held`. The panel administrator who recorded the decision needs no
+/// permission, until its minutes are approved or a letter is issued.
 ///
-/// If you recorded the decision and have `panel.decide`, you can correct or withdraw it for six weeks. After that, you can do
-/// so while you can still open the case.
+/// If you recorded the decision and have `panel.decide`, you can correct or withdraw it for six weeks, even if you can no longer
+/// open the case. After that, you must be able to open the case.
 ///
 /// If the panel only recommended and another post decided, the chair can correct that decision only if they hold that post too.
 #[op(post "/v1/councils/{council}/decisions/{decisionId}/correction", tag = "Panel", also(409, 503))]

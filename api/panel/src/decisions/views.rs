@@ -78,31 +78,31 @@ pub struct ActionSet {
     pub due_on: Option<NaiveDate>,
 }
 
-/// The policy and plugin that assessed a decision.
+/// The policy, and the rulebook or plugin, that assessed a decision.
 #[dto(from(decision: &Decision))]
 pub struct JudgedBy {
     /// Edition of the policy.
     #[rule(len(1, 80))]
     #[schema(example = "2025")]
     pub edition: String,
-    /// Id of the council's plugin.
+    /// Id of the council's rulebook or plugin.
     #[rule(len(1, 200))]
     #[schema(example = "anytown")]
     #[value(decision.plugin_id.clone())]
     pub plugin: String,
-    /// Version of the plugin.
+    /// Version of the rulebook or plugin.
     #[rule(len(1, 80))]
     #[schema(example = "0.1.0")]
     pub plugin_version: String,
-    /// SHA-256 of the plugin.
+    /// SHA-256 of the rulebook or plugin.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub plugin_digest: String,
-    /// Capability that the plugin was asked for; `none` for history.
+    /// Capability that the rules were asked for; `none` for history.
     #[rule(len(1, 80))]
     #[schema(example = "decision")]
     pub operation: String,
-    /// SHA-256 of the question to the plugin; zeros for history.
+    /// SHA-256 of the question to the rules; zeros for history.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub request_hash: String,
@@ -121,7 +121,7 @@ pub struct DecisionSummary {
     pub sitting_id: Option<Uuid>,
     /// Type of decision.
     pub kind: DecisionKind,
-    /// Whether it was imported as history. It then has no booking, sitting or follow-ups, and no rule checked it.
+    /// Whether it was imported as history. It then has no booking, sitting or tasks, and no rule checked it.
     #[schema(example = false)]
     #[value(is_history(decision))]
     pub history: bool,
@@ -164,7 +164,7 @@ pub struct DecisionSummary {
     pub etag: String,
 }
 
-/// A decision with its follow-ups.
+/// A decision with its tasks.
 #[dto]
 pub struct DecisionView {
     /// Unique id.
@@ -177,7 +177,7 @@ pub struct DecisionView {
     pub sitting_id: Option<Uuid>,
     /// Type of decision.
     pub kind: DecisionKind,
-    /// Whether it was imported as history. It then has no booking, sitting or follow-ups, and no rule checked it.
+    /// Whether it was imported as history. It then has no booking, sitting or tasks, and no rule checked it.
     #[schema(example = false)]
     pub history: bool,
     /// Outcome.
@@ -213,13 +213,13 @@ pub struct DecisionView {
     /// Findings of the policy, which did not prevent the decision.
     #[rule(items(0, 500))]
     pub findings: Vec<Finding>,
-    /// Facts sent with the decision; null for a decision recorded before the service kept them apart.
+    /// Facts sent with the decision; null for a decision recorded before the server kept them apart.
     #[schema(value_type = Option<Object>, example = json!({"informationDueOn": "2026-04-10"}))]
     pub facts: Option<Map<String, Value>>,
     /// What the policy's rules computed for the decision; `byClause` has the results of each clause.
     #[schema(value_type = Object, example = json!({"decidedBy": "panel"}))]
     pub results: Map<String, Value>,
-    /// The policy and plugin that assessed the decision.
+    /// The policy, and the rulebook or plugin, that assessed the decision.
     pub judged_by: JudgedBy,
     /// Ratification of a decision made outside panel; null if the policy requires none.
     pub ratification: Option<RatificationView>,
@@ -241,7 +241,7 @@ pub struct DecisionView {
     /// Date on which the decision is reviewed.
     #[schema(example = "2026-08-26")]
     pub review_on: Option<NaiveDate>,
-    /// The user who recorded it; null for an imported decision, and one recorded before the service kept this.
+    /// The user who recorded it; null for an imported decision, and one recorded before the server kept this.
     pub recorded_by: Option<RecorderView>,
     /// Name of the person who decided, if another user recorded the decision for them.
     #[rule(len(1, 200))]
@@ -251,7 +251,7 @@ pub struct DecisionView {
     #[rule(items(0, 2))]
     #[schema(example = json!([]))]
     pub on_behalf: Vec<OnBehalfView>,
-    /// Follow-ups: actions, letters, records and distribution.
+    /// Tasks that follow: actions, letters, records and distribution.
     #[rule(items(0, 200))]
     pub follow_ups: Vec<FollowUpView>,
     /// The child.

@@ -55,7 +55,7 @@ fn has_date_of_policy(one: &FollowUp) -> bool {
 }
 
 fn only_own(one: &FollowUp, pointer: &str) -> Result<(), ServiceError> {
-    let message = "This can be changed only for an action that was created on its own.";
+    let message = "This can be changed only for a task from `createAction` or an import.";
     if is_own(one) { Ok(()) } else { Err(ServiceError::invalid(pointer, "not_allowed", message)) }
 }
 
@@ -106,7 +106,7 @@ pub async fn update(
         apply_move(&mut follow_up, FollowUpMove::Edit)?;
         if due_on.is_some_and(|due_on| due_on != follow_up.due_on) {
             if has_date_of_policy(&follow_up) {
-                let message = "The council's policy sets the due date of this follow-up.";
+                let message = "The council's policy sets the due date of this task.";
                 return Err(ServiceError::invalid("/dueOn", "set_by_policy", message));
             }
             follow_up.set_details(|details| details.due_set_by = Some(by));

@@ -115,7 +115,7 @@ pub async fn create(
         known_code(context.policy(context.services.today())?, "roles", "/responsibleRole", role)?;
     }
     if case_id.is_none() && !context.caller.scope.all && !Chairing::request_has(None) {
-        let message = "An action without a case needs access to all cases. Name the case.";
+        let message = "A task without a case needs access to all cases. Name the case.";
         return Err(ServiceError::invalid("/caseId", "required", message));
     }
     let work = context.work();

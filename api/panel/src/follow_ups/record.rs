@@ -48,7 +48,7 @@ pub const CHECK_RESTORED: &str = "check_restored_protections";
 /// The tasks that those who manage access get even if the case is hidden from them. Reports do not count them.
 pub const ABOUT_ACCESS: [&str; 3] = [GIVE_ACCESS, CHECK_ACCESS, OVERSEE_CHILD];
 
-/// Status by which a list of follow-ups is filtered. It has the statuses of the responses, and `completed` for both kinds of
+/// Status by which a list of tasks is filtered. It has the statuses of the responses, and `completed` for both kinds of
 /// completion.
 #[dto(code)]
 pub enum FollowUpStanding {

@@ -30,28 +30,28 @@ pub fn configure(routes: &mut Routes) {
 /// Filters of a list of follow-ups.
 #[dto(query, paged)]
 pub struct ListFollowUps {
-    /// Only follow-ups of this case.
+    /// Only tasks of this case.
     pub case_id: Option<Uuid>,
-    /// Only follow-ups of this booking.
+    /// Only tasks of this booking.
     pub booking_id: Option<Uuid>,
-    /// Only follow-ups of this sitting.
+    /// Only tasks of this sitting.
     pub sitting_id: Option<Uuid>,
-    /// Only follow-ups of this decision.
+    /// Only tasks of this decision.
     pub decision_id: Option<Uuid>,
-    /// Only follow-ups with this status. Repeat the parameter for several.
+    /// Only tasks with this status. Repeat the parameter for several.
     #[rule(items(0, 6))]
     pub status: Vec<FollowUpStanding>,
-    /// Only follow-ups assigned to this person.
+    /// Only tasks assigned to this person.
     pub assignee_id: Option<Uuid>,
-    /// Only follow-ups for which this role is responsible. Repeat the parameter for several.
+    /// Only tasks for which this role is responsible. Repeat the parameter for several.
     #[rule(items(0, 50))]
     #[schema(example = json!(["social_worker"]))]
     pub role: Vec<String>,
-    /// Only follow-ups with this code. Repeat the parameter for several.
+    /// Only tasks with this code. Repeat the parameter for several.
     #[rule(items(0, 50))]
     #[schema(example = json!(["visit_child"]))]
     pub code: Vec<String>,
-    /// Only overdue follow-ups.
+    /// Only overdue tasks.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub overdue: bool,
@@ -144,24 +144,28 @@ async fn list_distribution(
     page(who, query, listing, FollowUpKind::Distribution).await
 }
 
-/// Get a follow-up
+/// Get a task's own record
 ///
-/// Returns an action, a letter, a record, a distribution or a notice as its list has it, with its version as `ETag`.
+/// Returns a task of any kind (an action, a letter, a record, a distribution or a notice), with its version as `ETag`. `getTask`
+/// wraps this record with the child and the operation that completes it. An action has a due date only if the panel, a user or
+/// the rulebook gives one. `openDays` says how long it has waited.
 ///
 /// A task is cancelled when the time in care, plan or placement to which it belongs ends. It opens again if you correct the
-/// record that ended it. Letters, minutes, the tasks to file them, and tasks from `createAction` stay open. When a child moves,
-/// a task from a panel's decision is cancelled only if it is to book the child again, or its scope is `placement`.
+/// record that ended it. Letters, minutes, the tasks to file them, and tasks from `createAction` are not cancelled in this way.
+/// When a child moves, a task from a panel's decision is cancelled only if it is to book the child again, or its scope is
+/// `placement`.
 ///
-/// Only callers with access to all cases see a repeating task of the council, such as a monthly report.
+/// Only callers with access to all cases see a repeating task of the council, such as a monthly report. An overdue repeating task
+/// sends no reminder, because the next period's task serves as one. If a form completed a repeating task, the task opens again
+/// when the form gets another date.
 ///
-/// An action has a due date only if the panel, a user or the rulebook gives one. `openDays` says how long it has waited.
+/// Some of the server's own tasks have further rules:
 ///
-/// If the policy has its own task to bring back a postponed request, `book_case_again` appears only once the request has missed
-/// its sitting. `review_decision` is completed by the next hearing of the request, and is not listed for a person who also has
-/// `book_case_again` for it. `sign_exception_report` is created only for a report from the last three months.
-///
-/// An overdue repeating task sends no reminder, because the next period's task serves as one. If a form completed a repeating
-/// task, the task opens again when the form gets another date.
+/// - `book_case_again`: if the policy has its own task to bring back a postponed request, this one appears only once the request
+///   has missed its sitting.
+/// - `review_decision` is completed by the next hearing of the request. It is not listed for a person who also has
+///   `book_case_again` for that request.
+/// - `sign_exception_report` is created only for a report from the last three months.
 #[op(get "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel")]
 async fn get_follow_up(
     who: Authz<scope::PanelRead>,

@@ -188,9 +188,9 @@ async fn complete_action(
 /// that the council's policy still requires; the letter cannot be issued until it is complete. The names of the child, the
 /// chair and the addressees come from the records; state them only if they are missing or wrong.
 ///
-/// The addressees are the people of the case, or else those in the facts that the rulebook's letter lists under `names`, or
-/// else the people who attended for this child only. Carers of an earlier placement are not used. Each sibling's file keeps
-/// only their own part of a joint letter. Only a redaction can change the text of a sent letter.
+/// The addressees are the people of the case. If it names none, they come from the facts under the letter's `names` in the
+/// rulebook, or else from the people who attended for this child only. Carers of an earlier placement are not used. Each
+/// sibling's case keeps only their own part of a joint letter. Only a redaction can change the text of a sent letter.
 #[op(put "/v1/councils/{council}/letters/{letterId}/draft", tag = "Panel", also(409, 503))]
 async fn draft_letter(
     who: Authz<scope::ActionsWrite>,

@@ -29,12 +29,12 @@ pub fn configure(routes: &mut Routes) {
     routes.add(create_action).add(update_follow_up).add(cancel_follow_up).add(escalate_follow_up);
 }
 
-/// An action that no decision requires.
+/// A task that no decision requires.
 #[dto(input)]
 pub struct ActionCreation {
-    /// Id of the case. Without it the action is the council's, and only callers with access to all cases see it.
+    /// Id of the case. Without it the task is the council's, and only callers with access to all cases see it.
     pub case_id: Option<Uuid>,
-    /// What is to be done. `details.description` returns it. Name no child in an action without a case.
+    /// What is to be done. `details.description` returns it. Name no child in a task without a case.
     #[rule(len(1, 2000))]
     #[schema(example = "Ask the carers whether they would consider special guardianship.")]
     pub description: String,
@@ -52,14 +52,14 @@ pub struct ActionCreation {
     /// Due date.
     #[schema(example = "2026-04-10")]
     pub due_on: Option<NaiveDate>,
-    /// Ids of the action in other systems. `details.externalRefs` returns them.
+    /// Ids of the task in other systems. `details.externalRefs` returns them.
     #[serde(default)]
     #[rule(items(0, 20), nested)]
     #[schema(example = json!([]))]
     pub external_refs: Vec<ExternalRef>,
 }
 
-/// Changes to an open follow-up.
+/// Changes to an open task.
 #[dto(input)]
 #[schema(example = json!({"assigneeRef": "sw-104", "remindOn": "2026-03-27"}))]
 pub struct FollowUpUpdate {
@@ -76,11 +76,11 @@ pub struct FollowUpUpdate {
     /// Due date. One that the council's policy gives cannot be changed.
     #[schema(example = "2026-04-10")]
     pub due_on: Patch<NaiveDate>,
-    /// What is to be done, for an action that was created on its own.
+    /// What is to be done, for a task from `createAction` or an import.
     #[rule(len(1, 2000))]
     #[schema(example = "Ask the carers again after the review.")]
     pub description: Option<String>,
-    /// Role responsible for an action that was created on its own.
+    /// Role responsible for a task from `createAction` or an import.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "team_manager")]
     pub responsible_role: Option<String>,
@@ -99,7 +99,7 @@ impl Clearable for FollowUpUpdate {
     };
 }
 
-/// Escalation of a follow-up.
+/// Escalation of a task.
 #[dto(input)]
 pub struct Escalation {
     /// Role that is to see to it. Default: the role to which the council's policy reports it.
@@ -122,11 +122,11 @@ fn either<T>(by_id: Option<T>, by_reference: Option<T>) -> Reply<Option<T>> {
     Ok(by_id.or(by_reference))
 }
 
-/// Create an action
+/// Create a task
 ///
-/// For work that was agreed outside a panel's decision, on a case or for the whole council. It has the code `other_action`, and
-/// is on the to-do list until a user completes or cancels it. An id in `externalRefs` that another action has returns 409, so
-/// a repeated job creates no second action.
+/// For work that was agreed outside a panel's decision, on a case or for the whole council. The task has the kind `action` and
+/// the code `other_action`, and is on the to-do list until a user completes or cancels it. An id in `externalRefs` that another
+/// action has returns 409, so a repeated job creates no second task.
 #[op(post "/v1/councils/{council}/actions", tag = "Panel", also(409))]
 async fn create_action(
     who: Authz<scope::ActionsWrite>,
@@ -166,11 +166,11 @@ async fn create_action(
     created(own::create(&context, case_id, new, body.external_refs, once).await?)
 }
 
-/// Change who does a follow-up
+/// Assign or update a task
 ///
-/// Applies a JSON merge patch to an open action, letter, record, distribution or notice: the person who does it, the date on
-/// which they are reminded, and a due date where the policy gives none. The person finds it with `listTasks`. What is assigned
-/// to the child's social worker passes to the next one. An action that was created on its own can also get another text or role.
+/// Applies a JSON merge patch to an open task of any kind: the person who does it, the date on which they are reminded, and a due
+/// date where the policy gives none. The person finds it with `listTasks`. A task that is assigned to the child's social worker
+/// passes to the next social worker. A task from `createAction` or an import can also get another text or role.
 #[op(patch "/v1/councils/{council}/follow-ups/{followUpId}", tag = "Panel", also(409))]
 async fn update_follow_up(
     who: Authz<scope::ActionsWrite>,
@@ -197,13 +197,13 @@ async fn update_follow_up(
     shown(&context, &management::update(&context, id, admits(version), changes).await?).await
 }
 
-/// Cancel an action or a notice
+/// Cancel a task
 ///
-/// For an action or a notice that is no longer needed. What a decision requires by the council's policy, such as its letter,
-/// returns 409: it is cancelled only if the decision is withdrawn.
+/// For an action or a notice that is no longer needed. A task that the council's policy requires after a decision, such as its
+/// letter, returns 409: it is cancelled only if the decision is withdrawn.
 ///
 /// To give up a postponed or deferred request, cancel its task. If the booking is still on an agenda, call `withdrawBooking`
-/// instead. Cancel `withdraw_decided_item` if the panel should still hear a request that was decided outside panel.
+/// instead. Cancel the task `withdraw_decided_item` if the panel should still hear a request that was decided outside panel.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/cancellation", tag = "Panel", also(409))]
 async fn cancel_follow_up(
     who: Authz<scope::ActionsWrite>,
@@ -215,9 +215,9 @@ async fn cancel_follow_up(
     shown(&context, &management::cancel(&context, id, admits(version), body.0.reason).await?).await
 }
 
-/// Escalate a follow-up
+/// Escalate a task
 ///
-/// Creates a notice that asks a role to see to an open action, letter, record or distribution. `details.escalations` lists all
+/// Creates a notice that asks a role to see to an open task. A notice cannot be escalated. `details.escalations` lists all
 /// escalations with their reasons.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/escalation", tag = "Panel", also(409))]
 async fn escalate_follow_up(

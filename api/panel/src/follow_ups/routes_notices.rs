@@ -32,7 +32,7 @@ pub struct NoticePath {
 /// Path of a follow-up of any kind.
 #[dto(path)]
 pub struct FollowUpPath {
-    /// Id of the action, letter, record, distribution or notice.
+    /// Id of the task, of any kind.
     pub follow_up_id: Uuid,
 }
 
@@ -63,9 +63,8 @@ pub struct MinutesApproval {
 
 /// List notices
 ///
-/// Returns the notices that are or were due, earliest due date first: reminders, papers to the chair, removals from the
-/// agenda, and overdue follow-ups. `responsibleRole` is the recipient. A notice is open until `completeNotice` records that
-/// it was sent.
+/// Returns the notices that are or were due, earliest due date first: reminders, papers to the chair, removals from the agenda,
+/// and overdue tasks. `responsibleRole` is the recipient. A notice is open until `completeNotice` records that it was sent.
 #[op(get "/v1/councils/{council}/notices", tag = "Panel", also(503), deprecated = "2026-12-30 for listTasks")]
 async fn list_notices(
     who: Authz<scope::PanelRead>,
@@ -93,7 +92,7 @@ async fn complete_notice(
     shown(&context, &sent(&context, id, admits(version), done, sent_to).await?).await
 }
 
-/// Approve minutes
+/// Approve minutes that are kept in another system
 ///
 /// Records that the chair approved the minutes in a record with the code `minutes`. Some policies allow the distribution
 /// of minutes only after that, and some require further records then; these are created. For minutes that were written with
@@ -110,10 +109,9 @@ async fn approve_minutes(
     shown(&context, &approve(&context, id, admits(version), body.approved_on).await?).await
 }
 
-/// Open a follow-up again
+/// Reopen a task
 ///
-/// For an action, letter, record, distribution or notice that was completed by mistake. Its completion stays in the history,
-/// with the reason.
+/// For a task of any kind that was completed by mistake. Its completion stays in the history, with the reason.
 ///
 /// A notice is complete once the mail server has accepted it for all recipients. If you reopen it, the server sends it again,
 /// at most once a day.

@@ -24,12 +24,12 @@ use crate::posts::record::OnBehalf;
 use crate::posts::views::OnBehalfView;
 pub use permanence_core::panel::FollowUpStatus;
 
-/// A follow-up of a decision, an action on its own, or a notice.
+/// A task: one that follows a decision, one from `createAction`, or a notice.
 #[dto(from(follow_up: &FollowUp, today: NaiveDate))]
 pub struct FollowUpView {
     /// Unique id.
     pub id: Uuid,
-    /// Kind of follow-up.
+    /// Kind of task.
     pub kind: FollowUpKind,
     /// What is required, a code.
     #[rule(len(1, 80))]
@@ -41,7 +41,7 @@ pub struct FollowUpView {
     pub booking_id: Option<Uuid>,
     /// Id of the sitting.
     pub sitting_id: Option<Uuid>,
-    /// Id of the decision that required the follow-up.
+    /// Id of the decision that required the task.
     pub decision_id: Option<Uuid>,
     /// Role responsible for it, or recipient of the notice.
     #[rule(len(1, 80))]
@@ -59,7 +59,7 @@ pub struct FollowUpView {
     #[rule(len(1, 300))]
     #[schema(example = "sw-104")]
     pub completed_by: Option<String>,
-    /// The responsible post, if a user who does not hold it completed the follow-up.
+    /// The responsible post, if a user who does not hold it completed the task.
     #[rule(items(0, 1))]
     #[schema(example = json!([]))]
     #[value(OnBehalfView::all_in(&follow_up.details))]
@@ -70,7 +70,7 @@ pub struct FollowUpView {
     pub clauses: Vec<String>,
     /// Id of the person who does it; null if it is unassigned.
     pub assignee_id: Option<Uuid>,
-    /// Name of that person; null if the follow-up is part of a booking or decision.
+    /// Name of that person; null if the task is part of a booking or decision.
     #[rule(len(1, 200))]
     #[schema(example = "Rowan Ashdown")]
     #[value(None)]
@@ -78,7 +78,7 @@ pub struct FollowUpView {
     /// Date on which that person or the responsible role is reminded.
     #[schema(example = "2026-03-27")]
     pub remind_on: Option<NaiveDate>,
-    /// The child; null if the follow-up is about a sitting.
+    /// The child; null if the task is about a sitting.
     #[value(None)]
     pub child: Option<ChildName>,
     /// Operations that the caller may call next.
@@ -96,7 +96,7 @@ pub struct FollowUpView {
     pub note: Option<String>,
     /// Time of creation.
     pub created_at: DateTime<Utc>,
-    /// Version, to send as `If-Match` when changing the follow-up.
+    /// Version, to send as `If-Match` when changing the task.
     #[rule(len(1, 100))]
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(follow_up.version).as_str().to_owned())]

@@ -141,9 +141,10 @@ async fn list_form_submissions(
 
 /// Submit a form about a case
 ///
-/// The content is validated against the form's schema. Each error returns 422 with a pointer below `/content`.
-/// Further requirements of the policy do not reject the form: `check` lists what is missing, with the clause that requires it.
-/// If one person submits the same content twice in a row on one day, rules count it once, until both have been changed.
+/// The content is validated against the form's schema. Each error returns 422 with a pointer below `/content`. Further
+/// requirements of the policy do not reject the form: `check` lists what is missing, with the clause that requires it. If one
+/// person submits the same content twice in a row on one day, the rules count it as one form, until both copies have been
+/// changed.
 ///
 /// A form belongs to the time in care, plan or placement on the day of its meeting, or else on the day on which it was
 /// submitted.

@@ -37,12 +37,12 @@ pub struct FormSubmissionView {
     #[schema(example = "1")]
     #[value(form.judged_by.edition.clone())]
     pub edition: String,
-    /// The plugin that provides the policy.
+    /// The rulebook or plugin that provides the policy.
     #[rule(len(1, 200))]
     #[schema(example = "permanence-council-anytown")]
     #[value(form.judged_by.plugin_id.clone())]
     pub plugin: String,
-    /// SHA-256 of the plugin file.
+    /// SHA-256 of the rulebook or plugin file.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     #[value(form.judged_by.plugin_digest.clone())]

@@ -54,8 +54,8 @@ pub struct LegalAdviceRecord {
     #[rule(len(1, 20000))]
     #[schema(example = "The order can be discharged.")]
     pub advice: Option<String>,
-    /// Whether it is also recorded for the siblings on the item whom the caller sees. The texts of a restricted case are not
-    /// copied. Default: false.
+    /// Whether it is also recorded for the siblings who are heard with the child and whom the caller sees. The texts of a
+    /// restricted case are not copied. Default: false.
     #[schema(example = false)]
     pub for_siblings: Option<bool>,
 }

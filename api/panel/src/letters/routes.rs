@@ -122,12 +122,11 @@ async fn get_letter_template(
 
 /// Set a letter template
 ///
-/// The template is checked with invented values. An error returns 422 with the line. Letters that were already issued do not
-/// change. To replace the council's own template, send its `ETag` as `If-Match`.
+/// Stores the council's template for a letter. It is checked with invented values. An error returns 422 with the line. Letters
+/// that were already issued do not change. To replace the council's own template, send its `ETag` as `If-Match`.
 ///
-/// An unknown placeholder is an error, except inside an `if` branch that the invented values do not reach. In such a branch it
-/// only causes a warning here, and it is not detected in a rulebook's template. `getLetterTemplatePage` shows the template with
-/// the invented values.
+/// An unknown placeholder is an error, except inside an `if` branch that the invented values do not reach. There it causes only a
+/// warning, or none if the template is in a rulebook. `getLetterTemplatePage` shows the template with the invented values.
 #[op(put "/v1/councils/{council}/letter-templates/{letter}", tag = "Panel")]
 async fn put_letter_template(
     who: Authz<scope::PanelManage>,

@@ -167,8 +167,9 @@ async fn list_minutes(
 
 /// Draft the minutes of a sitting
 ///
-/// A draft always has the attendance, apologies, interests, decisions and actions of the records; `updateMinutes` adds what was said. If
-/// the chair has approved minutes of the sitting, this drafts a corrected revision, which replaces them once it is approved.
+/// Creates a draft, which always shows the recorded attendance, apologies, interests, decisions and actions. Add the discussion
+/// with `updateMinutes`. If the chair has approved minutes of the sitting, this drafts a corrected revision, which replaces them
+/// once it is approved.
 ///
 /// The draft leaves out the legal advice, and any case that was closed before the panel reached it. A corrected revision goes
 /// to everyone who had the earlier one.
@@ -228,8 +229,8 @@ async fn get_minutes(
 ///
 /// Changes the typed text of a draft. Absent fields keep their value, null removes it.
 ///
-/// Legally privileged text is kept out of the audit log, because auditors can read the log. Siblings on one item share a
-/// discussion, unless it was typed for a restricted child. If one of the siblings is hidden from a reader, that reader gets a
+/// Legally privileged text is kept out of the audit log, because auditors can read the log. Siblings who are heard together share
+/// a discussion, unless it was typed for a restricted child. If one of the siblings is hidden from a reader, that reader gets a
 /// note in place of the discussion.
 #[op(patch "/v1/councils/{council}/minutes/{minutesId}", tag = "Panel", also(409, 503))]
 async fn update_minutes(

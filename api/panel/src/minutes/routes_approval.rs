@@ -71,14 +71,13 @@ async fn approve_sitting_minutes(
 /// The same applies to a recipient who may not have them. While a required recipient is missing, the distributions stay open
 /// and `missingRecipients` names the role and the clause. A later request can add recipients.
 ///
-/// If the panel only recommends, sending the minutes to its decision maker starts the time for their decisions.
-///
-/// The decision maker's time does not start again if the minutes are corrected or a decision is withdrawn.
+/// If the panel only recommends, sending the minutes to its decision maker starts the time limit for that person's decisions. The
+/// limit does not start again if the minutes are corrected or a decision is withdrawn.
 ///
 /// If you keep minutes in another system, complete the `record` and `distribution` tasks that each decision has. `listTasks`
-/// returns these to an `integration_client`, and to any caller who filters by child, `kind`, `code` or `status`. Completing
-/// them for every decision also completes the sitting's task, and the reverse. But the tasks of a child who is hidden from you
-/// stay open.
+/// returns these to an `integration_client`, and to any caller who filters by child, `kind`, `code` or `status`. Completing them
+/// for every decision also completes the sitting's task, and the reverse. But completing the sitting's task leaves open the tasks
+/// of a child who is hidden from you.
 #[op(post "/v1/councils/{council}/minutes/{minutesId}/distribution", tag = "Panel", also(409, 503))]
 async fn distribute_minutes(
     who: Authz<scope::PanelRecord>,

@@ -158,10 +158,10 @@ pub struct MinutesPersonView {
 /// A case in minutes.
 #[dto(from(item: &MinutesItem, restricted: bool))]
 pub struct MinutesItemView {
-    /// Number of the item, as on the agenda; null in minutes of earlier versions.
+    /// Number on the agenda; null in minutes of earlier versions.
     #[schema(minimum = 1, example = 1)]
     pub number: Option<u32>,
-    /// Who chaired the item.
+    /// Who chaired this part of the sitting.
     pub chair: Option<MinutesPersonView>,
     /// Id of the booking.
     pub booking_id: Uuid,

@@ -104,17 +104,17 @@ pub struct RemovalOverride {
 
 /// Submit a paper
 ///
-/// A late paper is accepted and marked as late. If the booking was removed from the agenda because of missing papers,
-/// it stays off; use `overridePaperworkRemoval` to restore it. Returns the booking with its updated checklist.
-/// To approve a paper that has arrived, send only its `document` and your post in `approvals`; they are added to that paper.
+/// Adds a paper to a booking, and returns the booking with its updated checklist. A late paper is accepted and marked as late. If
+/// the booking was removed from the agenda because of missing papers, it stays off; use `overridePaperworkRemoval` to restore it.
 /// A paper after the decision, such as a signed agreement, is kept with the booking but is not in its checklist or pack.
 ///
 /// If the paper came in time but was not entered, send `receivedAt`: a removed booking then returns to the agenda. A paper of
 /// an unknown type is accepted with the warning `unknown_document`.
 ///
-/// An approval after the deadline is stored as a second paper, so that the record shows it was late. When you approve late,
-/// also name the posts that have already approved. An approver without the permission `panel.book` approves by completing their
-/// task `approve_paper`.
+/// To approve a paper that has arrived, send only its `document` and your post in `approvals`; the approval is added to that
+/// paper. An approval after the deadline is stored as a second paper, so that the record shows it was late. When you approve
+/// late, also name the posts that have already approved. An approver without the permission `panel.book` approves by completing
+/// their task `approve_paper`.
 #[op(post "/v1/councils/{council}/bookings/{bookingId}/papers", tag = "Panel", also(409, 503))]
 async fn submit_paperwork(
     who: Authz<scope::PanelBook>,
@@ -150,8 +150,8 @@ fn new_paper(body: PaperSubmission) -> Reply<DatedPaper> {
 /// paper with the reason.
 ///
 /// If the paper was copied to a later booking of the wrong child, withdraw that copy too, or it still counts for the checklist
-/// there. Name no child in `reason`: it stays in the wrong child's history until the right child's paper is redacted. Without
-/// `rightBookingId`, the paper's files can no longer be downloaded, but they stay in the export of the case.
+/// there. Name no child in `reason`, because that text stays in the wrong child's history until the right child's paper is
+/// redacted. Without `rightBookingId`, the paper's files can no longer be downloaded, but they stay in the export of the case.
 #[op(post "/v1/councils/{council}/papers/{paperId}/withdrawal", tag = "Panel", also(409, 503))]
 async fn withdraw_paper(
     who: Authz<scope::PanelBook>,

@@ -287,8 +287,9 @@ async fn list_people(
 
 /// Create a person
 ///
-/// The reference must be unique; a second person with the same one returns 409. For a user of this API it is the `sub` claim
-/// of their tokens, so that `listTasks` finds what is assigned to them.
+/// Creates the record of a member of staff, a carer or a panel member. The reference must be unique; a second person with the
+/// same one returns 409. For a user of this API it is the `sub` claim of their tokens, so that `listTasks` finds what is assigned
+/// to them.
 ///
 /// An `integration_client` gets no post from a person's record, a case or an appointment, because it could write those records
 /// itself.
@@ -373,12 +374,12 @@ pub(super) fn shown(context: &CouncilContext, person: &Person) -> Tagged<PersonV
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. A person who has left keeps their
 /// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record.
 ///
-/// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts and tasks. The person, the
-/// manager of their team, the panel administrator and the head of service can set them.
+/// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts and tasks, for example
+/// during leave. The person, the manager of their team, the panel administrator and the head of service can set them. Cover lasts
+/// for up to a year. To end it early, clear `coveredBy`.
 ///
-/// Cover lasts for up to a year. To end it early, clear `coveredBy`.
-///
-/// With `dailySummary`, changes to the person's calendar, or to their cases at a sitting, are still sent separately.
+/// With `dailySummary`, mail about a change to the person's calendar, or to one of their cases at a sitting, is still sent
+/// separately from the summary.
 #[op(patch "/v1/councils/{council}/people/{personId}", tag = "People", also(409))]
 async fn update_person(
     who: Authz<scope::PanelRead>,

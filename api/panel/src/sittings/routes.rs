@@ -276,14 +276,14 @@ async fn get_sitting(
 /// Returns the bookings that are listed or decided, in the order of time. Each has the child's name and
 /// social worker, and the papers that were received. Those that were removed for late papers are in a list of their own.
 ///
-/// Siblings on one item share the papers and forms about their carers only if the carers are the same. If both cases name
-/// carers and have none in common, nothing about carers is shared, even with `sameCarers: true`. Equal names are not enough if
-/// the placements began on different days, or only one child is with a relative. Then give the carers by `person`, or book with
-/// `sameCarers`. "Unknown" does not count as a name. If one child has moved since the booking, it gets the finding
-/// `same_carers_unknown`.
+/// Siblings who are heard together share the papers and forms about their carers only if the carers are the same. If both cases
+/// name carers and have none in common, nothing about carers is shared, even with `sameCarers: true`. Equal names are not enough
+/// if the placements began on different days, or only one child is with a relative: then give the carers by `person`, or book
+/// with `sameCarers`. "Unknown" does not count as a name. If one child has moved since the booking was made, the booking gets the
+/// finding `same_carers_unknown`.
 ///
-/// A shared paper still counts if one booking moves. Free text, answers about the child and a restricted child's answers are
-/// never copied from a form to a sibling's facts.
+/// A shared paper still counts if one of the bookings moves. A shared form can set a sibling's facts, but free text, answers
+/// about the child and a restricted child's answers are never copied.
 #[op(get "/v1/councils/{council}/sittings/{sittingId}/agenda", tag = "Panel", also(503))]
 async fn get_agenda(
     who: Authz<scope::PanelRead>,

@@ -121,10 +121,9 @@ impl SittingUpdate {
 
 /// Update a sitting
 ///
-/// Moves or cancels a sitting, or changes its times, sessions, chair or venue. What depends on the date and the times
-/// moves too: the deadlines, the due dates of open follow-ups, and the booked slots. If a booked slot would then be
-/// outside the sitting, the response is 422. Cancelling a sitting defers its bookings, each with an event in the history
-/// of its case; `reinstateSitting` undoes it.
+/// Moves or cancels a sitting, or changes its times, sessions, chair or venue. The deadlines, the due dates of open tasks and the
+/// booked slots move with it. If a booked slot would then be outside the sitting, the response is 422. Cancelling a sitting
+/// defers its bookings, each with an event in the history of its case; `reinstateSitting` undoes it.
 ///
 /// A move never brings a booking's deadline for papers forward to today or earlier. The booking then keeps its old deadline, up
 /// to the day of the sitting, and the administrator gets the task `papers_deadline_kept`. If a sitting completed a repeating

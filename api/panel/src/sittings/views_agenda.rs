@@ -38,7 +38,7 @@ pub struct Agenda {
 /// A booking on the agenda.
 #[dto]
 pub struct AgendaEntry {
-    /// Number of the item, as in the minutes. Siblings who are heard together share it.
+    /// Number on the agenda, as in the minutes. Siblings who are heard together share it.
     #[schema(minimum = 1, example = 1)]
     pub number: u32,
     /// Id of the booking.
@@ -68,7 +68,7 @@ pub struct AgendaEntry {
     /// People who present the case.
     #[rule(items(0, 50))]
     pub presenters: Vec<PresenterView>,
-    /// Id of the item, if the case is heard together with those of siblings: their bookings have the same one.
+    /// Id that the bookings of siblings share if they are heard together.
     pub item_id: Option<Uuid>,
     /// Role that requested the booking.
     #[rule(len(1, 80))]

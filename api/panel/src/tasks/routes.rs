@@ -36,8 +36,8 @@ pub struct ListTasks {
     pub assignee_id: Option<Uuid>,
     /// Only the caller's own tasks: those assigned to them, and the unassigned ones of a post in which the case names them. If it
     /// names no one, the task is for all who hold the post. The caller is the person whose `reference` is the `sub` claim of the
-    /// token. The panel administrator also has the notices to send, and the tasks that no other user has. An action on its own stays
-    /// with its role when it is assigned, and one without a case with the panel administrator.
+    /// token. The panel administrator also has the notices to send, and the tasks that no other user has. A task from
+    /// `createAction` or an import stays with its role when it is assigned, and one without a case with the panel administrator.
     #[serde(default)]
     #[schema(default = false, example = false)]
     pub mine: bool,
@@ -69,20 +69,21 @@ pub struct ListTasks {
 
 /// List tasks
 ///
-/// Returns the open actions, letters, records, distributions and notices within the caller's scope, earliest due date
-/// first. Each names its child and the operation that completes it. The server adds a task for each record that waits for a next
-/// step, such as an item that was not reached, and clears it when that step is taken. Callers with `access.manage` also get
-/// the tasks about the access to a case that is hidden from them, with only its reference.
+/// Returns the open tasks within the caller's scope, earliest due date first: actions, letters, records, distributions and
+/// notices. Each names its child and the operation that completes it. The server adds a task for each record that waits for a
+/// next step, such as a booking that the panel did not reach, and clears it when that step is taken. Callers with `access.manage`
+/// also get the tasks about access to a case that is hidden from them, with only the case's reference.
 ///
-/// For completed or cancelled tasks, send `status`. An open action that a listed letter completes is left out, unless you filter
-/// by `kind`, `code` or `status`. So are the tasks on each child's minutes while their sitting has one.
+/// For completed or cancelled tasks, send `status`. So that no work is listed twice, two kinds of task are left out unless you
+/// filter by `kind`, `code` or `status`: an open action that a listed letter completes, and the tasks on each child's minutes
+/// while their sitting has a task on its minutes.
 ///
 /// With `mine`, a chair's task also goes to the post that chairs that sitting. The panel administrator also gets tasks without
 /// a responsible post, and tasks whose owner has left, is not staff, cannot open the case or cannot sign in. The server assumes
 /// that a person can sign in once they have opened a case, or if their record has a role such as `social_worker`.
 ///
-/// Some posts, such as the supervising social worker, are not roles. If the case names no one in such a post, the administrator
-/// gets its tasks, until a recorded holder of the post can sign in and see the case.
+/// Some posts, such as the supervising social worker, are not roles in a token. If the case names no one in such a post, the
+/// panel administrator gets that post's tasks, until a recorded holder of the post can sign in and see the case.
 #[op(get "/v1/councils/{council}/tasks", tag = "Panel")]
 async fn list_tasks(
     who: Authz<scope::PanelRead>,
@@ -133,7 +134,7 @@ async fn list_tasks(
     listing.complete(who.sees_all()).page(shown, next)
 }
 
-/// Get a task
+/// Get a task with its child
 ///
 /// Returns one task as `listTasks` has it, whatever its status. `followUp.notOffered` says why an operation is not possible.
 #[op(get "/v1/councils/{council}/tasks/{followUpId}", tag = "Panel")]

@@ -69,17 +69,18 @@ pub struct TaskCompletion {
 
 /// Complete a task
 ///
-/// Completes an action, a record, a letter, a distribution or a notice. A caller with
-/// `actions.write` can complete every task in their scope, and any other caller those that `listTasks` has for them with `mine`.
+/// Completes a task of any kind: an action, a record, a letter, a distribution or a notice. A caller with `actions.write` can
+/// complete every task in their scope. Other callers can complete those that `listTasks` returns to them with `mine`.
+///
 /// A letter stays open until its addressees have it, and minutes until all recipients do; `details.missingRecipients` names them.
-/// Completing a sitting's task on its minutes takes that step: they go to the chair, the chair approves them, or they are distributed.
+/// People who only get a copy of a letter do not keep it open. Completing a sitting's task on its minutes takes that step: the
+/// minutes go to the chair, the chair approves them, or they are distributed.
 ///
 /// Completion after the due date is accepted and reported as late. The response is 422 with the clause if the policy forbids the
 /// completion: for example, a letter lacks required content, or the chair has not approved the minutes.
 ///
-/// For a letter, people who only get a copy do not keep the task open. A letter or other task about the carers whom siblings
-/// share is listed once, and completing it completes it for all the siblings. For this, the children need the same outcome and
-/// assignee, and their cases must be unrestricted and visible to you.
+/// A letter or other task about the carers whom siblings share is listed once, and completing it completes it for all the
+/// siblings. For this, the children need the same outcome and assignee, and their cases must be unrestricted and visible to you.
 #[op(post "/v1/councils/{council}/follow-ups/{followUpId}/completion", tag = "Panel", also(409, 503))]
 async fn complete_task(
     who: Authz<scope::PanelRead>,

@@ -34,7 +34,7 @@ pub struct GetClause {
     #[rule(len(1, 80))]
     #[schema(example = "1")]
     pub edition: Option<String>,
-    /// SHA-256 of the rules, such as the `pluginDigest` of a decision; defaults to the rules in service.
+    /// SHA-256 of the rules, such as the `pluginDigest` of a decision; defaults to the rules in use.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub sha256: Option<String>,
@@ -58,7 +58,7 @@ pub struct ListClauses {
     pub capability: Option<Capability>,
 }
 
-/// How the service implements a clause.
+/// How the server implements a clause.
 #[dto(code)]
 pub enum ClauseKind {
     /// Computed, enforced or flagged by a rule.
@@ -84,13 +84,13 @@ pub struct ClauseView {
     #[rule(len(1, 80))]
     #[schema(example = "exception")]
     pub topic: String,
-    /// How the service implements it.
+    /// How the server implements it.
     pub kind: ClauseKind,
     /// The rule, paraphrased.
     #[rule(len(1, 8000))]
     #[schema(example = "A child without a plan after four months is reported.")]
     pub says: String,
-    /// How the service interprets an unclear point; null if nothing is unclear.
+    /// How the server interprets an unclear point; null if nothing is unclear.
     #[rule(len(1, 8000))]
     #[schema(example = "Months are calendar months.")]
     pub reading: Option<String>,

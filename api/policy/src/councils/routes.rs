@@ -28,8 +28,8 @@ pub struct ListCouncils {}
 /// Selects a version of the council's rules.
 #[dto(query)]
 pub struct GetCouncil {
-    /// SHA-256 of the rules, such as the `pluginDigest` of a decision; defaults to the rules in service. With it, the response
-    /// also has `rulebook`.
+    /// SHA-256 of the rules, such as the `pluginDigest` of a decision; defaults to the rules in use. With it, the response also
+    /// has `rulebook`.
     #[rule(len(64, 64))]
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08")]
     pub sha256: Option<String>,
@@ -86,7 +86,7 @@ pub struct CouncilView {
     #[rule(items(0, 200))]
     #[schema(example = json!(["quorum"]))]
     pub silent: Vec<String>,
-    /// The plugin that provides the policy.
+    /// The rulebook or plugin that provides the policy.
     pub plugin: PluginView,
     /// Only with the parameter `sha256`: every clause and rule of every edition, as in a built rulebook file.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -170,7 +170,7 @@ pub struct PanelSessionView {
     pub slot_minutes: Option<i32>,
 }
 
-/// The plugin that provides a policy. It is stored with every decision that the policy assesses.
+/// The rulebook or plugin that provides a policy. It is stored with every decision that the policy assesses.
 #[dto(from(plugin: &PluginIdentity))]
 pub struct PluginView {
     /// Name of the plugin; for a rulebook file, the code of the council and `.rulebook`.
@@ -191,8 +191,8 @@ pub struct PluginView {
 
 /// List councils
 ///
-/// Returns the councils on this server that the caller has access to, sorted by code. `missing` lists those whose plugin
-/// could not be loaded.
+/// Returns the councils on this server that the caller has access to, sorted by code. `missing` lists those whose rulebook or
+/// plugin could not be loaded.
 #[op(get "/v1/councils", tag = "Councils")]
 async fn list_councils(
     who: Permitted<scope::PolicyRead>,
@@ -214,11 +214,11 @@ async fn list_councils(
 
 /// Get a council
 ///
-/// Returns the council, the editions of its policy, its panels and the plugin that provides the policy.
-/// To read the rules that judged a decision, pass its digest as `sha256`.
+/// Returns the council, its panels, the editions of its policy, and the rulebook or plugin that provides them. To read the rules
+/// that assessed a past decision, pass the decision's `judgedBy.pluginDigest` as `sha256`.
 ///
-/// The digest is the decision's `judgedBy.pluginDigest`. The audit log has the event `activateRulebook` for each rulebook that
-/// was in service. Rules that were replaced before database format 13 were not stored.
+/// The audit log has the event `activateRulebook` for each rulebook that has been in use. Rules that were replaced before
+/// database format 13 were not stored.
 #[op(get "/v1/councils/{council}", tag = "Councils")]
 async fn get_council(
     who: Authz<scope::PolicyRead>,

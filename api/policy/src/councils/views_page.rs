@@ -44,7 +44,7 @@ impl Answers for CouncilPage {
             .items(code)
             .max_items(Some(1000))
             .description(Some(
-                "Codes of councils that belong to this server, but whose plugin could not be loaded. Their operations return 503 with the code `council_unavailable`.",
+                "Codes of councils that belong to this server, but whose rulebook or plugin could not be loaded. Their operations return 503 with the code `council_unavailable`.",
             ))
             .examples([json!([])])
             .build();

@@ -130,7 +130,7 @@ async fn evaluate_booking(
     evaluate(&who, Capability::Booking, body).await
 }
 
-/// Evaluate paperwork
+/// Evaluate papers
 ///
 /// Returns the papers that the request needs, their due dates, the consequence of late papers and who can override it.
 #[op(
@@ -166,7 +166,7 @@ async fn evaluate_decision(
     evaluate(&who, Capability::Decision, body).await
 }
 
-/// Evaluate the follow-up of a decision
+/// Evaluate the tasks after a decision
 ///
 /// Returns the actions with their responsible roles and due dates, the letters, records and minutes, and who receives what.
 #[op(
@@ -200,7 +200,7 @@ async fn evaluate_urgent_decision(
     evaluate(&who, Capability::UrgentDecision, body).await
 }
 
-/// Evaluate checkpoints
+/// Evaluate due dates
 ///
 /// Returns every date that follows from the facts of a case (reviews, plans, assessments, meetings), with its status on `asOf`.
 #[op(
@@ -217,10 +217,10 @@ async fn evaluate_checkpoints(
     evaluate(&who, Capability::Checkpoints, body).await
 }
 
-/// Evaluate exceptions
+/// Evaluate findings
 ///
-/// Returns every drift finding on the facts of a case on `asOf`: the clause, the start and end of the time limit, and the facts
-/// that are missing.
+/// Returns every finding on the facts of a case on `asOf`: the clause, the start and end of the time limit, and the facts that
+/// are missing.
 ///
 /// If your data ends before `asOf`, send its last day as the fact `recordsKnownTo`, or as `factsKnownTo` for single facts.
 /// Otherwise the policy's clauses treat a step that you did not send as not done. You cannot send a derived fact: send the

@@ -74,7 +74,7 @@ pub struct GuidanceView {
     #[rule(len(1, 8000))]
     #[schema(example = "Planning looks for what this one child needs most.")]
     pub says: String,
-    /// How the service interprets an unclear point; null if nothing is unclear.
+    /// How the server interprets an unclear point; null if nothing is unclear.
     #[rule(len(1, 8000))]
     #[schema(example = "Two names of one panel.")]
     pub reading: Option<String>,

@@ -69,16 +69,17 @@ pub struct StatutoryRule {
 
 /// List statutory rules
 ///
-/// Returns the rules on reviews, plans, care proceedings, placements and leaving care, with citations.
-/// They are added to the answers on checkpoints and exceptions of every council, and those on conditions also to decisions. They do
-/// not change the results of a council's policy, and a stricter council rule still applies.
+/// Returns the rules on reviews, plans, care proceedings, placements and leaving care, with citations. They are added to every
+/// council's due dates and findings, and the rules on conditions also to its decisions. They do not change the results of a
+/// council's policy, and a stricter council rule still applies.
 ///
-/// For the limit on a child's whole wait, a secure unit or a hospital is not a permanent home. Neither are foster carers whose
-/// match the panel refused. A planned move from long-term carers to adopters, to a parent, or at 16 to supported accommodation
-/// is not the loss of a home. Neither is a move during proceedings.
+/// One limit is on a child's whole wait for a permanent home. A secure unit or a hospital is not such a home, and neither are
+/// foster carers whose match the panel refused. A planned move from long-term carers to adopters, to a parent, or at 16 to
+/// supported accommodation does not count as losing a permanent home. Neither does a move during proceedings.
 ///
-/// A foster home left at five or older may have been long-term, so it adds at most two years to the child's rank. So does the
-/// time before the first placement on record. With a placement order, all the time counts.
+/// Waiting children are ranked by the length of their wait. A foster home that the child left at five or older may have been
+/// long-term, so it adds at most two years to the wait for this ranking. So does the time before the first placement on record.
+/// With a placement order, all the time counts.
 ///
 /// The finding on revoking a placement order ends when you set the fact `revocationApplicationOn`.
 #[op(get "/v1/statute", tag = "Policy")]

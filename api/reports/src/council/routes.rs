@@ -80,7 +80,7 @@ pub struct ReportClause {
     #[rule(len(1, 80))]
     #[schema(example = "ANY-REPORT-01")]
     pub id: String,
-    /// How the service implements it.
+    /// How the server implements it.
     pub kind: ClauseKind,
     /// The rule, paraphrased.
     #[rule(len(1, 8000))]
@@ -94,12 +94,12 @@ pub struct ReportClause {
 
 /// List reports
 ///
-/// Returns every periodic report that the policy requires, with its period, authors, recipients, indicators and clauses.
-/// A clause on reports without a definition in the rulebook is listed as a report of its own. Every council has
-/// `national_measures`.
-/// `getReport` calculates a report from the records, and `evaluateReports` returns the reports that are due.
+/// Returns every periodic report that the policy requires, with its period, authors, recipients, indicators and clauses. A clause
+/// on reports without a definition in the rulebook is listed as a report of its own. Every council also has `national_measures`,
+/// which is listed, and `panel_activity`, which is not. `getReport` calculates a report from the records, and `evaluateReports`
+/// returns the reports that are due.
 ///
-/// In a policy's reports:
+/// The reports of a policy use these definitions:
 ///
 /// - A decision counts unless it was withdrawn. A recommendation does not count.
 /// - Long-term care is twelve unbroken months in care (or a clause's `long_term_care_after`), or a long-term foster placement

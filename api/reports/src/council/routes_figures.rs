@@ -158,10 +158,10 @@ async fn calculated(
 
 /// Calculate a report
 ///
-/// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity`
-/// and `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For others, numbers
-/// from 1 to 4 are null. If the server has strict access, callers who read only some cases or none get whole quarters and
-/// rounded numbers.
+/// Calculates a periodic report from the records, for any past period: one of the council's policy, or `panel_activity` and
+/// `national_measures`, which every council has. The children behind the figures are listed for callers who may see them. For
+/// others, numbers from 1 to 4 are null. In strict mode, callers who read only some cases or none get whole quarters and rounded
+/// numbers.
 ///
 /// If a total would give away a hidden count, a second count is null too. A mean or share is null if a count in its group is
 /// hidden or rounded.
@@ -172,8 +172,8 @@ async fn calculated(
 /// In `panel_activity`, a child with two bookings counts twice, but a child who moved twice counts once. Cancelled tasks and
 /// routine ones, such as submitting papers, are left out.
 ///
-/// `national_measures` says how many children it could not count; S1 and S2 are then a range. If the data ends within the
-/// period, they are for its last day. In A2, a match before the order counts as 0 days.
+/// `national_measures` says how many children it could not count; the measures S1 and S2 are then a range. If the data ends
+/// within the period, these two are for the last day of the data. In the measure A2, a match before the order counts as 0 days.
 #[op(get "/v1/councils/{council}/reports/{report}", tag = "Panel", also(503))]
 async fn get_report(
     who: Authz<scope::ReportsRead>,
@@ -216,9 +216,8 @@ impl Heading for Figures {
 
 /// Calculate a report as a table
 ///
-/// Returns the same figures as `getReport` as CSV. It names no child.
-///
-/// A count that is hidden from the caller appears as a text.
+/// Returns the figures of `getReport` as CSV. It names no child. In place of a count that is hidden from the caller, the cell has
+/// the text "fewer than 5, or hidden to protect such a number".
 #[op(get "/v1/councils/{council}/reports/{report}/table", tag = "Panel", also(503))]
 async fn get_report_table(
     who: Authz<scope::ReportsRead>,

@@ -142,13 +142,13 @@ async fn export_permanence_rows(who: Authz<scope::CasesRead>) -> Reply<About<Row
 /// Returns the steps to adoption of all cases within the caller's scope as the objects that the department's API for children's social
 /// care accepts. After a decision was reversed, withdrawn or deleted, the object has `purge`, which asks that API to remove it.
 ///
-/// `la_child_id` is the reference of the case. `social_care_episode_id` is `details.referral` of the care events, which an SSD extract
-/// or a payload fills. An external id of the case in the system `la_child_id` or `social_care_episode_id` takes their place. A child
-/// without valid ids is in `unsent`, with the cause and the remedy.
+/// `la_child_id` is the reference of the case. `social_care_episode_id` is `details.referral` of the care events, which an SSD
+/// extract or a payload fills. To supply either id yourself, call `putExternalCase` with the id's name as the system, and the
+/// case's `reference` in the body: `PUT external/social_care_episode_id/cases/R-5120`. Your id then takes its place, applies to
+/// the latest decision, and is kept by imports.
 ///
 /// Each batch has up to 100 children. The server never invents or shortens an id, and SSDA903 returns lack the id of the
-/// referral. To supply an id, call `putExternalCase` with the id's name as the system, and the case's `reference` in the body:
-/// `PUT external/social_care_episode_id/cases/R-5120`. The id applies to the latest decision, and imports keep it.
+/// referral. A child without valid ids is in `unsent`, with the cause and the remedy.
 #[op(get "/v1/councils/{council}/exports/csc-adoptions", tag = "Integration")]
 async fn export_adoptions(who: Authz<scope::CasesRead>) -> Reply<About<Json<AdoptionExport>>> {
     let who = who.without_sealed_cases();

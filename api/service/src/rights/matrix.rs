@@ -42,14 +42,14 @@ rights! {
     PanelRead = "panel.read", "read sittings, bookings, attendance and decisions";
     PanelBook = "panel.book", "book a case for a sitting, submit its papers, and withdraw it";
     PanelManage = "panel.manage", "schedule sittings, record attendance, and move bookings";
-    PanelDecide = "panel.decide", "decide in one's own name, correct decisions, and defer items";
+    PanelDecide = "panel.decide", "decide in one's own name, correct decisions, and defer bookings";
     PanelRecord = "panel.record", "record a recommendation, a decision, a ratification or the override of a removal, also on behalf of the person who made it";
     ActionsWrite = "actions.write", "complete the actions, letters and records that follow from a decision";
     FormsRead = "forms.read", "read submitted forms";
     FormsWrite = "forms.write", "submit forms and change them";
     LegalAdvice = "legal.write", "record legal advice";
     PrivilegedRead = "minutes.privileged.read", "read legally privileged minutes and advice";
-    ExceptionsRead = "exceptions.read", "read due dates and drift findings for individual children";
+    ExceptionsRead = "exceptions.read", "read due dates and findings for individual children";
     ExceptionsWrite = "exceptions.write", "write and sign exception reports on overdue children";
     ExceptionsAccept = "exceptions.accept", "accept a delay until a review date, and confirm that unusual records are right";
     TrackersWrite = "trackers.write", "add children to trackers, move them between sections, and record reports on them";
@@ -57,7 +57,7 @@ rights! {
     ExceptionsCount = "exceptions.count", "count overdue children; it follows from each of `reports.read` and `exceptions.read`";
     ImportsRead = "imports.read", "read imports and their reports";
     ImportsWrite = "imports.write", "import returns and other data from the council's systems";
-    AuditRead = "audit.read", "read the audit trail";
+    AuditRead = "audit.read", "read the audit log";
     EventsRead = "events.read", "follow changes to the council's records, without their content";
     WebhooksManage = "webhooks.manage", "register addresses that receive each change";
     AccessManage = "access.manage", "restrict cases, and decide who has access to them";

@@ -57,7 +57,7 @@ pub(super) async fn dropped(
     }
     for outcome in &open.outcomes {
         let what = format!(
-            "the outcome {outcome}, which a recommendation or a decision with open follow-ups has"
+            "the outcome {outcome}, which a recommendation or a decision with open tasks has"
         );
         require(today, what, &|policy| {
             let question = Question { as_of: today, facts: Facts::default() };

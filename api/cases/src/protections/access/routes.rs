@@ -122,11 +122,11 @@ async fn get_case_restriction(
 /// records that do not exist. Reports still count the child. With `restricted` set to false, everyone with the usual
 /// permissions can read it again.
 ///
-/// When a user saves a record of a sitting, the parts that are hidden from them stay unchanged.
+/// When a user saves a record of a sitting, such as its minutes, the parts about a child who is hidden from them stay unchanged.
 ///
-/// If you lift a restriction after the child's adoption order, the case is not sealed again. Withdrawing an adoption that was
-/// recorded by mistake does not lift the restriction. If you complete the task `seal_adopted_case` without restricting the
-/// case, the task returns after a week.
+/// A case that is restricted because of an adoption order is called sealed. If you lift a restriction after the order, the case
+/// is not sealed again. Withdrawing an adoption that was recorded by mistake does not lift the restriction. If you complete the
+/// task `seal_adopted_case` without restricting the case, the task returns after a week.
 ///
 /// If a sealed child returns to care, staff need a grant to read the care events, decisions and carers up to the order. They
 /// also need it for the panel records, tasks, forms and notes that were entered before the return was recorded. Without it, the
@@ -157,10 +157,12 @@ async fn set_case_restriction(
 ///
 /// If you exclude another system from a case, its sync is refused for that child.
 ///
-/// The task `give_case_access` ends when the posts in its `details.posts` have access, or the work passes to someone else. The
-/// task `check_case_access` ends when it is completed, or the newly named person gets a grant or an exclusion. The task
-/// `oversee_restricted_child` ends when its cause is put right, or when the child's manager, a reviewing officer or a head of
-/// service has access.
+/// Three tasks ask for a decision on access:
+///
+/// - `give_case_access` ends when the posts in its `details.posts` have access, or the work passes to someone else.
+/// - `check_case_access` ends when it is completed, or the person who was newly named on the case gets a grant or an exclusion.
+/// - `oversee_restricted_child` ends when its cause is put right, or when the child's manager, a reviewing officer or a head of
+///   service has access.
 ///
 /// For these tasks, the server learns who holds a post from each person's record, their appointments, and the roles with which
 /// they worked in the last four weeks.
@@ -207,7 +209,7 @@ async fn list_case_access(
 
 /// Take back access to a restricted case
 ///
-/// The person can no longer read the case. What they read before stays in the audit trail. It also ends an exclusion.
+/// The person can no longer read the case. What they read before stays in the audit log. It also ends an exclusion.
 #[op(post "/v1/councils/{council}/case-access/{accessId}/revocation", tag = "Cases", also(409))]
 async fn revoke_case_access(
     who: Authz<scope::AccessManage>,
@@ -226,8 +228,9 @@ async fn revoke_case_access(
 /// is recorded with its reason, and `listCaseAccess` shows it to those who manage access. `caseId` in the response is the id
 /// of the case.
 ///
-/// If the server has strict access, it allows only reading, and returns 409 to other systems and after a revocation.
-/// With the setting `emergency_outside_scope`, a social worker or team manager can also read an unrestricted case outside their scope.
+/// In strict mode, emergency access allows only reading, and the response is 409 if the caller is another system or their access
+/// was revoked. With the setting `emergency_outside_scope`, a social worker or team manager can also read an unrestricted case
+/// outside their scope.
 ///
 /// A person who is excluded from the case cannot take emergency access to it.
 #[op(post "/v1/councils/{council}/emergency-access", tag = "Cases", also(404, 409))]
