@@ -35,7 +35,7 @@ use super::{Failure, hints};
 /// Options of the command.
 #[derive(Debug, Args)]
 pub(super) struct Options {
-    /// Code of the council [default: the first one, `bradford`]
+    /// Code of the council [default: the first one]
     #[arg(long, value_name = "CODE")]
     council: Option<CouncilCode>,
     #[command(flatten)]

@@ -95,7 +95,7 @@ impl Store {
             }
             Location::Sqlite(path) if !path.exists() => {
                 return Err(StoreError::SchemaBehind(format!(
-                    "the database {} does not exist. If the service uses another one, give this command its settings \
+                    "the database {} does not exist. If the server uses another one, give this command its settings \
                     (`permanence-admin` in the package); otherwise run `permanence migrate`",
                     path.display()
                 )));

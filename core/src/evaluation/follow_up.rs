@@ -9,7 +9,7 @@ use super::Finding;
 use crate::code::{ClauseId, Code};
 use crate::lists::add_new;
 
-/// Kind of follow-up.
+/// Kind of task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[cfg_attr(feature = "openapi", schema(as = NewFollowUpKind))]
@@ -41,13 +41,13 @@ impl FollowUpKind {
     }
 }
 
-/// A follow-up that an answer requires.
+/// A task that an answer requires.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[cfg_attr(feature = "openapi", schema(as = NewFollowUp))]
 #[serde(rename_all = "camelCase")]
 pub struct FollowUp {
-    /// Kind of follow-up.
+    /// Kind of task.
     pub kind: FollowUpKind,
     /// What is required, a code.
     #[cfg_attr(feature = "openapi", schema(value_type = String, max_length = 80, example = "visit_child"))]

@@ -58,14 +58,14 @@ codes! {
 #[serde(rename_all = "camelCase", bound = "")]
 pub struct FollowUp<I: Ids> {
     pub id: I::FollowUp,
-    /// Kind of follow-up.
+    /// Kind of task.
     pub kind: FollowUpKind,
     /// What is required, a code.
     pub code: Code,
     pub case_id: Option<I::Case>,
     pub booking_id: Option<I::Booking>,
     pub sitting_id: Option<I::Sitting>,
-    /// Id of the decision that required the follow-up.
+    /// Id of the decision that required the task.
     pub decision_id: Option<I::Decision>,
     /// Role responsible for it.
     pub responsible_role: Option<Code>,

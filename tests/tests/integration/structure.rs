@@ -6,6 +6,7 @@
 
 mod builds;
 mod codes;
+mod commands;
 mod contract;
 mod dependencies;
 mod documents;

@@ -5,18 +5,18 @@ use std::path::PathBuf;
 use super::{Config, ConfigError, require};
 
 const ONLY_ON_LINUX: &str = "production mode runs only on Linux.
-  To try the API with invented children, run `permanence sandbox` or `permanence demo`.
+  To try the API with invented children, run `permanence sandbox`.
   For an empty development server, set the variable PERMANENCE__MODE to `development`, and run `permanence serve --migrate`";
 
 const NO_COUNCIL: &str = "no council's plugin is configured, so there is nothing to serve.
-  To see the API with invented children, run `permanence demo`.
+  To see the API with invented children, run `permanence sandbox`.
   For an empty development server, run `export PERMANENCE__MODE=development`, `permanence migrate` and `permanence serve`.
   For real cases, run `permanence plugin export /usr/local/lib/permanence` as root, put the setting that it prints into a file,
   and add `--config FILE`; see docs/deployment.md";
 
 const NO_ISSUER: &str = "no identity provider is configured, so no caller could be authenticated.
   Add yours to the configuration file under `[[auth.issuers]]`; docs/deployment.md has examples to copy.
-  To see the API without one, run `permanence demo`";
+  To see the API without one, run `permanence sandbox`";
 
 const FIXED_CLOCK: &str = "`clock.fixed` is set in production mode, so no further child becomes overdue and changes get the wrong time; remove it";
 

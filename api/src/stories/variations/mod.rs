@@ -42,13 +42,13 @@ fn is_edited(call: &Call) -> bool {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Variation {
-    /// The sitting moves, and a sibling is on the item
+    /// The sitting moves, and a sibling is heard with the child
     Moved,
     /// A deputy attends
     Deputy,
     /// The sitting is cancelled
     Cancelled,
-    /// The item is deferred and comes back
+    /// The booking is deferred and comes back
     Deferred,
     /// The social worker changes
     NewWorker,
@@ -58,7 +58,7 @@ pub enum Variation {
     Twice,
     /// The child spends a week in hospital
     Hospital,
-    /// A sibling on the item lives elsewhere
+    /// A sibling who is heard with the child lives elsewhere
     SiblingElsewhere,
     /// A day passes between steps
     DayPasses,

@@ -59,7 +59,7 @@ fn a_command_that_lacks_a_token_says_how_to_get_one() {
 fn a_command_that_lacks_a_setting_or_a_file_says_what_to_type() {
     let home = tempfile::tempdir().expect("a folder");
     for (line, hint) in [
-        ("serve", "`permanence demo`"),
+        ("serve", "`permanence sandbox`"),
         ("serve", EXPORT),
         ("serve", "`permanence plugin export "),
         ("serve --config lost.toml", "PERMANENCE_CONFIG"),
