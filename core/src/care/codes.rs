@@ -41,11 +41,11 @@ pub trait CodedValue: Sized + Copy + 'static {
 }
 
 macro_rules! coded {
-    ($(#[$doc:meta])* $name:ident, $column:literal, { $($(#[$item:meta])* $variant:ident = $code:literal,)+ }) => {
+    ($(#[$doc:meta])* $name:ident, $column:literal, { $($(#[doc = $item:literal])* $variant:ident = $code:literal,)+ }) => {
         $(#[$doc])*
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
         pub enum $name {
-            $($(#[$item])* #[serde(rename = $code)] $variant,)+
+            $($(#[doc = $item])* #[serde(rename = $code)] $variant,)+
         }
 
         impl CodedValue for $name {
@@ -57,6 +57,11 @@ macro_rules! coded {
                     $(Self::$variant => $code,)+
                 }
             }
+        }
+
+        impl $name {
+            /// Each code with its meaning.
+            pub const MEANINGS: &'static [(&'static str, &'static str)] = &[$(($code, concat!($($item),*)),)+];
         }
 
         impl fmt::Display for $name {

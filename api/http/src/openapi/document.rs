@@ -35,7 +35,7 @@ const ABOUT: &str = "Permanence panels of English councils: cases, sittings, boo
      - `why` and `reason` both explain a change. Patches of cases, care events, forms and tracker entries have `why`; other requests have `reason`.\n\
      - An extract of the Standard Safeguarding Dataset has the import kind `ssd`. The kind `ssda903` is for the statutory return, but reads such extracts too.\n\
      - Some responses wrap a record with what belongs to it, such as `booking` with its papers. They have the record's `id` and `etag` at the top too.\n\
-     - Name a member of staff by their `reference`, which is the `sub` claim of their token. `socialWorker`, `person`, `personRef` and `assigneeRef` all take it.";
+     - Name a member of staff by their `reference`, which is the id in their token. Every field for a worker, a person or an assignee takes it, unless its name ends in \"Id\".";
 
 const TAGS: &[(&str, &str)] = &[
     ("Service", "Health of the server, and its API description."),

@@ -11,6 +11,7 @@ use permanence_service::codes::known_code;
 use permanence_service::records::RecordIds;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{Admits, Caller, CouncilContext, Fault, ServiceError, Subject, current};
+use permanence_store::ALL_ROWS;
 use permanence_store::ids::{AttendanceId, BookingId, PanelMemberId, SittingId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Map, Value, json};
@@ -24,7 +25,8 @@ use super::store::{attendance_list_of_sitting, attendance_replace_in_txn};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
 use crate::due_work::{About, Extent, catch_up};
-use crate::members::store::panel_member_get;
+use crate::members::record::MemberFilter;
+use crate::members::store::{panel_member_get, panel_member_list};
 use crate::minutes::store::minutes_list_of_sitting;
 use crate::people::names::attendee_names;
 use crate::sittings::record::{Sitting, SittingStatus};
@@ -238,6 +240,20 @@ async fn members(
                 if !member.includes(sitting.held_on) {
                     let message = "The member's term does not include the day of the sitting.";
                     faults.push(Fault::new(pointer, "not_in_office", message));
+                }
+                // Both would get the sitting's papers. An id that no member has can be a further one of this person.
+                if entry.person_ref.is_some() && entry.person_ref != member.person_ref {
+                    let all =
+                        panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS)
+                            .await?;
+                    if all.iter().any(|it| it.person_ref == entry.person_ref) {
+                        let message = "`personRef` and `memberId` name two different members. Send only one of them.";
+                        faults.push(Fault::new(
+                            format!("/present/{index}/personRef"),
+                            "invalid_value",
+                            message,
+                        ));
+                    }
                 }
                 entry.person_ref = entry.person_ref.take().or(member.person_ref);
             }

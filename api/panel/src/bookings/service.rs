@@ -6,6 +6,7 @@ use permanence_cases::child::Child;
 use permanence_core::care::About;
 use permanence_core::contract::Output;
 use permanence_core::panel::Due;
+use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
 use permanence_service::ask::refuse_blocked;
@@ -275,7 +276,8 @@ fn panel_takes(
     }
     let cited = Output::InRemit.clauses(policy, routing);
     let clauses = if cited.is_empty() { panel.clauses.clone() } else { cited };
-    let message = "The panel does not hear this type of request.";
+    let message =
+        with_choices("The panel does not hear this type of request.", &panel.request_types);
     let fault = Fault::new("/requestType", NOT_PANEL_BUSINESS, message).citing(clauses);
     Err(ServiceError::Refused(vec![fault]))
 }

@@ -7,6 +7,7 @@ use permanence_api_macros::{dto, op};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, once};
+use permanence_http::problem::ProblemCode;
 use permanence_http::values::{code, optional_code};
 use permanence_http::{
     Created, Idempotency, IfMatch, Json, Listing, Page, Path, Query, Reply, Routes, Tagged,
@@ -25,6 +26,7 @@ use super::service::{Decided, NewDecision};
 use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
 use super::views_note::CaseNoteView;
 use crate::bookings::routes::BookingPath;
+use crate::bookings::service::load_as_stored;
 use crate::follow_ups::creation::NewAction;
 use crate::offers::decisions::{DecisionOffers, Origin};
 use crate::people::names::Names;
@@ -220,7 +222,13 @@ async fn record_decision(
     let context = who.context()?;
     let (id, new) = (path.booking_id.into(), body.0.read()?);
     let record = |once| service::record_decision(&context, id, admits(version), new, once);
-    record_once(&context, &key, Origin::Booking(id), record).await
+    match record_once(&context, &key, Origin::Booking(id), record).await {
+        Err(problem) if problem.code == ProblemCode::Conflict => {
+            let first = load_as_stored(&context, id).await.ok().and_then(|it| it.decision_id);
+            Err(problem.naming(&context.caller, "decisions", first))
+        }
+        recorded => recorded,
+    }
 }
 
 /// List decisions

@@ -2,7 +2,10 @@
 
 use chrono::{NaiveDate, NaiveTime};
 use permanence_api_macros::{dto, op};
+use permanence_core::Code;
 use permanence_core::identifier::owned_id;
+use permanence_core::rejection::with_choices;
+use permanence_core::rulebook::Policy;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
 use permanence_http::problem::{FieldError, Place, Problem, ProblemCode};
@@ -89,7 +92,7 @@ async fn get_next_free_sitting(
     let wanted =
         Wanted { request_type, service: query.service.as_ref().map(owned_id), panel, from };
     if wanted.panels(context.policy(from)?).next().is_none() {
-        return Err(not_heard(heard_by(context.policy(from)?, &wanted.request_type)));
+        return Err(not_heard(context.policy(from)?, &wanted.request_type));
     }
     let Some(mut free) = next_free(&context, wanted).await? else {
         return Ok(Json(FreeSittingView::default()));
@@ -98,8 +101,10 @@ async fn get_next_free_sitting(
     Ok(Json(FreeSittingView::new(SittingView::checked(&context, &free.sitting).await?, free)))
 }
 
-fn not_heard(elsewhere: Option<String>) -> Problem {
-    let message = elsewhere.as_deref().unwrap_or("No panel hears this type of request.");
+fn not_heard(policy: &Policy, request: &Code) -> Problem {
+    let heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
+    let message = &heard_by(policy, request)
+        .unwrap_or_else(|| with_choices("No panel hears this type of request.", heard));
     let fault = FieldError::at(Place::Query, "/requestType", "not_panel_business", message);
     Problem::new(ProblemCode::BadQuery, message).with([fault])
 }

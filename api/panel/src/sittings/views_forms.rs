@@ -7,10 +7,12 @@ use permanence_core::rulebook::{Panel, Policy};
 use permanence_service::codes::{known_code, label};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
+use uuid::Uuid;
 
 use super::record::Sitting;
 use super::views::SittingDetail;
 use crate::attendance::terms::all_terms;
+use crate::attendance::views::AttendanceView;
 use crate::members::record::PanelMember;
 use crate::offers::schemas::{OperationForm, form, listed, object, text, tick, with};
 
@@ -81,6 +83,21 @@ fn attendance(
     let capacities = ["member", "substitute", "presenter", "observer"];
     let capacities = capacities.into_iter().filter_map(|it| Code::new(it).ok()).collect_vec();
     let is_named = |id| present.iter().any(|it| it.member_id == Some(id));
+    // A row names its person once. Otherwise a user could choose another member, and leave the first one's id.
+    let row = |entry: &&AttendanceView| {
+        let is_theirs = |it: &&PanelMember| {
+            let has_post =
+                it.panel == sitting.panel && it.role == *entry.role && it.includes(sitting.held_on);
+            has_post && it.person_ref.is_some() && it.person_ref == entry.person_ref
+        };
+        let member = entry.member_id.or_else(|| Some(members.iter().find(is_theirs)?.id.into()));
+        let has_other_id = |id| {
+            members.iter().any(|it| Uuid::from(it.id) == id && it.person_ref != entry.person_ref)
+        };
+        let person = entry.person_ref.as_ref().filter(|_| member.is_none_or(has_other_id));
+        with(with(json!(entry), "memberId", json!(member)), "personRef", json!(person))
+    };
+    let rows = present.iter().map(row).collect_vec();
     let members = members.iter().filter(|it| {
         it.panel == sitting.panel && (it.includes(sitting.held_on) || is_named(it.id.into()))
     });
@@ -90,13 +107,25 @@ fn attendance(
     let members = members.collect_vec();
     let member = (!members.is_empty())
         .then(|| ("memberId", "Member", json!({ "type": "string", "oneOf": members })));
+    let booking = json!({ "type": "string", "format": "uuid" });
+    let interest = [
+        ("bookingId", "Booking", booking.clone()),
+        ("interest", "Interest", text(2000)),
+        ("standsDown", "Stands down for it", tick()),
+    ];
+    let interest = object(interest, &["bookingId", "interest", "standsDown"]);
     let person = [
         ("role", "Post", role.clone()),
         ("capacity", "Attends as", dictionary.choice(&capacities)),
         ("substituteFor", "Substitutes for", role.clone()),
+        ("personRef", "Staff id, if not chosen as a member", text(200)),
+        ("grade", "Grade of the substitute", text(200)),
+        ("memberGrade", "Grade of the member who is substituted", text(200)),
+        ("bookingId", "Attends only for this booking", booking.clone()),
+        ("interests", "Interests", json!({ "type": "array", "items": interest })),
         ("mode", "Takes part", dictionary.choice(&listed(policy, "attendance_modes"))),
     ];
-    let person = object(person.into_iter().chain(member), &["role", "capacity"]);
+    let person = object(member.into_iter().chain(person), &["role", "capacity"]);
     let apology =
         object([("role", "Post", role.clone()), ("reason", "Reason", text(2000))], &["role"]);
     let sessions = sitting.sessions.iter().map(|it| it.session.clone()).collect_vec();
@@ -106,7 +135,7 @@ fn attendance(
         chairs.iter().map(|(session, chair)| json!({ "session": session, "chair": chair }));
     let chairs = list(object(chair, &["session", "chair"]), chairs);
     let fields = [
-        ("present", "Present", list(person, present.iter().map(|it| json!(it)))),
+        ("present", "Present", list(person, rows.into_iter())),
         ("chair", "Chair, if not the planned one", with_default(role, json!(chairing))),
         ("apologies", "Apologies", list(apology, view.apologies.iter().map(|it| json!(it)))),
         ("reason", "Reason for a correction", text(2000)),

@@ -8,6 +8,7 @@ use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
 use permanence_http::problem::Problem;
 use permanence_http::{Listing, Page, Path, Query, Reply, Routes, Tagged};
+use permanence_service::ServiceError;
 use uuid::Uuid;
 
 use super::service;
@@ -142,17 +143,28 @@ async fn get_task(
     who: Authz<scope::PanelRead>,
     path: Path<FollowUpPath>,
 ) -> Reply<Tagged<TaskView>> {
-    let context = who.context()?;
-    let follow_up = follow_ups::get(&context, path.follow_up_id.into()).await?;
-    let (checked, version) = (shown(&context, &follow_up).await?.body, follow_up.version);
-    let names = names(&context, from_ref(&follow_up)).await?;
-    let task = Task { case: follow_up.case_id.and_then(|id| names.case(id)).cloned(), follow_up };
-    let (owner, grants_access) =
-        (Owner::of(&context).await?, context.caller.rights.has(Right::AccessManage));
+    let (context, id) = (who.context()?, path.follow_up_id.into());
+    let manager = who.if_permitted::<scope::AccessManage>().await?;
+    let (task, checked) = match (follow_ups::get(&context, id).await, &manager) {
+        (Err(ServiceError::NotFound), Some(manager)) => {
+            let managed = manager.scope_of(Right::AccessManage);
+            (service::about_access(&context, managed, id).await?, None)
+        }
+        (follow_up, _) => {
+            let follow_up = follow_up?;
+            let checked = shown(&context, &follow_up).await?.body;
+            let names = names(&context, from_ref(&follow_up)).await?;
+            let case = follow_up.case_id.and_then(|id| names.case(id)).cloned();
+            (Task { follow_up, case }, Some(checked))
+        }
+    };
+    let owner = Owner::of(&context).await?;
     let (mut views, _) =
-        TaskView::all(&context, from_ref(&task), Some(&owner), grants_access).await?;
+        TaskView::all(&context, from_ref(&task), Some(&owner), manager.is_some()).await?;
     let mut view = views.pop().ok_or_else(Problem::not_found)?;
-    (view.follow_up.operations, view.follow_up.not_offered) =
-        (checked.operations, checked.not_offered);
-    Ok(Tagged::computed(view, version))
+    if let Some(checked) = checked {
+        (view.follow_up.operations, view.follow_up.not_offered) =
+            (checked.operations, checked.not_offered);
+    }
+    Ok(Tagged::computed(view, task.follow_up.version))
 }

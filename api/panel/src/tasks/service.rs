@@ -81,6 +81,25 @@ pub(super) async fn list_of(
     selected(context, owner, &Selection::new(managed, kinds, filter), after, limit).await
 }
 
+/// An open task about the access to a case that is hidden from the caller, as their list has it.
+pub(super) async fn about_access(
+    context: &CouncilContext,
+    managed: CaseScope,
+    id: FollowUpId,
+) -> Result<Task, ServiceError> {
+    let code = ABOUT_ACCESS.into_iter().filter_map(|it| Code::new(it).ok()).collect();
+    let filter =
+        FollowUpFilter { code, today: context.services.today(), ..FollowUpFilter::default() };
+    let (selection, mut after) = (Selection::new(Some(managed), &[], filter), None);
+    loop {
+        let (tasks, next) = selected(context, None, &selection, after, MIN_READ).await?;
+        if let Some(task) = tasks.into_iter().find(|it| it.follow_up.id == id) {
+            return Ok(task);
+        }
+        after = Some(next.ok_or(ServiceError::NotFound)?);
+    }
+}
+
 async fn selected(
     context: &CouncilContext,
     owner: Option<&Owner<'_>>,

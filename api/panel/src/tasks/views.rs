@@ -21,7 +21,7 @@ use super::views_schema::schema;
 use crate::decisions::ratification::steps_to_ratify;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpState};
+use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpKind, FollowUpState};
 use crate::follow_ups::stand_ins::without_minutes;
 use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
@@ -65,7 +65,7 @@ pub struct TaskView {
     #[rule(len(1, 80))]
     #[schema(example = "completeTask")]
     pub next_operation: String,
-    /// What is to be done: the task's own description, or else the label of its code.
+    /// What is to be done: the words of the person who set the task, or else the label of its code.
     #[rule(len(0, 4000))]
     #[schema(example = "Send the decision letter")]
     pub title: String,
@@ -148,11 +148,10 @@ impl TaskView {
         {
             details.entry("requestType").or_insert(request.into());
         }
-        let description = view.details.get("description").and_then(Value::as_str);
         Self {
             id: view.id,
             etag: view.etag.clone(),
-            title: description.map_or_else(|| label(policy, &view.code), str::to_owned),
+            title: title(policy, follow_up),
             follow_up: view,
             operation: step.clone().unwrap_or_else(|| completed_by(follow_up.kind).to_owned()),
             next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
@@ -164,5 +163,20 @@ impl TaskView {
                 .ok()
                 .filter(|_| follow_up.status == FollowUpState::Open),
         }
+    }
+}
+
+fn title(policy: &Policy, task: &FollowUp) -> String {
+    let (details, own) = (task.details(), label(policy, task.code.as_str()));
+    // The description of a task that the server keeps is a longer instruction, which can name operations.
+    let description = details.description.flatten().filter(|_| details.occasion_on.is_none());
+    match (description, details.code, task.kind) {
+        (_, Some(about), FollowUpKind::Notice) => {
+            format!("{own}: {}", label(policy, about.as_str()))
+        }
+        (Some(words), ..) => words,
+        (.., FollowUpKind::Record) => format!("Record: {own}"),
+        (.., FollowUpKind::Letter | FollowUpKind::Distribution) => format!("Send: {own}"),
+        _ => own,
     }
 }

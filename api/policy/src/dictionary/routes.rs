@@ -117,7 +117,8 @@ pub struct FactDescription {
 /// Returns the label of every code that responses of this council contain. Beside lists such as `roles`, `outcomes`,
 /// `documents` and `actions`, `findings` has the codes of all findings, `facts` the names in `missing`, `results` the names in
 /// `results` and `dates`, and `other` the remaining codes of the rules. The server's own codes follow, in `stages`, `problems`,
-/// `import_issues` and `server`, which has statuses and kinds. New codes can be added at any time.
+/// `import_issues` and `server`, which has statuses and kinds. The lists `ssda903_*` have the codes of an episode, such as
+/// `U6`. A code that is only stored as it was sent, such as a category of need, has no label. New codes can be added at any time.
 ///
 /// In a menu, offer only the codes marked `used`. Look up a task's code in `actions`. For a code that has no list named here,
 /// use the first list that has it.

@@ -2,9 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use permanence_core::care::{EndReason, EpisodeStart, LegalStatus, Placement, Provider};
 use permanence_core::labels::{Label, Labels};
 use permanence_core::rulebook::Policy;
+use permanence_service::audit::kinds;
 use permanence_service::codes::words;
+use permanence_service::rights::Role;
 
 struct List {
     name: &'static str,
@@ -14,17 +17,41 @@ struct List {
     codes: &'static str,
 }
 
-/// The labels that are not simply the words of their code.
-const LABELS: &[(&str, &str)] = &[
-    ("annex_a", "Annex A"),
-    ("annex_a_list_8", "Annex A list 8"),
-    ("api", "API"),
-    ("csc_api", "Children's social care API"),
-    ("dns", "DNS"),
-    ("ssd", "Standard Safeguarding Dataset"),
-    ("ssda903", "SSDA903 return"),
-    ("tls", "TLS"),
+/// The words of a code that a label spells differently.
+const SPELLINGS: &[(&str, &str)] = &[
+    ("Ad1", "AD1"),
+    ("Annex a", "Annex A"),
+    ("Api", "API"),
+    ("Csc api", "Children's social care API"),
+    ("Csc", "Children's social care API:"),
+    ("Dns", "DNS"),
+    ("Oc2", "OC2"),
+    ("Oc3", "OC3"),
+    ("Ssda903", "SSDA903"),
+    ("Ssd", "SSD"),
+    ("Tls", "TLS"),
+    ("Uasc", "UASC"),
 ];
+
+/// The codes of the statutory return that rules read. One code can be in several of these lists, with another meaning in each.
+const OF_RETURNS: [(Named, &[(&str, &str)]); 5] = [
+    (("ssda903_end", "Reasons for the end of an episode"), EndReason::MEANINGS),
+    (("ssda903_legal_status", "Legal statuses"), LegalStatus::MEANINGS),
+    (("ssda903_placement", "Placements"), Placement::MEANINGS),
+    (("ssda903_provider", "Providers of placements"), Provider::MEANINGS),
+    (("ssda903_start", "Reasons for a new episode"), EpisodeStart::MEANINGS),
+];
+
+const SERVER: Named =
+    ("server", "Codes of the server's own fields, such as status, kind and certainty");
+
+/// What follows `permanence.mail.` in the type of an email's delivery.
+const MAIL: &str = "case_listed escalated invitation invitation_cancelled item_taken_off minutes_ready
+    minutes_to_approve notice overdue papers_ready papers_reminder removed_from_list sitting_cancelled
+    sitting_changed sitting_moved summary task_reminder";
+
+/// The name and the title of a list.
+type Named = (&'static str, &'static str);
 
 const LISTS: &[List] = &[
     List {
@@ -54,38 +81,44 @@ const LISTS: &[List] = &[
             preparing_for_independence settled",
     },
     List {
-        name: "server",
-        title: "Codes of the server's own fields, such as status, kind and certainty",
-        codes: "action active address_not_allowed adoption adoption_order_on after_dissent all annex_a annex_a_list_8
-            api appears approved asked_again assessment asylum_status at_least attendance auditor awaited
+        name: SERVER.0,
+        title: SERVER.1,
+        codes: "action actions active ad1 address_not_allowed adoption adoption_order_on adoptive_placement
+            after_dissent all allocations annex_a annex_a_list_1 annex_a_list_10 annex_a_list_11 annex_a_list_2
+            annex_a_list_3 annex_a_list_4 annex_a_list_5 annex_a_list_6 annex_a_list_7 annex_a_list_8 annex_a_list_9
+            api appears approved asked_again assessment asylum_status at_least attendance awaited
             awaiting_signatures awaits_ratification becomes_overdue beyond_end birth block body booking
             booking_moved calendar_feed cancelled cannot_be_known care_event carer case case_closed case_fact
             case_reopened certain certificate chair changed changed_code changes checkpoints child
             child_id_ambiguous child_id_invalid child_id_shared child_not_used closed coded codes column_not_used
-            comparison completed_late completed_on_time connected_person connection consideration corrected council
-            cover create_action created csc_api data data_analyst date_moves date_of_birth dates death decided
-            decision decision_withdrawn deferred degraded deleted delivered differs disabled distributed
-            distribution dns draft earlier_versions edited edition emergency emergency_access entered_in_error
-            entries episode episode_id_ambiguous episode_id_invalid episode_id_missing error escalated
-            exception_report exceptions fact failed file_not_used files flag follow_up follow_up_closed
-            for_and_against form form_submission free_text glossary grant guidance header held held_back history
-            history_edited hold import import_undone in_force information inserted integration_client
-            kept_as_it_stands later_value_kept latest_date law legal_advice legal_adviser legal_obligation letter
-            letter_template liberty_order listed loan log_entries_waiting log_failing log_lost lost_in_recovery
-            matches member minutes minutes_approval missing moves name national_measures no_longer_overdue
-            no_quorum_rule no_response no_signature_rule not_quorate not_ratified not_reached not_recorded notice
-            observer ok open operation other other_files other_people other_subject overdue own panel panel_activity
-            panel_member paper paper_of_sibling papers paperwork path pending permanence_plan person
-            placed_for_adoption placement plan plan_and_placement plan_check planning_meeting policy post posts
-            practice presenter previous_permanence proxy query queued quorate quorum ratified reached read reading
-            reason received recommendation recommended record records records_withdrawn recovery redaction
-            reference_invalid refused rejected removed_from_list report reports request_ended requests restricted
-            retention_ended retrying review role routing row_not_used rule rulebook running scenario scheduled seat
-            sender sibling sign_in signed_off sitting sittings skipped social_worker source_facts ssd ssda903 staff
-            stated stored_data_kept substitute succeeded superseded table_not_kept tables team text time_in_care
-            timeout tls tracker tracker_entry tracker_feedback tracker_move tracking unchanged urgent
-            urgent_decision value_not_used values vanishes warning webhook weekly_list withdrawn withheld write
-            writing wrong_child",
+            comparison completed_late completed_on_time connected_person connected_placement connection
+            consideration corrected council cover create_action created csc_adoptions csc_api csc_children
+            csc_placements csc_workers data date_moves date_of_birth dates death debug decided decision
+            decision_withdrawn decisions deferred degraded deleted delivered differs disabled distributed
+            distribution dns draft earlier_versions early_permanence_placement edited edition emergency
+            emergency_access entered_in_error entries episode episode_id_ambiguous episode_id_invalid
+            episode_id_missing episodes error escalated exception_report exceptions fact facts failed female
+            file_not_used files flag follow_up follow_up_closed for_and_against form form_submission free_text
+            glossary grant guidance header held held_back history history_edited hold import import_undone in_force
+            information inserted kept_as_it_stands later_value_kept latest_date law legal_advice legal_obligation
+            legal_status letter letter_template liberty_order liberty_orders listed loan log_entries_waiting
+            log_failing log_lost long_term_placement lost_in_recovery male matches member minutes minutes_approval
+            missing moves name national_measures no_longer_overdue no_quorum_rule no_response no_signature_rule
+            not_quorate not_ratified not_reached not_recorded notice observer oc2 oc3 ok open operation other
+            other_files other_people other_subject overdue own panel panel_activity paper paper_of_sibling papers
+            paperwork parent_placement path pending permanence_plan person placed_for_adoption placement plan
+            plan_and_placement plan_check planning_meeting policy post posts practice prepared_legal_status
+            prepared_placement prepared_plan presenter previous_permanence proxy query queued quorate quorum
+            ratified reached read reading reason received recommendation recommended record records
+            records_withdrawn recovery redaction reference_invalid refused rejected removed_from_list report reports
+            request_ended requests residential_placement restricted retention_ended retrying review reviews role
+            routing row_not_used rule rulebook running scenario scheduled seat sender sibling sign_in signed_off
+            sitting sittings skipped social_worker social_workers source_facts ssd ssd_cla_care_plan
+            ssd_cla_episodes ssd_cla_placement ssd_cla_previous_permanence ssd_cla_reviews ssd_involvements
+            ssd_legal_status ssd_missing ssd_permanence ssd_person ssda903 staff stated stored_data_kept substitute
+            succeeded superseded table_not_kept tables team text time_in_care timeout tls tracker tracker_entry
+            tracker_feedback tracker_move tracking uasc unchanged urgent urgent_decision value_not_used values
+            vanishes warning webhook weekly_list withdrawn withheld write writing wrong_child",
     },
     List {
         name: "problems",
@@ -149,29 +182,47 @@ const LISTS: &[List] = &[
 
 /// Adds the server's codes, and the codes of the policy's forms, trackers and reports.
 pub(super) fn add_to(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
+    let mut add = |(name, title): Named, code: &str, text: String| {
+        let empty = || Labels { title: title.to_owned(), open: true, codes: BTreeMap::new() };
+        let list = lists.entry(name.to_owned()).or_insert_with(empty);
+        list.codes.entry(code.to_owned()).or_insert(Label { text, group: None, used: true });
+    };
+    for list in LISTS {
+        list.codes
+            .split_whitespace()
+            .for_each(|code| add((list.name, list.title), code, label(code)));
+    }
+    Role::ALL.iter().for_each(|role| add(SERVER, role.as_str(), label(role.as_str())));
+    for (kind, _) in kinds::in_feed() {
+        for what in ["created", "changed", "removed"] {
+            add(SERVER, &format!("permanence.{kind}.{what}"), format!("{} {what}", label(kind)));
+        }
+    }
+    for code in MAIL.split_whitespace() {
+        add(SERVER, &format!("permanence.mail.{code}"), label(code));
+    }
+    for (list, codes) in OF_RETURNS {
+        for (code, meaning) in codes {
+            add(list, code, meaning.trim().trim_end_matches('.').to_owned());
+        }
+    }
     let rulebook = &policy.rulebook;
     let forms = rulebook.forms.iter().map(|it| (&it.code, &it.title));
     let trackers = rulebook.trackers.iter().map(|it| (&it.code, &it.title));
     let reports = rulebook.reports.iter().map(|it| (&it.code, &it.title));
-    let titled = forms.chain(trackers).chain(reports);
-    let titled =
-        titled.map(|(code, title)| (("other", "Other codes"), code.as_str(), title.clone()));
-    let own = LISTS.iter().flat_map(|list| {
-        list.codes.split_whitespace().map(|code| ((list.name, list.title), code, label(code)))
-    });
-    for ((name, title), code, text) in own.chain(titled) {
-        let empty = || Labels { title: title.to_owned(), open: true, codes: BTreeMap::new() };
-        let list = lists.entry(name.to_owned()).or_insert_with(empty);
-        list.codes.entry(code.to_owned()).or_insert(Label { text, group: None, used: true });
+    let figures = rulebook.reports.iter().flat_map(|it| &it.labels);
+    for (code, title) in forms.chain(trackers).chain(reports).chain(figures) {
+        add(("other", "Other codes"), code.as_str(), title.clone());
     }
 }
 
 fn label(code: &str) -> String {
-    match LABELS.iter().find(|(known, _)| *known == code) {
-        Some((_, label)) => (*label).to_owned(),
-        None if code.starts_with(|it: char| it.is_ascii_digit()) => {
-            format!("Validation rule {code}")
-        }
-        None => words(code),
+    if code.starts_with(|it: char| it.is_ascii_digit()) {
+        return format!("Validation rule {code}");
     }
+    let words = words(code);
+    let spelt = |(start, spelling): &(&str, &str)| {
+        Some(format!("{spelling}{}", words.strip_prefix(start)?))
+    };
+    SPELLINGS.iter().find_map(spelt).unwrap_or(words)
 }

@@ -31,18 +31,26 @@ fn blocks(page: &Path, language: &str) -> String {
 
 /// Runs the shell blocks of a page, and returns what they print.
 fn follow(page: &Path, folder: &Path) -> String {
-    let programs = library("permanence").parent().unwrap().to_owned();
-    let path = format!("{}:{}", programs.display(), std::env::var("PATH").unwrap());
+    run(&blocks(page, "sh"), folder)
+}
+
+/// The same with the sandbox that the page starts, and the commands of the first panel.
+fn follow_in_sandbox(page: &Path, folder: &Path) -> String {
     let start = blocks(page, "console");
     let start = start.lines().find_map(|it| it.strip_prefix("$ permanence sandbox ")).unwrap();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     let _sandbox = runtime.block_on(Sandbox::start(folder, &Vec::from_iter(start.split(' '))));
     let commands = blocks(&page.with_file_name("first-panel.md"), "sh");
     let commands = &commands[commands.find("URL=").unwrap()..commands.find("CASE=").unwrap()];
-    let script = format!("{commands}{}", blocks(page, "sh"));
+    run(&format!("{commands}{}", blocks(page, "sh")), folder)
+}
+
+fn run(script: &str, folder: &Path) -> String {
+    let programs = library("permanence").parent().unwrap().to_owned();
+    let path = format!("{}:{}", programs.display(), std::env::var("PATH").unwrap());
     output(
         Command::new("bash")
-            .args(["-ec", &script])
+            .args(["-ec", script])
             .env_clear()
             .env("PATH", path)
             .current_dir(folder),
@@ -130,14 +138,14 @@ fn a_new_plugin_builds_from_what_the_command_wrote() {
             .unwrap()
             .contains(&blocks(&tutorial, "rust"))
     );
-    let printed = follow(&tutorial, &written);
+    let printed = follow_in_sandbox(&tutorial, &written);
     assert!(printed.contains("1 story passed") && !printed.contains("warning"), "{printed}");
     let coded = written.join("rulebook/coded.yaml");
     let lower = "quorum_percent: { initially: 75, 2026-03-02: 60 }";
     assert!(fs::read_to_string(&tutorial).unwrap().contains(lower));
     fs::write(&coded, fs::read_to_string(&coded).unwrap().replace("quorum_percent: 75", lower))
         .unwrap();
-    let again = follow(&tutorial, &written);
+    let again = follow_in_sandbox(&tutorial, &written);
     let last = |text: &str| format!("{}\n", text.lines().last().unwrap());
     assert_eq!(last(&printed) + &last(&again), blocks(&tutorial, "text"), "{printed}{again}");
 

@@ -11,7 +11,7 @@ use crate::support::{Callers as _, Day, Spec, councils, text};
 
 /// Fields with a word that a user or a council chose, and parts that repeat a request or describe one.
 const NOT_CODES: &str = "actor assigneeRef by cancelledBy completedBy content council councils createdBy decidedBy draftedBy
-    grantedBy id ids person personRef placedBy recordedBy reference releasedBy requestedBy schema sex socialWorker subject
+    grantedBy id ids person personRef placedBy recordedBy reference releasedBy requestedBy schema socialWorker subject
     submittedBy system team";
 
 const RECORDED: &str = include_str!("../../../../../openapi/responses.json");
@@ -24,7 +24,12 @@ async fn labelled() -> BTreeSet<String> {
         let day = Day::at(&database, code, "2026-03-02T09:00:00Z").await;
         let lists = day.by(Role::SocialWorker).all("/codes?limit=7").await;
         let names: Vec<String> = lists.iter().map(|it| text(&it["name"])).collect();
-        assert_eq!(names[names.len() - 4..], ["import_issues", "problems", "server", "stages"]);
+        let place = |name: &str| names.iter().position(|it| it == name).expect("a list");
+        assert!(place("units") < place("import_issues") && place("stages") == names.len() - 1);
+        let codes = lists[place("ssda903_legal_status")]["codes"].as_array().expect("codes");
+        assert!(
+            codes.iter().any(|it| it["code"] == "L3" && it["label"] == "Child assessment order")
+        );
         let codes = lists.iter().flat_map(|it| it["codes"].as_array().expect("codes"));
         all.extend(codes.filter(|it| it["label"] != "").map(|it| text(&it["code"])));
     }
@@ -40,7 +45,8 @@ fn collect(value: &Value, field: &str, found: &mut BTreeSet<(String, String)>) {
         Value::Object(fields) => fields.iter().for_each(|(name, it)| collect(it, name, found)),
         Value::Array(all) => all.iter().for_each(|it| collect(it, field, found)),
         Value::String(word) => {
-            let is_code = word.chars().all(|it| it.is_ascii_lowercase() || it == '_');
+            let is_code = word.chars().all(|it| it.is_ascii_lowercase() || it == '_')
+                || word.starts_with("permanence.");
             found.extend((is_code && !word.is_empty()).then(|| (word.clone(), field.to_owned())));
         }
         _ => {}
@@ -78,6 +84,8 @@ async fn every_code_has_a_label() {
     found.extend(in_files("core/src/care/state/doubt.rs", r#"=> \(\s*"(\w+)""#));
     found.extend(in_files("core/src/weekly/practice.json", r#""flag": "(\w+)""#));
     found.extend(in_files("api", r#"Finding::new\(Code::new\("(\w+)"\)"#));
+    let mail = in_files("api/panel/src/mail/text.rs", r#"\("([a-z_]+)", "[A-Z]"#);
+    found.extend(mail.into_iter().map(|(code, place)| (format!("permanence.mail.{code}"), place)));
     let labelled = labelled().await;
     found.retain(|(code, _)| !labelled.contains(code));
     assert!(found.is_empty(), "add these to api/policy/src/dictionary/server_codes.rs: {found:?}");

@@ -3,6 +3,7 @@
 mod deciders;
 mod desk;
 mod etags;
+mod hidden;
 mod labels;
 mod offers;
 mod pressing;

@@ -110,6 +110,7 @@ async fn a_task_has_a_title_and_an_address_of_its_own() {
     let tasks = desk.all("/tasks").await;
     let with = |code: &str| tasks.iter().find(|it| it["followUp"]["code"] == code).expect("a task");
     assert_eq!(with("visit_child")["title"], "Visit the child and explain the decision");
+    assert_eq!(with("decision_letter")["title"], "Send: Decision letter");
     assert_eq!(with("call_school")["title"], "Ring the school.");
     for listed in &tasks {
         let mut own = desk.get(SocialWorker, &format!("/tasks/{}", id(listed))).await;
@@ -141,7 +142,7 @@ async fn a_conflict_names_the_other_record() {
         json!({ "name": "Rowan Invented", "kind": "staff", "reference": "sw-1" }),
     )
     .await;
-    let case = twice(&desk, "/cases", json!({ "reference": "CH-1" })).await.json();
+    let case = twice(&desk, "/cases", json!({ "reference": "TWICE-1" })).await.json();
     let sitting = twice(&desk, "/sittings", json!({ "heldOn": "2026-03-25" })).await.json();
     let mut body = json!({
         "caseId": case["id"], "sittingId": sitting["id"], "requestType": "staying_put", "requestedBy": "social_worker",
@@ -155,7 +156,15 @@ async fn a_conflict_names_the_other_record() {
     let moved =
         send(&desk, PanelAdministrator, &later, "POST /bookings/{}/relocation", &back).await;
     assert_eq!(moved.expect(409).header("location"), first.header("location"));
+    let (panel, request) = desk.types_of_request().await.remove(0);
+    let booking = desk.book(&id(&sitting), &request).await;
     let desk = desk.after(&database).await;
+    desk.attend(&panel, &id(&sitting)).await;
+    let outcome = desk.outcomes(&booking).await.remove(0);
+    let body = filled(&outcome["schema"], false);
+    let decision = desk.decide(&booking, &outcome, &body).await;
+    let again = desk.day.change(PanelChair, &booking, &format!("{booking}/decision"), &body).await;
+    assert!(again.expect(409).header("location").ends_with(&id(&decision)));
     twice(&desk, &format!("/sittings/{}/minutes", id(&sitting)), json!({})).await;
 }
 
@@ -179,6 +188,12 @@ async fn a_refusal_lists_the_codes_that_are_accepted() {
     for (role, path, status, named) in [
         (HeadOfService, fact.as_str(), 404, "Did you mean `placementOrderOn`?"),
         (HeadOfService, "/reports/activity", 404, "Use one of: panel_activity, national_measures"),
+        (
+            PanelChair,
+            "/next-free-sitting?requestType=match",
+            400,
+            "Use one of: permanent_fostering_match",
+        ),
         (PanelChair, "/sittings?panel=garden_panel", 400, "Use one of: permanence_panel"),
         (PanelChair, "/members?role=gardener", 400, "`listCodes` has the codes"),
     ] {
