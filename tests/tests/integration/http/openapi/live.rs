@@ -5,7 +5,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use reqwest::{Client, Method, Url};
 use serde_json::{Value, json};
 
-use crate::support::Demo;
+use crate::support::{Demo, wait_until};
 
 /// The example that the documentation page fills in.
 fn example(parameter: &Value) -> &Value {
@@ -75,6 +75,19 @@ fn fault(status: u16, answer: &Value) -> Option<String> {
     (status >= 300 || is_refused).then(|| format!("{status} {answer}"))
 }
 
+/// Waits for an import or its undo, because a redaction is refused while one runs.
+async fn finish(client: &Client, demo: &Demo, path: &str) {
+    wait_until(120, async || {
+        let request = client.get(format!("{}{path}", demo.address)).bearer_auth(&demo.token);
+        let import: Value = request.send().await.expect("an answer").json().await.expect("JSON");
+        let is_over = |work: &Value| work.is_null() || work["finishedAt"].is_string();
+        (is_over(&import) && is_over(&import["undo"]))
+            .then_some(())
+            .ok_or_else(|| import.to_string())
+    })
+    .await;
+}
+
 /// Sends every example to a new demo, in this order. Returns each exchange under the id of its operation.
 async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) -> Vec<(String, Value)> {
     let folder = tempfile::tempdir().expect("a folder");
@@ -98,6 +111,9 @@ async fn all_work(now: &'static str, order: impl Fn(&str) -> u64) -> Vec<(String
         let (status, exchange) = call(&client, &demo, path, method, operation).await;
         if let Some(fault) = fault(status, &exchange["response"]) {
             failed.push(format!("{}: {fault}", operation["operationId"]));
+        }
+        if status == 202 {
+            finish(&client, &demo, &plain(&exchange["location"])).await;
         }
         exchanges.push((plain(&operation["operationId"]), exchange));
     }
