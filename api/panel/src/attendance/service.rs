@@ -242,7 +242,8 @@ async fn members(
                     faults.push(Fault::new(pointer, "not_in_office", message));
                 }
                 // Both would get the sitting's papers. An id that no member has can be a further one of this person.
-                if entry.person_ref.is_some() && entry.person_ref != member.person_ref {
+                let both = entry.person_ref.as_ref().zip(member.person_ref.as_ref());
+                if both.is_some_and(|(sent, own)| sent != own) {
                     let all =
                         panel_member_list(conn, council, &MemberFilter::default(), None, ALL_ROWS)
                             .await?;

@@ -66,3 +66,26 @@ async fn the_task_to_give_access_is_read_as_it_is_listed_and_only_by_its_owner()
     assert_eq!(papers["followUp"]["caseId"], booking["caseId"]);
     sandbox.get(HeadOfService, &format!("/tasks/{}", id(&papers))).await.expect(404);
 }
+
+#[tokio::test]
+async fn an_appointment_without_an_id_takes_the_id_from_the_persons_other_post() {
+    let home = tempfile::tempdir().expect("a folder");
+    let (sandbox, booking) = at_work(&home).await;
+    let members = sandbox.get(PanelAdministrator, "/members").items().await;
+    let [person, post] = ["panel_member", "panel_chair"]
+        .map(|who| members.iter().find(|it| it["personRef"] == who).expect("a member"));
+    let other = members
+        .iter()
+        .find(|it| it["role"] != person["role"] && it["role"] != post["role"])
+        .expect("a third post");
+    let path = format!("/members/{}", id(other));
+    sandbox
+        .by(PanelAdministrator)
+        .patch(&path, json!({ "personRef": null, "name": person["name"] }))
+        .ok()
+        .await;
+    let row = json!({ "role": other["role"], "memberId": other["id"], "personRef": "panel_member", "capacity": "member" });
+    let path = format!("/sittings/{}/attendance", text(&booking["sittingId"]));
+    let sitting = sandbox.put(PanelAdministrator, &path, json!({ "present": [row] })).ok().await;
+    assert_eq!(sitting["attendance"][0]["personRef"], "panel_member");
+}
