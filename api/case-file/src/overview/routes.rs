@@ -34,7 +34,7 @@ pub(crate) async fn also<T: Scope>(who: &Authz<impl Scope>) -> Reply<Option<Coun
 /// the placement only if the records show a breakdown or another home. A breakdown ends the match too, but not the plan.
 ///
 /// A plan ends with a plan for another option, on its `endedOn`, or when the decision for adoption is reversed. Adoption, early
-/// permanence and fostering for adoption count as one plan. The latest plan wins, whatever its source. `permanencePlanOn` is
+/// permanence and fostering for adoption count as one plan. The latest plan wins, from any source. `permanencePlanOn` is
 /// the date of the first plan in this time in care, and `optionChosenOn` that of the present plan.
 #[op(get "/v1/councils/{council}/cases/{caseId}/overview", tag = "Cases", also(422, 503))]
 async fn get_case_overview(

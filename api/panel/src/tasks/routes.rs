@@ -137,7 +137,7 @@ async fn list_tasks(
 
 /// Get a task with its child
 ///
-/// Returns one task as `listTasks` has it, whatever its status. `followUp.notOffered` says why an operation is not possible.
+/// Returns one task as `listTasks` has it, also a completed or cancelled one. `followUp.notOffered` says why an operation is not possible.
 #[op(get "/v1/councils/{council}/tasks/{followUpId}", tag = "Panel")]
 async fn get_task(
     who: Authz<scope::PanelRead>,
