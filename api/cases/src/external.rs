@@ -10,7 +10,8 @@ use permanence_store::ids::CaseId;
 
 use crate::owners::sent_for;
 use crate::record::Case;
-use crate::service::{CaseChanges, NewCase, People, create_with, update_with, with_reference};
+use crate::references::with_reference;
+use crate::service::{CaseChanges, NewCase, People, create_with, update_with};
 use crate::store::{case_list_by_index_keys, index_key};
 
 pub use crate::released::put;

@@ -19,6 +19,7 @@ pub mod owners;
 pub mod posts;
 pub mod protections;
 pub mod record;
+mod references;
 pub mod released;
 pub mod retention;
 pub mod routes;

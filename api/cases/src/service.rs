@@ -23,6 +23,7 @@ use crate::merged::{is_of_duplicate, refuse_merged};
 use crate::protections::returned::named_in_txn;
 use crate::protections::service::logged;
 use crate::record::{Case, CaseStatus, with_others};
+use crate::references::name_duplicate;
 use crate::store::{
     CaseCursor, CaseFilter, CasePage, CaseSort, Details, case_find_by_reference, case_get,
     case_is_visible, case_list_by_ids, case_list_with,
@@ -377,35 +378,6 @@ fn not_the_callers() -> ServiceError {
         "out_of_scope",
         "You would have no access to this case. Assign it to yourself or to one of your teams.",
     )
-}
-
-/// Gives the error for a reference that is in use the other case's id, if the caller may see that case.
-async fn name_duplicate<T>(
-    services: &Services,
-    caller: &Caller,
-    reference: &str,
-    outcome: Result<T, ServiceError>,
-) -> Result<T, ServiceError> {
-    if !matches!(outcome, Err(ServiceError::AlreadyExists(_))) {
-        return outcome;
-    }
-    let other = with_reference(services, caller, reference).await?;
-    Err(ServiceError::AlreadyExists(other.map(|case| case.id.untyped())))
-}
-
-/// The case with this reference, if it is within the caller's scope.
-pub(super) async fn with_reference(
-    services: &Services,
-    caller: &Caller,
-    reference: &str,
-) -> Result<Option<Case>, StoreError> {
-    let read = async |conn: &mut Conn| {
-        let found = case_find_by_reference(conn, &caller.council, reference).await?;
-        let Some(case) = found else { return Ok(None) };
-        let visible = case_is_visible(conn, &caller.council, &caller.scope, &case).await?;
-        Ok::<_, StoreError>(visible.then_some(case))
-    };
-    services.store.read(read).await
 }
 
 /// Whether an import has stored anything in a case.

@@ -2,17 +2,16 @@
 //!
 //! Unknown names are rejected, because an empty list would hide the mistake.
 
+use std::slice::from_ref;
 use std::str::FromStr;
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_core::rejection::with_choices;
-use permanence_core::rulebook::Policy;
-use permanence_core::rulebook::Rulebook;
+use permanence_core::rulebook::{Policy, Rulebook};
 use permanence_core::{ClauseId, Code, statute};
 use permanence_host::plugins::Council;
 use permanence_service::codes;
-use std::slice::from_ref;
 
 use crate::Reply;
 use crate::problem::{FieldError, Place, Problem, ProblemCode};

@@ -8,13 +8,13 @@ use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use permanence_core::CouncilCode;
 use permanence_service::rights::Principal;
 use permanence_store::idempotency::Claim;
+use sha2::{Digest as _, Sha256};
 
 use crate::Permissions;
 use crate::audited::SentBody;
 use crate::faults::invalid_header;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
-use sha2::{Digest as _, Sha256};
 
 /// The size in bytes up to which the content of a body is compared.
 const MAX_COMPARED: usize = 100_000;

@@ -1,5 +1,6 @@
 //! Converts service results and errors into HTTP responses.
 
+use std::fmt::Display;
 use std::sync::{Arc, Mutex};
 
 use actix_web::http::header::{HeaderValue, LOCATION};
@@ -7,7 +8,6 @@ use permanence_service::{Admits, Caller, Creation, Fault, Idempotent, ServiceErr
 use permanence_store::StoreError;
 use permanence_store::causes::with_causes;
 use serde::Serialize;
-use std::fmt::Display;
 
 use crate::problem::{FieldError, Problem, ProblemCode};
 use crate::{Created, Idempotency, IfMatch, Reply, Restrict, StoredAnswer};

@@ -1,9 +1,9 @@
 //! Turns the steps of a story into requests, as a client would make them.
 
-use permanence_http::auth::Role;
 use std::collections::BTreeSet;
 
 use permanence_core::ClauseId;
+use permanence_http::auth::Role;
 use reqwest::header::{ACCEPT, CONTENT_TYPE, IF_MATCH};
 use reqwest::{Method, Url};
 use serde_json::{Map, Value};

@@ -35,6 +35,7 @@ use permanence_panel::offers::decisions::DecisionOffers;
 use permanence_panel::offers::tasks::TaskOffers;
 use permanence_panel::people::names::Names;
 use permanence_panel::tasks::service as tasks;
+use permanence_service::access::sealed::Seal;
 use permanence_service::{CouncilContext, ServiceError};
 use tokio::try_join;
 
@@ -43,7 +44,6 @@ use super::views_case::case_view;
 use super::views_timeline::CareTimeline;
 use crate::facts::known::of_sheet;
 use crate::facts::routes::CaseFactView;
-use permanence_service::access::sealed::Seal;
 
 /// Maximum number of entries in each list.
 const MAX_ENTRIES: u16 = 200;

@@ -8,6 +8,7 @@ mod invitations;
 mod news;
 pub mod outage;
 mod recipients;
+mod reminders;
 mod sent;
 mod state;
 pub(crate) mod store;
@@ -90,7 +91,7 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
     let reaches = Reach::all(&all);
     sent::complete_reached(context, &reaches, &memory).await?;
     all.retain(|one| one.to.id.is_none_or(|id| !memory.has(&one.about, id)));
-    let mut all = news::without_complete_papers(context, all).await?;
+    let mut all = reminders::without_complete_papers(context, all).await?;
     all.extend(invitations::changes(&state, &memory));
 
     let tasks = Tasks::load(context).await?;

@@ -8,15 +8,12 @@ use permanence_core::contract::code::{
 use permanence_service::case_people::needs_naming;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, FollowUpId};
 use permanence_store::of_cases::distinct;
 
 use super::invitations::Offer;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
-use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
 use crate::follow_ups::minutes_steps::{Progress, Step};
@@ -83,7 +80,7 @@ pub(super) struct News<'a> {
     /// The change to the person's calendar entry, or to their items.
     pub(super) offer: Option<Offer>,
     /// It asks for the papers of this booking.
-    if_papers_missing: Option<BookingId>,
+    pub(super) if_papers_missing: Option<BookingId>,
 }
 
 impl<'a> News<'a> {
@@ -367,35 +364,4 @@ fn of_minutes<'a>(
         .into_iter()
         .map(|to| News { completes, ..News::new(to, &about, topic.clone(), Some(day)) })
         .collect()
-}
-
-/// Leaves out the reminders for papers that have all arrived. A policy's notice is sent all the same, in other words.
-pub(super) async fn without_complete_papers<'a>(
-    context: &CouncilContext,
-    all: Vec<News<'a>>,
-) -> Result<Vec<News<'a>>, ServiceError> {
-    let mut kept = Vec::new();
-    for one in all {
-        let is_news = match one.if_papers_missing {
-            None => true,
-            Some(id) => match lacks_papers(context, id).await {
-                // A case whose facts cannot be read must not hold back the messages about others.
-                Err(ServiceError::Invalid(_) | ServiceError::Refused(_)) => true,
-                other => other?,
-            },
-        };
-        if is_news {
-            kept.push(one);
-        } else if one.completes.is_some() {
-            kept.push(News { topic: Topic::PapersComplete, ..one });
-        }
-    }
-    Ok(kept)
-}
-
-async fn lacks_papers(context: &CouncilContext, id: BookingId) -> Result<bool, ServiceError> {
-    let item = Item::load(context, &CaseScope::all(), id).await?;
-    let said = item.judge(context, context.services.today()).await?;
-    let is_missing = said.checklist.iter().any(|it| it.required && it.received_at.is_none());
-    Ok(is_missing && !said.papers_complete)
 }

@@ -10,3 +10,4 @@ pub mod routes_external;
 pub mod service;
 pub mod store;
 pub(crate) mod store_users;
+mod views;

@@ -6,8 +6,9 @@ use permanence_http::external::ExternalPath;
 use permanence_http::{Json, Path, PutCondition, Reply, Routes, Tagged};
 
 use super::external;
-use super::routes::{PersonCreate, PersonView, new_person, shown};
+use super::routes::{PersonCreate, new_person};
 use super::routes_duplicate::naming_other;
+use super::views::{PersonView, shown};
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_external_person).add(put_external_person);

@@ -1,5 +1,4 @@
-//! Matches each child of a sync to a case: by the system's id, or else as an import does. Refuses data that may belong to
-//! another child.
+//! Matches each child of a sync to a case: by the system's id, or else as an import does.
 
 use std::collections::HashMap;
 
@@ -9,14 +8,13 @@ use permanence_cases::imported::{SYNCED, Synced, details_of};
 use permanence_cases::last_sent::{Sender, Values};
 use permanence_cases::record::{Case, merged_into};
 use permanence_cases::store::{
-    CaseFilter, CasePage, CaseSort, case_find_by_reference, case_is_visible, case_list,
-    case_list_by_ids, case_list_by_reference,
+    CaseFilter, CasePage, CaseSort, case_is_visible, case_list, case_list_by_ids,
+    case_list_by_reference,
 };
 use permanence_cases::store_synced::sync_days;
 use permanence_core::care::Teller;
 use permanence_core::identifier::{self, is_same_reference};
-use permanence_returns::report::Rule;
-use permanence_returns::{Child, reference_key};
+use permanence_returns::Child;
 use permanence_service::access::store::excluded_case_ids;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::store::external_ref_list;
@@ -28,6 +26,7 @@ use serde_json::Value;
 
 use super::events::EPISODE;
 use super::members::REFERENCE;
+use super::refusals::{refusal, refuse_repeats};
 use crate::report::several_cases;
 use crate::sync::record::{Sent, SentChild, SyncIssue};
 use crate::work::matching::{self, Matched, Matcher};
@@ -315,102 +314,4 @@ async fn upserted(conn: &mut Conn, caller: &Caller, case: CaseId) -> Result<Valu
         before = now;
     }
     Ok(sent)
-}
-
-/// Why the child must not change the case that was found.
-async fn refusal(
-    conn: &mut Conn,
-    caller: &Caller,
-    found: &mut Found,
-    confirm: bool,
-) -> Result<Option<SyncIssue>, StoreError> {
-    let Matched { child, case, stored, .. } = &found.matched;
-    let Some(case) = case else {
-        found.ids.former.clear();
-        let other = case_find_by_reference(conn, &caller.council, &child.reference).await?;
-        return Ok(other.map(reference_used));
-    };
-    let refuse = |rule, member, message| Ok(Some(SyncIssue::refusal(rule, member, message)));
-    let (ids, merged) = (&mut found.ids, details_of(case)?.imported.merged_ids);
-    ids.others = case.external_refs();
-    ids.others.retain(|it| it.system == ids.own.system && !merged.contains(it));
-    ids.former.retain(|it| ids.others.contains(it) && *it != ids.own);
-    ids.others.retain(|it| !ids.former.contains(it));
-    ids.is_first = ids.others.first().is_none_or(|first| *first == ids.own);
-    ids.others.retain(|it| *it != ids.own);
-    if merged.contains(&ids.own) && !ids.others.is_empty() {
-        let message = "Your system has merged this record into another one. Send that one, or undo the merge.";
-        return refuse("case_merged", "id", message);
-    }
-    let is_renamed = reference_key(&case.reference) != reference_key(&child.reference);
-    if found.is_new_id && (!ids.others.is_empty() || (found.is_hidden && ids.former.is_empty())) {
-        return refuse(
-            "already_used",
-            REFERENCE,
-            "The case with this reference has another id in your system. If it is the same child, change the `externalRefs` of the case.",
-        );
-    }
-    let mut identity = stored.identity(case);
-    let episodes = stored.events.iter().filter(|it| it.kind == EPISODE && !is_renamed);
-    let system = &ids.own.system;
-    identity
-        .episode_ids
-        .extend(episodes.filter_map(|it| Some(format!("{system}:{}", it.id_in(system)?))));
-    if identity.conflicts_with(&child.identity)
-        && ids.former.is_empty()
-        && (found.is_new_id || !confirm)
-    {
-        let message = match found.is_new_id {
-            true if is_same_reference(&case.reference, &child.reference) => Rule::ChildOther.text(),
-            true => {
-                "A case with a similar or former reference has another date of birth. Correct one of the dates, or send the child again with `confirm` to create a second case."
-            }
-            false => {
-                "The case with this id has another date of birth and other episodes. Check the id, or send the child again with `confirm`."
-            }
-        };
-        return refuse(Rule::ChildOther.id(), "dateOfBirth", message);
-    }
-    if !is_renamed || !ids.is_first {
-        return Ok(None);
-    }
-    let other = case_find_by_reference(conn, &caller.council, &child.reference).await?;
-    if (found.is_new_id && ids.former.is_empty())
-        || other.as_ref().is_some_and(|other| other.id == case.id)
-    {
-        // It is a former reference, or that of a merged case, so the present one is a correction.
-        found.values.insert(REFERENCE.to_owned(), Some(child.reference.clone()));
-    }
-    let follows = found
-        .values
-        .get(REFERENCE)
-        .and_then(Option::as_ref)
-        .is_none_or(|last| *last == case.reference);
-    Ok(other.filter(|_| follows).map(reference_used))
-}
-
-fn reference_used(_other: Case) -> SyncIssue {
-    let message = "Another case has this reference. If it is the same child, merge the two cases.";
-    SyncIssue::refusal("already_used", REFERENCE, message)
-}
-
-/// Refuses all entries that have the same id or reference, because nothing shows which of them is right.
-fn refuse_repeats(found: &mut [Found], children: &[SentChild]) {
-    // Two cases of an earlier release that differ only in padding are still two children.
-    let keys = found.iter().zip(children).map(|(found, given)| {
-        let stored = found.matched.case.as_ref().map(|it| &it.reference);
-        let stored =
-            stored.filter(|it| !found.is_new_id && is_same_reference(it, &given.reference));
-        [("id", found.ids.own.id.clone()), (REFERENCE, stored.unwrap_or(&given.reference).clone())]
-    });
-    let keys: Vec<_> = keys.collect();
-    let counts = keys.iter().flatten().counts();
-    for (found, keys) in found.iter_mut().zip(&keys) {
-        if let Some((member, _)) =
-            keys.iter().find(|key| !key.1.is_empty() && counts.get(key) > Some(&1))
-        {
-            let message = "The request has this child more than once.";
-            found.refusals.push(SyncIssue::refusal("child_repeated", member, message));
-        }
-    }
 }

@@ -4,6 +4,7 @@ mod age;
 mod events;
 mod finding;
 mod members;
+mod refusals;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

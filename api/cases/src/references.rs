@@ -1,0 +1,36 @@
+//! Finds the case that has a reference, as far as the caller may know.
+
+use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::{Conn, StoreError};
+
+use crate::record::Case;
+use crate::store::{case_find_by_reference, case_is_visible};
+
+/// Gives the error for a reference that is in use the other case's id, if the caller may see that case.
+pub(super) async fn name_duplicate<T>(
+    services: &Services,
+    caller: &Caller,
+    reference: &str,
+    outcome: Result<T, ServiceError>,
+) -> Result<T, ServiceError> {
+    if !matches!(outcome, Err(ServiceError::AlreadyExists(_))) {
+        return outcome;
+    }
+    let other = with_reference(services, caller, reference).await?;
+    Err(ServiceError::AlreadyExists(other.map(|case| case.id.untyped())))
+}
+
+/// The case with this reference, if it is within the caller's scope.
+pub(super) async fn with_reference(
+    services: &Services,
+    caller: &Caller,
+    reference: &str,
+) -> Result<Option<Case>, StoreError> {
+    let read = async |conn: &mut Conn| {
+        let found = case_find_by_reference(conn, &caller.council, reference).await?;
+        let Some(case) = found else { return Ok(None) };
+        let visible = case_is_visible(conn, &caller.council, &caller.scope, &case).await?;
+        Ok::<_, StoreError>(visible.then_some(case))
+    };
+    services.store.read(read).await
+}
