@@ -249,7 +249,9 @@ async fn record_tracker_entry(
         Ok(Created::new(view, location, entry.version))
     };
     let (once, created) = once(&key, &context.caller, answer);
-    let (case_id, tracker) = (Some(new.case_id), new.tracker.clone());
+    let policy = context.policy(new.joined_on.unwrap_or_else(|| context.services.today()))?;
+    let tracker = service::tracker_of(policy, new.tracker.as_ref());
+    let (case_id, tracker) = (Some(new.case_id), tracker.map(|it| it.code.clone()));
     match service::record(&context, new, once).await {
         Err(error @ ServiceError::AlreadyExists(_)) => {
             let filter = EntryFilter { case_id, tracker, ..EntryFilter::default() };

@@ -90,8 +90,8 @@ pub async fn update(
     work.write(async move |unit| {
         if !cancelled && (moved || timed) {
             let untimed = if moved { WithoutStart::Overlaps } else { WithoutStart::Fits };
-            if clash_in_txn(unit, &after, untimed).await?.is_some() {
-                return Err(day_taken(moved));
+            if let Some(other) = clash_in_txn(unit, &after, untimed).await? {
+                return Err(day_taken(moved, other));
             }
         }
         sitting_lock_in_txn(unit.tx, unit.council, id).await?;
@@ -117,9 +117,11 @@ pub async fn update(
     .await
 }
 
-fn day_taken(moved: bool) -> ServiceError {
+fn day_taken(moved: bool, other: SittingId) -> ServiceError {
     let member = if moved { "/heldOn" } else { "/startTime" };
-    let message = "The panel already has a sitting at this time. Two sittings on one day need start times, and must not overlap.";
+    let message = format!(
+        "The panel already has sitting {other} at this time. Two sittings on one day need start times, and must not overlap."
+    );
     ServiceError::conflict_at(member, "day_taken", message)
 }
 

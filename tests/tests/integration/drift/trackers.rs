@@ -5,7 +5,8 @@ use serde_json::json;
 
 use crate::http::anytown::{anytown, codes, history, open, user};
 use crate::on_both_databases;
-use crate::support::Spec;
+use crate::panel::case;
+use crate::support::{Callers, Day, Spec};
 
 on_both_databases!(
     async fn a_child_is_added_to_a_tracker_moves_and_leaves(database: &TestDatabase) {
@@ -95,6 +96,17 @@ on_both_databases!(
                 "createCase"
             ]
         );
+    }
+
+    async fn a_second_entry_names_the_first_one_of_its_own_tracker(database: &TestDatabase) {
+        let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
+        let place = format!("/cases/{}/tracker-entries", case(&day, "CH-1").await);
+        let add = |body| day.post(Role::HeadOfService, &place, body);
+        let other = json!({ "tracker": "permanence_tracker", "section": "placement_order" });
+        let usual = json!({});
+        add(&other).await.expect(201);
+        let first = add(&usual).await.expect(201);
+        assert_eq!(add(&usual).await.expect(409).header("location"), first.header("location"));
     }
 
     async fn a_transfer_that_the_policy_proposes_is_not_flagged(database: &TestDatabase) {

@@ -69,12 +69,9 @@ on_both_databases!(
         reinstate(&day, &sitting, "Both.").await.problem(409, "conflict");
         edit(&day, &other, &json!({ "heldOn": "2026-03-26" })).await.expect(200);
         reinstate(&day, &sitting, "Both.").await.expect(200);
-        named(
-            &edit(&day, &other, &json!({ "heldOn": "2026-03-25" })).await,
-            409,
-            "/heldOn",
-            "day_taken",
-        );
+        let refused = edit(&day, &other, &json!({ "heldOn": "2026-03-25" })).await;
+        named(&refused, 409, "/heldOn", "day_taken");
+        assert!(refused.json()["detail"].as_str().unwrap().contains(&sitting));
     }
 
     async fn a_panel_sits_twice_on_one_day_at_different_times(database: &TestDatabase) {
