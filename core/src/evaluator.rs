@@ -11,6 +11,7 @@ mod last_day;
 mod one_rule;
 mod prepared;
 mod silence;
+mod steps;
 mod survey;
 mod unknown;
 
@@ -19,6 +20,7 @@ use std::borrow::{Borrow, Cow};
 use compose::compose;
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
 use prepared::{Asked, Prepared};
+pub use steps::Evaluation;
 pub use survey::{Applying, Survey, Verdict};
 
 use crate::code::ClauseId;
@@ -136,57 +138,9 @@ pub fn evaluate_several<const N: usize>(
     coded: &dyn CodedRules,
 ) -> Result<Vec<[Answer; N]>, EvaluationError> {
     let questions: Vec<&Question> = questions.iter().map(Borrow::borrow).collect();
-    let mut answers = Vec::with_capacity(questions.len());
-    with_parts(policy, wanted, &questions, coded, |question, parts| {
-        let mut wanted = wanted.into_iter();
-        answers.push(parts.map(|parts| {
-            let (capability, extent) = wanted.next().unzip();
-            compose(policy, capability, question, parts, extent.unwrap_or(Extent::Whole))
-        }));
-    })?;
-    Ok(answers)
-}
-
-/// Passes on each question with the answers of the rules of each capability, before they are combined.
-pub(crate) fn with_parts<'a, const N: usize>(
-    policy: &'a Policy,
-    wanted: [(Capability, Extent); N],
-    questions: &[&Question],
-    coded: &dyn CodedRules,
-    mut take: impl FnMut(&Question, [Vec<Part<'a>>; N]),
-) -> Result<(), EvaluationError> {
-    let rules = policy.rules_of_several(wanted.map(|(capability, _)| capability));
-    let prepared = Prepared::all(policy, rules.iter().map(|(rule, _)| *rule), questions, coded)?;
-    for mut question in prepared {
-        let mut parts: [Vec<Part<'a>>; N] =
-            std::array::from_fn(|_| Vec::with_capacity(rules.len()));
-        for (rule, belongs) in &rules {
-            let asking = || wanted.iter().zip(belongs).filter(|(_, belongs)| **belongs);
-            let asked = match asking().all(|((_, extent), _)| *extent == Extent::Findings) {
-                true => Asked::Findings,
-                false => Asked::Capability,
-            };
-            let Some(part) = question.run(policy, rule, asked)? else { continue };
-            let has_ended = part.drift_has_ended;
-            let mut own = (parts.iter_mut().zip(wanted).zip(belongs))
-                .filter(|((_, (it, _)), belongs)| {
-                    **belongs && !(has_ended && *it == Capability::Exceptions)
-                })
-                .map(|((parts, (_, extent)), _)| (parts, extent));
-            // The last one gets the part itself.
-            let Some((last, _)) = own.next_back() else { continue };
-            for (parts, extent) in own {
-                parts.push(if extent == Extent::Findings {
-                    part.findings_alone()
-                } else {
-                    part.clone()
-                });
-            }
-            last.push(part);
-        }
-        take(&question.facts.question, parts);
-    }
-    Ok(())
+    let evaluation = Evaluation::begin(policy, wanted, &questions);
+    let by_code = Prepared::ask(&evaluation.prepared, evaluation.coded_rules(), coded)?;
+    evaluation.finish(by_code)
 }
 
 /// The answer of one rule to one question.

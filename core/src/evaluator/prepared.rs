@@ -27,13 +27,12 @@ pub(super) struct Prepared<'q> {
 }
 
 impl<'q> Prepared<'q> {
-    /// Prepares questions for these rules, which must then run in this order.
+    /// Prepares questions for these rules, which must then run in this order. Also returns those of them that are coded.
     pub(super) fn all<'r>(
         policy: &Policy,
         rules: impl Iterator<Item = &'r Rule>,
         questions: &[&'q Question],
-        code: &dyn CodedRules,
-    ) -> Result<Vec<Self>, EvaluationError> {
+    ) -> (Vec<Self>, Vec<&'r Coded>) {
         let new = |it: &&'q Question| Self {
             facts: Deriving::new(Cow::Borrowed(*it)),
             by_code: Vec::new(),
@@ -44,11 +43,33 @@ impl<'q> Prepared<'q> {
             all.iter_mut().for_each(|it| it.facts.add(policy, &rule.plan.to_run));
             coded.push(own);
         }
+        (all, coded)
+    }
+
+    /// The questions with the derived facts that the coded rules read.
+    pub(super) fn questions(all: &[Self]) -> Vec<&Question> {
+        all.iter().map(|it| &*it.facts.question).collect()
+    }
+
+    /// Asks the coded rules, if there are any.
+    pub(super) fn ask(
+        all: &[Self],
+        coded: &[&Coded],
+        code: &dyn CodedRules,
+    ) -> Result<Vec<Vec<ClauseAnswer>>, EvaluationError> {
         if coded.is_empty() {
-            return Ok(all);
+            Ok(Vec::new())
+        } else {
+            code.answer_all(coded, &Self::questions(all))
         }
-        let questions: Vec<&Question> = all.iter().map(|it| &*it.facts.question).collect();
-        let mut answers = code.answer_all(&coded, &questions)?;
+    }
+
+    /// Gives each question the answers of the coded rules.
+    pub(super) fn note(
+        all: &mut [Self],
+        coded: &[&Coded],
+        mut answers: Vec<Vec<ClauseAnswer>>,
+    ) -> Result<(), EvaluationError> {
         answers.resize_with(coded.len(), Vec::new);
         for (rule, answers) in coded.iter().zip(answers).rev() {
             if answers.len() != all.len() {
@@ -57,7 +78,7 @@ impl<'q> Prepared<'q> {
             }
             all.iter_mut().zip(answers).for_each(|(it, answer)| it.by_code.push(answer));
         }
-        Ok(all)
+        Ok(())
     }
 
     /// The answers of these rules to a single question.
@@ -69,7 +90,10 @@ impl<'q> Prepared<'q> {
         asked: Asked,
     ) -> Result<Vec<Part<'a>>, EvaluationError> {
         let mut parts = Vec::new();
-        for mut question in Self::all(policy, rules.iter().copied(), &[question], code)? {
+        let (mut all, coded) = Self::all(policy, rules.iter().copied(), &[question]);
+        let answers = Self::ask(&all, &coded, code)?;
+        Self::note(&mut all, &coded, answers)?;
+        for mut question in all {
             for rule in rules {
                 parts.extend(question.run(policy, rule, asked)?);
             }

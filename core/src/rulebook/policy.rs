@@ -270,9 +270,20 @@ impl Policy {
     /// that every rule may read. Undeclared facts are hidden from it, so a clause's schema is a complete list of its
     /// inputs.
     pub fn facts_for(&self, coded: &Coded, facts: &Facts) -> Facts {
-        self.coded_reads
-            .get(&coded.name)
-            .map_or_else(Facts::default, |reads| facts.only(reads).into_declared(&self.dictionary))
+        self.facts_for_if(coded, facts, |_| true)
+    }
+
+    /// The same, but only the facts that are wanted.
+    pub fn facts_for_if(
+        &self,
+        coded: &Coded,
+        facts: &Facts,
+        is_wanted: impl Fn(&FactName) -> bool,
+    ) -> Facts {
+        let Some(reads) = self.coded_reads.get(&coded.name) else { return Facts::default() };
+        let known = |name: &FactName| Some((name.clone(), facts.get(name.as_str())?.clone()));
+        let read: Facts = reads.iter().filter(|it| is_wanted(it)).filter_map(known).collect();
+        read.into_declared(&self.dictionary)
     }
 
     /// The panel of that code, or the first one.

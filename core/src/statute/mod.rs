@@ -27,7 +27,7 @@ use serde_json::{Map, Value};
 
 use crate::code::FactName;
 use crate::evaluation::{Answer, Capability, Question};
-use crate::evaluator::{Extent, NoCodedRules, with_parts};
+use crate::evaluator::{Evaluation, Extent};
 use crate::facts::Facts;
 use crate::rulebook::{CouncilPolicy, Policy};
 
@@ -104,7 +104,8 @@ pub fn beside<const N: usize>(
     crate::evaluator::inherit(&question.facts, &mut settled.facts);
     // None of its rules is coded, so this cannot fail.
     let mut found = None;
-    let ran = with_parts(law, wanted, &[&settled], &NoCodedRules, |_, parts| found = Some(parts));
+    let ran = Evaluation::begin(law, wanted, &[&settled])
+        .with_parts(Vec::new(), |_, parts| found = Some(parts));
     let (Ok(()), Some(parts)) = (ran, found) else {
         return;
     };

@@ -1,18 +1,22 @@
 //! Rules implemented by a council's own code: builds the request to the library and validates the response.
 
+use std::sync::Arc;
+
 use permanence_core::coded::{CodedBatch, CodedQuestion, CodedReplies, CodedReply, Refusal};
 use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
+use permanence_core::evaluator::Evaluation;
 use permanence_core::mechanism::{Coded, Context};
 use permanence_core::rulebook::{Policy, Rule};
 use permanence_core::{
-    Capability, ClauseAnswer, ClauseId, CodedRules, EvaluationError, FactName, FactValue,
+    Answer, Capability, ClauseAnswer, ClauseId, CodedRules, EvaluationError, FactName, FactValue,
 };
 use permanence_plugin_abi::{BODY_LIMIT, operation};
 use serde_json::{Map, Value};
 
 use super::council::Council;
 use super::failure::{CallFault, EvaluateError};
+use super::handle::Handle;
 
 const LOG_TARGET: &str = "permanence_api::plugins::coded";
 
@@ -34,67 +38,111 @@ struct Remembering<'a> {
     failure: std::cell::RefCell<Option<EvaluateError>>,
 }
 
+/// A request to the library, and the function that reads its response.
+type Request = (Vec<u8>, Box<dyn FnOnce(Vec<u8>) -> Result<Vec<ClauseAnswer>, CallFault> + Send>);
+
+/// Where the replies of the library belong.
+struct Places {
+    questions: usize,
+    /// For each rule, the places of the questions that were sent.
+    asked: Vec<Vec<usize>>,
+}
+
+impl Places {
+    /// The answers of each rule to each question; empty where the rule was not asked.
+    fn filled(self, replies: Vec<Vec<ClauseAnswer>>) -> Vec<Vec<ClauseAnswer>> {
+        let mut answers = vec![vec![ClauseAnswer::default(); self.questions]; self.asked.len()];
+        let asked = answers.iter_mut().zip(self.asked).filter(|(_, places)| !places.is_empty());
+        for ((answers, places), replies) in asked.zip(replies) {
+            for (index, reply) in places.into_iter().zip(replies) {
+                if let Some(answer) = answers.get_mut(index) {
+                    *answer = reply;
+                }
+            }
+        }
+        answers
+    }
+}
+
 impl Code<'_> {
     pub(super) fn outcome<T>(
         &self,
         evaluate: impl FnOnce(&dyn CodedRules) -> Result<T, EvaluationError>,
     ) -> Result<T, EvaluateError> {
         let coded = Remembering { code: self, failure: std::cell::RefCell::new(None) };
-        evaluate(&coded).map_err(|error| {
-            if let Some(failure) = coded.failure.into_inner() {
-                return failure;
-            }
-            match error {
-                EvaluationError::NoSuchClause => EvaluateError::NoSuchClause,
-                EvaluationError::NotARule => EvaluateError::NotARule,
-                EvaluationError::Refused { code, message, clause, .. } => {
-                    EvaluateError::Refused { code, message, clause }
-                }
-                EvaluationError::Failed { rule, reason } => {
-                    tracing::error!(
-                        target: LOG_TARGET,
-                        plugin = self.council.plugin().id,
-                        rule,
-                        reason,
-                        "answer of a plugin rejected"
-                    );
-                    EvaluateError::PluginFailed
-                }
-            }
-        })
+        evaluate(&coded).map_err(|it| coded.failure.into_inner().unwrap_or_else(|| self.error(it)))
     }
 
-    /// The answers of each rule to each question. The library gets only the questions to which a rule applies.
+    /// Completes an evaluation without blocking the thread.
+    pub(super) async fn finish<const N: usize>(
+        &self,
+        evaluation: Evaluation<'_, N>,
+    ) -> Result<Vec<[Answer; N]>, EvaluateError> {
+        let (requests, places) =
+            self.requests(evaluation.coded_rules(), &evaluation.questions())?;
+        let replies = match requests.is_empty() {
+            true => Vec::new(),
+            false => Arc::clone(self.handle()?).call_async(operation::CODED, requests).await?,
+        };
+        evaluation.finish(places.filled(replies)).map_err(|error| self.error(error))
+    }
+
+    fn error(&self, error: EvaluationError) -> EvaluateError {
+        match error {
+            EvaluationError::NoSuchClause => EvaluateError::NoSuchClause,
+            EvaluationError::NotARule => EvaluateError::NotARule,
+            EvaluationError::Refused { code, message, clause, .. } => {
+                EvaluateError::Refused { code, message, clause }
+            }
+            EvaluationError::Failed { rule, reason } => {
+                tracing::error!(
+                    target: LOG_TARGET,
+                    plugin = self.council.plugin().id,
+                    rule,
+                    reason,
+                    "answer of a plugin rejected"
+                );
+                EvaluateError::PluginFailed
+            }
+        }
+    }
+
+    fn handle(&self) -> Result<&Arc<Handle>, EvaluateError> {
+        self.council.handle.as_ref().ok_or(EvaluateError::ServerFault)
+    }
+
+    /// The answers of each rule to each question.
     fn ask(
         &self,
         rules: &[&Coded],
         questions: &[&Question],
     ) -> Result<Vec<Vec<ClauseAnswer>>, EvaluateError> {
-        let handle = self.council.handle().ok_or(EvaluateError::ServerFault)?;
-        let mut answers = vec![vec![ClauseAnswer::default(); questions.len()]; rules.len()];
-        let (mut requests, mut places) = (Vec::new(), Vec::new());
-        for (coded, answers) in rules.iter().zip(&mut answers) {
+        let (requests, places) = self.requests(rules, questions)?;
+        let replies = match requests.is_empty() {
+            true => Vec::new(),
+            false => self.handle()?.call(operation::CODED, requests)?,
+        };
+        Ok(places.filled(replies))
+    }
+
+    /// The requests to the library, which gets only the questions to which a rule applies.
+    fn requests(
+        &self,
+        rules: &[&Coded],
+        questions: &[&Question],
+    ) -> Result<(Vec<Request>, Places), EvaluateError> {
+        let (mut requests, mut asked) = (Vec::<Request>::new(), Vec::new());
+        for coded in rules {
             let rule = self.rule(coded).ok_or(EvaluateError::ServerFault)?;
             let (wanted, questions) = self.questions_for(rule, coded, questions);
             if !wanted.is_empty() {
                 let (expected, clauses) = (wanted.len(), rule.clauses.clone());
                 let read = move |bytes: Vec<u8>| read_replies(&bytes, expected, &clauses);
-                requests.push((self.request(coded, questions)?, read));
-                places.push((answers, wanted));
+                requests.push((self.request(coded, questions)?, Box::new(read)));
             }
+            asked.push(wanted);
         }
-        if requests.is_empty() {
-            return Ok(answers);
-        }
-        let replies = handle.call(operation::CODED, requests)?;
-        for ((answers, wanted), replies) in places.into_iter().zip(replies) {
-            for (index, reply) in wanted.into_iter().zip(replies) {
-                if let Some(answer) = answers.get_mut(index) {
-                    *answer = reply;
-                }
-            }
-        }
-        Ok(answers)
+        Ok((requests, Places { questions: questions.len(), asked }))
     }
 
     /// The places of the questions to which a rule applies, and these questions with the facts that it reads.
@@ -127,16 +175,16 @@ impl Code<'_> {
             let sources = self.policy.dictionary().derived_from(name.as_str());
             is_calendar(name) || sources.is_some_and(|all| all.iter().any(is_calendar))
         };
+        let needs_calendar = self.council.handle().is_some_and(|it| !it.declares_sittings)
+            || coded.reads.iter().any(reads_calendar);
         let member = |(name, value): (&FactName, &FactValue)| match value {
             FactValue::List(days) if is_calendar(name) => {
-                let is_needed = self.council.handle().is_some_and(|it| !it.declares_sittings)
-                    || coded.reads.iter().any(reads_calendar);
-                let days = days.iter().take(MAX_SITTINGS).map(FactValue::to_json);
-                is_needed.then(|| (name.camel(), days.collect()))
+                (name.camel(), days.iter().take(MAX_SITTINGS).map(FactValue::to_json).collect())
             }
-            _ => Some((name.camel(), value.to_json())),
+            _ => (name.camel(), value.to_json()),
         };
-        self.policy.facts_for(coded, &question.facts).iter().filter_map(member).collect()
+        let is_wanted = |name: &FactName| needs_calendar || !is_calendar(name);
+        self.policy.facts_for_if(coded, &question.facts, is_wanted).iter().map(member).collect()
     }
 
     fn request(

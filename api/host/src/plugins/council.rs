@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use chrono::NaiveDate;
 use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
-use permanence_core::evaluator::Extent;
+use permanence_core::evaluator::{Evaluation, Extent};
 use permanence_core::rulebook::{CouncilPolicy, Policy, Step};
 use permanence_core::statute;
 use permanence_core::{
@@ -24,7 +24,7 @@ use super::schemas::Schemas;
 
 const LOG_TARGET: &str = "permanence_api::plugins::council";
 
-/// Up to this many questions without coded rules are evaluated on the current thread; larger batches run on a separate thread.
+/// Up to this many questions are evaluated on the current thread; larger batches run on a separate thread.
 const MAX_INLINE_QUESTIONS: usize = 8;
 
 pub struct Council {
@@ -33,7 +33,7 @@ pub struct Council {
     document: Arc<str>,
     schemas: Arc<Schemas>,
     plugin: PluginIdentity,
-    handle: Option<Arc<Handle>>,
+    pub(super) handle: Option<Arc<Handle>>,
     /// The library whose rulebook a file has replaced. It is kept for the next reload.
     pub(super) replaced: Option<Arc<Self>>,
     steps_tracked_from: OnceLock<NaiveDate>,
@@ -261,27 +261,26 @@ impl Council {
         Ok(answers.map(|answer| (answer.edition, answer.findings)).collect())
     }
 
-    /// Evaluates a few questions without coded rules on the current thread, and everything else on a separate thread, so that
-    /// async threads are not blocked.
+    /// Evaluates a few questions on the current thread, and more on a separate thread, so that async threads are not blocked.
     async fn evaluate_all<const N: usize>(
         self: &Arc<Self>,
         wanted: [(Capability, Extent); N],
         asked: Vec<Asked>,
     ) -> Result<Vec<[Answer; N]>, EvaluateError> {
-        let needs_code = |policy: &Policy| {
-            let mut capabilities = wanted.iter();
-            capabilities.any(|(capability, _)| policy.needs_code(*capability))
-        };
-        let quick = asked.len() <= MAX_INLINE_QUESTIONS
-            && asked.iter().all(|asked| {
-                let policy = self.policy.edition(&asked.edition);
-                policy.is_some_and(|policy| !needs_code(policy))
-            });
-        if quick {
-            return self.evaluate_several_here(wanted, &asked);
+        if asked.len() > MAX_INLINE_QUESTIONS {
+            let council = Arc::clone(self);
+            let all = move || council.evaluate_several_here(wanted, &asked);
+            return off_the_async_threads(all).await;
         }
-        let council = Arc::clone(self);
-        off_the_async_threads(move || council.evaluate_several_here(wanted, &asked)).await
+        let capabilities = wanted.map(|(capability, _)| capability);
+        let mut answers = Vec::with_capacity(asked.len());
+        for (policy, questions) in self.batches(&asked)? {
+            let code =
+                Code { council: self, policy, capabilities: &capabilities, one_clause: false };
+            let answered = code.finish(Evaluation::begin(policy, wanted, &questions)).await?;
+            answers.append(&mut with_statute(wanted, &questions, answered));
+        }
+        Ok(answers)
     }
 
     pub async fn evaluate_clause(
@@ -330,30 +329,45 @@ impl Council {
     ) -> Result<Vec<[Answer; N]>, EvaluateError> {
         let capabilities = wanted.map(|(capability, _)| capability);
         let mut answers = Vec::with_capacity(asked.len());
-        let asked: Vec<&Asked> = asked.iter().map(Borrow::borrow).collect();
-        for same_edition in asked.chunk_by(|one, other| one.edition == other.edition) {
-            let policy = same_edition
-                .first()
-                .map_or(Err(EvaluateError::ServerFault), |first| self.edition(&first.edition))?;
+        for (policy, questions) in self.batches(asked)? {
             let code =
                 Code { council: self, policy, capabilities: &capabilities, one_clause: false };
-            for batch in same_edition.chunks(BATCH_LIMIT) {
-                let questions: Vec<&Question> = batch.iter().map(|asked| &asked.question).collect();
-                let mut answered = code.outcome(|coded| {
-                    permanence_core::evaluator::evaluate_several(policy, wanted, &questions, coded)
-                })?;
-                for (question, answers) in questions.iter().zip(&mut answered) {
-                    statute::beside(wanted, question, answers);
-                }
-                answers.append(&mut answered);
-            }
+            let answered = code.outcome(|coded| {
+                permanence_core::evaluator::evaluate_several(policy, wanted, &questions, coded)
+            })?;
+            answers.append(&mut with_statute(wanted, &questions, answered));
         }
         Ok(answers)
+    }
+
+    /// Divides questions into batches of one edition that a plugin accepts.
+    fn batches<'a>(
+        &self,
+        asked: &'a [impl Borrow<Asked>],
+    ) -> Result<Vec<(&Policy, Vec<&'a Question>)>, EvaluateError> {
+        let asked: Vec<&Asked> = asked.iter().map(Borrow::borrow).collect();
+        let editions = asked.chunk_by(|one, other| one.edition == other.edition);
+        let batch = |asked: &[&'a Asked]| {
+            let policy = self.edition(&asked.first().ok_or(EvaluateError::ServerFault)?.edition)?;
+            Ok((policy, asked.iter().map(|it| &it.question).collect()))
+        };
+        editions.flat_map(|same| same.chunks(BATCH_LIMIT)).map(batch).collect()
     }
 
     fn edition(&self, id: &str) -> Result<&Policy, EvaluateError> {
         self.policy.edition(id).ok_or(EvaluateError::ServerFault)
     }
+}
+
+fn with_statute<const N: usize>(
+    wanted: [(Capability, Extent); N],
+    questions: &[&Question],
+    mut answers: Vec<[Answer; N]>,
+) -> Vec<[Answer; N]> {
+    for (question, answers) in questions.iter().zip(&mut answers) {
+        statute::beside(wanted, question, answers);
+    }
+    answers
 }
 
 async fn off_the_async_threads<T: Send + 'static>(

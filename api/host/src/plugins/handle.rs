@@ -87,6 +87,30 @@ impl Handle {
         operation: u32,
         requests: Vec<(Vec<u8>, impl FnOnce(Vec<u8>) -> Result<T, CallFault> + Send + 'static)>,
     ) -> Result<Vec<T>, EvaluateError> {
+        let answer = self.pool.run(requests.len(), self.admit(operation, requests)?);
+        self.judge(answer.unwrap_or_else(|error| Err(error.into())))
+    }
+
+    /// The same for a thread that serves requests.
+    pub async fn call_async<T: Send + 'static>(
+        self: Arc<Self>,
+        operation: u32,
+        requests: Vec<(Vec<u8>, impl FnOnce(Vec<u8>) -> Result<T, CallFault> + Send + 'static)>,
+    ) -> Result<Vec<T>, EvaluateError> {
+        // In a task of its own, the breaker gets the result even if the request is cancelled.
+        let call = tokio::spawn(async move {
+            let answer = self.pool.run_async(requests.len(), self.admit(operation, requests)?);
+            self.judge(answer.await.unwrap_or_else(|error| Err(error.into())))
+        });
+        call.await.unwrap_or(Err(EvaluateError::ServerFault))
+    }
+
+    /// The work for the plugin's thread, if the plugin is in service.
+    fn admit<T, R: FnOnce(Vec<u8>) -> Result<T, CallFault>>(
+        &self,
+        operation: u32,
+        requests: Vec<(Vec<u8>, R)>,
+    ) -> Result<impl FnOnce() -> Result<Vec<T>, CallFault> + use<T, R>, EvaluateError> {
         let restart = match self.breaker.admit(Instant::now()) {
             Admission::Call => false,
             Admission::Restart => true,
@@ -95,7 +119,7 @@ impl Handle {
         self.sent_bytes.fetch_add(requests.iter().map(|(it, _)| it.len()).sum(), Ordering::Relaxed);
         let (library, slot) = (self.library, Arc::clone(&self.instance));
         let rulebook = self.rulebook.clone();
-        let answer = self.pool.run(requests.len(), move || {
+        Ok(move || {
             if restart {
                 // The old instance can contain the cause of the failures. It is kept until the calls that use it have ended.
                 let fresh = library
@@ -107,8 +131,7 @@ impl Handle {
             let instance = Arc::clone(&lock(&slot));
             let requests = requests.into_iter();
             requests.map(|(request, read)| read(instance.call(operation, &request)?)).collect()
-        });
-        self.judge(answer.unwrap_or_else(|error| Err(error.into())))
+        })
     }
 
     fn judge<T>(&self, answer: Result<T, CallFault>) -> Result<T, EvaluateError> {

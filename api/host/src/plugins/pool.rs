@@ -11,6 +11,9 @@ use std::sync::mpsc::{RecvTimeoutError, sync_channel};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
+use tokio::sync::oneshot;
+use tokio::time::timeout;
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PoolLimits {
     /// Number of concurrent calls.
@@ -62,6 +65,20 @@ struct State {
 /// Work with its time budget.
 type Job = (Duration, Box<dyn FnOnce() + Send>);
 
+/// Work for which a caller waits.
+struct Call {
+    budget: Duration,
+    /// The thread sets the time at which it begins, unless the caller has stopped waiting before.
+    begun: Arc<OnceLock<Option<Instant>>>,
+}
+
+impl Call {
+    /// `None` if no thread has begun it; then none will.
+    fn time_left(&self) -> Option<Duration> {
+        self.begun.get_or_init(|| None).map(|begun| self.budget.saturating_sub(begun.elapsed()))
+    }
+}
+
 impl Default for PoolLimits {
     fn default() -> Self {
         Self { threads: 2, lost_threads: 4, queue: 256, budget: Duration::from_secs(2) }
@@ -83,32 +100,53 @@ impl Pool {
         calls: usize,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, PoolError> {
-        let wait = self.shared.limits.budget;
-        let budget = wait.saturating_mul(u32::try_from(calls).unwrap_or(u32::MAX));
-        // The thread sets the time at which it begins, unless the caller has stopped waiting before.
-        let begun: Arc<OnceLock<Option<Instant>>> = Arc::default();
         let (sender, answer) = sync_channel(1);
-        let beginning = Arc::clone(&begun);
-        let job = move || {
-            if beginning.set(Some(Instant::now())).is_ok() {
-                let _ = sender.send(work());
-            }
-        };
-        self.submit((budget, Box::new(job)))?;
-        let (mut received, mut late) = (answer.recv_timeout(wait), PoolError::Busy);
+        let call = self.begin(calls, move || drop(sender.send(work())))?;
+        let mut received = answer.recv_timeout(self.shared.limits.budget);
         if let Err(RecvTimeoutError::Timeout) = received
-            && let Some(begun) = begun.get_or_init(|| None)
+            && let Some(left) = call.time_left()
         {
-            received = answer.recv_timeout(budget.saturating_sub(begun.elapsed()));
-            late = PoolError::TimedOut;
+            received = answer.recv_timeout(left);
         }
         received.map_err(|error| match error {
             RecvTimeoutError::Disconnected => PoolError::Failed,
-            RecvTimeoutError::Timeout => {
-                self.shared.give_up_overdue(&mut self.shared.lock());
-                late
-            }
+            RecvTimeoutError::Timeout => self.give_up(&call),
         })
+    }
+
+    /// The same for a thread that serves requests.
+    pub async fn run_async<T: Send + 'static>(
+        &self,
+        calls: usize,
+        work: impl FnOnce() -> T + Send + 'static,
+    ) -> Result<T, PoolError> {
+        let (sender, mut answer) = oneshot::channel();
+        let call = self.begin(calls, move || drop(sender.send(work())))?;
+        let mut received = timeout(self.shared.limits.budget, &mut answer).await;
+        if received.is_err()
+            && let Some(left) = call.time_left()
+        {
+            received = timeout(left, answer).await;
+        }
+        received.map_err(|_| self.give_up(&call))?.map_err(|_| PoolError::Failed)
+    }
+
+    fn begin(&self, calls: usize, work: impl FnOnce() + Send + 'static) -> Result<Call, PoolError> {
+        let calls = u32::try_from(calls).unwrap_or(u32::MAX);
+        let budget = self.shared.limits.budget.saturating_mul(calls);
+        let call = Call { budget, begun: Arc::default() };
+        let begun = Arc::clone(&call.begun);
+        let job = move || {
+            if begun.set(Some(Instant::now())).is_ok() {
+                work();
+            }
+        };
+        self.submit((budget, Box::new(job))).map(|()| call)
+    }
+
+    fn give_up(&self, call: &Call) -> PoolError {
+        self.shared.give_up_overdue(&mut self.shared.lock());
+        call.time_left().map_or(PoolError::Busy, |_| PoolError::TimedOut)
     }
 
     /// Number of threads stuck in calls that have not returned.
@@ -258,6 +296,20 @@ mod tests {
         assert_eq!(pool.run(3, stuck), Err(PoolError::TimedOut));
         assert!(begun.elapsed() >= 3 * limits(1, 2).budget);
         assert_eq!(pool.lost_threads(), 1);
+    }
+
+    #[tokio::test]
+    async fn an_async_caller_gets_the_same_results() {
+        let pool = Pool::new("test", limits(1, 2));
+        assert_eq!(pool.run_async(1, || 7).await, Ok(7));
+        let panicking = || -> i32 { std::panic::resume_unwind(Box::new("planned")) };
+        assert_eq!(pool.run_async(1, panicking).await, Err(PoolError::Failed));
+        let ((_keep, stuck), begun) = (endless(), Instant::now());
+        let both = tokio::join!(biased; pool.run_async(5, stuck), pool.run_async(1, || 7));
+        assert_eq!(both, (Err(PoolError::TimedOut), Err(PoolError::Busy)));
+        assert!(begun.elapsed() >= 5 * limits(1, 2).budget);
+        assert_eq!(pool.lost_threads(), 1);
+        assert_eq!(pool.run_async(1, || 7).await, Ok(7));
     }
 
     #[test]
