@@ -1,6 +1,7 @@
 //! Derives the form of a paper from the rules, so that it needs no second definition. The rules run on an empty paper, and
 //! the content that they report as missing becomes the form.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
@@ -8,17 +9,18 @@ use serde_json::{Value, json};
 use super::approvals::{listed_approvals, missing_approvals};
 use super::{Papers, fact};
 use crate::code::{Code, FactName, camel};
+use crate::derived::Deriving;
 use crate::evaluation::{Answer, Capability, Question};
 use crate::facts::FactValue;
 use crate::facts::schema::titled;
-use crate::mechanism::Context;
+use crate::mechanism::Mechanism;
 use crate::rulebook::Policy;
 
 impl Papers {
     /// Whether the rules can read the day on which a paper was written.
     pub fn have_dates(policy: &Policy) -> bool {
         let own = policy.rulebook.facts.get(fact::DOCUMENTS);
-        own.is_some_and(|papers| papers.kind.members().contains_key(fact::WRITTEN_ON))
+        own.is_some_and(|papers| papers.kind.has_member(fact::WRITTEN_ON))
     }
 
     /// JSON Schema (2020-12) of the body of `submitPaperwork` for an entry of a checklist. `answer` is that on `question`.
@@ -88,9 +90,14 @@ fn missing(policy: &Policy, question: &Question, document: Option<&Code>) -> BTr
     let papers = FactValue::List(document.into_iter().map(paper).collect());
     let papers = FactName::new(fact::DOCUMENTS).ok().map(|name| (name, papers));
     let question = Question { as_of: question.as_of, facts: others.chain(papers).collect() };
-    let question = policy.with_derived(policy.rules(Capability::Paperwork), &question);
-    let context = Context::new(policy, question.as_of, &question.facts);
-    let names = policy.rules(Capability::Paperwork).flat_map(|rule| rule.missing(&context));
+    let rules = || {
+        let all = policy.rules(Capability::Paperwork);
+        all.filter(|rule| matches!(rule.rule, Mechanism::Checklist(_)))
+    };
+    let mut facts = Deriving::new(Cow::Owned(question));
+    rules().for_each(|rule| facts.add(policy, &rule.plan.all));
+    let context = facts.context(policy);
+    let names = rules().flat_map(|rule| rule.missing(&context));
     names.filter_map(|name| Code::new(name).ok()).collect()
 }
 

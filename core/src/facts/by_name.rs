@@ -30,7 +30,12 @@ impl<T> ByName<T> {
 
     /// Sets the value of a name, or removes it.
     pub(super) fn set(&mut self, name: FactName, value: Option<T>) {
-        let place = match self.0.binary_search_by(|(_, own, _)| own.as_str().cmp(name.as_str())) {
+        let found = match self.0.last() {
+            // Facts are mostly copied in their order.
+            Some((_, last, _)) if *last < name => Err(self.0.len()),
+            _ => self.0.binary_search_by(|(_, own, _)| own.cmp(&name)),
+        };
+        let place = match found {
             Ok(place) => {
                 self.0.remove(place);
                 place
@@ -40,6 +45,10 @@ impl<T> ByName<T> {
         if let Some(value) = value {
             self.0.insert(place, (mark(name.as_str()), name, value));
         }
+    }
+
+    pub(super) fn retain(&mut self, keep: impl Fn(&FactName, &T) -> bool) {
+        self.0.retain(|(_, name, value)| keep(name, value));
     }
 
     pub(super) fn into_values(self) -> impl Iterator<Item = T> {

@@ -25,6 +25,19 @@ impl FactType {
         members_of(self.of_entries())
     }
 
+    /// Whether its entries can be records with this member.
+    pub(crate) fn has_member(&self, name: &str) -> bool {
+        match self {
+            Self::List(of) => of.has_member(name),
+            Self::OneOf(kinds) => kinds.iter().any(|it| it.has_member(name)),
+            Self::Record(members) => members.contains_key(name),
+            Self::Entries { key, members, .. }
+            | Self::Dated { key, members }
+            | Self::Keyed { key, members, .. } => *key == *name || members.contains_key(name),
+            _ => false,
+        }
+    }
+
     /// The types that one of its entries can have.
     pub(crate) fn of_entries(&self) -> Vec<FactType> {
         let record = |key: &FactName, kind: FactType, members: &BTreeMap<FactName, FactType>| {

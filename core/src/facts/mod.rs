@@ -132,6 +132,11 @@ impl Facts {
         self.0.set(name, Some(value));
     }
 
+    /// Keeps only the facts that pass a test.
+    pub fn retain(&mut self, keep: impl Fn(&FactName, &FactValue) -> bool) {
+        self.0.retain(keep);
+    }
+
     /// Sets a derived fact, or makes it unknown.
     pub(crate) fn set_derived(
         &mut self,

@@ -3,7 +3,7 @@
 //! It is data (`core/vocabulary/*.json`), embedded when the crate is built. Each fact has its name, type, scope and
 //! supplier in `facts.json`; the other names and forms that questions may use are in `older_names.json`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
 use std::sync::{Arc, OnceLock};
 
 use schemars::JsonSchema;
@@ -50,6 +50,8 @@ struct Words {
     older_forms: Arc<BTreeMap<FactName, OlderForms>>,
     suppliers: Arc<BTreeMap<FactName, Supplier>>,
     scopes: BTreeMap<Scoped, BTreeMap<Code, Scope>>,
+    /// The labels of all lists; collected when the first is needed.
+    labels: OnceLock<HashMap<Code, String>>,
 }
 
 /// The part of the server that works out a shared fact about a child.
@@ -149,7 +151,7 @@ impl Vocabulary {
         if own.is_empty() {
             return self.clone();
         }
-        let mut words = Words::clone(&self.0);
+        let mut words = Words { labels: OnceLock::new(), ..Words::clone(&self.0) };
         for (name, list) in own {
             if let Some(what) = Scoped::ALL.into_iter().find(|what| *name == what.list()) {
                 let scopes = list.codes.iter().filter_map(|(code, entry)| {
@@ -205,12 +207,11 @@ impl Vocabulary {
 
     /// The label of a code in the first list that has it.
     pub fn label(&self, code: &Code) -> String {
-        self.0
-            .lists
-            .values()
-            .find_map(|list| list.codes.get(code))
-            .filter(|entry| !entry.label.is_empty())
-            .map_or_else(|| code.label(), |entry| entry.label.clone())
+        let labels = self.0.labels.get_or_init(|| {
+            let all = self.0.lists.values().rev().flat_map(|list| &list.codes);
+            all.map(|(code, entry)| (code.clone(), entry.label.clone())).collect()
+        });
+        labels.get(code).filter(|it| !it.is_empty()).map_or_else(|| code.label(), String::clone)
     }
 }
 
@@ -235,5 +236,18 @@ mod tests {
             }
         }
         assert_eq!(Vocabulary::shared().facts().len(), facts.len());
+    }
+
+    #[test]
+    fn a_council_has_its_own_labels_even_if_a_shared_one_was_read_before() {
+        let (shared, code) = (Vocabulary::shared(), Code::new("kit_list").unwrap());
+        assert_eq!(shared.label(&code), "Kit list");
+        let list = |label: &str| CodeList {
+            codes: [(code.clone(), CodeEntry { label: label.into(), group: None })].into(),
+            ..CodeList::default()
+        };
+        let own = [("papers", list("First")), ("things", list("Second"))];
+        let own = own.map(|(name, list)| (Code::new(name).unwrap(), list));
+        assert_eq!(shared.with_lists(&own.into()).label(&code), "First");
     }
 }

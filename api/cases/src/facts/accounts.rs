@@ -52,15 +52,20 @@ impl Child {
     }
 
     /// The history of the statutory return and the API, with the years that a sync covers.
-    fn returned(&self, as_of: NaiveDate) -> Result<CareHistory, ServiceError> {
-        let mut history = self.returned_history()?;
-        if let Some((from, imported)) = self.synced() {
+    fn returned(
+        &self,
+        as_of: NaiveDate,
+        overtaken: &[&CareEvent],
+        synced: Option<&(NaiveDate, Imported)>,
+    ) -> Result<CareHistory, ServiceError> {
+        let mut history = self.returned_history(overtaken)?;
+        if let Some((from, imported)) = synced {
             // The system would have sent such a record, so a missing one did not happen.
             let years = |kind| {
                 let all =
                     successors(Some(CollectionYear::holding(as_of)), |it| Some(it.previous()));
                 let covered =
-                    all.take_while(|it| imported.is_complete(kind) && it.last_day() >= from);
+                    all.take_while(|it| imported.is_complete(kind) && it.last_day() >= *from);
                 covered.collect()
             };
             history.coverage.reviews = years(REVIEW);
@@ -91,7 +96,8 @@ impl Child {
 
     /// Each event once, however many sources have it. As in the timeline, the history that reaches furthest comes first.
     pub fn distinct_events(&self) -> Result<Vec<&CareEvent>, ServiceError> {
-        let (furthest, overtaken) = (self.furthest(&self.returned_history()?).0, self.overtaken());
+        let overtaken = self.overtaken();
+        let furthest = self.furthest(&self.returned_history(&overtaken)?).0;
         Ok(once_each(&self.events, |event| {
             let history = is_separate(event).then(|| Teller::of(&event.source));
             let is_overtaken = overtaken.contains(&event);
@@ -99,8 +105,7 @@ impl Child {
         }))
     }
 
-    fn returned_history(&self) -> Result<CareHistory, ServiceError> {
-        let overtaken = self.overtaken();
+    fn returned_history(&self, overtaken: &[&CareEvent]) -> Result<CareHistory, ServiceError> {
         let events =
             self.events.iter().filter(|event| !is_separate(event) && !overtaken.contains(event));
         // Returns say nothing about a child whom they do not contain.
@@ -127,7 +132,7 @@ impl Child {
     /// # Errors
     /// [`ServiceError::Internal`] if a record does not match the format of its kind.
     pub fn care_history(&self) -> Result<(CareHistory, Option<NaiveDate>), ServiceError> {
-        let returned = self.returned_history()?;
+        let returned = self.returned_history(&self.overtaken())?;
         match self.furthest(&returned) {
             (Some(by), known_to) => {
                 Ok((self.history(self.events_from(by), Coverage::default())?, known_to))
@@ -194,9 +199,10 @@ impl Child {
     }
 
     fn histories(&self, as_of: NaiveDate, timeline: &Timeline) -> Result<Sources, ServiceError> {
-        let (mut furthest, mut others) = (self.returned(as_of)?, Vec::new());
+        let (overtaken, synced) = (self.overtaken(), self.synced());
+        let (mut furthest, mut others) =
+            (self.returned(as_of, &overtaken, synced.as_ref())?, Vec::new());
         let (further, mut episodes_to) = self.furthest(&furthest);
-        let overtaken = self.overtaken();
         if !overtaken.is_empty() {
             others.push(self.history(overtaken.into_iter(), Coverage::default())?);
             episodes_to = episodes_to.or(self.synced_on());
@@ -209,7 +215,7 @@ impl Child {
         let known_on = known_to(&returned).unwrap_or(as_of);
         let mut accounts = Account::of_history(self.kept_by(), &returned, known_on);
         let mut states = vec![self.state_of(Teller::Ssda903, &furthest, (as_of, known_on))];
-        let last = furthest.episodes.last().filter(|_| self.synced().is_none());
+        let last = furthest.episodes.last().filter(|_| synced.is_none());
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
         for by in SEPARATE_SOURCES {
             let events = self.events_from(by);

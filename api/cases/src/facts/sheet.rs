@@ -14,7 +14,7 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::facts::Dictionary;
 use permanence_core::rulebook::current_facts;
-use permanence_core::{FactName, FactValue, Facts, statute};
+use permanence_core::{FactName, Facts, statute};
 use permanence_service::ServiceError;
 use permanence_service::fact_sheet::read_accepted;
 use serde_json::{Map, Value};
@@ -216,15 +216,14 @@ impl<'a> Sheet<'a> {
             members.insert(fact.name.camel(), fact.value.clone());
             mark_as_exact(&mut members, &fact.name);
         }
-        let (facts, mut rejected) = read_accepted(members, self.dictionary);
+        let (mut facts, mut rejected) = read_accepted(members, self.dictionary);
         rejected.extend(self.rejected.iter().filter(|it| facts.is_absent(it.as_str())).cloned());
-        let exists = |(name, value): &(&FactName, &FactValue)| {
+        facts.retain(|name, value| {
             value.as_date().is_none_or(|day| day <= self.as_of)
                 || self.dictionary.get(name.as_str()).is_some_and(|fact| fact.planned)
                 || statute::needs_later_day(name)
-        };
-        let standing = facts.iter().filter(exists);
-        (standing.map(|(name, value)| (name.clone(), value.clone())).collect(), rejected)
+        });
+        (facts, rejected)
     }
 }
 
