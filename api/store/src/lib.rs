@@ -14,6 +14,7 @@ pub mod audit;
 pub mod bulk;
 pub mod causes;
 pub mod clock;
+mod column_list;
 pub mod columns;
 pub mod conn;
 pub mod contents;
@@ -50,6 +51,7 @@ use std::sync::Arc;
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 
+pub use column_list::ColumnList;
 pub use conn::{Conn, Tx};
 pub use error::StoreError;
 pub use filters::Filters;

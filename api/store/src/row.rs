@@ -84,10 +84,11 @@ macro_rules! row {
             type Values = ($(ValueOf<$table::$key>,)+ $(ValueOf<$table::$field>,)+ $($(ValueOf<$table::$column>,)+)?);
 
             impl<DB: ::diesel::backend::Backend> ::diesel::Selectable<DB> for $row {
-                type SelectExpression = ($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?);
+                type SelectExpression = $crate::ColumnList<($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?)>;
 
                 fn construct_selection() -> Self::SelectExpression {
-                    ($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?)
+                    static TEXT: std::sync::OnceLock<String> = std::sync::OnceLock::new();
+                    $crate::ColumnList(&TEXT, ($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?))
                 }
             }
 

@@ -3,13 +3,15 @@
 //! They are read for whole caseloads, so long and privileged texts are left out. Documents are not checked here: reading the
 //! record itself reports a damaged one, and it must not stop the list of a whole council.
 
+use std::sync::OnceLock;
+
 use chrono::NaiveDate;
 use diesel::backend::Backend;
 use diesel::dsl::AssumeNotNull;
 use diesel::{NullableExpressionMethods as _, Queryable, Selectable};
 use permanence_store::ids::{AnyId, BookingId, CaseId, DecisionId};
 use permanence_store::schema::sittings::{held_on, panel};
-use permanence_store::{Document, Moment, schema};
+use permanence_store::{ColumnList, Document, Moment, schema};
 
 /// Defines a struct for each table, with these columns, `case_id` and `updated_at`.
 macro_rules! excerpts {
@@ -24,10 +26,11 @@ macro_rules! excerpts {
         const _: () = {
             use schema::$table::*;
             impl<DB: Backend> Selectable<DB> for $name {
-                type SelectExpression = (AssumeNotNull<case_id>, updated_at, $($column),+);
+                type SelectExpression = ColumnList<(AssumeNotNull<case_id>, updated_at, $($column),+)>;
 
                 fn construct_selection() -> Self::SelectExpression {
-                    (case_id.assume_not_null(), updated_at, $($column),+)
+                    static TEXT: OnceLock<String> = OnceLock::new();
+                    ColumnList(&TEXT, (case_id.assume_not_null(), updated_at, $($column),+))
                 }
             }
         };
