@@ -17,7 +17,7 @@ use crate::facts::stated::Stated;
 use crate::facts::store_stated::{ChildRecords, child_records};
 use crate::imported::details_of;
 use crate::record::Case;
-use crate::store::case_get;
+use crate::store::{case_get, case_is_visible};
 use crate::store_synced::days_by_case;
 
 /// A child's case with all records from which facts are derived.
@@ -55,11 +55,17 @@ pub(crate) async fn child_as_stored(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<Option<Child>, StoreError> {
-    let case = async |conn: &mut Conn| case_get(conn, council, scope, id).await;
-    // An error in its records must not tell that a hidden case exists.
-    let records = async |conn: &mut Conn| Ok(child_records(conn, council, &[id]).await);
-    let (Some(case), records) = conn.both(case, records).await? else { return Ok(None) };
-    Ok(with_records(vec![case], records?).pop())
+    let mut records = match Box::pin(child_records(conn, council, &[id], Some(id))).await {
+        Ok(records) => records,
+        Err(fault @ (StoreError::Busy(_) | StoreError::Unavailable(_))) => return Err(fault),
+        // A damaged record must not tell that a hidden case exists.
+        Err(fault) => {
+            return case_get(conn, council, scope, id).await?.map_or(Ok(None), |_| Err(fault));
+        }
+    };
+    let Some(case) = records.case.take() else { return Ok(None) };
+    let is_visible = case_is_visible(conn, council, scope, &case).await?;
+    Ok(if is_visible { with_records(vec![case], records).pop() } else { None })
 }
 
 /// Loads the child of a case within the caller's scope.
@@ -111,11 +117,11 @@ pub async fn children_as_stored(
     cases: Vec<Case>,
 ) -> Result<Vec<Child>, StoreError> {
     let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
-    Ok(with_records(cases, Box::pin(child_records(conn, council, &ids)).await?))
+    Ok(with_records(cases, Box::pin(child_records(conn, council, &ids, None)).await?))
 }
 
 fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {
-    let ChildRecords { events, said, listed, stated, syncs, coverage } = records;
+    let ChildRecords { events, said, listed, stated, syncs, coverage, .. } = records;
     let (days, coverage) = (days_by_case(syncs), Arc::new(coverage));
     let mut events = by_case(events.into_iter().map(|it| (it.case_id, it)));
     let mut said = by_case(said.into_iter().map(|it| (it.case_id, it)));

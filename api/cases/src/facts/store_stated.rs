@@ -13,10 +13,12 @@ use permanence_store::coverage::{CoverageRow, coverage_in};
 use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{
-    bookings, care_events, case_facts, decisions, exception_reports, external_refs, follow_ups,
-    form_submissions, legal_advice, paperwork, sittings, source_facts, tracker_entries,
+    bookings, care_events, case_facts, cases, decisions, exception_reports, external_refs,
+    follow_ups, form_submissions, legal_advice, paperwork, sittings, source_facts, tracker_entries,
 };
-use permanence_store::{Conn, Document, StoreError, among, last_coverage, load_together, on};
+use permanence_store::{
+    Conn, Document, Row as _, StoreError, among, last_coverage, load_together, on,
+};
 use serde::Deserialize as _;
 
 use super::found::{Found, object, tracker_records};
@@ -26,12 +28,16 @@ use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
 };
 use crate::care_history::record::CareEvent;
+use crate::record::Case;
 pub use crate::released::stated_list_for_cases;
+use crate::store::CaseRow;
 use crate::store_synced::{SyncRow, sync_rows};
 
 /// The records of several cases; those of each case and kind are in a fixed order.
 #[derive(Default)]
 pub(crate) struct ChildRecords {
+    /// The case that was asked for.
+    pub case: Option<Case>,
     /// Also the withdrawn ones.
     pub events: Vec<CareEvent>,
     pub said: Vec<CaseFact>,
@@ -41,11 +47,12 @@ pub(crate) struct ChildRecords {
     pub coverage: Coverage,
 }
 
-/// The caller checks that the cases are within the scope.
+/// Also reads the case `with_case`, if there is one. The caller checks that the cases are within the scope.
 pub(crate) async fn child_records(
     conn: &mut Conn,
     council: &CouncilCode,
     cases: &[CaseId],
+    with_case: Option<CaseId>,
 ) -> Result<ChildRecords, StoreError> {
     let (mut all, mut found) = (ChildRecords::default(), Found::default());
     for chunk in cases.chunks(CASES) {
@@ -65,6 +72,9 @@ pub(crate) async fn child_records(
             sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
         let with_sittings = bookings::table.inner_join(sittings::table.on(of_booking));
         load_together! { conn, among chunk;
+            case: CaseRow = cases::table.filter(cases::council.eq(council.as_str()))
+                .filter(cases::id.nullable().eq(with_case))
+                .select(<CaseRow as Selectable<Pg>>::construct_selection());
             events: CareEvent = rows!(CareEvent in care_events by id);
             said: CaseFact = rows!(CaseFact in case_facts by name)
                 .filter(case_facts::withdrawn_on.is_null());
@@ -82,6 +92,7 @@ pub(crate) async fn child_records(
             syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));
             imported: CoverageRow = last_coverage!(council.as_str());
         }
+        all.case = CaseRow::records(case).pop();
         all.events.extend(events);
         all.said.extend(said);
         all.listed.extend(listed);

@@ -32,7 +32,7 @@ pub async fn stated_list_for_cases(
     council: &CouncilCode,
     cases: &[CaseId],
 ) -> Result<Vec<(CaseId, Stated)>, StoreError> {
-    Ok(child_records(conn, council, cases).await?.stated)
+    Ok(child_records(conn, council, cases, None).await?.stated)
 }
 
 /// The server reads a [`Sheet`](crate::facts::sheet::Sheet) instead.
