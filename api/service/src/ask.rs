@@ -155,7 +155,19 @@ impl CouncilContext {
         facts: Facts,
     ) -> Result<[Answer; N], ServiceError> {
         let calendar = Calendar::of(self, policy, &capabilities, as_of).await?;
-        let (asked, rejected) = self.question(policy, &calendar, as_of, facts);
+        self.ask_with(policy, &calendar, capabilities, as_of, facts).await
+    }
+
+    /// The same with the calendar that [`Calendar::of`] has returned for this edition, these capabilities and this day.
+    pub async fn ask_with<const N: usize>(
+        &self,
+        policy: &Policy,
+        calendar: &Calendar,
+        capabilities: [Capability; N],
+        as_of: NaiveDate,
+        facts: Facts,
+    ) -> Result<[Answer; N], ServiceError> {
+        let (asked, rejected) = self.question(policy, calendar, as_of, facts);
         let mut answers = self.council.evaluate_several(capabilities, asked).await?;
         for (answer, capability) in answers.iter_mut().zip(capabilities) {
             answer.findings.extend(not_accepted(policy, capability, &rejected));

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use chrono::{DateTime, Utc};
 use permanence_store::idempotency::{
-    Claim, Claimed, FirstAnswer, idempotency_get, idempotency_keep_in_txn,
+    Claim, Claimed, FirstAnswer, idempotency_get, idempotency_keep_at_end,
 };
 use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 
@@ -79,6 +79,19 @@ impl<T> Idempotent<T> {
         Idempotent { keyed, secrets: self.secrets }
     }
 
+    /// The same for a large record, which the attempts of a transaction share.
+    #[must_use]
+    pub fn shared(self) -> Idempotent<Arc<T>>
+    where
+        T: 'static,
+    {
+        let keyed = self.keyed.map(|(claim, scope, answer)| {
+            let answer: Answering<Arc<T>> = Arc::new(move |made| answer(made));
+            (claim, scope, answer)
+        });
+        Idempotent { keyed, secrets: self.secrets }
+    }
+
     /// Encrypts or decrypts a response, if it contains a secret.
     fn convert(
         &self,
@@ -99,15 +112,15 @@ impl<T> Idempotent<T> {
     }
 
     /// Stores the key with the response, as the last step of a transaction.
-    pub(crate) async fn keep_in_txn(
+    pub(crate) fn keep_in_txn(
         &self,
         tx: &mut Tx,
         now: DateTime<Utc>,
         made: &T,
     ) -> Result<(), ServiceError> {
         let Some((claim, stored)) = self.to_store(made)? else { return Ok(()) };
-        let is_new = idempotency_keep_in_txn(tx, claim, Some(&stored), now).await?;
-        is_new.then_some(()).ok_or(ServiceError::StillRunning)
+        idempotency_keep_at_end(tx, claim.clone(), stored, now);
+        Ok(())
     }
 
     /// The first response if a request that failed is a repetition, and else its error.

@@ -65,7 +65,7 @@ impl Work {
         let (store, now, key) = (self.store.clone(), self.now, once.clone());
         let made = self.write(async move |unit| {
             let made = work(unit).await?;
-            key.keep_in_txn(unit.tx, now, &made).await.map(|()| made)
+            key.keep_in_txn(unit.tx, now, &made).map(|()| made)
         });
         match made.await {
             Ok(made) => Ok(Creation::New(made)),

@@ -8,7 +8,10 @@ use futures_util::future::try_join;
 use super::postgres::PgConn;
 use super::postgres::turns::Turns;
 use super::sqlite::SqliteConn;
+use crate::StoreError;
+use crate::audit::chain::append_recorded_in_txn;
 use crate::audit::rows::Recorded;
+use crate::idempotency::Answered;
 
 pub enum Conn {
     /// PostgreSQL: shared, so that queries of several callers can be pipelined.
@@ -24,13 +27,37 @@ pub struct Tx {
     pub(crate) conn: Conn,
     /// Audit events of the transaction.
     pub(crate) recorded: Vec<Recorded>,
+    /// The idempotency key, which is written with the events.
+    pub(crate) key: Option<Box<Answered>>,
     /// Only on PostgreSQL.
     pub(crate) turns: Option<Turns>,
 }
 
 impl Tx {
     pub(crate) fn new(conn: Conn) -> Self {
-        Self { conn, recorded: Vec::new(), turns: None }
+        Self { conn, recorded: Vec::new(), key: None, turns: None }
+    }
+
+    /// Runs two steps of which the second does not need the result of the first. PostgreSQL gets their first statements in one round
+    /// trip, and runs them in this order. Only `second` may record audit events.
+    pub async fn in_order<A, B, E>(
+        &mut self,
+        first: impl AsyncFnOnce(&mut Self) -> Result<A, E>,
+        second: impl AsyncFnOnce(&mut Self) -> Result<B, E>,
+    ) -> Result<(A, B), E> {
+        let Conn::Pg(shared) = &self.conn else {
+            return Ok((Box::pin(first(self)).await?, Box::pin(second(self)).await?));
+        };
+        // The driver keeps the order also if it has to prepare a statement first, because it locks its cache meanwhile.
+        let mut same = Self::new(Conn::Pg(Arc::clone(shared)));
+        try_join(Box::pin(first(&mut same)), Box::pin(second(self))).await
+    }
+
+    /// Writes what ends a transaction: its idempotency key and its audit events.
+    pub(crate) async fn finish(&mut self) -> Result<(), StoreError> {
+        let Some(key) = self.key.take() else { return append_recorded_in_txn(self).await };
+        let keep = async |tx: &mut Self| key.keep_in_txn(tx).await;
+        self.in_order(keep, append_recorded_in_txn).await.map(drop)
     }
 }
 

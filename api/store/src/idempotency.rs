@@ -52,6 +52,27 @@ pub enum Claimed {
     Reused,
 }
 
+/// A key with its response.
+pub(crate) struct Answered {
+    claim: Claim,
+    answer: FirstAnswer,
+    at: DateTime<Utc>,
+}
+
+impl Answered {
+    pub(crate) async fn keep_in_txn(&self, tx: &mut Tx) -> Result<(), StoreError> {
+        let is_new = idempotency_keep_in_txn(tx, &self.claim, Some(&self.answer), self.at).await?;
+        is_new
+            .then_some(())
+            .ok_or_else(|| StoreError::busy("another request has the idempotency key"))
+    }
+}
+
+/// Stores a key with its response when the transaction ends. That fails with [`StoreError::Busy`] if another request has the key.
+pub fn idempotency_keep_at_end(tx: &mut Tx, claim: Claim, answer: FirstAnswer, at: DateTime<Utc>) {
+    tx.key = Some(Box::new(Answered { claim, answer, at }));
+}
+
 /// Stores a key with its response, in place of an expired one. Returns false if another request has it.
 ///
 /// # Errors

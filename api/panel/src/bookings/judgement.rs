@@ -7,6 +7,7 @@ use permanence_core::contract::{NamedDay, Output, Papers, Reading, fact};
 use permanence_core::evaluation::{FollowUp, FollowUpKind};
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Facts, Finding};
+use permanence_service::calendar::Calendar;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
@@ -18,6 +19,10 @@ use super::unknown_papers;
 use crate::papers::record::Paper;
 use crate::posts::record::OnBehalf;
 use crate::sittings::deadlines::in_date_order;
+
+/// What the policy is asked about an item.
+pub(super) const CAPABILITIES: [Capability; 4] =
+    [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
 
 /// The policy's assessment of an item as of a day.
 #[derive(Debug, Clone)]
@@ -91,45 +96,62 @@ impl Item {
         context: &CouncilContext,
         as_of: NaiveDate,
     ) -> Result<Judgement, ServiceError> {
+        self.judge_with(context, as_of, None).await
+    }
+
+    /// The same with the calendar of the item's edition, if it was read already.
+    pub(super) async fn judge_with(
+        &self,
+        context: &CouncilContext,
+        as_of: NaiveDate,
+        calendar: Option<Calendar>,
+    ) -> Result<Judgement, ServiceError> {
+        let calendar = match calendar {
+            Some(calendar) => calendar,
+            None => Calendar::of(context, self.edition(context)?, &CAPABILITIES, as_of).await?,
+        };
         let item = self.with_all_papers(context, as_of).await?;
-        let judgement = item.judgement(context, as_of).await?;
+        let judgement = item.judgement(context, &calendar, as_of).await?;
         let Some(day) = self.booking.noted().papers_due_as_for else { return Ok(judgement) };
         let mut later = item.into_owned();
         later.sitting.held_on = day;
-        Ok(judgement.with_deadline_of(later.judgement(context, as_of).await?))
+        Ok(judgement.with_deadline_of(later.judgement(context, &calendar, as_of).await?))
     }
 
     /// Asks the policy about the item.
     async fn ask(
         &self,
         context: &CouncilContext,
+        calendar: &Calendar,
         as_of: NaiveDate,
         mut facts: FactSheet,
     ) -> Result<[Answer; 4], ServiceError> {
-        let capabilities =
-            [Capability::Paperwork, Capability::Booking, Capability::FollowUp, Capability::Routing];
         let policy = self.edition(context)?;
-        let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
-            return context.ask_edition(policy, capabilities, as_of, facts.into_facts()).await;
+        let ask = |facts: FactSheet| {
+            context.ask_with(policy, calendar, CAPABILITIES, as_of, facts.into_facts())
         };
-        let known = facts.clone().into_facts();
-        let answers = context.ask_edition(policy, capabilities, as_of, known).await?;
+        let Some(last) = self.papers.iter().map(|paper| paper.received_at).max() else {
+            return ask(facts).await;
+        };
+        let answers = ask(facts.clone()).await?;
         if !answers.first().is_some_and(|answer| Papers::of(policy, answer).is_complete()) {
             return Ok(answers);
         }
         // `submitted_at` is the time of the last paper, and is known only once the papers are complete.
         facts.moment(fact::SUBMITTED_AT, Some(last));
-        context.ask_edition(policy, capabilities, as_of, facts.into_facts()).await
+        ask(facts).await
     }
 
     async fn judgement(
         &self,
         context: &CouncilContext,
+        calendar: &Calendar,
         as_of: NaiveDate,
     ) -> Result<Judgement, ServiceError> {
         let policy = self.edition(context)?;
         let facts = self.facts(policy, as_of)?;
-        let [paperwork, booking, after, routing] = self.ask(context, as_of, facts.clone()).await?;
+        let [paperwork, booking, after, routing] =
+            self.ask(context, calendar, as_of, facts.clone()).await?;
         let panel = policy.panel(Some(self.sitting.panel.as_str()));
         let own = panel.and_then(|panel| panel.papers_due(self.sitting.held_on));
         let papers_due_on = own.as_ref().map(|day| day.on);

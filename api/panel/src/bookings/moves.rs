@@ -15,7 +15,9 @@ use permanence_service::access::claims::refuse_only_named;
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
 use permanence_store::StoreError;
+use permanence_store::Tx;
 use permanence_store::ids::{BookingId, SittingId};
+use permanence_store::keyed::Update as _;
 
 use super::additions::unchanged_in_txn;
 use super::continuation::Carried;
@@ -29,8 +31,8 @@ use crate::follow_ups::record::Plan;
 use crate::follow_ups::service::{Draft, Origin};
 use crate::sittings::free::{Wanted, rooms_after};
 use crate::sittings::places::{
-    Place, as_slot_taken, check_place_in_txn, check_return_in_txn, join_in_txn, load_for_place,
-    place, retry_lost_place,
+    Place, as_slot_taken, check_return_in_txn, join_in_txn, load_for_place, place,
+    retry_lost_place, take_place_in_txn,
 };
 use crate::sittings::record::Sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -190,7 +192,7 @@ async fn move_once(
     }
     moved.note_parting(&siblings);
     let carried = Carried { papers: item.papers, advice: item.advice };
-    let admitted = admit(context, moved, (child, sitting, others), carried).await?;
+    let admitted = admit(context, moved, (child, sitting, others), carried, None).await?;
     let asked = asked_for(policy, &admitted.judgement.booking);
     let Item { booking: mut goal, sitting: seen, .. } = admitted.item;
     goal.status_reason = Some(reason.clone());
@@ -201,8 +203,11 @@ async fn move_once(
             sitting_lock_in_txn(unit.tx, unit.council, sitting).await?;
         }
         join_in_txn(unit, &goal, with).await?;
-        check_place_in_txn(unit, &goal, &seen, today).await?;
-        let changed = unit.update(goal, Some(reason)).await.map_err(as_slot_taken)?;
+        let (council, now) = (unit.council, unit.now);
+        let update = async |tx: &mut Tx| goal.clone().update(tx, council, now).await;
+        let changed = take_place_in_txn(unit, (&goal, &seen), today, update).await?;
+        let changed = changed.ok_or(ServiceError::Stale)?;
+        unit.audit(&changed, Some(reason))?;
         let follow = |plan: &mut Plan| {
             let wanted = |draft: Draft| draft.wanted(Origin::from(&changed));
             if before.sitting_id != changed.sitting_id {

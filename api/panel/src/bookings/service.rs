@@ -1,6 +1,9 @@
 //! Creating and reading bookings.
 
+use std::sync::Arc;
+
 use chrono::{DateTime, NaiveDate, Utc};
+use futures_util::future::join;
 use itertools::Itertools as _;
 use permanence_cases::child::Child;
 use permanence_core::care::About;
@@ -10,6 +13,7 @@ use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Code};
 use permanence_service::ask::refuse_blocked;
+use permanence_service::calendar::Calendar;
 use permanence_service::codes::known_code;
 use permanence_service::external::record::{
     ExternalRef, ReferredKind, read_refs, refs_in, set_refs,
@@ -17,15 +21,17 @@ use permanence_service::external::record::{
 use permanence_service::external::service::claim_in_txn;
 use permanence_service::fact_sheet::read_sent;
 use permanence_service::{CouncilContext, Creation, Fault, Idempotent, ServiceError};
+use permanence_store::Tx;
 use permanence_store::ids::{BookingId, CaseId, PaperworkId};
 use serde_json::{Map, Value, json};
 
 use super::continuation::{Carried, carried_over, carry_over_in_txn};
 use super::due::{complete_in_txn, due};
 use super::item::Item;
-use super::judgement::Judgement;
+use super::judgement::{CAPABILITIES, Judgement};
 use super::record::ABOUT;
 use super::record::{Booking, BookingStatus, Columns};
+use super::store::booking_create_in_txn;
 use crate::due_work::{settled_item, settled_item_with_notices};
 use crate::follow_ups::creation::asked_for;
 use crate::follow_ups::engine::add_in_txn;
@@ -33,7 +39,7 @@ use crate::follow_ups::service::{Draft, Origin};
 use crate::papers::record::{Paper, PaperDetails};
 use crate::refusal::{NOT_PANEL_BUSINESS, naming_other_panels};
 use crate::sittings::places::{
-    Place, as_slot_taken, check_place_in_txn, join_in_txn, load_for_place, place, retry_lost_place,
+    Place, join_in_txn, load_for_place, place, retry_lost_place, take_place_in_txn,
 };
 use crate::sittings::record::Sitting;
 
@@ -123,12 +129,15 @@ async fn create_once(
             due.list.and_then(|it| item.booking.status.after(it)).unwrap_or(item.booking.status);
         Box::pin(if_late(item)).await?;
     }
-    work.create(once, async move |unit| {
+    let planned = planned.map(|(judged, due, asked)| (Arc::new(judged), due, asked));
+    let created = work.create(once.shared(), async move |unit| {
         let (mut judged, due, asked) = planned?;
         let booking = &judged.item.booking;
         join_in_txn(unit, booking, sibling).await?;
-        check_place_in_txn(unit, booking, &judged.item.sitting, today).await?;
-        unit.create(booking, None).await.map_err(as_slot_taken)?;
+        let council = unit.council;
+        let insert = async |tx: &mut Tx| booking_create_in_txn(tx, council, booking).await;
+        take_place_in_txn(unit, (booking, &judged.item.sitting), today, insert).await?;
+        unit.audit(booking, None)?;
         let refs = refs_in(&booking.details);
         if !refs.is_empty() {
             let of = (ReferredKind::Booking, booking.id.untyped());
@@ -136,10 +145,15 @@ async fn create_once(
         }
         carry_over_in_txn(unit, &judged.item).await?;
         add_in_txn(unit, Origin::from(booking), asked).await?;
-        complete_in_txn(unit, &mut judged.item, due).await?;
+        if !due.is_empty() {
+            complete_in_txn(unit, &mut Arc::make_mut(&mut judged).item, due).await?;
+        }
         Ok(judged)
+    });
+    Ok(match created.await? {
+        Creation::New(judged) => Creation::New(Arc::unwrap_or_clone(judged)),
+        Creation::Again(first) => Creation::Again(first),
     })
-    .await
 }
 
 /// Returns the new item, what is due for it at once because it is booked late, and its tasks.
@@ -150,8 +164,11 @@ async fn plan(
     now: DateTime<Utc>,
 ) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
-    let (child, sitting, mut others) = load_for_place(context, new.case_id, &new.place).await?;
     let policy = context.policy(today)?;
+    let loaded = load_for_place(context, new.case_id, &new.place);
+    let calendar = Calendar::of(context, policy, &CAPABILITIES, today);
+    let (loaded, calendar) = join(loaded, calendar).await;
+    let ((child, sitting, mut others), calendar) = (loaded?, calendar?);
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/requestedBy", &new.requested_by)?;
     if let Some(about) = new.facts.get(ABOUT).and_then(|it| Code::new(it.as_str()?).ok())
@@ -205,7 +222,7 @@ async fn plan(
         known_code(policy, "documents", &format!("/papers/{index}"), document)?;
         carried.papers.push(handed_in(&booking, document.clone()));
     }
-    let judged = admit(context, booking, (child, sitting, others), carried).await?;
+    let judged = admit(context, booking, (child, sitting, others), carried, Some(calendar)).await?;
     let due = due(&judged.item, &judged.judgement);
     let asked = asked_for(judged.item.edition(context)?, &judged.judgement.booking);
     Ok((judged, due, asked))
@@ -229,12 +246,13 @@ fn handed_in(booking: &Booking, document: Code) -> Paper {
     }
 }
 
-/// Asks the policy whether it allows the booking at this place.
+/// Asks the policy whether it allows the booking at this place. `calendar` is that of today's edition, if it was read already.
 pub(crate) async fn admit(
     context: &CouncilContext,
     booking: Booking,
     (child, sitting, others): (Child, Sitting, Vec<Booking>),
     carried: Carried,
+    calendar: Option<Calendar>,
 ) -> Result<Judged, ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
@@ -250,7 +268,8 @@ pub(crate) async fn admit(
         others,
         notices: Vec::new(),
     };
-    let judgement = item.judge(context, today).await?;
+    let is_todays = std::ptr::eq(item.edition(context)?, policy);
+    let judgement = item.judge_with(context, today, calendar.filter(|_| is_todays)).await?;
     let allowed = refuse_blocked([&judgement.routing, &judgement.booking], "/requestType");
     // A panel that a later edition adds can be booked ahead.
     let (code, later) = (Some(item.sitting.panel.as_str()), context.policy(item.sitting.held_on)?);

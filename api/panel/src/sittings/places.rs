@@ -1,5 +1,7 @@
 //! Loads and locks a sitting, so that `core` can give a booking its place there.
 
+use std::borrow::Cow;
+
 use chrono::NaiveDate;
 use permanence_cases::child::{Child, child_load};
 use permanence_cases::closure::{closed, refuse_closed};
@@ -11,8 +13,8 @@ use permanence_core::panel::{Hours, places};
 use permanence_core::rejection::Rejection;
 use permanence_service::records::RecordIds;
 use permanence_service::{CouncilContext, Fault, ServiceError, Unit};
-use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, ItemId};
+use permanence_store::{Conn, StoreError, Tx};
 
 use super::record::Sitting;
 use super::store::{
@@ -183,19 +185,33 @@ pub(crate) async fn check_return_in_txn(
     Ok(check_free(booking, &sitting, &columns_of(&others))?)
 }
 
-/// Checks again, with the sitting locked, that the place is still free.
-pub(crate) async fn check_place_in_txn(
+/// Locks the sitting, runs the statement that gives a booking its place, and checks that the place was still free. If it was not,
+/// the transaction must not be committed.
+pub(crate) async fn take_place_in_txn<T>(
     unit: &mut Unit<'_>,
-    booking: &Booking,
-    seen: &Sitting,
+    (booking, seen): (&Booking, &Sitting),
     today: NaiveDate,
-) -> Result<(), ServiceError> {
-    let locked =
-        sitting_lock_with_case_in_txn(unit.tx, unit.council, booking.sitting_id, booking.case_id)
-            .await?;
-    let (mut sitting, is_open) = locked.ok_or(ServiceError::NotFound)?;
+    write: impl AsyncFnOnce(&mut Tx) -> Result<T, StoreError>,
+) -> Result<T, ServiceError> {
+    let (council, of) = (unit.council, (booking.sitting_id, booking.case_id));
+    let lock = async |tx: &mut Tx| sitting_lock_with_case_in_txn(tx, council, of.0, of.1).await;
+    let list =
+        async |tx: &mut Tx| booking_list_for_place(tx, council, of, has_capacity(seen)).await;
+    let write = async |tx: &mut Tx| Ok(write(tx).await);
+    let (locked, (mut others, written)) =
+        unit.tx.in_order(lock, async |tx| tx.in_order(list, write).await).await?;
+    let (version, is_open) = locked.ok_or(ServiceError::NotFound)?;
+    let written = written.map_err(|fault| as_slot_taken(fault.into()))?;
+    let mut sitting = Cow::Borrowed(seen);
+    if version != seen.version {
+        let mut now =
+            sitting_get(unit.tx, council, seen.id).await?.ok_or(ServiceError::NotFound)?;
+        now.share_parts_of_day(&seen.sessions);
+        others = booking_list_for_place(unit.tx, council, of, has_capacity(&now)).await?;
+        others.retain(|other| other.id != booking.id);
+        sitting = Cow::Owned(now);
+    }
     sitting.takes_bookings(today)?;
-    sitting.share_parts_of_day(&seen.sessions);
     if sitting.held_on != seen.held_on {
         return Err(ServiceError::Conflict(
             "The sitting was moved to another date in the meantime. Read it again.".into(),
@@ -204,7 +220,6 @@ pub(crate) async fn check_place_in_txn(
     if !is_open {
         return Err(closed());
     }
-    let of = (sitting.id, booking.case_id);
-    let others = booking_list_for_place(unit.tx, unit.council, of, has_capacity(&sitting)).await?;
-    Ok(check_place(booking, &sitting, &columns_of(&others))?)
+    check_place(booking, &sitting, &columns_of(&others))?;
+    Ok(written)
 }

@@ -75,13 +75,13 @@ pub(crate) async fn sitting_get_for_case(
     Ok(row.map(|(row, has_rival)| (row.record(), has_rival)))
 }
 
-/// Locks a sitting and then a case. Returns the sitting, and whether the case is open.
+/// Locks a sitting and then a case. Returns the version of the sitting, and whether the case is open.
 pub(crate) async fn sitting_lock_with_case_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     id: SittingId,
     case: CaseId,
-) -> Result<Option<(Sitting, bool)>, StoreError> {
+) -> Result<Option<(i64, bool)>, StoreError> {
     // PostgreSQL locks the rows in the order of their tables in the statement.
     let both = sittings::table
         .inner_join(cases::table.on(cases::council.eq(sittings::council)))
@@ -89,9 +89,7 @@ pub(crate) async fn sitting_lock_with_case_in_txn(
         .filter(sittings::id.eq(id))
         .filter(cases::id.eq(case));
     let is_open = cases::status.eq(CaseStatus::Open.as_str());
-    let row: Option<(SittingRow, bool)> =
-        on!(tx, get_result(Locked(both.select((SittingRow::as_select(), is_open))))).optional()?;
-    Ok(row.map(|(row, is_open)| (row.record(), is_open)))
+    Ok(on!(tx, get_result(Locked(both.select((sittings::version, is_open))))).optional()?)
 }
 
 /// Lists sittings in date order.

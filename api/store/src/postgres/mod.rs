@@ -28,7 +28,6 @@ use uuid::Uuid;
 use super::StoreError;
 use super::conn::{Conn, Tx};
 use super::work::{Movable, Outcome, Work};
-use crate::audit::chain::append_recorded_in_txn;
 use crate::audit::rows::Recorded;
 
 pub(crate) use connect::{Connector, Purpose};
@@ -191,7 +190,7 @@ impl PgPool {
                 turns.take(council).await?;
             }
         }
-        append_recorded_in_txn(tx).await
+        tx.finish().await
     }
 
     /// Starts a transaction on an idle connection, or on a new one if the idle ones have failed.

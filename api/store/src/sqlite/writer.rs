@@ -17,7 +17,6 @@ use tokio::sync::oneshot;
 
 use super::{SqliteConn, SqlitePool};
 use crate::StoreError;
-use crate::audit::chain::append_recorded_in_txn;
 use crate::audit::recovery::recovery_record_in_txn;
 use crate::conn::{Conn, Tx, on};
 use crate::work::{Movable, Outcome};
@@ -171,9 +170,13 @@ impl SqlitePool {
 
 /// Runs a write, and appends its audit events.
 async fn run(work: Movable<Tx>, tx: &mut Tx) -> Outcome {
-    let done = work.run(tx).await.inspect_err(|_| tx.recorded.clear())?;
-    append_recorded_in_txn(tx).await?;
-    Ok(done)
+    let outcome = match work.run(tx).await {
+        Ok(done) => tx.finish().await.map(|()| done).map_err(Into::into),
+        failed => failed,
+    };
+    // The next write may share the transaction.
+    (tx.recorded, tx.key) = (Vec::new(), None);
+    outcome
 }
 
 /// Runs a write so that its failure undoes nothing else. The second value is an error if the whole transaction is lost.

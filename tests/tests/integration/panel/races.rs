@@ -1,12 +1,12 @@
 //! If two callers request the same thing at the same time, one of them gets it. Automatic steps are done exactly once.
 
 use permanence_api::auth::Role;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{booking, case};
 use crate::journeys::panel::run_jobs;
 use crate::on_both_databases;
-use crate::support::{Callers, Day};
+use crate::support::{Callers, Day, wait_closely};
 
 /// The number before `what` in the output of the jobs.
 fn number(said: &str, what: &str) -> u32 {
@@ -55,6 +55,30 @@ on_both_databases!(
         assert_eq!(listed["items"].as_array().map(Vec::len), Some(1));
     }
 
+    async fn equal_requests_that_only_the_key_refuses_leave_one_record_and_one_event(
+        database: &TestDatabase,
+    ) {
+        let mut made = Vec::new();
+        // On the third day the key has expired, and no job has deleted it.
+        for now in ["2026-03-02T09:30:00Z", "2026-03-04T09:30:00Z"] {
+            let day = Day::at(database, "derby", now).await;
+            let body = json!({ "kind": "carer", "name": "Hazel Moss" });
+            let send =
+                |body| day.post(Role::PanelAdministrator, "/people", body).key("once").send();
+            let answers = futures_util::future::join_all([&body; 6].map(send)).await;
+            for answer in &answers {
+                assert_eq!((answer.status, &answer.text), (201, &answers[0].text));
+            }
+            made.push(answers[0].json()["id"].clone());
+            let events = day.get(Role::Auditor, "/audit-events?operation=createPerson").ok().await;
+            let events = events["items"].as_array().expect("events");
+            assert_eq!(events.len(), made.len());
+            assert!(events.iter().all(|it| made.contains(&it["subjectId"])), "{events:?}");
+            let people = day.get(Role::PanelAdministrator, "/people").ok().await;
+            assert_eq!(people["items"].as_array().map(Vec::len), Some(made.len()));
+        }
+    }
+
     async fn concurrent_job_runs_do_each_task_once(database: &TestDatabase) {
         let first = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
         let sittings = first.make_sittings("2026-03-01", "2026-03-31").await;
@@ -89,3 +113,39 @@ on_both_databases!(
         assert_eq!(items.iter().filter(removed).count(), 5, "{page}");
     }
 );
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_booking_sees_a_change_of_its_sitting_that_it_has_waited_for() {
+    const WAITING: &str = "SELECT state AS line FROM pg_stat_activity \
+        WHERE datname = current_database() AND wait_event_type = 'Lock'";
+    for (change, status, stored) in [
+        ("location = 'Room 2'", 201, 2),
+        ("capacity = 2", 201, 2),
+        ("capacity = 1", 409, 1),
+        ("status = 'cancelled'", 409, 1),
+        ("held_on = held_on + 1", 409, 1),
+    ] {
+        let database = crate::databases::TestDatabase::postgres();
+        let day = Day::at(&database, "derby", "2026-03-02T09:30:00Z").await;
+        let sitting = &day.make_sittings("2026-03-01", "2026-03-31").await[0].1;
+        let first = booking(&case(&day, "CH-1").await, sitting, "permanent_fostering_match");
+        let second = booking(&case(&day, "CH-2").await, sitting, "permanent_fostering_match");
+        day.post(Role::PanelAdministrator, "/bookings", &first).await.expect(201);
+        let other =
+            database.hold(&format!("UPDATE sittings SET {change}, version = version + 1")).await;
+        let commit = async {
+            let waiting = async || database.lines(WAITING).await.pop().ok_or("no one waits".into());
+            wait_closely(60, waiting).await;
+            other.batch_execute("COMMIT").await.unwrap();
+        };
+        let book = day.post(Role::PanelAdministrator, "/bookings", &second).send();
+        let (answer, ()) = tokio::join!(book, commit);
+        assert_eq!(answer.status, status, "{change}: {}", answer.text);
+        assert_eq!(
+            database.lines("SELECT status AS line FROM bookings").await.len(),
+            stored,
+            "{change}"
+        );
+    }
+}

@@ -88,6 +88,23 @@ on_both_databases!(
         assert!(!is_there(&store, id).await);
     }
 
+    async fn steps_that_are_sent_together_run_in_their_order(database: &TestDatabase) {
+        let store = database.store().await;
+        let found = store.write(async move |tx: &mut Tx| {
+            let mut found = Vec::new();
+            // The second statement is then prepared already, and the first is not until the second round.
+            case_get(tx, &council(), &CaseScope::all(), CaseId::generate()).await?;
+            for new in [case("A-1", "Finch"), case("A-2", "Heron")] {
+                let insert = async |tx: &mut Tx| case_create_in_txn(tx, &council(), &new).await;
+                let read =
+                    async |tx: &mut Tx| case_get(tx, &council(), &CaseScope::all(), new.id).await;
+                found.push(tx.in_order(insert, read).await?.1.is_some());
+            }
+            Ok::<_, StoreError>(found)
+        });
+        assert_eq!(found.await.unwrap(), [true, true]);
+    }
+
     async fn many_concurrent_writers_all_succeed(database: &TestDatabase) {
         let store = database.store().await;
         let many = (0..32).map(|at| create(&store, case(&format!("A-{at}"), "Finch")));

@@ -106,8 +106,8 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         &[
             ("my tasks", 60, 58, 2133),
             ("agenda", 12, 11, 0),
-            ("overview", 29, 15, 114),
-            ("booking", 12, 8, 711),
+            ("overview", 28, 14, 114),
+            ("booking", 11, 7, 711),
         ],
     )
     .await;
@@ -122,8 +122,8 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         &[
             ("my tasks", 87, 97, 3996),
             ("agenda", 13, 15, 0),
-            ("overview", 30, 16, 0),
-            ("booking", 12, 8, 666),
+            ("overview", 29, 15, 0),
+            ("booking", 11, 7, 666),
         ],
     )
     .await;

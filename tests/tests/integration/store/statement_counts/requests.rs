@@ -85,7 +85,7 @@ async fn a_booking_does_not_read_the_others_of_a_sitting_without_a_limit() {
         let (status, work) = council.book(&sitting).await;
         assert_eq!(status, "listed");
         let calendar = usize::from(before == 0);
-        assert_work(&work, 12 + calendar, 8 + calendar);
+        assert_work(&work, 11 + calendar, 7 + calendar);
         council.grow(200).await;
     }
 }
@@ -113,7 +113,7 @@ async fn a_child_with_a_history_needs_no_further_statement_and_is_listed_in_full
         council.day = day;
         let (_, work) = council.book_case(&id(&listed), &council.sitting(None).await).await;
         // After a new sitting, the calendar is read again.
-        assert_eq!((work.statements.len(), work.prepared), (13, 0), "{:#?}", work.statements);
+        assert_eq!((work.statements.len(), work.prepared), (12, 0), "{:#?}", work.statements);
     }
 }
 
@@ -121,14 +121,14 @@ async fn a_child_with_a_history_needs_no_further_statement_and_is_listed_in_full
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_booking_reads_the_places_of_a_full_sitting_and_not_its_waiting_list() {
     // Derby removes bookings whose papers are late, so its due work also looks at the list.
-    for (council, statements, times) in [(BRADFORD, 14, 2), (DERBY, 15, 3)] {
+    for (council, statements, times) in [(BRADFORD, 13, 2), (DERBY, 14, 3)] {
         let council = Council::new(council).await;
         let sitting = council.sitting(Some(2)).await;
         for before in 0..10 {
             let (status, work) = council.book(&sitting).await;
             assert_eq!(status, if before < 2 { "listed" } else { "deferred" });
             let calendar = usize::from(before == 0);
-            assert_work(&work, statements + calendar, 8 + calendar + times * before.min(2));
+            assert_work(&work, statements + calendar, 7 + calendar + times * before.min(2));
         }
     }
 }
