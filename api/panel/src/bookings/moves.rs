@@ -14,10 +14,9 @@ use permanence_core::{Answer, Capability};
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::records::RecordIds;
 use permanence_service::{Admits, CouncilContext, ServiceError};
-use permanence_store::StoreError;
-use permanence_store::Tx;
 use permanence_store::ids::{BookingId, SittingId};
 use permanence_store::keyed::Update as _;
+use permanence_store::{StoreError, Tx};
 
 use super::additions::unchanged_in_txn;
 use super::continuation::Carried;
