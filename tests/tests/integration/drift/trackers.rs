@@ -1,12 +1,12 @@
 //! A child is in one section of a tracker and moves as the council's rules allow; all entries and feedback are kept.
 
 use permanence_api::auth::Role;
-use serde_json::json;
+use serde_json::{Value, json};
 
+use crate::host::workshop;
 use crate::http::anytown::{anytown, codes, history, open, user};
 use crate::on_both_databases;
-use crate::panel::case;
-use crate::support::{Callers, Day, Spec};
+use crate::support::{NOW, Spec, TestApp};
 
 on_both_databases!(
     async fn a_child_is_added_to_a_tracker_moves_and_leaves(database: &TestDatabase) {
@@ -28,7 +28,7 @@ on_both_databases!(
         assert_eq!(twice["errors"][0]["pointer"], "/tracker");
 
         let entry_place = made.header("location").to_owned();
-        let change = |rest: &str, tag: &str, body: serde_json::Value| {
+        let change = |rest: &str, tag: &str, body: Value| {
             caller.post(&format!("{entry_place}{rest}"), &body).if_match(tag).send()
         };
         let feedback = spec.operation("recordTrackerFeedback");
@@ -99,14 +99,26 @@ on_both_databases!(
     }
 
     async fn a_second_entry_names_the_first_one_of_its_own_tracker(database: &TestDatabase) {
-        let day = Day::at(database, "bradford", "2026-03-02T09:30:00Z").await;
-        let place = format!("/cases/{}/tracker-entries", case(&day, "CH-1").await);
-        let add = |body| day.post(Role::HeadOfService, &place, body);
-        let other = json!({ "tracker": "permanence_tracker", "section": "placement_order" });
-        let usual = json!({});
-        add(&other).await.expect(201);
-        let first = add(&usual).await.expect(201);
-        assert_eq!(add(&usual).await.expect(409).header("location"), first.header("location"));
+        let mut rulebook: Value =
+            serde_json::from_str(include_str!("../../../data/records/anytown.json")).unwrap();
+        let trackers =
+            rulebook.pointer_mut("/editions/0/trackers").unwrap().as_array_mut().unwrap();
+        let mut second = trackers[0].clone();
+        second["code"] = "second_tracker".into();
+        trackers.push(second);
+        let library = workshop::c_plugin_with(&[], &rulebook.to_string());
+        let council = workshop::council(&workshop::settings(&[&library]));
+        let app = TestApp::with(database.clone(), [council].into_iter().collect(), NOW, &[]).await;
+        let place = format!("/cases/{}/tracker-entries", open(&app, "CH-1").await);
+        let caller = user(&app, "tm-1", Role::TeamManager);
+        let mut body =
+            Spec::of_this_build().operation("recordTrackerEntry").body_example().unwrap();
+        body["tracker"] = "second_tracker".into();
+        caller.post(&place, &body).await.expect(201);
+        body.as_object_mut().unwrap().remove("tracker");
+        let first = caller.post(&place, &body).await.expect(201);
+        let again = caller.post(&place, &body).await.expect(409);
+        assert_eq!(again.header("location"), first.header("location"));
     }
 
     async fn a_transfer_that_the_policy_proposes_is_not_flagged(database: &TestDatabase) {
