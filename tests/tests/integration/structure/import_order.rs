@@ -6,7 +6,7 @@ use super::{Source, assert_finds, assert_none, sources};
 
 // Each order names the lowest module first.
 const CASES: &str = "record store_users users routes_path assessment views_people views_warnings store_synced store merged last_sent imported syncs \
-    care_history disposed facts protections owners service closure confirmations warnings external retention store_single store_posts posts offers single care_events \
+    care_history disposed facts protections owners references service closure confirmations warnings external retention store_single store_posts posts offers single care_events \
     views routes routes_closure routes_confirmations routes_external routes_search";
 const DRIFT: &str = "trackers weekly exceptions exception_reports comparisons";
 
@@ -15,8 +15,7 @@ const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings
     decisions letters minutes panel_file forms duties due_work calendars mail";
 const PANEL_USE_CASES: &str = "refusal panel_file members people posts follow_ups duties sittings bookings due_work \
     attendance letters decisions minutes legal_advice papers offers forms calendars mail tasks bulk";
-const PANEL_VIEWS: &str =
-    "views posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";
+const PANEL_VIEWS: &str = "views people posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";
 const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance letters decisions minutes \
     legal_advice bulk papers forms calendars tasks";
 
