@@ -1,6 +1,6 @@
 //! The columns of a record in a query, as one text.
 
-use std::sync::OnceLock;
+use std::marker::PhantomData;
 
 use diesel::backend::Backend;
 use diesel::expression::ValidGrouping;
@@ -12,25 +12,27 @@ use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 ///
 /// The tuple must have no parameters. Both databases accept PostgreSQL's quotation marks.
 #[derive(Debug, Clone, Copy)]
-pub struct ColumnList<S>(pub &'static OnceLock<String>, pub S);
+pub struct ColumnList<S>(&'static str, PhantomData<S>);
 
-impl<S: QueryFragment<Pg>, DB: Backend> QueryFragment<DB> for ColumnList<S> {
-    fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, DB>) -> QueryResult<()> {
-        out.push_sql(text_of(self.0, &self.1)?);
-        Ok(())
+impl<S: QueryFragment<Pg>> ColumnList<S> {
+    /// `text` is what [`Self::text_of`] returns for these columns.
+    #[must_use]
+    pub fn new(text: &'static str) -> Self {
+        Self(text, PhantomData)
+    }
+
+    /// Writing columns cannot fail; an empty text would make the query fail.
+    pub fn text_of(columns: &S) -> String {
+        let mut text = PgQueryBuilder::new();
+        columns.to_sql(&mut text, &Pg).map(|()| text.finish()).unwrap_or_default()
     }
 }
 
-fn text_of<'a>(
-    text: &'a OnceLock<String>,
-    columns: &dyn QueryFragment<Pg>,
-) -> QueryResult<&'a str> {
-    if let Some(text) = text.get() {
-        return Ok(text);
+impl<S, DB: Backend> QueryFragment<DB> for ColumnList<S> {
+    fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, DB>) -> QueryResult<()> {
+        out.push_sql(self.0);
+        Ok(())
     }
-    let mut written = PgQueryBuilder::new();
-    columns.to_sql(&mut written, &Pg)?;
-    Ok(text.get_or_init(|| written.finish()))
 }
 
 impl<S: Expression> Expression for ColumnList<S> {

@@ -87,8 +87,10 @@ macro_rules! row {
                 type SelectExpression = $crate::ColumnList<($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?)>;
 
                 fn construct_selection() -> Self::SelectExpression {
-                    static TEXT: std::sync::OnceLock<String> = std::sync::OnceLock::new();
-                    $crate::ColumnList(&TEXT, ($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?))
+                    static TEXT: std::sync::LazyLock<String> = std::sync::LazyLock::new(|| {
+                        $crate::ColumnList::text_of(&($($table::$key,)+ $($table::$field,)+ $($($table::$column,)+)?))
+                    });
+                    $crate::ColumnList::new(&TEXT)
                 }
             }
 

@@ -3,7 +3,7 @@
 //! They are read for whole caseloads, so long and privileged texts are left out. Documents are not checked here: reading the
 //! record itself reports a damaged one, and it must not stop the list of a whole council.
 
-use std::sync::OnceLock;
+use std::sync::LazyLock;
 
 use chrono::NaiveDate;
 use diesel::backend::Backend;
@@ -29,8 +29,10 @@ macro_rules! excerpts {
                 type SelectExpression = ColumnList<(AssumeNotNull<case_id>, updated_at, $($column),+)>;
 
                 fn construct_selection() -> Self::SelectExpression {
-                    static TEXT: OnceLock<String> = OnceLock::new();
-                    ColumnList(&TEXT, (case_id.assume_not_null(), updated_at, $($column),+))
+                    static TEXT: LazyLock<String> = LazyLock::new(|| {
+                        ColumnList::text_of(&(case_id.assume_not_null(), updated_at, $($column),+))
+                    });
+                    ColumnList::new(&TEXT)
                 }
             }
         };
