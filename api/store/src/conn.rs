@@ -103,7 +103,7 @@ macro_rules! on {
 
 pub use on;
 
-/// The rows of a query, as [`on!`] loads them, or a [`StoreError`](crate::StoreError).
+/// The rows of a query, as [`on!`] loads them, or a [`StoreError`].
 #[macro_export]
 macro_rules! load {
     ($conn:expr, $query:expr) => {
