@@ -63,7 +63,7 @@ pub struct ListImports {
 /// Files to import together.
 #[dto(input)]
 pub struct ImportCreate {
-    /// Kind of data.
+    /// Kind of data. It only labels the import: each file is recognised by its content.
     pub kind: ImportKind,
     /// Whether to create only the report. The report and the totals are the same as those of a real import; nothing else is stored.
     #[serde(default)]

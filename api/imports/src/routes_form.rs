@@ -30,7 +30,7 @@ impl FormParts for ImportCreate {
                 "kind",
                 text()
                     .enum_values(Some(["ssda903", "ssd", "annex_a", "csc_api", "tables"]))
-                    .description(Some("Kind of data.")),
+                    .description(Some("Kind of data. It only labels the import: each file is recognised by its content.")),
             )
             .property(
                 "dryRun",
