@@ -7,6 +7,7 @@ mod hidden;
 mod labels;
 mod offers;
 mod pressing;
+mod report_offers;
 mod whole_panel;
 
 use permanence_api::auth::Role;

@@ -30,7 +30,6 @@ async fn offers_are_right_with_a_quorum_letters_and_minutes() {
         "reinstateSitting",
         "recordUrgentDecision",
         "closeCase",
-        "createExceptionReport",
     ] {
         assert!([true, false].iter().all(|it| seen.contains(&(name.to_owned(), *it))), "{name}");
     }
@@ -116,23 +115,6 @@ async fn a_person_who_has_signed_a_report_is_not_offered_a_second_signature() {
             day.post(role, &format!("{path}/signatures"), json!({ "role": role.as_str() }));
         assert_eq!(request.if_match(&text(&report["etag"])).await.status == 200, is_offered);
     }
-}
-
-#[tokio::test]
-async fn an_overview_offers_an_exception_report_only_for_a_child_with_a_finding() {
-    let office = Office::open(TestDatabase::sqlite(), "derby", BEFORE).await;
-    let path = format!("/cases/{}", child(&office.user("clerk"), "CH-1").await);
-    let worker = office.user("worker");
-    let before = worker.get(&format!("{path}/overview")).ok().await;
-    assert!(
-        items(&before["case"]["notOffered"]).any(|it| it["operation"] == "createExceptionReport")
-    );
-
-    let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U6" });
-    let episode = json!({ "kind": "episode", "startedOn": "2025-01-10", "details": details });
-    worker.post(&format!("{path}/care-events"), episode).created().await;
-    let after = worker.get(&format!("{path}/overview")).ok().await;
-    assert!(items(&after["case"]["operations"]).any(|it| it == "createExceptionReport"));
 }
 
 pub(super) fn urgent(request_type: &str, outcome: &str) -> Value {

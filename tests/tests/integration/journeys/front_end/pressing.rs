@@ -75,7 +75,7 @@ impl Office {
         self.app.user(self.council, name, *role, &["north"]).any_version()
     }
 
-    async fn copy(&self) -> Self {
+    pub(super) async fn copy(&self) -> Self {
         let database = TestDatabase::empty_sqlite();
         self.app.database().run(&format!("VACUUM INTO '{}'", database.url())).await;
         Self::open(database, self.council, &self.now).await
@@ -164,14 +164,6 @@ impl Presser {
                     let operation = OPERATIONS.iter().find(|it| it.id == name).unwrap();
                     let bodies = self.bodies_of(&name, user, record, &form);
                     let result = match reason {
-                        _ if name == "createExceptionReport" => {
-                            let copy = office.copy().await;
-                            if reason.is_none() {
-                                assert_only_a_finding_is_missing(&copy.user(user), &path).await;
-                            }
-                            miss_the_first_review(&copy, &path).await;
-                            press(&copy.user(user), operation, record, vec![report()]).await
-                        }
                         None if HARMLESS.contains(&name.as_str()) => {
                             press(
                                 &shared.user(user),
@@ -249,30 +241,6 @@ impl Presser {
         }
         all
     }
-}
-
-fn report() -> Value {
-    json!({ "code": "statutory_first_review_overdue", "reasons": "The reviewing officer was ill.", "plan": "Hold it next week." })
-}
-
-/// `getCase` reads no findings, so it offers a report also for a child who has none. The overview and the operation give that reason.
-async fn assert_only_a_finding_is_missing(client: &Client, case: &str) {
-    let overview = client.get(&format!("{case}/overview")).ok().await;
-    let refusal = json!({ "operation": "createExceptionReport", "reason": "The child has no finding to report." });
-    assert!(items(&overview["case"]["notOffered"]).any(|it| *it == refusal), "{overview}");
-    assert!(items(&overview["case"]["operations"]).all(|it| it != "createExceptionReport"));
-    let refused = client.post(&format!("{case}/exception-reports"), report()).await.expect(422);
-    assert_eq!(refused.json()["errors"][0]["code"], "no_such_finding", "{}", refused.text);
-}
-
-/// Gives a child the finding of [`report`].
-async fn miss_the_first_review(office: &Office, case: &str) {
-    let head = office.app.client(office.council, Role::HeadOfService);
-    let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U6" });
-    let episode = json!({ "kind": "episode", "startedOn": "2025-01-10", "details": details });
-    head.post(&format!("{case}/care-events"), episode).created().await;
-    let fact = format!("{case}/facts/firstStatutoryReviewOn");
-    head.put(&fact, json!({ "value": null })).success().await;
 }
 
 /// The path of each record that a user can list, its entry in that list, and the form of a task.
