@@ -10,6 +10,7 @@ use crate::databases::TestDatabase;
 use crate::support::{Client, TestApp, councils};
 
 const REPORT: &str = "createExceptionReport";
+const NO_FINDING: &str = "The child has no finding to report.";
 
 fn offers_report(case: &Value) -> bool {
     items(&case["operations"]).any(|it| it == REPORT)
@@ -40,9 +41,12 @@ async fn press_for_all(office: &Office, path: &str) -> Vec<&'static str> {
             let copy = office.copy().await;
             copy.user(name).post(&path, report).created().await;
             offered.push(*name);
+        } else if reason(&case) == Some(NO_FINDING) {
+            let refused = user.post(&path, report).await.expect(422);
+            assert_eq!(refused.json()["errors"][0]["code"], "no_such_finding", "{}", refused.text);
         } else {
             let refused = user.post(&path, report).await;
-            assert!([403, 404, 422].contains(&refused.status), "{name}: {}", refused.text);
+            assert!([403, 404].contains(&refused.status), "{name}: {}", refused.text);
         }
     }
     offered
@@ -60,7 +64,7 @@ async fn a_report_is_offered_exactly_when_it_can_be_made() {
     let path = format!("/cases/{}", child(&office.user("clerk"), "CH-1").await);
     assert_eq!(press_for_all(&office, &path).await, [""; 0]);
     let overview = office.user("worker").get(&format!("{path}/overview")).ok().await;
-    assert_eq!(reason(&overview["case"]), Some("The child has no finding to report."));
+    assert_eq!(reason(&overview["case"]), Some(NO_FINDING));
 
     miss_the_first_review(&office.user("head"), &path).await;
     let offered = press_for_all(&office, &path).await;
