@@ -34,6 +34,8 @@ pub struct Life {
     /// The days of leaving care on which the plan was ended too.
     pub plans_ended: Vec<NaiveDate>,
     pub lives_with_sibling: Option<bool>,
+    /// The day on which the siblings came back into care together. They then get a new record; the first one has no date.
+    pub reunited_on: Option<NaiveDate>,
 }
 
 impl Life {
@@ -46,6 +48,7 @@ impl Life {
             applied_on: None,
             plans_ended: Vec::new(),
             lives_with_sibling: None,
+            reunited_on: None,
         }
     }
 
@@ -100,7 +103,9 @@ impl Life {
         }
         if let Some(together) = self.lives_with_sibling {
             let details = json!({ "person": "The sibling", "livesWithChild": together });
-            events.push(json!({ "kind": "sibling", "details": details }));
+            events.push(
+                json!({ "kind": "sibling", "startedOn": self.reunited_on, "details": details }),
+            );
         }
         events
     }

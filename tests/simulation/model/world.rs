@@ -228,8 +228,9 @@ impl World {
             Step::Life(child, turn) => self.take(child, turn),
             CloseEarly(child) => self.take(child, Turn::GoesHome),
             SiblingsEnter => SIBLINGS.into_iter().for_each(|child| {
-                self.life(child).take(Turn::Enters, today);
-                self.life(child).lives_with_sibling = Some(true);
+                let life = self.life(child);
+                life.take(Turn::Enters, today);
+                life.reunited_on = life.lives_with_sibling.replace(true).and(Some(today));
             }),
             Application(child) => self.life(child).applied_on = Some(today),
             EndPlan(child) => {
