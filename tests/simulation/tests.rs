@@ -140,6 +140,11 @@ const CORRECTED: &[(&str, &str)] = &[
     ("law", "Use(A, Sync); Life(A, Enters); Drop(A); Life(A, GoesHome); Wait(14)"),
     ("law", "Use(A, Sync); Use(B, Sync); SiblingsEnter; Drop(A); Drop(B); Wait(14)"),
     ("law", "Use(A, Sync); Life(A, Enters); Pause(Sync); Wait(14); DoTasks; Resume(Sync)"),
+    // Files that lack a child do not take over from the sync.
+    (
+        "law",
+        "Use(A, Files); Life(A, Enters); Use(C, Files); Life(C, Enters); Life(C, GoesHome); Use(C, Sync); Life(C, Enters); Drop(C); Life(A, GoesHome); Wait(14)",
+    ),
     // The day of a sync survives a merge and its undo.
     (
         "law",
@@ -155,7 +160,8 @@ const CORRECTED: &[(&str, &str)] = &[
     ),
     // A closed case gets no new worker, so the administrator has the tasks of one who has left.
     ("law", "SiblingsEnter; Remark(A); Life(A, GoesHome); WorkerLeaves(B)"),
-    // A plan, a decision for adoption and a match end with their span.
+    // A plan, a decision for adoption, a match and a record of a sibling end with their span.
+    ("bradford", "SiblingsEnter; Life(A, GoesHome); Life(B, GoesHome); SiblingsEnter"),
     (
         "somerset",
         "SiblingsEnter; Life(B, Plan(Adoption)); Life(B, PlacementOrder); Life(B, PlacedForAdoption); Life(B, Breakdown)",

@@ -247,7 +247,9 @@ impl Update<'_> {
         let latest =
             episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
         let (imported, known_to) = (&mut details.imported, known_to(&standings));
-        for (system, sent) in &mut imported.synced {
+        let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
+        // Files take over from a sync only for a child whom they have.
+        for (system, sent) in imported.synced.iter_mut().filter(|_| is_named) {
             let days = known_to.zip(self.stored.sync_days.get(system));
             sent.has_stopped |=
                 days.is_some_and(|(to, on)| (to - *on).num_days() > SourceState::MARGIN);
@@ -259,7 +261,6 @@ impl Update<'_> {
             is_imported(&self.case) || imported.synced.values().any(|it| it.has_stopped);
         let settles = (follows_files && !imported.has_synced_episodes())
             || (is_newest && self.is_back(&standings, imported));
-        let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
         let refused_before = imported.refused_to();
         self.note_refused_rows(&episodes, &standings, imported);
         let mut evidence = self.evidence(standings.clone(), self.imported_events(), &lists);

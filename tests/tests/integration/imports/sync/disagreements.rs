@@ -78,6 +78,17 @@ on_both_servers!(
         assert!(listed(app, "questions").await.is_empty());
     }
 
+    async fn files_that_lack_the_child_do_not_take_over_from_a_sync(app: &TestApp) {
+        let sibling = OPEN.replace("CH-1", "CH-2");
+        import(app, "2025-12-20", &[LEFT, &sibling]).await;
+        let made = extract(app, "lcs", back(), "2026-02-01").await;
+        import(app, "2026-03-01", &[&sibling]).await;
+        let tracker = head(app).all("/overdue-children?list=tracker").await;
+        let row = tracker.iter().find(|it| it["caseId"] == made["caseId"]).unwrap();
+        assert_eq!(row["inCareSince"], "2026-01-05");
+        assert!(!is_asked(app, "reopened_without_care").await);
+    }
+
     async fn going_home_from_respite_and_closing_the_case_end_no_doubt(app: &TestApp) {
         let mut respite = ended(episode("2", "2026-02-01"), "2026-02-04", "E4A");
         respite["details"]["legalStatus"] = json!("V3");
