@@ -4,9 +4,11 @@ use std::marker::PhantomData;
 
 use diesel::backend::Backend;
 use diesel::expression::ValidGrouping;
-use diesel::pg::{Pg, PgQueryBuilder};
-use diesel::query_builder::{AstPass, QueryBuilder as _, QueryFragment, QueryId};
+use diesel::pg::Pg;
+use diesel::query_builder::{AstPass, QueryFragment, QueryId};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
+
+use crate::postgres::driver::text_of;
 
 /// A tuple of columns with its text, which is written once. Otherwise diesel visits each column several times for each call.
 ///
@@ -23,8 +25,7 @@ impl<S: QueryFragment<Pg>> ColumnList<S> {
 
     /// Writing columns cannot fail; an empty text would make the query fail.
     pub fn text_of(columns: &S) -> String {
-        let mut text = PgQueryBuilder::new();
-        columns.to_sql(&mut text, &Pg).map(|()| text.finish()).unwrap_or_default()
+        text_of(columns).unwrap_or_default()
     }
 }
 

@@ -10,6 +10,8 @@ use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{Array, Record};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 
+use crate::postgres::driver::text_of;
+
 /// Defines a `Vec` with the rows of each query. A query selects a tuple of columns. An error returns from the calling function.
 ///
 /// PostgreSQL gets one statement, which has each query as an array. SQLite has no round trips, and runs one after the other.
@@ -68,11 +70,8 @@ impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for Written<'_, Q> {
         self.1.walk_ast(out)
     }
 
-    fn to_sql(&self, out: &mut PgQueryBuilder, backend: &Pg) -> QueryResult<()> {
-        let write = || {
-            let mut text = PgQueryBuilder::new();
-            self.1.to_sql(&mut text, backend).map(|()| text.finish())
-        };
+    fn to_sql(&self, out: &mut PgQueryBuilder, _: &Pg) -> QueryResult<()> {
+        let write = || text_of(&self.1);
         let text = match self.0.get() {
             Some(text) => text,
             None => write().map(|text| self.0.get_or_init(|| text))?,

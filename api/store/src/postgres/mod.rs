@@ -9,6 +9,7 @@ mod checks;
 mod connect;
 mod connection;
 mod continuity;
+pub(crate) mod driver;
 mod readers;
 mod refusal;
 mod tls;
