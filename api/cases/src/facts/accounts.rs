@@ -44,6 +44,8 @@ pub(super) struct Sources {
     pub others: Vec<CareHistory>,
     /// Whether each has the child in care, in the order of [`Teller`].
     pub states: Vec<SourceState>,
+    /// What imports and syncs have noted on the case, if a system syncs the history.
+    pub synced: Option<Imported>,
 }
 
 impl Child {
@@ -56,16 +58,16 @@ impl Child {
         &self,
         as_of: NaiveDate,
         overtaken: &[&CareEvent],
-        synced: Option<&(NaiveDate, Imported)>,
+        imported: &Imported,
     ) -> Result<CareHistory, ServiceError> {
-        let mut history = self.returned_history(overtaken)?;
-        if let Some((from, imported)) = synced {
+        let mut history = self.returned_history(overtaken, imported)?;
+        if let Some(from) = synced_from(&self.events, imported) {
             // The system would have sent such a record, so a missing one did not happen.
             let years = |kind| {
                 let all =
                     successors(Some(CollectionYear::holding(as_of)), |it| Some(it.previous()));
                 let covered =
-                    all.take_while(|it| imported.is_complete(kind) && it.last_day() >= *from);
+                    all.take_while(|it| imported.is_complete(kind) && it.last_day() >= from);
                 covered.collect()
             };
             history.coverage.reviews = years(REVIEW);
@@ -74,30 +76,27 @@ impl Child {
         Ok(history)
     }
 
-    /// The first day of the history that a system syncs, if one does.
-    pub(super) fn synced(&self) -> Option<(NaiveDate, Imported)> {
-        self.events_from(Teller::Api).next()?;
-        let imported = details_of(&self.case).ok()?.imported;
-        Some((synced_from(&self.events, &imported)?, imported))
+    /// What imports and syncs have noted on the case.
+    fn imported(&self) -> Imported {
+        details_of(&self.case).unwrap_or_default().imported
     }
 
     /// The events of a sync that has stopped. They give the timeline what is before the files, and no fact.
-    fn overtaken(&self) -> Vec<&CareEvent> {
-        let Some(details) = self.synced_on().and_then(|_| details_of(&self.case).ok()) else {
-            return Vec::new();
-        };
-        self.events.iter().filter(|it| details.imported.is_overtaken(it)).collect()
+    fn overtaken(&self, imported: &Imported) -> Vec<&CareEvent> {
+        let was_synced = self.synced_on().is_some();
+        self.events.iter().filter(|it| was_synced && imported.is_overtaken(it)).collect()
     }
 
     pub fn counting_events(&self) -> Vec<CareEventId> {
-        let overtaken = self.overtaken();
+        let overtaken = self.overtaken(&self.imported());
         self.events.iter().filter(|it| !overtaken.contains(it)).map(|it| it.id).collect()
     }
 
     /// Each event once, however many sources have it. As in the timeline, the history that reaches furthest comes first.
     pub fn distinct_events(&self) -> Result<Vec<&CareEvent>, ServiceError> {
-        let overtaken = self.overtaken();
-        let furthest = self.furthest(&self.returned_history(&overtaken)?).0;
+        let imported = self.imported();
+        let overtaken = self.overtaken(&imported);
+        let furthest = self.furthest(&self.returned_history(&overtaken, &imported)?).0;
         Ok(once_each(&self.events, |event| {
             let history = is_separate(event).then(|| Teller::of(&event.source));
             let is_overtaken = overtaken.contains(&event);
@@ -105,11 +104,15 @@ impl Child {
         }))
     }
 
-    fn returned_history(&self, overtaken: &[&CareEvent]) -> Result<CareHistory, ServiceError> {
+    fn returned_history(
+        &self,
+        overtaken: &[&CareEvent],
+        imported: &Imported,
+    ) -> Result<CareHistory, ServiceError> {
         let events =
             self.events.iter().filter(|event| !is_separate(event) && !overtaken.contains(event));
         // Returns say nothing about a child whom they do not contain.
-        let coverage = match self.kept_by() {
+        let coverage = match self.kept_by(imported) {
             Teller::Ssda903 => Coverage::clone(&self.coverage),
             _ => Coverage::default(),
         };
@@ -132,7 +135,8 @@ impl Child {
     /// # Errors
     /// [`ServiceError::Internal`] if a record does not match the format of its kind.
     pub fn care_history(&self) -> Result<(CareHistory, Option<NaiveDate>), ServiceError> {
-        let returned = self.returned_history(&self.overtaken())?;
+        let imported = self.imported();
+        let returned = self.returned_history(&self.overtaken(&imported), &imported)?;
         match self.furthest(&returned) {
             (Some(by), known_to) => {
                 Ok((self.history(self.events_from(by), Coverage::default())?, known_to))
@@ -159,9 +163,10 @@ impl Child {
     }
 
     /// The statutory return if it has the child and no system syncs the history, otherwise the API.
-    fn kept_by(&self) -> Teller {
+    fn kept_by(&self, imported: &Imported) -> Teller {
         let is_returned = self.events_from(Teller::Ssda903).any(|it| it.withdrawn_on.is_none());
-        if is_returned && self.synced().is_none() { Teller::Ssda903 } else { Teller::Api }
+        let is_synced = synced_from(&self.events, imported).is_some();
+        if is_returned && !is_synced { Teller::Ssda903 } else { Teller::Api }
     }
 
     fn history<'a>(
@@ -199,9 +204,10 @@ impl Child {
     }
 
     fn histories(&self, as_of: NaiveDate, timeline: &Timeline) -> Result<Sources, ServiceError> {
-        let (overtaken, synced) = (self.overtaken(), self.synced());
-        let (mut furthest, mut others) =
-            (self.returned(as_of, &overtaken, synced.as_ref())?, Vec::new());
+        let imported = self.imported();
+        let overtaken = self.overtaken(&imported);
+        let is_synced = synced_from(&self.events, &imported).is_some();
+        let (mut furthest, mut others) = (self.returned(as_of, &overtaken, &imported)?, Vec::new());
         let (further, mut episodes_to) = self.furthest(&furthest);
         if !overtaken.is_empty() {
             others.push(self.history(overtaken.into_iter(), Coverage::default())?);
@@ -213,9 +219,10 @@ impl Child {
             .map(|(it, on)| SourceState::of_history(it, as_of, on));
         let returned = care_facts(&furthest, as_of);
         let known_on = known_to(&returned).unwrap_or(as_of);
-        let mut accounts = Account::of_history(self.kept_by(), &returned, known_on);
-        let mut states = vec![self.state_of(Teller::Ssda903, &furthest, (as_of, known_on))];
-        let last = furthest.episodes.last().filter(|_| synced.is_none());
+        let mut accounts = Account::of_history(self.kept_by(&imported), &returned, known_on);
+        let mut states =
+            vec![self.state_of(Teller::Ssda903, &furthest, &imported, (as_of, known_on))];
+        let last = furthest.episodes.last().filter(|_| !is_synced);
         let ended = last.and_then(|it| Some((it.started_on, it.ended_on?)));
         for by in SEPARATE_SOURCES {
             let events = self.events_from(by);
@@ -232,7 +239,7 @@ impl Child {
                 let mut history = self.history(events.clone().chain(recorded), coverage)?;
                 let facts = care_facts(&history, as_of);
                 let known_on = known_to(&facts).unwrap_or(known_on);
-                states.push(self.state_of(by, &history, (as_of, known_on)));
+                states.push(self.state_of(by, &history, &imported, (as_of, known_on)));
                 if further == Some(by) {
                     std::mem::swap(&mut history, &mut furthest);
                 }
@@ -253,7 +260,8 @@ impl Child {
         if let Some(ended) = ended {
             end_own_account(&mut accounts, ended);
         }
-        Ok(Sources { accounts, furthest, episodes_to, others, states })
+        let synced = is_synced.then_some(imported);
+        Ok(Sources { accounts, furthest, episodes_to, others, states, synced })
     }
 
     pub(super) fn earlier_spans(&self) -> Vec<EarlierSpan> {

@@ -10,6 +10,7 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_service::fact_sheet::local_day;
 
+use super::accounts::Sources;
 use crate::care_history::history::{EPISODE, REVIEW};
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
@@ -76,14 +77,14 @@ impl Child {
     /// A running sync comes before files. Staff take over from either by entering a later episode or review.
     pub(super) fn completeness(
         &self,
-        accounts: &[Account],
+        sources: &Sources,
         settled: &BTreeMap<String, Settled>,
         as_of: NaiveDate,
     ) -> Completeness {
         let listed = settled.get(fact::HAS_PERMANENCE_PLAN).filter(|it| it.by == Teller::AnnexA);
         let listed_plans = listed.map(|it| Current::files(it.told.known_on));
-        if let Some((_, imported)) = self.synced() {
-            return self.completeness_of_sync(&imported, accounts, listed_plans, as_of);
+        if let Some(imported) = &sources.synced {
+            return self.completeness_of_sync(imported, &sources.accounts, listed_plans, as_of);
         }
         // A history that staff left at `X1` has a last day too, but the child is still theirs.
         let Some(import) = settled.get(fact::RECORDS_KNOWN_TO).filter(|it| it.by.is_import())

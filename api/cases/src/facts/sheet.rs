@@ -117,7 +117,7 @@ impl<'a> Sheet<'a> {
             settled = settle(&sources.accounts);
         }
         Ok(Self {
-            complete: child.completeness(&sources.accounts, &settled, as_of),
+            complete: child.completeness(&sources, &settled, as_of),
             timeline,
             accounts: sources.accounts,
             settled,

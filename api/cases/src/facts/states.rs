@@ -9,7 +9,7 @@ use permanence_service::fact_sheet::local_day;
 use super::child::Child;
 use super::record::ListedFacts;
 use crate::care_history::history::EPISODE;
-use crate::imported::{IN_CARE, details_of};
+use crate::imported::{IN_CARE, Imported};
 use crate::syncs::is_quiet;
 
 /// A file that is at most this much older than the council's newest complete one is as new as that.
@@ -45,6 +45,7 @@ impl Child {
         &self,
         by: Teller,
         history: &CareHistory,
+        imported: &Imported,
         (as_of, known_on): (NaiveDate, NaiveDate),
     ) -> SourceState {
         let mut source = SourceState::of_history(history, as_of, known_on);
@@ -55,9 +56,7 @@ impl Child {
             let of_year = last.source.years.last().map(|year| self.coverage.known_to(*year));
             let data_to = of_year.or(last.source.known_on).unwrap_or(known_on);
             let table = Table::Episodes.in_source(by).filter(|_| by != Teller::Ssda903);
-            let is_behind = |table: Table| {
-                details_of(&self.case).is_ok_and(|it| it.imported.known_to.has(table.name()))
-            };
+            let is_behind = |table: Table| imported.known_to.has(table.name());
             source.is_superseded = self.is_superseded(data_to) || table.is_some_and(is_behind);
             return source;
         }
@@ -65,11 +64,8 @@ impl Child {
         source.is_delivered = last.source.id.is_some();
         let synced_on = self.synced_on().filter(|_| source.is_delivered);
         source.known_on = synced_on.or_else(|| self.episodes_changed_on()).unwrap_or(as_of);
-        let has_taken_back = || {
-            let details = details_of(&self.case).unwrap_or_default();
-            details.imported.running_syncs().any(|(_, it)| it.takes_back_care == source.since)
-        };
-        if source.is_delivered && has_taken_back() {
+        let takes_back = imported.running_syncs().any(|(_, it)| it.takes_back_care == source.since);
+        if source.is_delivered && takes_back {
             source.state = CareState::InDoubt(Doubt::TakenBack);
         }
         source

@@ -4,9 +4,9 @@ use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::{NamedDay, Output, Papers, Reading, fact};
-use permanence_core::evaluation::{FollowUp, FollowUpKind};
+use permanence_core::evaluation::{FollowUp, FollowUpKind, Question};
 use permanence_core::rulebook::Policy;
-use permanence_core::{Answer, Capability, Code, Facts, Finding};
+use permanence_core::{Answer, Capability, Code, Finding};
 use permanence_service::calendar::Calendar;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::FactSheet;
@@ -49,8 +49,8 @@ pub struct Judgement {
     papers: Vec<Paper>,
     /// Each paper that awaits an approval, with the post that has to give it.
     pub(crate) awaited_approvals: Vec<(Code, Code)>,
-    /// The facts that the policy was asked about.
-    pub(super) facts: Facts,
+    /// What the policy was asked.
+    pub(super) question: Question,
 }
 
 impl Judgement {
@@ -75,7 +75,7 @@ impl Judgement {
             self.findings.iter().any(|real| real.code == one.code)
                 || of_day.iter().all(|findings| !findings.contains(one))
         });
-        Self { booking: self.booking, routing: self.routing, facts: self.facts, ..given }
+        Self { booking: self.booking, routing: self.routing, question: self.question, ..given }
     }
 }
 
@@ -194,7 +194,7 @@ impl Item {
             booking,
             routing,
             papers: self.papers.clone(),
-            facts: facts.into_facts(),
+            question: context.council.ask(as_of, facts.into_facts()).question,
         })
     }
 

@@ -84,9 +84,8 @@ pub(super) fn paper_forms(
     if judgement.checklist.is_empty() {
         return Ok(Map::new());
     }
-    let (policy, as_of) = (item.edition(context)?, judgement.as_of);
-    let question = context.council.ask(as_of, judgement.facts.clone()).question;
+    let (policy, question) = (item.edition(context)?, &judgement.question);
     let entries = judgement.checklist.iter().map(|it| &it.document);
-    let forms = Papers::schemas(policy, &question, &judgement.paperwork, entries.clone());
+    let forms = Papers::schemas(policy, question, &judgement.paperwork, entries.clone());
     Ok(entries.map(ToString::to_string).zip(forms).collect())
 }
