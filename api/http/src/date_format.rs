@@ -6,9 +6,9 @@
 use std::fmt;
 use std::marker::PhantomData;
 
-use chrono::{DateTime, NaiveDate, Utc};
+use chrono::{DateTime, NaiveDate, SecondsFormat, Utc};
 use serde::de::{Error, Unexpected, Visitor};
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serializer};
 
 use crate::Patch;
 
@@ -100,9 +100,29 @@ where
     Ok(option(deserializer)?.map_or(Patch::Null, Patch::Value))
 }
 
+/// Serialises a timestamp with the same text as chrono, which would pass each character to the serialiser separately.
+pub fn timestamp<S: Serializer>(moment: &DateTime<Utc>, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(&text_of(moment))
+}
+
+/// Not generic, so that it is compiled here, for speed.
+fn text_of(moment: &DateTime<Utc>) -> String {
+    moment.to_rfc3339_opts(SecondsFormat::AutoSi, true)
+}
+
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
+
+    #[test]
+    fn a_timestamp_is_written_as_chrono_writes_it() {
+        for nanos in [0, 120_000_000, 123_456_000, 123_456_789] {
+            let moment = DateTime::from_timestamp(1_772_443_800, nanos).unwrap();
+            assert_eq!(timestamp(&moment, serde_json::value::Serializer).unwrap(), json!(moment));
+        }
+    }
 
     #[test]
     fn a_date_has_one_format() {

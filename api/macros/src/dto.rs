@@ -280,6 +280,10 @@ fn bounds(kind: Kind, owner: &Ident, field: &mut Field) -> syn::Result<TokenStre
         field.attrs.extend(one_form(&field.ty, &serde));
     }
     match outer(&field.ty).as_deref() {
+        Some("DateTime") if kind.is_written() => {
+            let writer = "::permanence_http::date_format::timestamp";
+            field.attrs.push(syn::parse_quote!(#[serde(serialize_with = #writer)]));
+        }
         Some("Patch") => {
             field.attrs.push(syn::parse_quote!(#[serde(default)]));
             if let Some(inner) = inner(&field.ty) {
