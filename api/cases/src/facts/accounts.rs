@@ -76,8 +76,8 @@ impl Child {
         Ok(history)
     }
 
-    /// What imports and syncs have noted on the case.
-    fn imported(&self) -> Imported {
+    /// What imports and syncs have noted on the case; nothing if that cannot be read. The child's care is then in doubt.
+    pub(super) fn imported(&self) -> Imported {
         details_of(&self.case).unwrap_or_default().imported
     }
 

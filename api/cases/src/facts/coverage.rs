@@ -22,7 +22,7 @@ impl Child {
     /// events are left out.
     #[must_use]
     pub fn dated(mut self) -> Self {
-        let imported = details_of(&self.case).unwrap_or_default().imported;
+        let imported = self.imported();
         let mut own = imported.known_to.coverage(&self.coverage);
         let returned_to = own.last_run(&own.episodes, NaiveDate::MAX).map(|run| run.to);
         drop_repeats(&mut self.events, &imported, returned_to);
