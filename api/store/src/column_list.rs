@@ -8,7 +8,7 @@ use diesel::pg::Pg;
 use diesel::query_builder::{AstPass, QueryFragment, QueryId};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 
-use crate::postgres::driver::text_of;
+use crate::postgres::runner::text_of;
 
 /// A tuple of columns with its text, which is written once. Otherwise diesel visits each column several times for each call.
 ///

@@ -10,7 +10,7 @@ use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{Array, Record};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 
-use crate::postgres::driver::text_of;
+use crate::postgres::runner::text_of;
 
 /// Defines a `Vec` with the rows of each query. A query selects a tuple of columns. An error returns from the calling function.
 ///

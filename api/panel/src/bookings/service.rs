@@ -1,5 +1,6 @@
 //! Creating and reading bookings.
 
+use std::pin::pin;
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, Utc};
@@ -167,7 +168,7 @@ async fn plan(
     let policy = context.policy(today)?;
     let loaded = load_for_place(context, new.case_id, &new.place);
     let calendar = Calendar::of(context, policy, &CAPABILITIES, today);
-    let (loaded, calendar) = join(loaded, calendar).await;
+    let (loaded, calendar) = join(pin!(loaded), pin!(calendar)).await;
     let ((child, sitting, mut others), calendar) = (loaded?, calendar?);
     known_code(policy, "request_types", "/requestType", &new.request_type)?;
     known_code(policy, "roles", "/requestedBy", &new.requested_by)?;

@@ -8,12 +8,12 @@ use diesel::result::{DatabaseErrorKind, Error as DieselError};
 use diesel_async::{AsyncPgConnection, SimpleAsyncConnection as _};
 use tokio::task::AbortHandle;
 
-use super::driver::{Driver, Texts};
+use super::runner::{QueryRunner, TextsByType};
 use crate::error::is_deadlock;
 
 pub struct PgConn {
     inner: AsyncPgConnection,
-    texts: Texts,
+    texts: TextsByType,
     closed: Arc<AtomicBool>,
     driver: AbortHandle,
     sent: AtomicU32,
@@ -40,7 +40,7 @@ impl PgConn {
     ) -> Self {
         Self {
             inner,
-            texts: Texts::default(),
+            texts: TextsByType::default(),
             closed,
             driver,
             sent: AtomicU32::new(0),
@@ -51,9 +51,9 @@ impl PgConn {
 
     /// The connection for diesel-async, which needs only a shared reference. Each statement asks for it once.
     #[must_use]
-    pub fn diesel(&self) -> Driver<'_> {
+    pub fn diesel(&self) -> QueryRunner<'_> {
         self.sent.fetch_add(1, Ordering::Relaxed);
-        Driver { conn: &self.inner, texts: &self.texts }
+        QueryRunner { conn: &self.inner, texts: &self.texts }
     }
 
     /// The connection alone, for work that needs it exclusively.

@@ -9,9 +9,9 @@ mod checks;
 mod connect;
 mod connection;
 mod continuity;
-pub(crate) mod driver;
 mod readers;
 mod refusal;
+pub(crate) mod runner;
 mod tls;
 pub(crate) mod turns;
 mod watchdog;
@@ -110,7 +110,8 @@ impl PgPool {
         if let Some(why) = self.failures.since(asked) {
             return Err(StoreError::unavailable(why));
         }
-        let opened = self.connector.open().await;
+        // Boxed, or its 10 KB would be part of every read and every transaction.
+        let opened = Box::pin(self.connector.open()).await;
         Ok(opened.inspect_err(|fault| self.failures.note(&fault.why))?)
     }
 

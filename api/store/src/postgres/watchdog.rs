@@ -125,7 +125,7 @@ impl PgPool {
             // The others are as old.
             self.forget();
         }
-        self.give_back(self.connector.open().await?);
+        self.give_back(Box::pin(self.connector.open()).await?);
         Ok(())
     }
 }

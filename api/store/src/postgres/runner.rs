@@ -17,15 +17,15 @@ type Loading<'a> = <&'a AsyncPgConnection as AsyncConnectionCore>::LoadFuture<'a
 type Executing<'a> = <&'a AsyncPgConnection as AsyncConnectionCore>::ExecuteFuture<'a, 'a>;
 
 /// The text of each type of query that has only one.
-pub(super) type Texts = Mutex<HashMap<TypeId, String>>;
+pub(super) type TextsByType = Mutex<HashMap<TypeId, String>>;
 
 /// A connection for the methods of [`diesel_async::RunQueryDsl`].
-pub struct Driver<'a> {
+pub struct QueryRunner<'a> {
     pub(super) conn: &'a AsyncPgConnection,
-    pub(super) texts: &'a Texts,
+    pub(super) texts: &'a TextsByType,
 }
 
-impl<'a> Driver<'a> {
+impl<'a> QueryRunner<'a> {
     fn load_any(&mut self, query: &dyn QueryFragment<Pg>, id: Option<TypeId>) -> Loading<'a> {
         AsyncConnectionCore::load(&mut self.conn, AnyQuery::new(query, id, self.texts))
     }
@@ -35,13 +35,13 @@ impl<'a> Driver<'a> {
     }
 }
 
-impl SimpleAsyncConnection for Driver<'_> {
+impl SimpleAsyncConnection for QueryRunner<'_> {
     async fn batch_execute(&mut self, query: &str) -> QueryResult<()> {
         self.conn.batch_execute(query).await
     }
 }
 
-impl<'a> AsyncConnectionCore for Driver<'a> {
+impl<'a> AsyncConnectionCore for QueryRunner<'a> {
     type ExecuteFuture<'conn, 'query> = Executing<'a>;
     type LoadFuture<'conn, 'query> = Loading<'a>;
     type Stream<'conn, 'query> = <AsyncPgConnection as AsyncConnectionCore>::Stream<'conn, 'query>;
@@ -73,11 +73,11 @@ struct AnyQuery<'a> {
     is_kept: bool,
     /// Diesel gives an id to a type of query whose statements, if they are kept, all have the same text.
     id: Option<TypeId>,
-    texts: &'a Texts,
+    texts: &'a TextsByType,
 }
 
 impl<'a> AnyQuery<'a> {
-    fn new(query: &'a dyn QueryFragment<Pg>, id: Option<TypeId>, texts: &'a Texts) -> Self {
+    fn new(query: &'a dyn QueryFragment<Pg>, id: Option<TypeId>, texts: &'a TextsByType) -> Self {
         // A query that fails here also fails when its text is written.
         let is_kept = query.is_safe_to_cache_prepared(&Pg).unwrap_or_default();
         Self { query, is_kept, id: id.filter(|_| is_kept), texts }
