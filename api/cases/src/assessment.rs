@@ -25,9 +25,9 @@ impl Assessment {
             if results.is_empty() {
                 continue;
             }
-            let known = by_clause.entry(clause.as_str()).or_insert(Value::Object(Map::new()));
-            if let Value::Object(known) = known {
-                known.extend(results);
+            match by_clause.get_mut(clause.as_str()) {
+                Some(Value::Object(known)) => known.extend(results),
+                _ => _ = by_clause.insert(clause.into(), results.into()),
             }
         }
         let mut findings = Vec::new();

@@ -243,15 +243,16 @@ fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
 fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Settled> {
     let mut group: BTreeMap<&str, Settled> = BTreeMap::new();
     for account in ranked(accounts, names) {
-        let told = || names.iter().filter_map(|name| Some((*name, account.facts.get(*name)?)));
-        let agrees = told().all(|(name, other)| {
+        let given = |name: &&'n str| Some((*name, account.facts.get(*name)?));
+        let told: Vec<(&str, &Told)> = names.iter().filter_map(given).collect();
+        let agrees = told.iter().all(|(name, other)| {
             let counts = group.get(name);
             counts.is_none_or(|counts| agree(&counts.told, other))
         });
         if !agrees {
             continue;
         }
-        for (name, other) in told() {
+        for (name, other) in told {
             match group.get_mut(name) {
                 Some(counts) if counts.told.value == other.value => {
                     counts.told.may_be_earlier &= other.may_be_earlier;

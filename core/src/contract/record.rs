@@ -220,7 +220,7 @@ impl Record {
 
     /// A fact that was sent under one of its older names.
     fn older(&self, name: &str, dictionary: &Dictionary) -> Option<&Value> {
-        let names = &dictionary.get(name).filter(|_| self.kind.has_facts())?.aliases;
+        let names = &self.kind.has_facts().then(|| dictionary.get(name))??.aliases;
         names.iter().find_map(|older| self.members.get(&older.camel()))
     }
 }

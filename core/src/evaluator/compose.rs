@@ -113,17 +113,17 @@ fn by_clause(parts: &[Part<'_>], wanted: impl Fn(&str) -> bool) -> Option<Map<St
     }
     let mut by_clause: Map<String, Value> = Map::new();
     for part in giving() {
-        for clause in part.clauses.iter() {
-            let results = part.said.results.iter();
-            for (name, value) in results.filter(|(name, _)| wanted(name)) {
-                let own =
-                    by_clause.entry(clause.as_str()).or_insert_with(|| Value::Object(Map::new()));
-                if let Value::Object(own) = own {
-                    // A rule of the same clause that does not apply returns null, which must not replace another rule's
-                    // value.
-                    if !value.is_null() || own.get(name).is_none_or(Value::is_null) {
-                        own.insert(name.clone(), value.clone());
-                    }
+        let results = || part.said.results.iter().filter(|(name, _)| wanted(name));
+        for clause in part.clauses.iter().filter(|_| results().next().is_some()) {
+            let new = || Value::Object(Map::with_capacity(part.said.results.len()));
+            let Value::Object(own) = by_clause.entry(clause.as_str()).or_insert_with(new) else {
+                continue;
+            };
+            for (name, value) in results() {
+                let known = own.entry(name).or_insert(Value::Null);
+                // A rule of the same clause that does not apply returns null, which must not replace another rule's value.
+                if !value.is_null() {
+                    known.clone_from(value);
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! The names and types of facts: the shared vocabulary, and the facts of a council's own clauses.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use schemars::JsonSchema;
@@ -11,6 +11,9 @@ use crate::code::{Code, FactName};
 use crate::rulebook::{Policy, Recorded};
 use crate::scope::{Scope, Scoped};
 use crate::vocabulary::Vocabulary;
+
+/// Only a rulebook adds names, so no caller can make them collide. A question looks up hundreds.
+type HashMap<K, V> = std::collections::HashMap<K, V, foldhash::fast::RandomState>;
 
 /// The type of a fact.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

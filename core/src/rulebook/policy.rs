@@ -219,15 +219,13 @@ impl Policy {
         capabilities: [Capability; N],
     ) -> Vec<(&Rule, [bool; N])> {
         // The indices of a capability are in order.
-        let mut own =
-            capabilities.map(|it| self.by_capability.get(&it).into_iter().flatten().peekable());
-        let rules = self.rulebook.rules.iter().enumerate();
-        rules
-            .map(|(index, rule)| {
-                (rule, own.each_mut().map(|own| own.next_if_eq(&&index).is_some()))
-            })
-            .filter(|(_, belongs)| belongs.contains(&true))
-            .collect()
+        let own = capabilities.map(|it| self.by_capability.get(&it).map_or(&[][..], Vec::as_slice));
+        let mut all = own.concat();
+        all.sort_unstable();
+        all.dedup();
+        let belongs = |index: usize| own.map(|own| own.binary_search(&index).is_ok());
+        let rule = |index: usize| Some((self.rulebook.rules.get(index)?, belongs(index)));
+        all.into_iter().filter_map(rule).collect()
     }
 
     /// The rules that implement a clause.

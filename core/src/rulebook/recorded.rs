@@ -254,8 +254,7 @@ pub fn current_facts<'a>(
         found.sort_by_key(|(date, _)| *date);
         let told = match found.last() {
             Some((last, _)) => Some((*last, combined(first.take, &found))),
-            None if known(name).is_none() => first.without_records().map(|value| (as_of, value)),
-            None => None,
+            None => first.without_records().filter(|_| known(name).is_none()).map(|it| (as_of, it)),
         };
         if let Some((known_on, value)) = told {
             facts.insert(name.to_string(), Told { value, known_on, may_be_earlier: false });

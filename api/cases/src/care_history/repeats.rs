@@ -142,7 +142,7 @@ pub(crate) fn drop_repeats(
             && !imported.is_overtaken(event)
             && matches!(Teller::of(&event.source), Teller::Api | Teller::Ssda903)
     };
-    let ranked = events.iter().filter(is_compared).sorted_by_key(|event| {
+    let ranked = events.iter().filter(is_compared).sorted_by_cached_key(|event| {
         let has_ended = event.ended_on.is_some();
         let is_recorded = Teller::of(&event.source) == Teller::Api;
         Reverse((is_synced(event, imported), has_ended, is_recorded, event.id))
@@ -176,7 +176,7 @@ pub(crate) fn once_each<R: Ord>(
     events: &[CareEvent],
     rank: impl Fn(&CareEvent) -> R,
 ) -> Vec<&CareEvent> {
-    let ranked = events.iter().sorted_by_key(|it| (rank(it), Teller::of(&it.source)));
+    let ranked = events.iter().sorted_by_cached_key(|it| (rank(it), Teller::of(&it.source)));
     let mut kept: Vec<&CareEvent> = Vec::new();
     for event in ranked {
         let is_repeated = |first: &&CareEvent| {

@@ -11,6 +11,7 @@ use permanence_store::ids::BookingId;
 use serde_json::{Map, Value};
 
 use crate::care_history::kinds::CareEventKind;
+use crate::care_history::origin::SOURCE;
 use crate::facts::child::Child;
 
 /// A record from which facts about a child follow.
@@ -168,10 +169,12 @@ impl Child {
             );
             let entered = is_person.then(|| local_day(event.created_at));
             let date = event.started_on.or(event.ended_on).or(entered)?;
-            let record = Record::new(RecordKind::CareEvent, date)
-                .with("kind", &event.kind)
-                .with("ended_on", event.ended_on);
-            Some(record.with_content(event.details.as_object().cloned().unwrap_or_default()))
+            // A rulebook cannot select by the notes of an import.
+            let details = event.details.as_object().into_iter().flatten();
+            let members = details.filter(|(name, _)| *name != SOURCE);
+            let members = members.map(|(name, value)| (name.clone(), value.clone())).collect();
+            let record = Record { kind: RecordKind::CareEvent, date, members };
+            Some(record.with("kind", &event.kind).with("ended_on", event.ended_on))
         })
     }
 }
