@@ -10,7 +10,7 @@ use permanence_store::coverage::{CoverageRow, coverage_in};
 use permanence_store::ids::{CaseId, SittingId};
 use permanence_store::schema::{audit_events, audit_heads, bookings, sitting_days, sittings};
 use permanence_store::{
-    Conn, Limited, Moment, Prepared, StoreError, last_coverage, load_together, on,
+    Conn, Limited, Moment, StoreError, last_coverage, load_together, on, written,
 };
 
 use crate::audit::kinds::{self, Cache};
@@ -89,7 +89,7 @@ pub(crate) async fn calendar_version(
             // Must match the condition of the index.
             .filter(sql::<Bool>("subject_kind = 'sitting'"))
             .order(audit_events::seq.desc());
-        Prepared(Limited(events.select(audit_events::hash), 1))
+        written!(Limited(events.select(audit_events::hash), 1))
     };
     Ok(on!(conn, get_result(latest())).optional()?)
 }

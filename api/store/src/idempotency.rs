@@ -9,9 +9,8 @@ use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
 use permanence_core::CouncilCode;
 
 use super::conn::on;
-use super::prepared::Prepared;
 use super::schema::idempotency_keys;
-use super::{Conn, Moment, StoreError, Tx};
+use super::{Conn, Moment, StoreError, Tx, written};
 
 mod released;
 
@@ -99,13 +98,13 @@ pub async fn idempotency_keep_in_txn(
         dsl::etag.eq(answer.and_then(|it| it.etag.as_ref())),
     );
     let insert = diesel::insert_into(dsl::idempotency_keys).values(row).on_conflict_do_nothing();
-    if on!(tx, execute(Prepared(insert)))? == 1 {
+    if on!(tx, execute(written!(insert)))? == 1 {
         return Ok(true);
     }
     let stored = dsl::idempotency_keys.find(primary_key(claim));
     on!(tx, execute(diesel::delete(stored.filter(dsl::expires_at.le(Moment::new(now))))))?;
     // Also if nothing was deleted: another transaction may have removed the expired key.
-    Ok(on!(tx, execute(Prepared(insert)))? == 1)
+    Ok(on!(tx, execute(written!(insert)))? == 1)
 }
 
 /// What an earlier request has done with this key.

@@ -36,7 +36,7 @@ macro_rules! query {
             record: &$record,
         ) -> Result<(), $crate::StoreError> {
             let insert = ::diesel::insert_into($table::table).values(<$row as $crate::Row>::insertion(council, record)?);
-            $crate::on!(tx, execute($crate::Prepared(insert)))?;
+            $crate::on!(tx, execute($crate::written!(insert)))?;
             Ok(())
         }
 
@@ -100,7 +100,7 @@ macro_rules! query {
             let stored = $table::table.find((council.as_str(), record.$key)).filter($table::version.eq(record.version));
             record.version += 1;
             let update = ::diesel::update(stored).set(<$row as $crate::Row>::changes(&record)?);
-            Ok(($crate::on!(tx, execute($crate::Prepared(update)))? == 1).then_some(record))
+            Ok(($crate::on!(tx, execute($crate::written!(update)))? == 1).then_some(record))
         }
 
         impl $crate::keyed::Update<$row> for $record {

@@ -1,8 +1,14 @@
 //! Statements that each connection prepares once.
 
+use std::sync::OnceLock;
+
 use diesel::QueryResult;
 use diesel::backend::Backend;
-use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
+use diesel::pg::{Pg, PgQueryBuilder};
+use diesel::query_builder::{AstPass, Query, QueryBuilder as _, QueryFragment, QueryId};
+use diesel::sqlite::Sqlite;
+
+use crate::postgres::runner::text_of;
 
 /// An insert or update with a fixed text, which each connection prepares once and keeps.
 ///
@@ -33,3 +39,59 @@ impl<Q: Query> Query for Prepared<Q> {
 }
 
 impl<Q, C> diesel::RunQueryDsl<C> for Prepared<Q> {}
+
+/// Like [`Prepared`], and the text for PostgreSQL is also written only once. It must be the same for every call from this place.
+#[macro_export]
+macro_rules! written {
+    ($query:expr) => {{
+        static TEXT: ::std::sync::OnceLock<String> = ::std::sync::OnceLock::new();
+        $crate::prepared::Written(&TEXT, $query)
+    }};
+}
+
+/// A query with its text for PostgreSQL. Otherwise diesel writes the text for each call, even if the statement is prepared.
+#[derive(Debug)]
+pub struct Written<'a, Q>(pub &'a OnceLock<String>, pub Q);
+
+impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for Written<'_, Q> {
+    fn walk_ast<'b>(&'b self, out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {
+        self.1.walk_ast(out)
+    }
+
+    fn to_sql(&self, out: &mut PgQueryBuilder, _: &Pg) -> QueryResult<()> {
+        let write = || text_of(&self.1);
+        let text = match self.0.get() {
+            Some(text) => text,
+            None => write().map(|text| self.0.get_or_init(|| text))?,
+        };
+        debug_assert!(write().is_ok_and(|it| it == *text), "a statement has several texts");
+        out.push_sql(text);
+        Ok(())
+    }
+
+    fn is_safe_to_cache_prepared(&self, _: &Pg) -> QueryResult<bool> {
+        Ok(true)
+    }
+}
+
+impl<Q: QueryFragment<Sqlite>> QueryFragment<Sqlite> for Written<'_, Q> {
+    fn walk_ast<'b>(&'b self, out: AstPass<'_, 'b, Sqlite>) -> QueryResult<()> {
+        self.1.walk_ast(out)
+    }
+
+    fn is_safe_to_cache_prepared(&self, _: &Sqlite) -> QueryResult<bool> {
+        Ok(true)
+    }
+}
+
+/// Cached by its text.
+impl<Q> QueryId for Written<'_, Q> {
+    type QueryId = ();
+    const HAS_STATIC_QUERY_ID: bool = false;
+}
+
+impl<Q: Query> Query for Written<'_, Q> {
+    type SqlType = Q::SqlType;
+}
+
+impl<Q, C> diesel::RunQueryDsl<C> for Written<'_, Q> {}

@@ -4,13 +4,13 @@ use std::sync::OnceLock;
 
 use diesel::deserialize::{self, FromSql, Queryable};
 use diesel::expression::ValidGrouping;
-use diesel::pg::{Pg, PgQueryBuilder, PgValue};
-use diesel::query_builder::{AstPass, Query, QueryBuilder as _, QueryFragment, QueryId};
+use diesel::pg::{Pg, PgValue};
+use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{Array, Record};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 
-use crate::postgres::runner::text_of;
+use crate::prepared::Written;
 
 /// Defines a `Vec` with the rows of each query. A query selects a tuple of columns. An error returns from the calling function.
 ///
@@ -59,41 +59,6 @@ impl Texts {
         let [one, other] = &self.0;
         Written(if is_for_one { one } else { other }, query)
     }
-}
-
-/// A query with its text. Otherwise diesel writes the text for each call, even if the statement is prepared.
-#[derive(Debug)]
-pub struct Written<'a, Q>(&'a OnceLock<String>, Q);
-
-impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for Written<'_, Q> {
-    fn walk_ast<'b>(&'b self, out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {
-        self.1.walk_ast(out)
-    }
-
-    fn to_sql(&self, out: &mut PgQueryBuilder, _: &Pg) -> QueryResult<()> {
-        let write = || text_of(&self.1);
-        let text = match self.0.get() {
-            Some(text) => text,
-            None => write().map(|text| self.0.get_or_init(|| text))?,
-        };
-        debug_assert!(write().is_ok_and(|it| it == *text), "a statement has several texts");
-        out.push_sql(text);
-        Ok(())
-    }
-
-    fn is_safe_to_cache_prepared(&self, _: &Pg) -> QueryResult<bool> {
-        Ok(true)
-    }
-}
-
-/// Cached by its text.
-impl<Q> QueryId for Written<'_, Q> {
-    type QueryId = ();
-    const HAS_STATIC_QUERY_ID: bool = false;
-}
-
-impl<Q: Query> Query for Written<'_, Q> {
-    type SqlType = Q::SqlType;
 }
 
 /// The rows of a query as one value, in their order.
