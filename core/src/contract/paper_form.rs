@@ -85,11 +85,10 @@ fn missing(policy: &Policy, question: &Question, document: Option<&Code>) -> BTr
         let named = members.into_iter().filter_map(|(it, value)| Some((it.parse().ok()?, value)));
         FactValue::Record(named.collect())
     };
-    let others = question.facts.iter().filter(|(name, _)| **name != fact::CONTENTS);
-    let others = others.map(|(name, value)| (name.clone(), value.clone()));
+    let mut question = question.clone();
+    question.facts.retain(|name, _| *name != fact::CONTENTS);
     let papers = FactValue::List(document.into_iter().map(paper).collect());
-    let papers = FactName::new(fact::DOCUMENTS).ok().map(|name| (name, papers));
-    let question = Question { as_of: question.as_of, facts: others.chain(papers).collect() };
+    question.facts.insert(FactName::known(fact::DOCUMENTS), papers);
     let rules = || {
         let all = policy.rules(Capability::Paperwork);
         all.filter(|rule| matches!(rule.rule, Mechanism::Checklist(_)))

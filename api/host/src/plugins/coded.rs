@@ -133,12 +133,12 @@ impl Code<'_> {
     ) -> Result<(Vec<Request>, Places), EvaluateError> {
         let (mut requests, mut asked) = (Vec::<Request>::new(), Vec::new());
         for coded in rules {
-            let rule = self.rule(coded).ok_or(EvaluateError::ServerFault)?;
+            let (capability, rule) = self.rule(coded).ok_or(EvaluateError::ServerFault)?;
             let (wanted, questions) = self.questions_for(rule, coded, questions);
             if !wanted.is_empty() {
                 let (expected, clauses) = (wanted.len(), rule.clauses.clone());
                 let read = move |bytes: Vec<u8>| read_replies(&bytes, expected, &clauses);
-                requests.push((self.request(coded, questions)?, Box::new(read)));
+                requests.push((self.request(capability, coded, questions)?, Box::new(read)));
             }
             asked.push(wanted);
         }
@@ -189,11 +189,12 @@ impl Code<'_> {
 
     fn request(
         &self,
+        capability: Capability,
         coded: &Coded,
         questions: Vec<CodedQuestion>,
     ) -> Result<Vec<u8>, EvaluateError> {
         let batch = CodedBatch {
-            capability: self.capability_of(coded)?,
+            capability,
             edition: self.policy.rulebook.edition.id.clone(),
             rule: coded.name.clone(),
             questions,
@@ -206,18 +207,12 @@ impl Code<'_> {
         Ok(request)
     }
 
-    /// The capability under which the library finds the rule.
-    fn capability_of(&self, coded: &Coded) -> Result<Capability, EvaluateError> {
-        let has_it = |capability: &&Capability| {
-            let mut rules = self.policy.rules(**capability);
-            rules.any(|rule| rule.rule.coded().is_some_and(|own| own.name == coded.name))
-        };
-        let found = self.capabilities.iter().find(has_it);
-        found.copied().ok_or(EvaluateError::ServerFault)
-    }
-
-    fn rule(&self, coded: &Coded) -> Option<&Rule> {
-        self.policy.rulebook.rules.iter().find(|rule| rule.rule.coded() == Some(coded))
+    /// The rule, with the capability under which the library finds it.
+    fn rule(&self, coded: &Coded) -> Option<(Capability, &Rule)> {
+        self.capabilities.iter().find_map(|capability| {
+            let mut rules = self.policy.rules(*capability);
+            Some((*capability, rules.find(|rule| rule.rule.coded() == Some(coded))?))
+        })
     }
 }
 
