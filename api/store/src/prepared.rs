@@ -41,17 +41,35 @@ impl<Q: Query> Query for Prepared<Q> {
 impl<Q, C> diesel::RunQueryDsl<C> for Prepared<Q> {}
 
 /// Like [`Prepared`], and the text for PostgreSQL is also written only once. It must be the same for every call from this place.
+///
+/// If the query uses [`among!`](crate::among!), its text depends on the list, so name that: `written!(query, among ids)`.
 #[macro_export]
 macro_rules! written {
-    ($query:expr) => {{
-        static TEXT: ::std::sync::OnceLock<String> = ::std::sync::OnceLock::new();
-        $crate::prepared::Written(&TEXT, $query)
+    ($query:expr $(, among $list:expr)?) => {{
+        static TEXTS: $crate::prepared::Texts = $crate::prepared::Texts::new();
+        TEXTS.of(false $(|| $list.len() == 1)?, $query)
     }};
+}
+
+/// The texts of a statement: for a list of one value, and otherwise. They are constants, which are worked out at their first use.
+#[derive(Debug, Default)]
+pub struct Texts([OnceLock<String>; 2]);
+
+impl Texts {
+    #[must_use]
+    pub const fn new() -> Self {
+        Self([OnceLock::new(), OnceLock::new()])
+    }
+
+    pub fn of<Q>(&self, is_for_one: bool, query: Q) -> Written<'_, Q> {
+        let [one, other] = &self.0;
+        Written(if is_for_one { one } else { other }, query)
+    }
 }
 
 /// A query with its text for PostgreSQL. Otherwise diesel writes the text for each call, even if the statement is prepared.
 #[derive(Debug)]
-pub struct Written<'a, Q>(pub &'a OnceLock<String>, pub Q);
+pub struct Written<'a, Q>(&'a OnceLock<String>, Q);
 
 impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for Written<'_, Q> {
     fn walk_ast<'b>(&'b self, out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {

@@ -1,7 +1,5 @@
 //! Loads the rows of several queries in one round trip.
 
-use std::sync::OnceLock;
-
 use diesel::deserialize::{self, FromSql, Queryable};
 use diesel::expression::ValidGrouping;
 use diesel::pg::{Pg, PgValue};
@@ -9,8 +7,6 @@ use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{Array, Record};
 use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
-
-use crate::prepared::Written;
 
 /// Defines a `Vec` with the rows of each query. A query selects a tuple of columns. An error returns from the calling function.
 ///
@@ -31,8 +27,7 @@ macro_rules! load_together {
         let ($($name,)+): ($(Vec<$row>,)+) = match $conn.either() {
             $crate::Conn::Pg(shared) => {
                 use $crate::together::{AsArray, Element};
-                static TEXTS: $crate::together::Texts = $crate::together::Texts::new();
-                let all = TEXTS.of(false $(|| $list.len() == 1)?, ::diesel::select(($(AsArray($query),)+)));
+                let all = $crate::written!(::diesel::select(($(AsArray($query),)+)) $(, among $list)?);
                 let answer = ::diesel_async::RunQueryDsl::get_result(all, &mut shared.diesel()).await;
                 let ($($name,)+): ($(Vec<Element<$row>>,)+) = shared.noted(answer)?;
                 ($(Element::rows($name)?,)+)
@@ -43,22 +38,6 @@ macro_rules! load_together {
             },)+),
         };
     };
-}
-
-/// The texts of a statement: for a list of one value, and otherwise.
-#[derive(Debug, Default)]
-pub struct Texts([OnceLock<String>; 2]);
-
-impl Texts {
-    #[must_use]
-    pub const fn new() -> Self {
-        Self([OnceLock::new(), OnceLock::new()])
-    }
-
-    pub fn of<Q>(&self, is_for_one: bool, query: Q) -> Written<'_, Q> {
-        let [one, other] = &self.0;
-        Written(if is_for_one { one } else { other }, query)
-    }
 }
 
 /// The rows of a query as one value, in their order.
