@@ -44,7 +44,7 @@ impl From<ServiceError> for Problem {
             }
             ServiceError::KeyReused => Self::new(
                 ProblemCode::KeyReused,
-                "This idempotency key was already used for a different request. Use a new key for a new request.",
+                "This idempotency key was already used for a different request, or for data that has been redacted since. Use a new key for a new request.",
             ),
             ServiceError::StillRunning => Self::new(
                 ProblemCode::StillRunning,

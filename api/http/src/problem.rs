@@ -74,7 +74,7 @@ problem_codes! {
     UnsupportedMediaType = 415, "unsupported_media_type", "Unsupported media type";
     /// The body was read, but violates its schema.
     Invalid = 422, "invalid", "Validation failed";
-    /// The idempotency key was already used with a different body.
+    /// The idempotency key was already used with a different body, or its response was redacted.
     KeyReused = 422, "key_reused", "Idempotency key already used for a different request";
     /// A rule of the council's policy forbids the request; the error cites its clauses.
     RuleRefused = 422, "rule_refused", "The council's policy does not allow this";

@@ -56,10 +56,11 @@ impl Gathered {
                 self.mark(|_| true);
                 Ok(Texts::new())
             }
-        };
+        }?;
         self.empty_wrong_papers();
         self.shared_with = self.other_owners(&minutes);
-        texts
+        self.gone.clone_from(&texts);
+        Ok(texts)
     }
 
     /// The text with this fingerprint, if a piece has it.

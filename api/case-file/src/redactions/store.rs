@@ -134,7 +134,7 @@ pub(super) async fn actions_naming(
 pub(super) struct StoredResponse {
     caller: String,
     operation: String,
-    key: String,
+    pub(super) key: String,
     pub(super) location: Option<String>,
     pub(super) body: String,
 }
@@ -157,13 +157,26 @@ pub(super) async fn response_list_naming(
     })
 }
 
+/// Deletes a response. A key that is kept fits no request afterwards, so that a retry cannot store the data again.
 pub(super) async fn response_delete_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     of: &StoredResponse,
+    keeps_key: bool,
 ) -> Result<(), StoreError> {
-    let row = idempotency_keys::table.find((council.as_str(), &of.caller, &of.operation, &of.key));
-    on!(tx, execute(diesel::delete(row)))?;
+    use idempotency_keys::dsl;
+    let row = dsl::idempotency_keys.find((council.as_str(), &of.caller, &of.operation, &of.key));
+    let nothing = (
+        dsl::request_hash.eq(Vec::<u8>::new()),
+        dsl::status.eq(None::<i32>),
+        dsl::body.eq(None::<String>),
+        dsl::location.eq(None::<String>),
+        dsl::etag.eq(None::<String>),
+    );
+    match keeps_key {
+        true => on!(tx, execute(diesel::update(row).set(nothing)))?,
+        false => on!(tx, execute(diesel::delete(row)))?,
+    };
     Ok(())
 }
 

@@ -76,6 +76,29 @@ on_both_databases!(
         stale.merge_patch(&json!({ "details": { "note": NOTE } })).send().await.expect(412);
     }
 
+    async fn a_retry_does_not_bring_back_a_text_or_a_record(database: &TestDatabase) {
+        let app = start(database).await;
+        let server = (&app, "derby");
+        let (case, _) = server.child("CH-1").await;
+        let add = |key: &str, note: &str| {
+            let event = json!({ "kind": "planning_meeting", "startedOn": "2025-03-03", "details": { "note": note } });
+            server.by(ADMINISTRATOR).post(&format!("/cases/{case}/care-events"), event).key(key)
+        };
+        add("first", "Barnaby Crumb came.").created().await;
+        add("Crumb", "Barnaby Crumb left.").created().await;
+        let wrong = add("second", "It is about Ottoline.").created().await;
+        let kept = add("third", "Nobody came.").created().await;
+        server.redact(&of_text(&case, "Crumb")).await;
+        let whole = json!({ "caseId": case, "scope": "record", "recordId": wrong["id"], "reason": "entered_in_error" });
+        server.redact(&whole).await;
+
+        add("first", "Barnaby Crumb came.").await.problem(422, "key_reused");
+        add("second", "It is about Ottoline.").await.problem(422, "key_reused");
+        assert_eq!(add("third", "Nobody came.").created().await, kept);
+        let left = stored(database).await;
+        assert!(!left.contains("crumb") && !left.contains("ottoline"));
+    }
+
     async fn the_preview_names_another_spelling_that_stays(database: &TestDatabase) {
         let app = start(database).await;
         let server = (&app, "derby");
