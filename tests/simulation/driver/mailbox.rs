@@ -3,26 +3,22 @@
 use std::io;
 use std::sync::mpsc::{Receiver, Sender, channel};
 
+use permanence_tests::support::Listener;
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpStream;
 
-/// It ends with the runtime.
 pub struct Mailbox {
     url: String,
     messages: Receiver<String>,
+    _listener: Listener,
 }
 
 impl Mailbox {
-    pub async fn open() -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let url = format!("smtp://{}?tls=none", listener.local_addr().expect("an address"));
+    pub fn open() -> Self {
         let (sender, messages) = channel();
-        tokio::spawn(async move {
-            while let Ok((stream, _)) = listener.accept().await {
-                tokio::spawn(receive(stream, sender.clone()));
-            }
-        });
-        Self { url, messages }
+        let listener = Listener::start(move |stream| receive(stream, sender.clone()));
+        let url = format!("smtp://{}?tls=none", listener.address());
+        Self { url, messages, _listener: listener }
     }
 
     pub fn settings(&self) -> [(&str, &str); 4] {

@@ -67,7 +67,7 @@ impl Driver {
         database: TestDatabase,
         is_strict: bool,
     ) -> Outcome<Self> {
-        let (world, mailbox) = (World::new(), Mailbox::open().await);
+        let (world, mailbox) = (World::new(), Mailbox::open());
         let folder = tempfile::tempdir().expect("a folder");
         let log = folder.path().join("log").display().to_string();
         let settings = [&mailbox.settings()[..], &[(backups::LOG, &log)]].concat();

@@ -34,7 +34,7 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
         }
     }
     drop(earlier);
-    let meter = Meter::before(&database).await;
+    let meter = Meter::before(&database);
     let app = TestApp::on(meter.database()).await;
     let events = format!("/cases/{}/care-events", id(&cases[0]));
     let mut found = Vec::new();

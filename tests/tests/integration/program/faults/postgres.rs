@@ -77,7 +77,7 @@ async fn assert_recovers(app: &TestApp, direct: &TestDatabase) {
 
 async fn on_wire() -> (Wire, TestDatabase, TestApp) {
     let database = TestDatabase::postgres();
-    let wire = Wire::to(&database).await;
+    let wire = Wire::to(&database);
     let app = TestApp::on(wire.database()).await;
     create(&app, 0).await.expect(201);
     (wire, database, app)

@@ -5,10 +5,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpStream;
 use tokio::sync::watch;
 
 use crate::databases::TestDatabase;
+use crate::support::Listener;
 
 /// What the network does with connections, old and new.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,26 +26,21 @@ pub enum Weather {
     LosesAnswerToCommitOf(&'static str),
 }
 
-/// A network to a database. It ends with the test's runtime.
+/// A network to a database.
 pub struct Wire {
     weather: Arc<watch::Sender<Weather>>,
     database: TestDatabase,
+    _listener: Listener,
 }
 
 impl Wire {
     /// Starts a network to this database.
-    pub async fn to(database: &TestDatabase) -> Self {
+    pub fn to(database: &TestDatabase) -> Self {
         let server = database.address();
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let address = listener.local_addr().expect("an address");
         let weather = Arc::new(watch::Sender::new(Weather::Fair));
         let forecast = Arc::clone(&weather);
-        tokio::spawn(async move {
-            while let Ok((client, _)) = listener.accept().await {
-                tokio::spawn(carry(client, server, Arc::clone(&forecast)));
-            }
-        });
-        Self { weather, database: database.at(address) }
+        let listener = Listener::start(move |client| carry(client, server, Arc::clone(&forecast)));
+        Self { weather, database: database.at(listener.address()), _listener: listener }
     }
 
     /// The database at the other end.

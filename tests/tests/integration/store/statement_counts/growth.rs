@@ -57,7 +57,7 @@ async fn costs(code: &str, day: &str, size: u64) -> Vec<Cost> {
     earlier.user(code, "sw-1", Role::SocialWorker, &[]).get("/tasks").ok().await;
 
     // Like a server on a new day, this one remembers no due work.
-    let meter = Meter::before(&database).await;
+    let meter = Meter::before(&database);
     let app = TestApp::with(meter.database(), councils.clone(), NOW, &[]).await;
     let client = app.client(code, Role::PanelAdministrator);
     let worker = app.user(code, "sw-1", Role::SocialWorker, &[]);

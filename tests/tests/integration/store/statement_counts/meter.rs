@@ -6,9 +6,10 @@ use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpStream;
 
 use crate::databases::TestDatabase;
+use crate::support::Listener;
 
 /// What the database did for a request.
 #[derive(Debug, Default)]
@@ -21,10 +22,11 @@ pub struct Work {
     pub prepared: usize,
 }
 
-/// A network to a database. It ends with the test's runtime.
+/// A network to a database.
 pub struct Meter {
     database: TestDatabase,
     done: Arc<Mutex<Vec<Statement>>>,
+    _listener: Listener,
 }
 
 #[derive(Default)]
@@ -47,18 +49,11 @@ struct Session {
 }
 
 impl Meter {
-    pub async fn before(database: &TestDatabase) -> Self {
-        let server = database.address();
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
-        let database = database.at(listener.local_addr().expect("an address"));
-        let done = Arc::default();
-        let meter = Self { database, done: Arc::clone(&done) };
-        tokio::spawn(async move {
-            while let Ok((client, _)) = listener.accept().await {
-                tokio::spawn(carry(client, server, Arc::clone(&done)));
-            }
-        });
-        meter
+    pub fn before(database: &TestDatabase) -> Self {
+        let (server, done) = (database.address(), Arc::default());
+        let counted = Arc::clone(&done);
+        let listener = Listener::start(move |client| carry(client, server, Arc::clone(&counted)));
+        Self { database: database.at(listener.address()), done, _listener: listener }
     }
 
     /// The database at the other end.

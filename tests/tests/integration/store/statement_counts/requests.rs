@@ -26,7 +26,7 @@ fn unique() -> String {
 
 impl Council {
     async fn new((code, day): (&'static str, &'static str)) -> Self {
-        let meter = Meter::before(&TestDatabase::postgres()).await;
+        let meter = Meter::before(&TestDatabase::postgres());
         let app = TestApp::on(meter.database()).await;
         let client = app.client(code, Role::PanelAdministrator);
         Self { app, meter, day, client }
