@@ -1,5 +1,6 @@
 //! An import whose worker stops in the middle is finished by another worker, and nothing is lost or duplicated.
 
+use std::path::Path;
 use std::time::{Duration, Instant};
 
 use reqwest::Method;
@@ -7,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::imports::{IMPORTS, assert_adds_up, finished, invented, issues, send};
-use crate::support::{Process, TestApp, wait_closely, wait_until};
+use crate::support::{NOW, Process, TestApp, wait_closely, wait_until};
 use permanence_api::auth::Role;
 
 /// The seconds that a large import can take on a busy machine.
@@ -20,19 +21,26 @@ async fn report(app: &TestApp, import: &Value) -> Vec<Value> {
     lines
 }
 
-/// Sends the files and stops the server as soon as some of the children are stored.
-async fn interrupted(database: &TestDatabase, body: &Value) -> String {
-    let app = TestApp::on(database.clone()).await;
-    let location = send(&app, body).await.expect(202).header("location").to_owned();
-    stop_in_the_middle(app, &location).await;
+/// A server that can crash. One inside the test's process would go on writing for a moment after it was stopped.
+fn start(home: &Path, database: &TestDatabase) -> Process {
+    let settings =
+        [("PERMANENCE__DATABASE__URL", database.url()), ("PERMANENCE__CLOCK__FIXED", NOW)];
+    Process::start(home, &settings)
+}
+
+/// Sends the files, crashes the server in the middle, and returns where the import is.
+async fn interrupted(server: Process, body: &Value) -> String {
+    let sent = server.client("derby", Role::IntegrationClient).post("/imports", body).await;
+    let location = sent.expect(202).header("location").to_owned();
+    crash_in_the_middle(server, &location).await;
     location
 }
 
-/// Stops the server as soon as it has stored more children than it found.
-async fn stop_in_the_middle(app: TestApp, location: &str) {
-    let (token, mut found) = (app.token("derby", Role::HeadOfService), None);
+/// Crashes the server as soon as it has stored more children than it found.
+async fn crash_in_the_middle(server: Process, location: &str) {
+    let (client, mut found) = (server.client("derby", Role::HeadOfService), None);
     wait_closely(PATIENCE, async || {
-        let import = app.get(location).token(&token).ok().await;
+        let import = client.get(location).ok().await;
         assert_eq!(
             import["result"],
             json!(null),
@@ -42,7 +50,8 @@ async fn stop_in_the_middle(app: TestApp, location: &str) {
         let is_in_the_middle = done > *found.get_or_insert(done) && import["stage"] == "writing";
         is_in_the_middle.then_some(()).ok_or_else(|| import.to_string())
     })
-    .await
+    .await;
+    server.kill();
 }
 
 /// A worker is considered stopped if it has not updated the import for a minute.
@@ -54,7 +63,8 @@ async fn leave_behind(database: &TestDatabase) {
 
 async fn promise(database: TestDatabase, whole: TestDatabase) {
     let body = json!({ "kind": "ssda903", "files": invented(1_500).0 });
-    let location = interrupted(&database, &body).await;
+    let home = tempfile::tempdir().expect("a folder");
+    let location = interrupted(start(home.path(), &database), &body).await;
     leave_behind(&database).await;
     let app = TestApp::on(database).await;
     let done = finished(&app, &location).await;
@@ -83,11 +93,10 @@ async fn postgres() {
 async fn an_import_that_ended_the_server_twice_is_not_started_again() {
     let database = TestDatabase::sqlite();
     let body = json!({ "kind": "ssda903", "files": invented(1_500).0 });
-    let app = TestApp::on(database.clone()).await;
-    let location = send(&app, &body).await.expect(202).header("location").to_owned();
-    stop_in_the_middle(app, &location).await;
+    let home = tempfile::tempdir().expect("a folder");
+    let location = interrupted(start(home.path(), &database), &body).await;
     leave_behind(&database).await;
-    stop_in_the_middle(TestApp::on(database.clone()).await, &location).await;
+    crash_in_the_middle(start(home.path(), &database), &location).await;
     leave_behind(&database).await;
 
     let app = TestApp::on(database).await;
