@@ -82,6 +82,9 @@ impl Gathered {
         self.edit(&texts, |_, leaf| {
             !matches!(leaf.about, About::Other(_)) && is_searched(leaf.path, leaf.text)
         });
+        // An idempotency key can have the text although its response does not.
+        let in_key: Vec<bool> = self.responses.iter().map(|it| has(&it.key, text)).collect();
+        self.mark(|it| matches!(it.place, Place::Response(at) if in_key.get(at) == Some(&true)));
         Ok(texts)
     }
 

@@ -86,15 +86,16 @@ on_both_databases!(
         };
         add("first", "Barnaby Crumb came.").created().await;
         add("Crumb", "Barnaby Crumb left.").created().await;
+        add("visit-of-Crumb", "Somebody came.").created().await;
         let wrong = add("second", "It is about Ottoline.").created().await;
-        let kept = add("third", "Nobody came.").created().await;
+        let untouched = add("third", "Nobody came.").created().await;
         server.redact(&of_text(&case, "Crumb")).await;
         let whole = json!({ "caseId": case, "scope": "record", "recordId": wrong["id"], "reason": "entered_in_error" });
         server.redact(&whole).await;
 
         add("first", "Barnaby Crumb came.").await.problem(422, "key_reused");
         add("second", "It is about Ottoline.").await.problem(422, "key_reused");
-        assert_eq!(add("third", "Nobody came.").created().await, kept);
+        assert_eq!(add("third", "Nobody came.").created().await, untouched);
         let left = stored(database).await;
         assert!(!left.contains("crumb") && !left.contains("ottoline"));
     }
