@@ -68,26 +68,28 @@ where
 }
 
 /// Reads the whole body, if it has one of these media types and is within the size limit.
-pub(crate) async fn bytes(
-    request: &HttpRequest,
+pub(crate) fn bytes<'a>(
+    request: &'a HttpRequest,
     payload: Payload,
-    media_types: &[&str],
-) -> Result<Bytes, Problem> {
-    let limit = request.app_data::<BodyLimit>().copied().unwrap_or_default().0;
-    let mut incoming = Incoming::accept(request, payload, media_types, limit, BODY_TIMEOUT)?;
-    // A buffer that grows needs up to three times its content.
-    let mut body = BytesMut::with_capacity(announced(request).unwrap_or(0));
-    while let Some(chunk) = incoming.chunk().await? {
-        body.extend_from_slice(&chunk);
-    }
-    let mut body = body.freeze();
-    request.extensions_mut().insert(BodyDigest(Sha256::digest(&body).into()));
-    // Windows PowerShell begins a file with a byte order mark.
-    if body.starts_with("\u{feff}".as_bytes()) {
-        body = body.slice(3..);
-    }
-    request.extensions_mut().insert(SentBody(body.clone()));
-    Ok(body)
+    media_types: &'a [&'a str],
+) -> LocalBoxFuture<'a, Result<Bytes, Problem>> {
+    Box::pin(async move {
+        let limit = request.app_data::<BodyLimit>().copied().unwrap_or_default().0;
+        let mut incoming = Incoming::accept(request, payload, media_types, limit, BODY_TIMEOUT)?;
+        // A buffer that grows needs up to three times its content.
+        let mut body = BytesMut::with_capacity(announced(request).unwrap_or(0));
+        while let Some(chunk) = incoming.chunk().await? {
+            body.extend_from_slice(&chunk);
+        }
+        let mut body = body.freeze();
+        request.extensions_mut().insert(BodyDigest(Sha256::digest(&body).into()));
+        // Windows PowerShell begins a file with a byte order mark.
+        if body.starts_with("\u{feff}".as_bytes()) {
+            body = body.slice(3..);
+        }
+        request.extensions_mut().insert(SentBody(body.clone()));
+        Ok(body)
+    })
 }
 
 /// A body that is still being received.

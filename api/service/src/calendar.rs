@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::{Months, NaiveDate};
+use futures_util::future::LocalBoxFuture;
 use itertools::Itertools as _;
 use permanence_core::calendar::{Pattern, Period};
 use permanence_core::contract::fact;
@@ -36,34 +37,37 @@ struct Built {
 
 impl Calendar {
     /// Reads it, if a rule of these capabilities looks for sittings.
-    pub async fn of(
-        context: &CouncilContext,
-        policy: &Policy,
-        capabilities: &[Capability],
+    pub fn of<'a>(
+        context: &'a CouncilContext,
+        policy: &'a Policy,
+        capabilities: &'a [Capability],
         as_of: NaiveDate,
-    ) -> Result<Self, ServiceError> {
-        // Questions on sittings and reports bring the dates that they are about.
-        let is_told = |it: &Capability| matches!(it, Capability::Sittings | Capability::Reports);
-        if capabilities.iter().any(is_told)
-            || !capabilities.iter().any(|it| policy.reads_sittings(*it))
-        {
-            return Ok(Self::default());
-        }
-        // The version is read first, so a change in between only causes another reading.
-        let version = context.read(calendar_version).await?;
-        let kept = context.services.kept.of::<Lock<Option<Built>>>(&context.caller.council);
-        let panels = &policy.rulebook.panels;
-        if let Some(built) = &*kept.lock().await
-            && (&built.version, built.as_of, &built.panels) == (&version, as_of, panels)
-        {
-            return Ok(built.calendar.clone());
-        }
-        let calendar = Self::read(context, panels, as_of).await?;
-        if as_of == context.services.today() {
-            let (panels, calendar) = (panels.clone(), calendar.clone());
-            *kept.lock().await = Some(Built { version, as_of, panels, calendar });
-        }
-        Ok(calendar)
+    ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
+        Box::pin(async move {
+            // Questions on sittings and reports bring the dates that they are about.
+            let is_told =
+                |it: &Capability| matches!(it, Capability::Sittings | Capability::Reports);
+            if capabilities.iter().any(is_told)
+                || !capabilities.iter().any(|it| policy.reads_sittings(*it))
+            {
+                return Ok(Self::default());
+            }
+            // The version is read first, so a change in between only causes another reading.
+            let version = context.read(calendar_version).await?;
+            let kept = context.services.kept.of::<Lock<Option<Built>>>(&context.caller.council);
+            let panels = &policy.rulebook.panels;
+            if let Some(built) = &*kept.lock().await
+                && (&built.version, built.as_of, &built.panels) == (&version, as_of, panels)
+            {
+                return Ok(built.calendar.clone());
+            }
+            let calendar = Self::read(context, panels, as_of).await?;
+            if as_of == context.services.today() {
+                let (panels, calendar) = (panels.clone(), calendar.clone());
+                *kept.lock().await = Some(Built { version, as_of, panels, calendar });
+            }
+            Ok(calendar)
+        })
     }
 
     async fn read(

@@ -232,11 +232,7 @@ impl Store {
         E: From<StoreError> + Send + 'static,
         F: AsyncFnOnce(&mut Tx) -> Result<T, E> + Clone + Send + 'static,
     {
-        let outcome = match &self.backend {
-            Backend::Pg(pool) => pool.write(Box::new(move || Box::new(work.clone()))).boxed_local(),
-            Backend::Sqlite(pool) => pool.write(Box::new(work), Size::Small).boxed_local(),
-        };
-        outcome.map(typed)
+        self.backend.write(Box::new(move || Box::new(work.clone()))).map(typed)
     }
 
     /// Like [`Store::write`] without a repetition after a conflict, for batches that are too large to copy.
@@ -268,6 +264,13 @@ impl Backend {
         match self {
             Self::Pg(pool) => Box::pin(pool.read(work)),
             Self::Sqlite(pool) => Box::pin(pool.list(work)),
+        }
+    }
+
+    fn write(&self, copy: Box<dyn Fn() -> Movable<Tx>>) -> LocalBoxFuture<'_, Outcome> {
+        match self {
+            Self::Pg(pool) => Box::pin(pool.write(copy)),
+            Self::Sqlite(pool) => Box::pin(pool.write(copy(), Size::Small)),
         }
     }
 

@@ -55,7 +55,7 @@ pub(crate) async fn child_as_stored(
     scope: &CaseScope,
     id: CaseId,
 ) -> Result<Option<Child>, StoreError> {
-    let mut records = match Box::pin(child_records(conn, council, &[id], Some(id))).await {
+    let mut records = match child_records(conn, council, &[id], Some(id)).await {
         Ok(records) => records,
         Err(fault @ (StoreError::Busy(_) | StoreError::Unavailable(_))) => return Err(fault),
         // A damaged record must not tell that a hidden case exists.
@@ -117,7 +117,7 @@ pub async fn children_as_stored(
     cases: Vec<Case>,
 ) -> Result<Vec<Child>, StoreError> {
     let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
-    Ok(with_records(cases, Box::pin(child_records(conn, council, &ids, None)).await?))
+    Ok(with_records(cases, child_records(conn, council, &ids, None).await?))
 }
 
 fn with_records(cases: Vec<Case>, records: ChildRecords) -> Vec<Child> {

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use diesel::pg::Pg;
 use diesel::prelude::*;
+use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 use permanence_core::care::Coverage;
 use permanence_core::contract::record::Record;
@@ -48,15 +49,16 @@ pub(crate) struct ChildRecords {
 }
 
 /// Also reads the case `with_case`, if there is one. The caller checks that the cases are within the scope.
-pub(crate) async fn child_records(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: &[CaseId],
+pub(crate) fn child_records<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    cases: &'a [CaseId],
     with_case: Option<CaseId>,
-) -> Result<ChildRecords, StoreError> {
-    let (mut all, mut found) = (ChildRecords::default(), Found::default());
-    for chunk in cases.chunks(CASES) {
-        macro_rules! rows {
+) -> BoxFuture<'a, Result<ChildRecords, StoreError>> {
+    Box::pin(async move {
+        let (mut all, mut found) = (ChildRecords::default(), Found::default());
+        for chunk in cases.chunks(CASES) {
+            macro_rules! rows {
             ($row:ident in $table:ident by $($order:ident),+) => {
                 rows!($row in $table by $($order),+; $table::table)
             };
@@ -68,46 +70,47 @@ pub(crate) async fn child_records(
                     .select(<$row as Selectable<Pg>>::construct_selection())
             };
         }
-        let of_booking =
-            sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
-        let with_sittings = bookings::table.inner_join(sittings::table.on(of_booking));
-        load_together! { conn, among chunk;
-            case: CaseRow = cases::table.filter(cases::council.eq(council.as_str()))
-                .filter(cases::id.nullable().eq(with_case))
-                .select(<CaseRow as Selectable<Pg>>::construct_selection());
-            events: CareEvent = rows!(CareEvent in care_events by id);
-            said: CaseFact = rows!(CaseFact in case_facts by name)
-                .filter(case_facts::withdrawn_on.is_null());
-            listed: ListedFacts = rows!(ListedFacts in source_facts by source, list);
-            forms: Form = rows!(Form in form_submissions by id);
-            booked: Booking = rows!(Booking in bookings by id; with_sittings);
-            decided: Decision = rows!(Decision in decisions by id)
-                .filter(decisions::withdrawn_on.is_null());
-            papers: Paper = rows!(Paper in paperwork by id).filter(paperwork::withdrawn_on.is_null());
-            advice: Advice = rows!(Advice in legal_advice by id);
-            tasks: FollowUp = rows!(FollowUp in follow_ups by id)
-                .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()));
-            entries: TrackerEntry = rows!(TrackerEntry in tracker_entries by id);
-            reports: Report = rows!(Report in exception_reports by id);
-            syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));
-            imported: CoverageRow = last_coverage!(council.as_str());
+            let of_booking =
+                sittings::council.eq(bookings::council).and(sittings::id.eq(bookings::sitting_id));
+            let with_sittings = bookings::table.inner_join(sittings::table.on(of_booking));
+            load_together! { conn, among chunk;
+                case: CaseRow = cases::table.filter(cases::council.eq(council.as_str()))
+                    .filter(cases::id.nullable().eq(with_case))
+                    .select(<CaseRow as Selectable<Pg>>::construct_selection());
+                events: CareEvent = rows!(CareEvent in care_events by id);
+                said: CaseFact = rows!(CaseFact in case_facts by name)
+                    .filter(case_facts::withdrawn_on.is_null());
+                listed: ListedFacts = rows!(ListedFacts in source_facts by source, list);
+                forms: Form = rows!(Form in form_submissions by id);
+                booked: Booking = rows!(Booking in bookings by id; with_sittings);
+                decided: Decision = rows!(Decision in decisions by id)
+                    .filter(decisions::withdrawn_on.is_null());
+                papers: Paper = rows!(Paper in paperwork by id).filter(paperwork::withdrawn_on.is_null());
+                advice: Advice = rows!(Advice in legal_advice by id);
+                tasks: FollowUp = rows!(FollowUp in follow_ups by id)
+                    .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()));
+                entries: TrackerEntry = rows!(TrackerEntry in tracker_entries by id);
+                reports: Report = rows!(Report in exception_reports by id);
+                syncs: SyncRow = sync_rows(council.as_str()).filter(among!(external_refs::record_id, chunk));
+                imported: CoverageRow = last_coverage!(council.as_str());
+            }
+            all.case = CaseRow::records(case).pop();
+            all.events.extend(events);
+            all.said.extend(said);
+            all.listed.extend(listed);
+            all.syncs.extend(syncs);
+            all.coverage = coverage_in(imported)?;
+            found.forms(forms);
+            found.bookings(booked)?;
+            found.decisions(with_details(conn, council, decided).await?)?;
+            found.papers(papers);
+            found.advice(advice);
+            found.follow_ups(tasks);
+            found.tracker_entries(entries);
+            found.reports(reports);
         }
-        all.case = CaseRow::records(case).pop();
-        all.events.extend(events);
-        all.said.extend(said);
-        all.listed.extend(listed);
-        all.syncs.extend(syncs);
-        all.coverage = coverage_in(imported)?;
-        found.forms(forms);
-        found.bookings(booked)?;
-        found.decisions(with_details(conn, council, decided).await?)?;
-        found.papers(papers);
-        found.advice(advice);
-        found.follow_ups(tasks);
-        found.tracker_entries(entries);
-        found.reports(reports);
-    }
-    Ok(ChildRecords { stated: found.with_open_actions(), ..all })
+        Ok(ChildRecords { stated: found.with_open_actions(), ..all })
+    })
 }
 
 /// Lists the entries, feedback and moves of all trackers of a council.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::future::LocalBoxFuture;
 use permanence_service::{Caller, ServiceError, Unit};
 use permanence_store::ids::{CaseAccessId, HoldId};
 
@@ -131,53 +132,60 @@ impl Change {
     }
 
     /// A record keeps its id. If a merge was lost, the other case gets a copy.
-    pub async fn apply(mut self, unit: &mut Unit<'_>) -> Result<(), ServiceError> {
-        let (case_id, now) = (self.stored.case_id(), unit.now);
-        let why = || Some(REASON.to_owned());
-        for hold in self.stored.holds {
-            if self.holds.remove(&hold.id).is_none() {
-                let released_by = Some(unit.caller.actor.id.clone());
-                unit.update(Hold { released_by, released_at: Some(now), ..hold }, why()).await?;
+    pub fn apply<'a>(
+        mut self,
+        unit: &'a mut Unit<'_>,
+    ) -> LocalBoxFuture<'a, Result<(), ServiceError>> {
+        Box::pin(async move {
+            let (case_id, now) = (self.stored.case_id(), unit.now);
+            let why = || Some(REASON.to_owned());
+            for hold in self.stored.holds {
+                if self.holds.remove(&hold.id).is_none() {
+                    let released_by = Some(unit.caller.actor.id.clone());
+                    unit.update(Hold { released_by, released_at: Some(now), ..hold }, why())
+                        .await?;
+                }
             }
-        }
-        for mut hold in self.holds.into_values() {
-            if !self.stored.protects.contains(&hold.case_id)
-                || hold_get(unit.tx, unit.council, hold.id).await?.is_some()
-            {
-                (hold.id, hold.case_id) = (HoldId::generate(), case_id);
+            for mut hold in self.holds.into_values() {
+                if !self.stored.protects.contains(&hold.case_id)
+                    || hold_get(unit.tx, unit.council, hold.id).await?.is_some()
+                {
+                    (hold.id, hold.case_id) = (HoldId::generate(), case_id);
+                }
+                unit.create(&Hold { reason: REASON.to_owned(), version: 1, ..hold }, None).await?;
             }
-            unit.create(&Hold { reason: REASON.to_owned(), version: 1, ..hold }, None).await?;
-        }
-        let Some(case_id) = case_id else { return Ok(()) };
-        for access in self.stored.access {
-            let has_ended = self.access.remove(&access.id).is_none_or(|it| it.revoked_at.is_some());
-            if has_ended && access.revoked_at.is_none() {
-                unit.update(CaseAccess { revoked_at: Some(now), ..access }, why()).await?;
+            let Some(case_id) = case_id else { return Ok(()) };
+            for access in self.stored.access {
+                let has_ended =
+                    self.access.remove(&access.id).is_none_or(|it| it.revoked_at.is_some());
+                if has_ended && access.revoked_at.is_none() {
+                    unit.update(CaseAccess { revoked_at: Some(now), ..access }, why()).await?;
+                }
             }
-        }
-        for mut access in self.access.into_values() {
-            if access.case_id != case_id
-                || case_access_get(unit.tx, unit.council, access.id).await?.is_some()
-            {
-                (access.id, access.case_id) = (CaseAccessId::generate(), case_id);
+            for mut access in self.access.into_values() {
+                if access.case_id != case_id
+                    || case_access_get(unit.tx, unit.council, access.id).await?.is_some()
+                {
+                    (access.id, access.case_id) = (CaseAccessId::generate(), case_id);
+                }
+                let access = CaseAccess { reason: REASON.to_owned(), version: 1, ..access };
+                unit.create(&access, None).await?;
             }
-            let access = CaseAccess { reason: REASON.to_owned(), version: 1, ..access };
-            unit.create(&access, None).await?;
-        }
-        for person in self.replaced {
-            let reason = "A restore brought back a post that had ended.".to_owned();
-            let new = NewAccess { person, reason, until_at: None, excluded: false };
-            let revoked = CaseAccess { revoked_at: Some(now), ..granted(unit, case_id, new) };
-            unit.create(&revoked, None).await?;
-        }
-        if self.restricted != self.stored.restricted {
-            // Followers learn of a restriction by this operation.
-            let caller = Caller { operation: RESTRICT, ..unit.caller.clone() };
-            let case = case_of(unit.tx, &caller, case_id).await?;
-            let case = Case { restricted: self.restricted, ..case };
-            Unit::new(unit.tx, &caller, now).update(case, why()).await?;
-        }
-        Ok(())
+            for person in self.replaced {
+                let reason = "A restore brought back a post that had ended.".to_owned();
+                let new = NewAccess { person, reason, until_at: None, excluded: false };
+                let revoked = CaseAccess { revoked_at: Some(now), ..granted(unit, case_id, new) };
+                unit.create(&revoked, None).await?;
+            }
+            if self.restricted != self.stored.restricted {
+                // Followers learn of a restriction by this operation.
+                let caller = Caller { operation: RESTRICT, ..unit.caller.clone() };
+                let case = case_of(unit.tx, &caller, case_id).await?;
+                let case = Case { restricted: self.restricted, ..case };
+                Unit::new(unit.tx, &caller, now).update(case, why()).await?;
+            }
+            Ok(())
+        })
     }
 }
 

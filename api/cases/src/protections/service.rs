@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
 use permanence_service::Services;
 use permanence_service::case_people::other_staff;
@@ -48,39 +49,41 @@ pub async fn keep(services: &Services, council: &CouncilCode) -> Result<(), Stor
 }
 
 /// The lines that follow these. They have no reasons, because no redaction could reach a text in the log.
-pub async fn newer_than(
-    store: &Store,
-    council: &CouncilCode,
+pub fn newer_than<'a>(
+    store: &'a Store,
+    council: &'a CouncilCode,
     mut known: Vec<Protections>,
-) -> Result<Vec<Protections>, StoreError> {
-    let council = council.clone();
-    let read = async move |conn: &mut Conn| {
-        let positions = protection_positions(conn, &council).await?;
-        // A line that this database lacks must not hide its own changes.
-        known.retain(|line| {
-            line.protects.iter().any(|of| positions.get(of) == Some(&line.position))
-        });
-        let (known, mut lines) = (latest(&known), BTreeMap::new());
-        for (of, position) in &positions {
-            if known.get(of).is_none_or(|line| line.position < *position)
-                && let Some(mut line) = stored(conn, &council, &positions, *of).await?
-            {
-                line.holds.iter_mut().for_each(|hold| hold.reason.clear());
-                line.access.iter_mut().for_each(|access| access.reason.clear());
-                line.named.retain(|_| line.restricted);
-                if let Some(id) = line.case_id().filter(|_| !line.is_empty())
-                    && let Some(case) = case_get(conn, &council, &CaseScope::all(), id).await?
+) -> LocalBoxFuture<'a, Result<Vec<Protections>, StoreError>> {
+    Box::pin(async move {
+        let council = council.clone();
+        let read = async move |conn: &mut Conn| {
+            let positions = protection_positions(conn, &council).await?;
+            // A line that this database lacks must not hide its own changes.
+            known.retain(|line| {
+                line.protects.iter().any(|of| positions.get(of) == Some(&line.position))
+            });
+            let (known, mut lines) = (latest(&known), BTreeMap::new());
+            for (of, position) in &positions {
+                if known.get(of).is_none_or(|line| line.position < *position)
+                    && let Some(mut line) = stored(conn, &council, &positions, *of).await?
                 {
-                    line.digests = digests_of(&key(conn, &council).await?, &case)?;
+                    line.holds.iter_mut().for_each(|hold| hold.reason.clear());
+                    line.access.iter_mut().for_each(|access| access.reason.clear());
+                    line.named.retain(|_| line.restricted);
+                    if let Some(id) = line.case_id().filter(|_| !line.is_empty())
+                        && let Some(case) = case_get(conn, &council, &CaseScope::all(), id).await?
+                    {
+                        line.digests = digests_of(&key(conn, &council).await?, &case)?;
+                    }
+                    (line.changed_at, line.changed_by) =
+                        author(conn, &council, line.position).await?.unzip();
+                    lines.insert(line.position, line);
                 }
-                (line.changed_at, line.changed_by) =
-                    author(conn, &council, line.position).await?.unzip();
-                lines.insert(line.position, line);
             }
-        }
-        Ok(lines.into_values().collect())
-    };
-    store.list(read).await
+            Ok(lines.into_values().collect())
+        };
+        store.list(read).await
+    })
 }
 
 /// The protections that apply now; `None` if the case does not exist.

@@ -1,10 +1,10 @@
 //! Identifies the caller of a request by its `Authorization` header.
 
-use std::future::Future;
 use std::sync::Arc;
 
 use actix_web::http::header::AUTHORIZATION;
 use actix_web::{HttpMessage, HttpRequest};
+use futures_util::future::LocalBoxFuture;
 
 use super::Principal;
 use crate::app::State;
@@ -13,7 +13,7 @@ use crate::problem::{Problem, ProblemCode};
 /// Authenticates the caller by the bearer token, and stores the result with the request.
 pub(super) fn authenticate(
     request: &HttpRequest,
-) -> impl Future<Output = Result<Arc<Principal>, Problem>> + use<> {
+) -> LocalBoxFuture<'static, Result<Arc<Principal>, Problem>> {
     let state = request.app_data::<State>().cloned();
     let mut given = request.headers().get_all(AUTHORIZATION);
     let token = match (given.next(), given.next()) {
@@ -21,7 +21,7 @@ pub(super) fn authenticate(
         _ => None,
     };
     let request = request.clone();
-    async move {
+    Box::pin(async move {
         let state = state.ok_or_else(|| Problem::internal("the application state is missing"))?;
         let token = token.ok_or_else(|| {
             Problem::new(
@@ -35,7 +35,7 @@ pub(super) fn authenticate(
         }
         request.extensions_mut().insert(principal.clone());
         Ok(principal)
-    }
+    })
 }
 
 fn bearer(value: &str) -> Option<&str> {

@@ -18,6 +18,7 @@ pub(crate) mod store;
 mod syncs;
 
 use chrono::NaiveDate;
+use futures_util::future::LocalBoxFuture;
 use permanence_core::Code;
 use permanence_service::access::chairs::Chairing;
 use permanence_service::{CouncilContext, ServiceError};
@@ -69,50 +70,52 @@ pub struct Done {
     pub overdue: usize,
 }
 
-pub async fn catch_up(
-    context: &CouncilContext,
-    about: About<'_>,
+pub fn catch_up<'a>(
+    context: &'a CouncilContext,
+    about: About<'a>,
     extent: Extent,
-) -> Result<Done, ServiceError> {
-    let as_of = match extent {
-        Extent::AllAsOf(day) => day,
-        Extent::Status | Extent::All => context.services.today(),
-    };
-    let (case_id, sitting_id) = match about {
-        About::Council if extent == Extent::Status => return status::update(context).await,
-        About::Council => (None, None),
-        About::Case(id) => (Some(id), None),
-        About::Sitting(id) => (None, Some(id)),
-        About::Bookings(filter) => (filter.case_id, filter.sitting_id),
-        About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
-    };
-    let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
-    closed::defer_all(context, &filter).await?;
-    let mut done = bookings::settle(context, (&filter, None), as_of, extent).await?;
-    // A child's completed follow-ups are among their facts.
-    if extent != Extent::Status || matches!(about, About::Case(_)) {
-        children::update_tasks(context, case_id.map(|id| vec![id])).await?;
-    }
-    if extent != Extent::Status {
-        if case_id.is_none() {
-            minutes::update_tasks(context, sitting_id).await?;
-        }
-        let filter = match about {
-            About::FollowUps(filter) => filter.clone(),
-            _ => FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() },
+) -> LocalBoxFuture<'a, Result<Done, ServiceError>> {
+    Box::pin(async move {
+        let as_of = match extent {
+            Extent::AllAsOf(day) => day,
+            Extent::Status | Extent::All => context.services.today(),
         };
-        let of_council = case_id.is_none()
-            && sitting_id.is_none()
-            && filter.booking_id.is_none()
-            && filter.decision_id.is_none();
-        if of_council && (context.caller.scope.all || Chairing::request_has(None)) {
-            crate::duties::actions::settle(context, as_of).await?;
-            Box::pin(syncs::settle(context)).await?;
-            Box::pin(chairs::settle(context)).await?;
+        let (case_id, sitting_id) = match about {
+            About::Council if extent == Extent::Status => return status::update(context).await,
+            About::Council => (None, None),
+            About::Case(id) => (Some(id), None),
+            About::Sitting(id) => (None, Some(id)),
+            About::Bookings(filter) => (filter.case_id, filter.sitting_id),
+            About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
+        };
+        let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
+        closed::defer_all(context, &filter).await?;
+        let mut done = bookings::settle(context, (&filter, None), as_of, extent).await?;
+        // A child's completed follow-ups are among their facts.
+        if extent != Extent::Status || matches!(about, About::Case(_)) {
+            children::update_tasks(context, case_id.map(|id| vec![id])).await?;
         }
-        done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
-    }
-    Ok(done)
+        if extent != Extent::Status {
+            if case_id.is_none() {
+                minutes::update_tasks(context, sitting_id).await?;
+            }
+            let filter = match about {
+                About::FollowUps(filter) => filter.clone(),
+                _ => FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() },
+            };
+            let of_council = case_id.is_none()
+                && sitting_id.is_none()
+                && filter.booking_id.is_none()
+                && filter.decision_id.is_none();
+            if of_council && (context.caller.scope.all || Chairing::request_has(None)) {
+                crate::duties::actions::settle(context, as_of).await?;
+                Box::pin(syncs::settle(context)).await?;
+                Box::pin(chairs::settle(context)).await?;
+            }
+            done.overdue = overdue::notify(context, (&filter, None), as_of).await?;
+        }
+        Ok(done)
+    })
 }
 
 /// Does the due work that a list of tasks within these scopes can show, so that a social worker does not wait for the whole council.
@@ -153,7 +156,7 @@ fn is_among(only: Only<'_>, case: Option<CaseId>) -> bool {
 pub async fn follow_change(context: &CouncilContext, about: About<'_>) {
     let done = match about {
         About::Sitting(id) => Box::pin(minutes::update_tasks(context, Some(id))).await,
-        _ => Box::pin(catch_up(context, about, Extent::Status)).await.map(drop),
+        _ => catch_up(context, about, Extent::Status).await.map(drop),
     };
     if let Err(fault) = done {
         let error = &fault as &dyn std::error::Error;

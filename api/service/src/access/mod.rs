@@ -14,6 +14,7 @@ pub mod store_readers;
 
 use std::sync::Arc;
 
+use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{AnyId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
@@ -59,78 +60,85 @@ pub struct Limits {
 impl Limits {
     /// Reads them for an operation that needs this permission. `about` is the record in its path. `list` is the caller's, if the request
     /// has read it already.
-    pub async fn of(
-        services: &Services,
-        council: &CouncilCode,
-        principal: &Principal,
+    pub fn of<'a>(
+        services: &'a Services,
+        council: &'a CouncilCode,
+        principal: &'a Principal,
         right: Right,
         about: Option<AnyId>,
         list: Option<AccessList>,
-    ) -> Result<Self, ServiceError> {
-        let own = Self {
-            chairing: chairing(services, council, principal, right).await?,
-            ..Self::default()
-        };
-        if !right.is_about_children() && right != Right::AccessManage {
-            return Ok(own);
-        }
-        let (now, person, as_of) = (services.now(), &principal.subject, services.access_as_of());
-        // A claim adds nothing to a permission that another role gives for the whole council.
-        let narrow =
-            Right::ALL.iter().map(|right| own.reach(principal, *right)).filter(|it| !it.council);
-        let (posts, seats) =
-            (narrow.clone().any(|it| it.own), narrow.clone().any(|it| it.sittings));
-        let read = async |conn: &mut Conn| {
-            let post = principal.reach(Right::ImportsWrite).is_none();
-            let changing = Ways { post, emergency: !as_of.is_strict, reading: false };
-            let ways =
-                if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
-            let list = match list {
-                Some(list) => list,
-                None => access_list_of(conn, council, person, as_of.today).await?,
+    ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
+        Box::pin(async move {
+            let own = Self {
+                chairing: chairing(services, council, principal, right).await?,
+                ..Self::default()
             };
-            let Withheld { hidden, sealed, has_left, read_only, lent } =
-                withheld_by(conn, council, (person, &list), now, [ways, changing]).await?;
-            // A system is not a person, even if a person's record has its id.
-            let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
-            if right == Right::AccessManage {
-                let hidden = excluded_case_ids(conn, council, person, now).await?;
-                return Ok(Self { hidden, has_left, ..Self::default() });
+            if !right.is_about_children() && right != Right::AccessManage {
+                return Ok(own);
             }
-            let mut limits = Self {
-                omitted: hidden.clone(),
-                hidden,
-                has_left,
-                sealed,
-                read_only,
-                lent,
-                list: Some(list),
-                ..own.clone()
-            };
-            if posts || seats {
-                let sitting_id = match about.filter(|_| seats) {
-                    Some(id) => sitting_of_record(conn, council, id).await?,
-                    None => None,
+            let (now, person, as_of) =
+                (services.now(), &principal.subject, services.access_as_of());
+            // A claim adds nothing to a permission that another role gives for the whole council.
+            let narrow = Right::ALL
+                .iter()
+                .map(|right| own.reach(principal, *right))
+                .filter(|it| !it.council);
+            let (posts, seats) =
+                (narrow.clone().any(|it| it.own), narrow.clone().any(|it| it.sittings));
+            let read = async |conn: &mut Conn| {
+                let post = principal.reach(Right::ImportsWrite).is_none();
+                let changing = Ways { post, emergency: !as_of.is_strict, reading: false };
+                let ways =
+                    if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
+                let list = match list {
+                    Some(list) => list,
+                    None => access_list_of(conn, council, person, as_of.today).await?,
                 };
-                let wanted = OfPerson { person, posts, seats, sitting_id };
-                limits.claims = Box::pin(claims_of_person(conn, council, wanted, as_of)).await?;
-                let there = limits
-                    .claims
-                    .iter()
-                    .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
-                let there =
-                    Box::pin(still_heard(conn, council, there.cloned().collect(), as_of)).await?;
-                (limits.heard, limits.sitting_id) =
-                    (there.iter().map(|it| it.case_id).collect(), sitting_id);
-                limits.claims.retain(|it| it.holds_on(as_of.today));
-            }
-            let scope = limits.scope(principal, limits.reach(principal, right), right);
-            if !scope.all {
-                limits.narrow(conn, council, scope).await?;
-            }
-            Ok(limits)
-        };
-        services.store.read(read).await
+                let Withheld { hidden, sealed, has_left, read_only, lent } =
+                    withheld_by(conn, council, (person, &list), now, [ways, changing]).await?;
+                // A system is not a person, even if a person's record has its id.
+                let has_left = has_left && !principal.roles.contains(&Role::IntegrationClient);
+                if right == Right::AccessManage {
+                    let hidden = excluded_case_ids(conn, council, person, now).await?;
+                    return Ok(Self { hidden, has_left, ..Self::default() });
+                }
+                let mut limits = Self {
+                    omitted: hidden.clone(),
+                    hidden,
+                    has_left,
+                    sealed,
+                    read_only,
+                    lent,
+                    list: Some(list),
+                    ..own.clone()
+                };
+                if posts || seats {
+                    let sitting_id = match about.filter(|_| seats) {
+                        Some(id) => sitting_of_record(conn, council, id).await?,
+                        None => None,
+                    };
+                    let wanted = OfPerson { person, posts, seats, sitting_id };
+                    limits.claims =
+                        Box::pin(claims_of_person(conn, council, wanted, as_of)).await?;
+                    let there = limits
+                        .claims
+                        .iter()
+                        .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
+                    let there =
+                        Box::pin(still_heard(conn, council, there.cloned().collect(), as_of))
+                            .await?;
+                    (limits.heard, limits.sitting_id) =
+                        (there.iter().map(|it| it.case_id).collect(), sitting_id);
+                    limits.claims.retain(|it| it.holds_on(as_of.today));
+                }
+                let scope = limits.scope(principal, limits.reach(principal, right), right);
+                if !scope.all {
+                    limits.narrow(conn, council, scope).await?;
+                }
+                Ok(limits)
+            };
+            services.store.read(read).await
+        })
     }
 
     /// What the caller's roles cover for a permission.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use chrono::{DateTime, Utc};
+use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::CaseId;
@@ -168,33 +169,35 @@ pub async fn withheld(
 }
 
 /// `ways` count for this request, and `changing` for one that changes records.
-pub(super) async fn withheld_by(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    (person, AccessList(rows)): (&str, &AccessList),
+pub(super) fn withheld_by<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    (person, AccessList(rows)): (&'a str, &'a AccessList),
     now: DateTime<Utc>,
     [ways, changing]: [Ways; 2],
-) -> Result<Withheld, StoreError> {
-    let mut hidden: BTreeSet<CaseId> = rows.iter().filter_map(|(id, _)| *id).collect();
-    let naming =
-        distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
-    let has_left = rows.iter().any(|(id, _)| id.is_none());
-    let (mut sealed, mut read_only, mut lent) = (Vec::new(), Vec::new(), Vec::new());
-    for (id, guard) in guards(conn, council, &naming, now).await? {
-        lent.extend(guard.loan(person).map(|it| (id, it)));
-        match guard.access(person, ways) {
-            Access::Hidden => _ = hidden.insert(id),
-            Access::Without(records) => sealed.push(records.clone()),
-            Access::Whole => {
-                hidden.remove(&id);
-                read_only.extend((!guard.admits(person, changing)).then_some(id));
+) -> BoxFuture<'a, Result<Withheld, StoreError>> {
+    Box::pin(async move {
+        let mut hidden: BTreeSet<CaseId> = rows.iter().filter_map(|(id, _)| *id).collect();
+        let naming =
+            distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
+        let has_left = rows.iter().any(|(id, _)| id.is_none());
+        let (mut sealed, mut read_only, mut lent) = (Vec::new(), Vec::new(), Vec::new());
+        for (id, guard) in guards(conn, council, &naming, now).await? {
+            lent.extend(guard.loan(person).map(|it| (id, it)));
+            match guard.access(person, ways) {
+                Access::Hidden => _ = hidden.insert(id),
+                Access::Without(records) => sealed.push(records.clone()),
+                Access::Whole => {
+                    hidden.remove(&id);
+                    read_only.extend((!guard.admits(person, changing)).then_some(id));
+                }
             }
         }
-    }
-    // The duplicates of a sealed case stay hidden.
-    let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
-    hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
-    Ok(Withheld { hidden, sealed, has_left, read_only, lent })
+        // The duplicates of a sealed case stay hidden.
+        let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
+        hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
+        Ok(Withheld { hidden, sealed, has_left, read_only, lent })
+    })
 }
 
 /// Returns the restricted cases to which a person has no access at this time, and the cases from which they are excluded.

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;
+use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, case_access, cases, external_refs};
@@ -78,20 +79,22 @@ pub(super) async fn remaining_cases(
 }
 
 /// Those of the cases that are within a scope.
-pub async fn case_ids_within(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    scope: &CaseScope,
-    ids: &[CaseId],
-) -> Result<Vec<CaseId>, StoreError> {
-    load!(conn, {
-        let mut query = cases::table
-            .filter(cases::council.eq(council.as_str()))
-            .filter(cases::id.eq_any(ids))
-            .select(cases::id)
-            .into_boxed::<Db>();
-        within_scope!(query, council, scope);
-        query
+pub fn case_ids_within<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    scope: &'a CaseScope,
+    ids: &'a [CaseId],
+) -> BoxFuture<'a, Result<Vec<CaseId>, StoreError>> {
+    Box::pin(async move {
+        load!(conn, {
+            let mut query = cases::table
+                .filter(cases::council.eq(council.as_str()))
+                .filter(cases::id.eq_any(ids))
+                .select(cases::id)
+                .into_boxed::<Db>();
+            within_scope!(query, council, scope);
+            query
+        })
     })
 }
 

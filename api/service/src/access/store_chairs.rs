@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use chrono::{DateTime, NaiveDate, TimeDelta, Utc};
 use diesel::pg::Pg;
 use diesel::prelude::*;
+use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
@@ -63,97 +64,105 @@ async fn terms(
 }
 
 /// `None` if no panel has ever had an appointed chair.
-pub async fn chairs(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    posts: &ChairPosts,
-    wanted: Wanted<'_>,
+pub fn chairs<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    posts: &'a ChairPosts,
+    wanted: Wanted<'a>,
     now: DateTime<Utc>,
-) -> Result<Option<Chairs>, StoreError> {
-    let today = local_day(now);
-    let terms = terms(conn, council, posts, today).await?;
-    if terms.is_empty() {
-        return Ok(None);
-    }
-    let (council, recent) = (council.as_str(), now - TimeDelta::days(44));
-    load_together! { conn;
-        held: SittingRow = sittings::table
-            .filter(sittings::council.eq(council))
-            .select((sittings::id, sittings::panel, sittings::held_on));
-        revisions: MinutedRow = minutes::table
-            .filter(minutes::council.eq(council))
-            .select((minutes::sitting_id.nullable(), minutes::approved_on));
-        tasks: MinutedRow = follow_ups::table
-            .filter(follow_ups::council.eq(council))
-            .filter(follow_ups::kind.eq(FollowUpKind::Record.as_str()))
-            .filter(follow_ups::code.eq(MINUTES))
-            .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
-            .select((follow_ups::sitting_id, follow_ups::completed_on));
-        recorded: (CaseId, Moment, Document) = decisions::table
-            .filter(decisions::council.eq(council))
-            .filter(decisions::created_at.ge(Moment::new(recent)))
-            .select((decisions::case_id, decisions::created_at, decisions::details));
-    }
-    // A council can keep its minutes elsewhere, and only complete their tasks.
-    let approved: HashMap<_, _> = last_approvals(tasks).chain(last_approvals(revisions)).collect();
-    let end_of = |(id, _, on): &SittingRow| {
-        approved.get(id)?.map(|it| it.max(*on))?.checked_add_days(SEAT_LASTS)
-    };
-    let mut all = Chairs { panels: panels(&terms, &held, today), ..Chairs::default() };
-    let is_wanted = |person: &Option<String>| match wanted {
-        Wanted::Person(own) => person.as_ref().is_none_or(|it| it == own),
-        Wanted::Cases(_) => true,
-    };
-    all.panels.retain(|it| is_wanted(&it.person));
-    let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
-    let has_chair = |it: &SittingRow| all.panels.iter().any(|panel| panel.of == it.1);
-    let held: Vec<&SittingRow> = held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
-    let (booked, lists) = items(conn, council, &held, is_live, wanted).await?;
-    for row @ (id, panel, on) in held {
-        let (list, agenda) = (part(&lists, id), part(&booked, id));
-        let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
-        let in_office = all.panels.iter().filter(|it| it.of == *panel);
-        chairs.extend(in_office.map(|it| (it.person.clone(), it.to)));
-        let appointed = chairs.len();
-        if is_live(row) {
-            let chaired = in_the_chair(posts, (panel, *on), list, &terms).into_iter();
-            chairs.extend(chaired.map(|it| (Some(it), end_of(row))));
+) -> BoxFuture<'a, Result<Option<Chairs>, StoreError>> {
+    Box::pin(async move {
+        let today = local_day(now);
+        let terms = terms(conn, council, posts, today).await?;
+        if terms.is_empty() {
+            return Ok(None);
         }
-        for (place, (person, to)) in chairs.into_iter().enumerate().filter(|it| is_wanted(&it.1.0))
-        {
-            let own: Vec<&Attendance> =
-                list.iter().filter(|it| person.is_some() && it.person() == person).collect();
-            // Minutes must be approved whole, so a case stays for that after it is closed.
-            let counts = |it: &&BookedRow| is_live(row) || it.4 != CaseStatus::Closed.as_str();
-            let is_left_out = |one: &BookedRow| {
-                let item =
-                    agenda.iter().filter(|it| it.0 == one.0 || (it.1.is_some() && it.1 == one.1));
-                let item: Vec<BookingId> = item.map(|it| it.0).collect();
-                let is_for_others =
-                    |it: &&Attendance| it.booking_id.is_some_and(|id| !item.contains(&id));
-                // Details that cannot be read may say that the person stood down.
-                own.iter().any(|it| it.read_details().is_err() || it.stands_down_for(&item))
-                    || (place >= appointed && !own.is_empty() && own.iter().all(is_for_others))
-            };
-            let cases = agenda.iter().filter(counts).filter(|it| !is_left_out(it));
-            all.cases.extend(cases.map(|it| Business {
-                person: person.clone(),
-                of: (it.3, Some(*id)),
-                to,
-            }));
-            all.sittings.push(Business { person, of: *id, to });
+        let (council, recent) = (council.as_str(), now - TimeDelta::days(44));
+        load_together! { conn;
+            held: SittingRow = sittings::table
+                .filter(sittings::council.eq(council))
+                .select((sittings::id, sittings::panel, sittings::held_on));
+            revisions: MinutedRow = minutes::table
+                .filter(minutes::council.eq(council))
+                .select((minutes::sitting_id.nullable(), minutes::approved_on));
+            tasks: MinutedRow = follow_ups::table
+                .filter(follow_ups::council.eq(council))
+                .filter(follow_ups::kind.eq(FollowUpKind::Record.as_str()))
+                .filter(follow_ups::code.eq(MINUTES))
+                .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
+                .select((follow_ups::sitting_id, follow_ups::completed_on));
+            recorded: (CaseId, Moment, Document) = decisions::table
+                .filter(decisions::council.eq(council))
+                .filter(decisions::created_at.ge(Moment::new(recent)))
+                .select((decisions::case_id, decisions::created_at, decisions::details));
         }
-    }
-    // The person who recorded a decision can put it right.
-    for (case_id, at, Document(details)) in recorded {
-        let by = |member: &str| details.get("recordedBy")?.get(member)?.as_str().map(str::to_owned);
-        let (person, to) = (by("id"), local_day(at.utc()).checked_add_days(SEAT_LASTS));
-        let is_chair = by("role").is_some_and(|it| it == crate::rights::Role::PanelChair.as_str());
-        if is_chair && person.is_some() && is_wanted(&person) && to >= Some(today) {
-            all.cases.push(Business { person, of: (case_id, None), to });
+        // A council can keep its minutes elsewhere, and only complete their tasks.
+        let approved: HashMap<_, _> =
+            last_approvals(tasks).chain(last_approvals(revisions)).collect();
+        let end_of = |(id, _, on): &SittingRow| {
+            approved.get(id)?.map(|it| it.max(*on))?.checked_add_days(SEAT_LASTS)
+        };
+        let mut all = Chairs { panels: panels(&terms, &held, today), ..Chairs::default() };
+        let is_wanted = |person: &Option<String>| match wanted {
+            Wanted::Person(own) => person.as_ref().is_none_or(|it| it == own),
+            Wanted::Cases(_) => true,
+        };
+        all.panels.retain(|it| is_wanted(&it.person));
+        let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
+        let has_chair = |it: &SittingRow| all.panels.iter().any(|panel| panel.of == it.1);
+        let held: Vec<&SittingRow> =
+            held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
+        let (booked, lists) = items(conn, council, &held, is_live, wanted).await?;
+        for row @ (id, panel, on) in held {
+            let (list, agenda) = (part(&lists, id), part(&booked, id));
+            let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
+            let in_office = all.panels.iter().filter(|it| it.of == *panel);
+            chairs.extend(in_office.map(|it| (it.person.clone(), it.to)));
+            let appointed = chairs.len();
+            if is_live(row) {
+                let chaired = in_the_chair(posts, (panel, *on), list, &terms).into_iter();
+                chairs.extend(chaired.map(|it| (Some(it), end_of(row))));
+            }
+            for (place, (person, to)) in
+                chairs.into_iter().enumerate().filter(|it| is_wanted(&it.1.0))
+            {
+                let own: Vec<&Attendance> =
+                    list.iter().filter(|it| person.is_some() && it.person() == person).collect();
+                // Minutes must be approved whole, so a case stays for that after it is closed.
+                let counts = |it: &&BookedRow| is_live(row) || it.4 != CaseStatus::Closed.as_str();
+                let is_left_out = |one: &BookedRow| {
+                    let item = agenda
+                        .iter()
+                        .filter(|it| it.0 == one.0 || (it.1.is_some() && it.1 == one.1));
+                    let item: Vec<BookingId> = item.map(|it| it.0).collect();
+                    let is_for_others =
+                        |it: &&Attendance| it.booking_id.is_some_and(|id| !item.contains(&id));
+                    // Details that cannot be read may say that the person stood down.
+                    own.iter().any(|it| it.read_details().is_err() || it.stands_down_for(&item))
+                        || (place >= appointed && !own.is_empty() && own.iter().all(is_for_others))
+                };
+                let cases = agenda.iter().filter(counts).filter(|it| !is_left_out(it));
+                all.cases.extend(cases.map(|it| Business {
+                    person: person.clone(),
+                    of: (it.3, Some(*id)),
+                    to,
+                }));
+                all.sittings.push(Business { person, of: *id, to });
+            }
         }
-    }
-    Ok(Some(all))
+        // The person who recorded a decision can put it right.
+        for (case_id, at, Document(details)) in recorded {
+            let by =
+                |member: &str| details.get("recordedBy")?.get(member)?.as_str().map(str::to_owned);
+            let (person, to) = (by("id"), local_day(at.utc()).checked_add_days(SEAT_LASTS));
+            let is_chair =
+                by("role").is_some_and(|it| it == crate::rights::Role::PanelChair.as_str());
+            if is_chair && person.is_some() && is_wanted(&person) && to >= Some(today) {
+                all.cases.push(Business { person, of: (case_id, None), to });
+            }
+        }
+        Ok(Some(all))
+    })
 }
 
 /// For each sitting, the day of the last approval; `None` while one is awaited.

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use chrono::NaiveDate;
 use diesel::pg::Pg;
 use diesel::prelude::*;
+use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
@@ -141,32 +142,36 @@ pub(super) async fn claims_of_person(
 }
 
 /// All claims on these cases, also those that have ended.
-pub async fn claims_on_cases(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    ids: &[CaseId],
+pub fn claims_on_cases<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    ids: &'a [CaseId],
     as_of: AsOf,
-) -> Result<Vec<Claim>, StoreError> {
-    let (own, mut all) = (diesel::alias!(bookings as own), Vec::new());
-    for ids in ids.chunks(CASES) {
-        let wanted = || {
-            own.filter(own.field(bookings::council).eq(council.as_str()))
-                .filter(own.field(bookings::case_id).eq_any(ids))
-                .select(own.field(bookings::sitting_id))
-        };
-        let rows = rows!(conn, council, among ids;
-            among!(cases::id, ids),
-            wanted(),
-            panel_members::person_ref.is_not_null(),
-            people::kind.ne(STAFF).or(people::left_on.is_not_null()).or(people::covered_by.is_not_null())
-        );
-        if rows.has_cover(as_of.today) {
-            all.extend(Box::pin(of_cover(conn, council, Covered::Cases(ids), as_of.today)).await?);
+) -> BoxFuture<'a, Result<Vec<Claim>, StoreError>> {
+    Box::pin(async move {
+        let (own, mut all) = (diesel::alias!(bookings as own), Vec::new());
+        for ids in ids.chunks(CASES) {
+            let wanted = || {
+                own.filter(own.field(bookings::council).eq(council.as_str()))
+                    .filter(own.field(bookings::case_id).eq_any(ids))
+                    .select(own.field(bookings::sitting_id))
+            };
+            let rows = rows!(conn, council, among ids;
+                among!(cases::id, ids),
+                wanted(),
+                panel_members::person_ref.is_not_null(),
+                people::kind.ne(STAFF).or(people::left_on.is_not_null()).or(people::covered_by.is_not_null())
+            );
+            if rows.has_cover(as_of.today) {
+                all.extend(
+                    Box::pin(of_cover(conn, council, Covered::Cases(ids), as_of.today)).await?,
+                );
+            }
+            let claims = rows.claims(conn, council, as_of, |_| true).await?;
+            all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
         }
-        let claims = rows.claims(conn, council, as_of, |_| true).await?;
-        all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
-    }
-    Ok(all)
+        Ok(all)
+    })
 }
 
 /// Those of these seats that still give the papers and minutes of their sitting. After a seat has ended, an adoption takes the case

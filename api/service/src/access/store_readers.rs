@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use chrono::{DateTime, NaiveDate, Utc};
 use diesel::prelude::*;
+use futures_util::future::BoxFuture;
 use itertools::{Either, Itertools as _};
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
@@ -91,80 +92,86 @@ pub(super) async fn all_guarded_case_ids(
 }
 
 /// The guards of those of these cases that have one.
-pub async fn guards(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    ids: &[CaseId],
+pub fn guards<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    ids: &'a [CaseId],
     now: DateTime<Utc>,
-) -> Result<Guards, StoreError> {
-    type Row = (CaseId, bool, String, Option<String>, (Option<String>, Option<String>), Document);
-    let (today, mut found) = (local_day(now), Guards::new());
-    for ids in ids.chunks(CASES) {
-        let grants = case_access::table.order((case_access::case_id, case_access::id));
-        let grants: Vec<CaseAccess> =
-            of_cases!(conn, council, ids, case_access, grants.select(CaseAccess::as_select()));
-        let mut grants = by_case(grants.into_iter().map(|it| (it.case_id, it)));
-        let granted: Vec<CaseId> = grants.keys().copied().collect();
-        let columns = (
-            cases::id,
-            cases::restricted,
-            cases::status,
-            cases::social_worker,
-            (cases::worker_left_out, cases::people_left_out),
-            cases::details,
-        );
-        let guarded = cases::table
-            .filter(cases::council.eq(council.as_str()))
-            .filter(among!(cases::id, ids))
-            .filter(cases::restricted.or(cases::id.eq_any(&granted)));
-        let rows: Vec<Row> = on!(conn, load(guarded.select(columns)))?;
-        if rows.is_empty() {
-            continue;
-        }
-        let staff = |(id, .., details): &Row| {
-            (
-                *id,
-                case_people::stored(&details.0)
-                    .into_iter()
-                    .filter(|it| it.staff().is_some())
-                    .collect(),
-            )
-        };
-        let moves =
-            moves_of_cases(conn, council, &Vec::from_iter(rows.iter().map(staff)), today).await?;
-        let (gone, outside) = not_at_work(conn, council, today).await?;
-        let restricted: Vec<CaseId> = rows.iter().filter(|row| row.1).map(|row| row.0).collect();
-        let signs = signs_of_cases(conn, council, &restricted, &[], today).await?;
-        for ((id, is_restricted, status, allocated, (worker, keys), details), moves) in
-            rows.into_iter().zip(&moves)
-        {
-            let claims = of_named(id, allocated.as_ref(), &details.0, moves).into_iter();
-            let mut named: BTreeSet<String> =
-                claims.filter(|it| it.holds_on(today)).map(|it| it.person).collect();
-            named.retain(|it| !gone.contains(it) && !outside.contains(it));
-            let (mut left_out, keys) = (named.clone(), keys.unwrap_or_default());
-            left_out.retain(|it| {
-                Some(it) == worker.as_ref() || keys.contains(&case_people::key_of(it))
-            });
-            let grants = grants.remove(&id).unwrap_or_default();
-            let gone = grants.iter().filter_map(|it| gone.get(&it.person)).cloned().collect();
-            let (added, by_post) = (BTreeSet::new(), Access::Hidden);
-            let mut guard =
-                Guard { now, is_restricted, named, left_out, gone, added, grants, by_post };
-            let is_open = status == CaseStatus::Open.as_str();
-            // Most restricted cases are those of adopted children who have not returned. Their logs need not be read.
-            let mut orders = signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted);
-            if is_restricted
-                && (is_open || orders.next().is_none())
-                && guard.named.iter().any(|it| guard.follows_post(it))
-            {
-                (guard.by_post, guard.added) =
-                    access_by_post(conn, council, id, is_open, now).await?;
+) -> BoxFuture<'a, Result<Guards, StoreError>> {
+    Box::pin(async move {
+        type Row =
+            (CaseId, bool, String, Option<String>, (Option<String>, Option<String>), Document);
+        let (today, mut found) = (local_day(now), Guards::new());
+        for ids in ids.chunks(CASES) {
+            let grants = case_access::table.order((case_access::case_id, case_access::id));
+            let grants: Vec<CaseAccess> =
+                of_cases!(conn, council, ids, case_access, grants.select(CaseAccess::as_select()));
+            let mut grants = by_case(grants.into_iter().map(|it| (it.case_id, it)));
+            let granted: Vec<CaseId> = grants.keys().copied().collect();
+            let columns = (
+                cases::id,
+                cases::restricted,
+                cases::status,
+                cases::social_worker,
+                (cases::worker_left_out, cases::people_left_out),
+                cases::details,
+            );
+            let guarded = cases::table
+                .filter(cases::council.eq(council.as_str()))
+                .filter(among!(cases::id, ids))
+                .filter(cases::restricted.or(cases::id.eq_any(&granted)));
+            let rows: Vec<Row> = on!(conn, load(guarded.select(columns)))?;
+            if rows.is_empty() {
+                continue;
             }
-            found.insert(id, guard);
+            let staff = |(id, .., details): &Row| {
+                (
+                    *id,
+                    case_people::stored(&details.0)
+                        .into_iter()
+                        .filter(|it| it.staff().is_some())
+                        .collect(),
+                )
+            };
+            let moves =
+                moves_of_cases(conn, council, &Vec::from_iter(rows.iter().map(staff)), today)
+                    .await?;
+            let (gone, outside) = not_at_work(conn, council, today).await?;
+            let restricted: Vec<CaseId> =
+                rows.iter().filter(|row| row.1).map(|row| row.0).collect();
+            let signs = signs_of_cases(conn, council, &restricted, &[], today).await?;
+            for ((id, is_restricted, status, allocated, (worker, keys), details), moves) in
+                rows.into_iter().zip(&moves)
+            {
+                let claims = of_named(id, allocated.as_ref(), &details.0, moves).into_iter();
+                let mut named: BTreeSet<String> =
+                    claims.filter(|it| it.holds_on(today)).map(|it| it.person).collect();
+                named.retain(|it| !gone.contains(it) && !outside.contains(it));
+                let (mut left_out, keys) = (named.clone(), keys.unwrap_or_default());
+                left_out.retain(|it| {
+                    Some(it) == worker.as_ref() || keys.contains(&case_people::key_of(it))
+                });
+                let grants = grants.remove(&id).unwrap_or_default();
+                let gone = grants.iter().filter_map(|it| gone.get(&it.person)).cloned().collect();
+                let (added, by_post) = (BTreeSet::new(), Access::Hidden);
+                let mut guard =
+                    Guard { now, is_restricted, named, left_out, gone, added, grants, by_post };
+                let is_open = status == CaseStatus::Open.as_str();
+                // Most restricted cases are those of adopted children who have not returned. Their logs need not be read.
+                let mut orders =
+                    signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted);
+                if is_restricted
+                    && (is_open || orders.next().is_none())
+                    && guard.named.iter().any(|it| guard.follows_post(it))
+                {
+                    (guard.by_post, guard.added) =
+                        access_by_post(conn, council, id, is_open, now).await?;
+                }
+                found.insert(id, guard);
+            }
         }
-    }
-    Ok(found)
+        Ok(found)
+    })
 }
 
 /// The references of those who have left, and of the others who are not staff.

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use futures_util::future::BoxFuture;
 use permanence_store::ids::{AnyId, Id};
 use permanence_store::{Conn, StoreError, Tx};
 
@@ -45,26 +46,28 @@ pub async fn claim_in_txn(
 ///
 /// # Errors
 /// As for [`claim_in_txn`].
-pub async fn claim_together_in_txn(
-    tx: &mut Tx,
-    caller: &Caller,
+pub fn claim_together_in_txn<'a>(
+    tx: &'a mut Tx,
+    caller: &'a Caller,
     kind: ReferredKind,
-    records: &[(AnyId, &[ExternalRef])],
-) -> Result<(), ServiceError> {
-    let mut taken = Vec::new();
-    for (record, _) in records {
-        taken.extend(external_ref_take_all_in_txn(tx, &caller.council, (kind, *record)).await?);
-    }
-    let had = |key: &ExternalRef| taken.iter().any(|it| it.0 == key.system && it.1 == key.id);
-    for (record, refs) in records {
-        give(tx, caller, (kind, *record), refs, had).await?;
-    }
-    for (system, id, day) in taken {
-        if let Some(day) = day {
-            external_ref_set_day_in_txn(tx, &caller.council, (kind, &system, &id), day).await?;
+    records: &'a [(AnyId, &'a [ExternalRef])],
+) -> BoxFuture<'a, Result<(), ServiceError>> {
+    Box::pin(async move {
+        let mut taken = Vec::new();
+        for (record, _) in records {
+            taken.extend(external_ref_take_all_in_txn(tx, &caller.council, (kind, *record)).await?);
         }
-    }
-    Ok(())
+        let had = |key: &ExternalRef| taken.iter().any(|it| it.0 == key.system && it.1 == key.id);
+        for (record, refs) in records {
+            give(tx, caller, (kind, *record), refs, had).await?;
+        }
+        for (system, id, day) in taken {
+            if let Some(day) = day {
+                external_ref_set_day_in_txn(tx, &caller.council, (kind, &system, &id), day).await?;
+            }
+        }
+        Ok(())
+    })
 }
 
 /// `had` are the ids that the records had before. These stay, also if another record has one with other padding.

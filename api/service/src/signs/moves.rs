@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use chrono::{Days, NaiveDate};
+use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::care::{CareHistory, Episode, Placement, PlacementGroup, Timeline};
@@ -118,34 +119,41 @@ impl Moves {
 }
 
 /// For each case, the moves that can end the roles of these people. Whole histories are read only where they are needed.
-pub async fn moves_of_cases(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: &[(CaseId, Vec<CasePerson>)],
+pub fn moves_of_cases<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    cases: &'a [(CaseId, Vec<CasePerson>)],
     today: NaiveDate,
-) -> Result<Vec<Moves>, StoreError> {
-    let mut all = Vec::new();
-    for cases in cases.chunks(CASES) {
-        let naming = |is_it: fn(&CasePerson) -> bool| -> Vec<CaseId> {
-            cases.iter().filter(|(_, people)| people.iter().any(is_it)).map(|(id, _)| *id).collect()
-        };
-        let (mut ids, whole) = (naming(|_| true), naming(CasePerson::ends_with_placement));
-        let mut signs = HashMap::new();
-        if !ids.is_empty() {
-            signs = signs_of_cases(conn, council, &ids, &whole, today).await?;
+) -> BoxFuture<'a, Result<Vec<Moves>, StoreError>> {
+    Box::pin(async move {
+        let mut all = Vec::new();
+        for cases in cases.chunks(CASES) {
+            let naming = |is_it: fn(&CasePerson) -> bool| -> Vec<CaseId> {
+                cases
+                    .iter()
+                    .filter(|(_, people)| people.iter().any(is_it))
+                    .map(|(id, _)| *id)
+                    .collect()
+            };
+            let (mut ids, whole) = (naming(|_| true), naming(CasePerson::ends_with_placement));
+            let mut signs = HashMap::new();
+            if !ids.is_empty() {
+                signs = signs_of_cases(conn, council, &ids, &whole, today).await?;
+            }
+            ids.retain(|id| {
+                !whole.contains(id)
+                    && signs.get(&Some(*id)).into_iter().flatten().any(|it| it.adopted().is_some())
+            });
+            if !ids.is_empty() {
+                signs.extend(signs_of_cases(conn, council, &ids, &ids, today).await?);
+            }
+            let of = |id: CaseId| {
+                signs.get(&Some(id)).map(|it| Moves::of(it, today)).unwrap_or_default()
+            };
+            all.extend(cases.iter().map(|(id, _)| of(*id)));
         }
-        ids.retain(|id| {
-            !whole.contains(id)
-                && signs.get(&Some(*id)).into_iter().flatten().any(|it| it.adopted().is_some())
-        });
-        if !ids.is_empty() {
-            signs.extend(signs_of_cases(conn, council, &ids, &ids, today).await?);
-        }
-        let of =
-            |id: CaseId| signs.get(&Some(id)).map(|it| Moves::of(it, today)).unwrap_or_default();
-        all.extend(cases.iter().map(|(id, _)| of(*id)));
-    }
-    Ok(all)
+        Ok(all)
+    })
 }
 
 fn episode(sign: &Sign) -> Option<Episode> {

@@ -2,6 +2,7 @@
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
+use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, Document, Prepared, StoreError, on};
@@ -76,17 +77,19 @@ macro_rules! sign_rows {
 }
 
 /// The signs of up to 1,000 cases. Every care event and list of the cases in `whole` is a sign.
-pub async fn signs_of_cases(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    cases: &[CaseId],
-    whole: &[CaseId],
+pub fn signs_of_cases<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    cases: &'a [CaseId],
+    whole: &'a [CaseId],
     today: NaiveDate,
-) -> Result<Signs, StoreError> {
-    Ok(signs_in(match cases.len() {
-        1 => on!(conn, load(Prepared(sign_rows!(council, cases, whole, today))))?,
-        _ => on!(conn, load(sign_rows!(council, cases, whole, today)))?,
-    }))
+) -> BoxFuture<'a, Result<Signs, StoreError>> {
+    Box::pin(async move {
+        Ok(signs_in(match cases.len() {
+            1 => on!(conn, load(Prepared(sign_rows!(council, cases, whole, today))))?,
+            _ => on!(conn, load(sign_rows!(council, cases, whole, today)))?,
+        }))
+    })
 }
 
 #[must_use]

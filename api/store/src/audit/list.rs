@@ -6,6 +6,7 @@ use diesel::{
     BoolExpressionMethods as _, ExpressionMethods as _, NullableExpressionMethods as _,
     OptionalExtension as _, QueryDsl as _, SelectableHelper as _,
 };
+use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 
 use super::read_cases::{CasesAhead, MANY_CASES, rows_with_case};
@@ -21,70 +22,73 @@ const MICROSECONDS_OF_A_DAY: i64 = 86_400_000_000;
 const MAX_POSITIONS: i64 = 20_000;
 
 /// Lists events after a position in the chain, oldest first; with `newest_first`, events before the position, newest first.
-pub async fn audit_list(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    filter: &AuditFilter,
+pub fn audit_list<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    filter: &'a AuditFilter,
     cursor: Option<i64>,
     newest_first: bool,
     limit: i64,
-) -> Result<Vec<AuditEvent>, StoreError> {
-    let wanted = usize::try_from(limit).unwrap_or_default();
-    let beyond = |position: i64| match cursor {
-        Some(seq) if newest_first => position < seq,
-        Some(seq) => position > seq,
-        None => true,
-    };
-    let of_subject = |event: &AuditEvent| match &filter.subject {
-        Some((kind, id)) => event.subject_kind == *kind && event.subject_id == Some(*id),
-        None => true,
-    };
-    let case_id = match (&filter.subject, filter.case_id) {
-        (Some((kind, id)), None) => case_of(conn, council, kind, *id).await?,
-        (_, case_id) => case_id,
-    };
-    let between = positions_of_days(conn, council, filter).await?;
-    let mut search = Search { council, filter, case_id, between, newest_first, limit };
-    match cursor {
-        Some(seq) if newest_first => {
-            search.pass(row_of(conn, council, seq.saturating_sub(1)).await?.saturating_add(1));
+) -> BoxFuture<'a, Result<Vec<AuditEvent>, StoreError>> {
+    Box::pin(async move {
+        let wanted = usize::try_from(limit).unwrap_or_default();
+        let beyond = |position: i64| match cursor {
+            Some(seq) if newest_first => position < seq,
+            Some(seq) => position > seq,
+            None => true,
+        };
+        let of_subject = |event: &AuditEvent| match &filter.subject {
+            Some((kind, id)) => event.subject_kind == *kind && event.subject_id == Some(*id),
+            None => true,
+        };
+        let case_id = match (&filter.subject, filter.case_id) {
+            (Some((kind, id)), None) => case_of(conn, council, kind, *id).await?,
+            (_, case_id) => case_id,
+        };
+        let between = positions_of_days(conn, council, filter).await?;
+        let mut search = Search { council, filter, case_id, between, newest_first, limit };
+        match cursor {
+            Some(seq) if newest_first => {
+                search.pass(row_of(conn, council, seq.saturating_sub(1)).await?.saturating_add(1));
+            }
+            Some(seq) => search.pass(seq),
+            None => {}
         }
-        Some(seq) => search.pass(seq),
-        None => {}
-    }
-    let (mut found, mut ahead) = (Vec::new(), CasesAhead::default());
-    loop {
-        let rows = search.rows(conn).await?;
-        let is_last = rows.len() < wanted;
-        let mut rows = rows.into_iter();
-        while found.len() < wanted
-            && let Some(row) = rows.next()
-        {
-            search.pass(row.seq);
-            let missing = wanted - found.len();
-            if row.read_count().is_some() {
-                let needed = if case_id.is_some() { MANY_CASES } else { missing };
-                let cases = ahead.take(conn, &row, rows.as_slice(), needed).await?;
-                let mut reads = row.positions(cases)?;
-                reads.retain(|(seq, id)| beyond(*seq) && case_id.is_none_or(|only| only == *id));
-                if newest_first {
-                    reads.reverse();
+        let (mut found, mut ahead) = (Vec::new(), CasesAhead::default());
+        loop {
+            let rows = search.rows(conn).await?;
+            let is_last = rows.len() < wanted;
+            let mut rows = rows.into_iter();
+            while found.len() < wanted
+                && let Some(row) = rows.next()
+            {
+                search.pass(row.seq);
+                let missing = wanted - found.len();
+                if row.read_count().is_some() {
+                    let needed = if case_id.is_some() { MANY_CASES } else { missing };
+                    let cases = ahead.take(conn, &row, rows.as_slice(), needed).await?;
+                    let mut reads = row.positions(cases)?;
+                    reads
+                        .retain(|(seq, id)| beyond(*seq) && case_id.is_none_or(|only| only == *id));
+                    if newest_first {
+                        reads.reverse();
+                    }
+                    let events = reads.into_iter().map(|(seq, id)| row.read_event(seq, id));
+                    found.extend(events.filter(of_subject).take(missing));
+                } else {
+                    let mut events = row.into_events()?;
+                    events.retain(|event| beyond(event.seq) && of_subject(event));
+                    if newest_first {
+                        events.reverse();
+                    }
+                    found.extend(events.into_iter().take(missing));
                 }
-                let events = reads.into_iter().map(|(seq, id)| row.read_event(seq, id));
-                found.extend(events.filter(of_subject).take(missing));
-            } else {
-                let mut events = row.into_events()?;
-                events.retain(|event| beyond(event.seq) && of_subject(event));
-                if newest_first {
-                    events.reverse();
-                }
-                found.extend(events.into_iter().take(missing));
+            }
+            if is_last || found.len() >= wanted {
+                return Ok(found);
             }
         }
-        if is_last || found.len() >= wanted {
-            return Ok(found);
-        }
-    }
+    })
 }
 
 /// Finds the rows that can contain matching events.

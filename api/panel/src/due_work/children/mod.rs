@@ -14,6 +14,7 @@ mod verdict;
 
 use answers::Answers;
 use file::ChildFile;
+use futures_util::future::LocalBoxFuture;
 use kinds::KINDS;
 use page::Page;
 use permanence_cases::retention::sealing::seal;
@@ -80,33 +81,37 @@ async fn update_each(
 }
 
 /// Returns the cases to look at again, each with whether it has changed.
-async fn update_page(
-    context: &CouncilContext,
-    ids: &[CaseId],
-) -> Result<Vec<(CaseId, bool)>, ServiceError> {
-    let (page, mut changed) = (Page::load(context, ids).await?, Vec::new());
-    for mut file in page.files() {
-        let id = file.case.id;
-        if file.unsealed.take_if(|it| it.is_automatic).is_some() {
-            changed.push((id, true));
-            match seal(&context.services, &context.caller, file.case).await {
-                // The case has changed. The next request looks again.
-                Err(ServiceError::Stale | ServiceError::Busy(_) | ServiceError::ConflictAt(_)) => {
-                    continue;
+fn update_page<'a>(
+    context: &'a CouncilContext,
+    ids: &'a [CaseId],
+) -> LocalBoxFuture<'a, Result<Vec<(CaseId, bool)>, ServiceError>> {
+    Box::pin(async move {
+        let (page, mut changed) = (Page::load(context, ids).await?, Vec::new());
+        for mut file in page.files() {
+            let id = file.case.id;
+            if file.unsealed.take_if(|it| it.is_automatic).is_some() {
+                changed.push((id, true));
+                match seal(&context.services, &context.caller, file.case).await {
+                    // The case has changed. The next request looks again.
+                    Err(
+                        ServiceError::Stale | ServiceError::Busy(_) | ServiceError::ConflictAt(_),
+                    ) => {
+                        continue;
+                    }
+                    other => other?,
                 }
-                other => other?,
             }
+            file.answers = Box::pin(Answers::ask(context, &file)).await?;
+            let mut plan = engine::plan(file.stored.iter().cloned(), context.services.now());
+            let depends_on_users = decide(&file, &mut plan);
+            let changes = plan.changes();
+            if !changes.is_empty() || depends_on_users {
+                changed.push((id, !changes.is_empty()));
+            }
+            engine::settle(own_work(context), Lock::Case(id), changes).await?;
         }
-        file.answers = Box::pin(Answers::ask(context, &file)).await?;
-        let mut plan = engine::plan(file.stored.iter().cloned(), context.services.now());
-        let depends_on_users = decide(&file, &mut plan);
-        let changes = plan.changes();
-        if !changes.is_empty() || depends_on_users {
-            changed.push((id, !changes.is_empty()));
-        }
-        engine::settle(own_work(context), Lock::Case(id), changes).await?;
-    }
-    Ok(changed)
+        Ok(changed)
+    })
 }
 
 /// Plans one kind after the other, because a kind can depend on the open tasks of those before it. Returns whether a task is
