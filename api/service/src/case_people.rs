@@ -236,5 +236,5 @@ pub fn search_key(case: &Case) -> Option<String> {
 }
 
 pub fn key_of(person: &str) -> String {
-    Sha256::digest(person).iter().take(8).map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(Sha256::digest(person).split_at(8).0)
 }

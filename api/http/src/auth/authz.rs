@@ -111,23 +111,21 @@ impl<S: Scope> Authz<S> {
     /// The permissions to change records that may not cover all cases of this operation.
     pub(super) fn narrower_scopes(&self) -> Vec<(Right, CaseScope)> {
         let (read_only, differ) = (&self.limits.read_only, self.limits.differ_by_right());
-        let is_alike = |right: Right| !differ && self.reach_of(right) == self.reach;
-        let is_narrower = |right: &Right| {
-            let reach = self.reach_of(*right);
-            !reach.is_none() && (!read_only.is_empty() || (!reach.council && !is_alike(*right)))
+        let is_alike = |reach: Reach| !differ && reach == self.reach;
+        let is_narrower = |(right, reach): &(Right, Reach)| {
+            let changes = right.is_about_children() && !right.is_for_emergencies();
+            changes
+                && !reach.is_none()
+                && (!read_only.is_empty() || (!reach.council && !is_alike(*reach)))
         };
-        let scope = |right: Right| {
+        let scope = |(right, reach): (Right, Reach)| {
             let mut scope = self.scope_of(right);
             // With the same reach, it covers every case that the response can have.
-            scope.all |= is_alike(right);
+            scope.all |= is_alike(reach);
             scope.hidden.extend(read_only);
             (right, scope)
         };
-        let changing = Right::ALL
-            .iter()
-            .copied()
-            .filter(|it| it.is_about_children() && !it.is_for_emergencies());
-        changing.filter(is_narrower).map(scope).collect()
+        self.limits.reaches(&self.principal).into_iter().filter(is_narrower).map(scope).collect()
     }
 }
 

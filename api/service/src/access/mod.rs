@@ -79,12 +79,9 @@ impl Limits {
             let (now, person, as_of) =
                 (services.now(), &principal.subject, services.access_as_of());
             // A claim adds nothing to a permission that another role gives for the whole council.
-            let narrow = Right::ALL
-                .iter()
-                .map(|right| own.reach(principal, *right))
-                .filter(|it| !it.council);
-            let (posts, seats) =
-                (narrow.clone().any(|it| it.own), narrow.clone().any(|it| it.sittings));
+            let narrow = own.reaches(principal).into_iter().filter(|(_, it)| !it.council);
+            let Reach { own: posts, sittings: seats, .. } =
+                narrow.fold(Reach::NONE, |all, (_, it)| all.and(it));
             let read = async |conn: &mut Conn| {
                 let post = principal.reach(Right::ImportsWrite).is_none();
                 let changing = Ways { post, emergency: !as_of.is_strict, reading: false };
@@ -147,6 +144,15 @@ impl Limits {
         let Some(chairing) = &self.chairing else { return principal.reach(right) };
         let others = principal.roles.iter().filter(|it| **it != Role::PanelChair);
         others.fold(chairing.reach(right), |all, role| all.and(reach(*role, right)))
+    }
+
+    /// The same for every permission.
+    #[must_use]
+    pub fn reaches(&self, principal: &Principal) -> Vec<(Right, Reach)> {
+        match self.chairing {
+            Some(_) => Right::ALL.iter().map(|it| (*it, self.reach(principal, *it))).collect(),
+            None => principal.reaches(),
+        }
     }
 
     /// Whether two permissions with the same reach can cover different cases.

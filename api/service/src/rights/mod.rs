@@ -17,9 +17,9 @@ impl Rights {
     /// The permissions that follow from the roles of a caller.
     #[must_use]
     pub fn of(principal: &Principal) -> Self {
-        let held = Right::ALL.iter().filter(|right| !principal.reach(**right).is_none());
+        let held = principal.reaches().into_iter().filter(|(_, reach)| !reach.is_none());
         Self {
-            permissions: held.fold(0, |all, right| all | bit(*right)),
+            permissions: held.fold(0, |all, (right, _)| all | bit(right)),
             roles: principal.roles.iter().fold(0, |all, role| all | role_bit(*role)),
         }
     }
@@ -58,5 +58,21 @@ mod tests {
         assert!(Right::ALL.len() <= 32 && Role::ALL.len() <= 32);
         let all = Right::ALL.iter().fold(0, |all, right| all | bit(*right));
         assert_eq!(all.count_ones() as usize, Right::ALL.len());
+    }
+
+    #[test]
+    fn all_permissions_at_once_have_the_reach_that_the_table_gives_the_roles() {
+        for (one, other) in itertools::iproduct!(Role::ALL, Role::ALL) {
+            let principal = Principal {
+                issuer: String::new(),
+                subject: String::new(),
+                councils: [].into(),
+                roles: [*one, *other].into(),
+                roles_claim: String::new(),
+                teams: [].into(),
+            };
+            let both = |right: &Right| (*right, reach(*one, *right).and(reach(*other, *right)));
+            assert_eq!(principal.reaches(), Right::ALL.iter().map(both).collect::<Vec<_>>());
+        }
     }
 }

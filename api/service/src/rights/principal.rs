@@ -7,7 +7,7 @@ use permanence_core::CouncilCode;
 
 use super::{Right, Role, matrix};
 
-/// The reach of each role, in the order of the permissions. A request asks for every one of them several times.
+/// The reach of each role, in the order of the permissions.
 static REACHES: LazyLock<BTreeMap<Role, Vec<Reach>>> = LazyLock::new(|| {
     let of = |role: Role| Right::ALL.iter().map(|right| matrix::reach(role, *right)).collect();
     Role::ALL.iter().map(|role| (*role, of(*role))).collect()
@@ -69,5 +69,16 @@ impl Principal {
     pub fn reach(&self, right: Right) -> Reach {
         let of_roles = self.roles.iter().filter_map(|role| REACHES.get(role)?.get(right as usize));
         of_roles.fold(Reach::NONE, |all, reach| all.and(*reach))
+    }
+
+    /// The same for every permission, with one pass over the roles.
+    pub fn reaches(&self) -> Vec<(Right, Reach)> {
+        let mut all: Vec<_> = Right::ALL.iter().map(|right| (*right, Reach::NONE)).collect();
+        for of_role in self.roles.iter().filter_map(|role| REACHES.get(role)) {
+            for ((_, reach), more) in all.iter_mut().zip(of_role) {
+                *reach = reach.and(*more);
+            }
+        }
+        all
     }
 }
