@@ -2,7 +2,6 @@
 //! systems and concurrent writers notice the change.
 
 use chrono::{DateTime, Utc};
-use permanence_cases::disposed::text::has;
 use permanence_panel::letters::record::{ISSUED_DIGEST, IssuedLetter};
 use permanence_service::audit::kinds;
 use permanence_service::audit::seal::SEAL;
@@ -36,9 +35,6 @@ pub(super) async fn records(
     links_delete_in_txn(unit.tx, unit.council, &ids, &cases).await?;
     files_remove_in_txn(unit.tx, unit.council, &all.unused_files()).await?;
 
-    // Clients make idempotency keys from references and names.
-    let removes_person =
-        deleted().any(|it| matches!(it.place, Place::Record(Table::Cases | Table::People)));
     let mut removed = Removed::default();
     for piece in &changed {
         match (piece.place, piece.state) {
@@ -58,9 +54,7 @@ pub(super) async fn records(
             }
             (Place::Response(index), _) => {
                 if let Some(response) = all.responses.get(index) {
-                    let has_text = all.gone.iter().any(|text| has(&response.key, text));
-                    let keeps_key = !removes_person && !has_text;
-                    response_delete_in_txn(unit.tx, unit.council, response, keeps_key).await?;
+                    response_delete_in_txn(unit.tx, unit.council, response).await?;
                 }
             }
             (Place::Event(..) | Place::Reason(_), _) => {}

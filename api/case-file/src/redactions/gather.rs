@@ -35,8 +35,6 @@ pub(super) struct Gathered {
     pub(super) shared_with: Vec<CaseId>,
     /// The names that the plan removes from what a source last sent.
     pub(super) sent_names: BTreeSet<String>,
-    /// The texts that should be gone after the plan.
-    pub(super) gone: BTreeSet<String>,
 }
 
 pub(super) async fn gather(

@@ -59,7 +59,6 @@ impl Gathered {
         }?;
         self.empty_wrong_papers();
         self.shared_with = self.other_owners(&minutes);
-        self.gone.clone_from(&texts);
         Ok(texts)
     }
 

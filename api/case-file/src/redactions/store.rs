@@ -157,12 +157,12 @@ pub(super) async fn response_list_naming(
     })
 }
 
-/// Deletes a response. A key that is kept fits no request afterwards, so that a retry cannot store the data again.
+/// Deletes a response. A key that is a UUID stays and fits no request afterwards, so that a retry cannot store the data again.
+/// Any other key is deleted, because clients make keys from references and names.
 pub(super) async fn response_delete_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
     of: &StoredResponse,
-    keeps_key: bool,
 ) -> Result<(), StoreError> {
     use idempotency_keys::dsl;
     let row = dsl::idempotency_keys.find((council.as_str(), &of.caller, &of.operation, &of.key));
@@ -173,7 +173,7 @@ pub(super) async fn response_delete_in_txn(
         dsl::location.eq(None::<String>),
         dsl::etag.eq(None::<String>),
     );
-    match keeps_key {
+    match uuid::Uuid::try_parse(&of.key).is_ok() {
         true => on!(tx, execute(diesel::update(row).set(nothing)))?,
         false => on!(tx, execute(diesel::delete(row)))?,
     };

@@ -84,20 +84,40 @@ on_both_databases!(
             let event = json!({ "kind": "planning_meeting", "startedOn": "2025-03-03", "details": { "note": note } });
             server.by(ADMINISTRATOR).post(&format!("/cases/{case}/care-events"), event).key(key)
         };
-        add("first", "Barnaby Crumb came.").created().await;
-        add("Crumb", "Barnaby Crumb left.").created().await;
-        add("visit-of-Crumb", "Somebody came.").created().await;
-        let wrong = add("second", "It is about Ottoline.").created().await;
-        let untouched = add("third", "Nobody came.").created().await;
+        let [first, second, third] = [(); 3].map(|()| uuid::Uuid::now_v7().to_string());
+        add(&first, "Barnaby Crumb came.").created().await;
+        let wrong = add(&second, "It is about Ottoline.").created().await;
+        let untouched = add(&third, "Nobody came.").created().await;
         server.redact(&of_text(&case, "Crumb")).await;
         let whole = json!({ "caseId": case, "scope": "record", "recordId": wrong["id"], "reason": "entered_in_error" });
         server.redact(&whole).await;
 
-        add("first", "Barnaby Crumb came.").await.problem(422, "key_reused");
-        add("second", "It is about Ottoline.").await.problem(422, "key_reused");
-        assert_eq!(add("third", "Nobody came.").created().await, untouched);
+        add(&first, "Barnaby Crumb came.").await.problem(422, "key_reused");
+        add(&second, "It is about Ottoline.").await.problem(422, "key_reused");
+        assert_eq!(add(&third, "Nobody came.").created().await, untouched);
         let left = stored(database).await;
         assert!(!left.contains("crumb") && !left.contains("ottoline"));
+    }
+
+    async fn a_name_does_not_stay_in_an_idempotency_key(database: &TestDatabase) {
+        let app = start(database).await;
+        let server = (&app, "derby");
+        let (case, _) = server.child("CH-1").await;
+        let add = |key: &str, note: &str| {
+            let event = json!({ "kind": "planning_meeting", "startedOn": "2025-03-03", "details": { "note": note } });
+            server.by(ADMINISTRATOR).post(&format!("/cases/{case}/care-events"), event).key(key)
+        };
+        add("visit-of-Crumb", "Somebody came.").created().await;
+        add("visit_of_Tolvex", "Barnaby Crumb left.").created().await;
+        let wrong = add("call-Ottoline", "It is about Ottoline.").created().await;
+        server.redact(&of_text(&case, "Crumb")).await;
+        let whole = json!({ "caseId": case, "scope": "record", "recordId": wrong["id"], "reason": "entered_in_error" });
+        server.redact(&whole).await;
+
+        let left = stored(database).await;
+        for name in ["crumb", "tolvex", "ottoline"] {
+            assert!(!left.contains(name), "{name}");
+        }
     }
 
     async fn the_preview_names_another_spelling_that_stays(database: &TestDatabase) {
