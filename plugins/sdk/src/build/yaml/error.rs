@@ -37,6 +37,24 @@ impl Error {
         Self { text, is_complete: true, ..Self::default() }
     }
 
+    /// The node is of another kind than this.
+    pub(super) fn expected(expected: &dyn Expected) -> Self {
+        let expected = expected.to_string();
+        let expected = match expected.split(' ').next().unwrap_or_default() {
+            "struct" => "keys with values",
+            "u8" | "u16" | "u32" | "u64" | "usize" => "a whole number, 0 or more",
+            "i32" | "i64" => "a whole number",
+            _ => match expected.as_str() {
+                "a sequence" => "a list, such as [one, two]",
+                "a map" => "keys with values",
+                "a boolean" => "true or false",
+                "a string" => "a word or a text",
+                other => other,
+            },
+        };
+        de::Error::custom(format!("expected {expected}"))
+    }
+
     /// Notes the node that was being read, unless one below it is noted.
     pub(super) fn of(mut self, node: &Node) -> Self {
         if self.at.is_none() {
@@ -95,24 +113,11 @@ impl de::Error for Error {
     }
 
     fn invalid_type(_: Unexpected<'_>, expected: &dyn Expected) -> Self {
-        let expected = expected.to_string();
-        let expected = match expected.split(' ').next().unwrap_or_default() {
-            "struct" => "keys with values",
-            "u8" | "u16" | "u32" | "u64" | "usize" => "a whole number, 0 or more",
-            "i32" | "i64" => "a whole number",
-            _ => match expected.as_str() {
-                "a sequence" => "a list, such as [one, two]",
-                "a map" => "keys with values",
-                "a boolean" => "true or false",
-                "a string" => "a word or a text",
-                other => other,
-            },
-        };
-        Self::custom(format!("expected {expected}"))
+        Self::expected(expected)
     }
 
-    fn invalid_value(found: Unexpected<'_>, expected: &dyn Expected) -> Self {
-        Self::invalid_type(found, expected)
+    fn invalid_value(_: Unexpected<'_>, expected: &dyn Expected) -> Self {
+        Self::expected(expected)
     }
 
     fn unknown_field(key: &str, known: &'static [&'static str]) -> Self {

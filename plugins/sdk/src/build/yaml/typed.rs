@@ -16,6 +16,7 @@ impl Node {
     }
 }
 
+// Texts, lists and maps do not fall back on `deserialize_any`, which compiles every method of each visitor.
 impl<'de> Deserializer<'de> for &'de Node {
     type Error = Error;
 
@@ -40,7 +41,7 @@ impl<'de> Deserializer<'de> for &'de Node {
     fn deserialize_str<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match self.word().filter(|_| !self.is_null()) {
             Some(text) => visitor.visit_str(text),
-            None => self.deserialize_any(visitor),
+            None => Err(Error::expected(&visitor)),
         }
     }
 
@@ -66,19 +67,20 @@ impl<'de> Deserializer<'de> for &'de Node {
 
     /// A key without a value has an empty list.
     fn deserialize_seq<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
-        if self.is_null() {
-            visitor.visit_seq(Items([].iter()))
-        } else {
-            self.deserialize_any(visitor)
+        match &self.content {
+            Content::List(_) | Content::Word(Value::Null, _) => {
+                visitor.visit_seq(Items(self.items().iter()))
+            }
+            _ => Err(Error::expected(&visitor)),
         }
     }
 
     fn deserialize_map<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Error> {
         match &self.content {
-            // The visitor of a struct would take the items in the order of its fields.
-            Content::List(_) => Err(de::Error::invalid_type(de::Unexpected::Seq, &visitor)),
-            Content::Word(Value::Null, _) => visitor.visit_map(Entries::of(&[])),
-            _ => self.deserialize_any(visitor),
+            Content::Map(_) | Content::Word(Value::Null, _) => {
+                visitor.visit_map(Entries::of(self.entries()))
+            }
+            _ => Err(Error::expected(&visitor)),
         }
     }
 
