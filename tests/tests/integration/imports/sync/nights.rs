@@ -1,4 +1,4 @@
-//! The program of docs/integration.md runs for 100 nights, with edits on both sides. Each difference is then a listed conflict.
+//! The program of docs/integration.md runs every night, with edits on both sides. Each difference is then a listed conflict.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -227,7 +227,7 @@ async fn edit(app: &TestApp, child: &Value, number: u64, today: NaiveDate) -> bo
 }
 
 /// Resolves each conflict from the list alone, and returns their number.
-async fn take_the_values_of_the_source(app: &TestApp) -> usize {
+async fn take_the_values_of_the_source(app: &TestApp, today: NaiveDate) -> usize {
     let head = app.client("east-riding", Role::HeadOfService);
     for resolved in 0..200 {
         let page = head.get("/conflicts?limit=1").ok().await;
@@ -235,7 +235,7 @@ async fn take_the_values_of_the_source(app: &TestApp) -> usize {
         let event = conflict["careEventId"].as_str().map(|id| format!("/care-events/{id}"));
         let (member, value) = (conflict["member"].as_str().unwrap(), &conflict["sourceValue"]);
         let body = match member.trim_start_matches("review.") {
-            "review" => json!({ "withdrawnOn": value.is_null().then_some("2026-06-09") }),
+            "review" => json!({ "withdrawnOn": value.is_null().then_some(today) }),
             member => json!({ member: value }),
         };
         head.patch(&(case_path(conflict) + &event.unwrap_or_default()), body)
@@ -246,7 +246,7 @@ async fn take_the_values_of_the_source(app: &TestApp) -> usize {
     panic!("a conflict cannot be resolved");
 }
 
-async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value) {
+async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value, decisions: usize) {
     let mut open = 0;
     for child in &system.children {
         let case = case_of(app, child).await;
@@ -284,7 +284,7 @@ async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value) {
             worker["leftOn"]
         );
     }
-    assert_eq!(written["notes"].as_object().unwrap().len(), 10);
+    assert_eq!(written["notes"].as_object().unwrap().len(), decisions);
     for (id, note) in written["notes"].as_object().unwrap() {
         let decision = read(app, &format!("/decisions/{id}")).await;
         assert_eq!(note["text"], decision["caseNote"]["text"]);
@@ -292,7 +292,7 @@ async fn assert_agreement(app: &TestApp, system: &CaseSystem, written: &Value) {
     }
 }
 
-async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
+async fn both_sides_agree_after(nights: usize, database: TestDatabase) {
     let now: &'static AtomicI64 = Box::leak(Box::new(AtomicI64::new(0)));
     let app = TestApp::with_clock(database, councils(), Clock::Moved(now), &[]).await;
     let folder = tempfile::tempdir().unwrap();
@@ -317,8 +317,9 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
         last_id: 0,
     };
     (0..55).for_each(|_| system.admit());
-    for day in 0..100 {
-        let today = NaiveDate::from_ymd_opt(2026, 3, 2).unwrap() + Days::new(day);
+    let mut today = NaiveDate::from_ymd_opt(2026, 3, 1).unwrap();
+    for day in 0..nights as u64 {
+        today = today + Days::new(1);
         now.store(today.and_hms_opt(20, 0, 0).unwrap().and_utc().timestamp(), Ordering::SeqCst);
         if day % 10 == 2 {
             let is_open = |it: &&Value| {
@@ -359,9 +360,10 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
             );
         }
     }
-    assert_eq!(system.warned, BTreeSet::from([TOO_CLOSE, OUTSIDE_CARE, AFTER_END]));
-    assert!(take_the_values_of_the_source(&app).await > 20);
-    assert_agreement(&app, &system, &written()).await;
+    let reached = [TOO_CLOSE, OUTSIDE_CARE, AFTER_END].map(|it| system.warned.contains(it));
+    assert_eq!(reached, [true, true, nights == 100], "the warnings that this seed reaches");
+    assert!(take_the_values_of_the_source(&app, today).await > nights / 5);
+    assert_agreement(&app, &system, &written(), nights / 10).await;
 
     system.workers.get_mut("w1").unwrap()["kind"] = "robot".into();
     system.children[0]["dateOfBirth"] = "unknown".into();
@@ -372,13 +374,19 @@ async fn both_sides_agree_after_a_hundred_nights(database: TestDatabase) {
 }
 
 #[tokio::test]
-#[ignore = "needs Python with requests: run ./test --all"]
-async fn sqlite() {
-    both_sides_agree_after_a_hundred_nights(TestDatabase::sqlite()).await;
+#[ignore = "needs PostgreSQL, and Python with requests: run ./test --all"]
+async fn thirty_on_postgres() {
+    both_sides_agree_after(30, TestDatabase::postgres()).await;
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL, and Python with requests: run ./test --all"]
-async fn postgres() {
-    both_sides_agree_after_a_hundred_nights(TestDatabase::postgres()).await;
+#[ignore = "needs Python with requests: run ./test long"]
+async fn a_hundred_on_sqlite() {
+    both_sides_agree_after(100, TestDatabase::sqlite()).await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL, and Python with requests: run ./test long"]
+async fn a_hundred_on_postgres() {
+    both_sides_agree_after(100, TestDatabase::postgres()).await;
 }
