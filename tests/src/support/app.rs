@@ -3,7 +3,7 @@
 use std::net::TcpListener;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use actix_web::dev::ServerHandle;
+use actix_web::dev::{Server, ServerHandle};
 use actix_web::rt::System;
 use chrono::{DateTime, Utc};
 use permanence_api::app::{AppState, build_server};
@@ -12,7 +12,9 @@ use permanence_api::clock::Clock;
 use permanence_api::config::Config;
 use permanence_api::jobs::{self, Sent, send_mail};
 use permanence_api::plugins::Councils;
+use permanence_api::routes;
 use permanence_api::service::Services;
+use permanence_http::server::build_server_with;
 use reqwest::Method;
 use tempfile::TempDir;
 
@@ -59,6 +61,23 @@ impl TestApp {
         clock: Clock,
         settings: &[(&str, &str)],
     ) -> Self {
+        Self::start(database, councils, clock, settings, build_server).await
+    }
+
+    /// A server at [`NOW`] that only answers requests. It runs no imports or webhooks, and moves no reads to the audit log.
+    pub async fn without_background_work(database: TestDatabase, councils: Councils) -> Self {
+        let clock = Clock::Fixed(NOW.parse().expect("a moment"));
+        let build = |state, listener| build_server_with(state, listener, routes::configure);
+        Self::start(database, councils, clock, &[], build).await
+    }
+
+    async fn start(
+        database: TestDatabase,
+        councils: Councils,
+        clock: Clock,
+        settings: &[(&str, &str)],
+        build: fn(AppState, TcpListener) -> std::io::Result<Server>,
+    ) -> Self {
         let variables =
             settings.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
         let reads = tempfile::tempdir().expect("a temporary folder");
@@ -81,7 +100,7 @@ impl TestApp {
                 let state =
                     AppState::new(config, clock, auth, store, councils).expect("the journal opens");
                 let services = state.services.clone();
-                let server = build_server(state, listener).expect("the server starts");
+                let server = build(state, listener).expect("the server starts");
                 let handles = (server.handle(), services, System::current());
                 assert!(started.send(handles).is_ok(), "the test waits");
                 server.await.expect("the server ends well");

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{head, import, sitting, user};
 use crate::databases::TestDatabase;
-use crate::store::statement_counts::meter::Meter;
+use crate::store::statement_counts::meter::{Meter, Work};
 use crate::support::{TestApp, councils, id};
 
 const LISTS: [&str; 5] = [
@@ -17,7 +17,7 @@ const LISTS: [&str; 5] = [
 ];
 
 /// The statements and rows of each list after each change, in a council that had these children ten days ago.
-async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
+async fn work_with(children: usize) -> Vec<(String, Work)> {
     let database = TestDatabase::postgres();
     let earlier = TestApp::with(database.clone(), councils(), "2026-02-20T09:30:00Z", &[]).await;
     import(&earlier, "2026-02-19", children).await;
@@ -35,7 +35,7 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
     }
     drop(earlier);
     let meter = Meter::before(&database);
-    let app = TestApp::on(meter.database()).await;
+    let app = meter.server(councils()).await;
     let events = format!("/cases/{}/care-events", id(&cases[0]));
     let mut found = Vec::new();
     for role in [Role::HeadOfService, Role::TeamManager] {
@@ -49,7 +49,7 @@ async fn work_with(children: usize) -> Vec<(String, usize, usize)> {
                 head(&app).post(path, change).created().await;
                 let (_, work) = meter.count(user(&app, role).get(list).ok()).await;
                 let kind = path.rsplit('/').next().unwrap();
-                found.push((format!("{role:?} {list} {kind}"), work.statements.len(), work.rows));
+                found.push((format!("{role:?} {list} {kind}"), work));
             }
         }
     }
@@ -77,10 +77,10 @@ async fn pages_are_in_order(app: &TestApp, children: usize) {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_list_after_one_change_reads_no_more_in_a_larger_council_postgres() {
     let (small, large) = (work_with(30).await, work_with(300).await);
-    for ((asked, statements, rows), (_, more_statements, more_rows)) in small.iter().zip(&large) {
+    for ((asked, small), (_, large)) in small.iter().zip(&large) {
         assert!(
-            more_statements <= statements && more_rows <= rows,
-            "{asked}: {statements} statements and {rows} rows, then {more_statements} and {more_rows}"
+            large.statements.len() <= small.statements.len() && large.rows <= small.rows,
+            "{asked}: {small:#?} in the small council, {large:#?} in the large one"
         );
     }
 }

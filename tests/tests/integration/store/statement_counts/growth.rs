@@ -7,7 +7,7 @@ use uuid::Uuid;
 
 use super::meter::Meter;
 use crate::databases::TestDatabase;
-use crate::support::{Client, NOW, TestApp, id, own_councils};
+use crate::support::{Client, TestApp, id, own_councils};
 
 const MATCH: &str = "permanent_fostering_match";
 
@@ -55,10 +55,11 @@ async fn costs(code: &str, day: &str, size: u64) -> Vec<Cost> {
     }
     let unbooked = child(&client, "sw-1").await;
     earlier.user(code, "sw-1", Role::SocialWorker, &[]).get("/tasks").ok().await;
+    drop(earlier);
 
     // Like a server on a new day, this one remembers no due work.
     let meter = Meter::before(&database);
-    let app = TestApp::with(meter.database(), councils.clone(), NOW, &[]).await;
+    let app = meter.server(councils.clone()).await;
     let client = app.client(code, Role::PanelAdministrator);
     let worker = app.user(code, "sw-1", Role::SocialWorker, &[]);
     let requests = [
@@ -75,16 +76,9 @@ async fn costs(code: &str, day: &str, size: u64) -> Vec<Cost> {
     let (sent, mut costs) = (|| councils.get(code).unwrap().sent_bytes(), Vec::new());
     for (name, request) in requests {
         let before = sent();
-        let (answer, mut work) = meter.count(request.send()).await;
+        let (answer, work) = meter.count(request.send()).await;
         answer.expect(if matches!(name, "" | "booking") { 201 } else { 200 });
-        // This one finds no rows. It is sent if reads have reached the audit log, which depends on the clock.
-        work.statements.retain(|it| {
-            !it.starts_with(r#"SELECT "audit_events"."case_id", "audit_events"."subject_kind""#)
-        });
-        // So does a second attempt to append to the log, after the other server has moved its reads there.
-        let again =
-            work.statements.iter().filter(|it| it.starts_with(r#"UPDATE "audit_heads""#)).count();
-        costs.push((name, work.statements.len() - 2 * again, work.rows - again, sent() - before));
+        costs.push((name, work.statements.len(), work.rows, sent() - before));
     }
     costs.retain(|(name, ..)| !name.is_empty());
     costs
@@ -106,7 +100,7 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         &[
             ("my tasks", 60, 58, 2133),
             ("agenda", 12, 11, 0),
-            ("overview", 28, 14, 114),
+            ("overview", 29, 14, 114),
             ("booking", 11, 7, 711),
         ],
     )
@@ -122,7 +116,7 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         &[
             ("my tasks", 87, 97, 3996),
             ("agenda", 13, 15, 0),
-            ("overview", 29, 15, 0),
+            ("overview", 30, 15, 0),
             ("booking", 11, 7, 666),
         ],
     )

@@ -5,11 +5,12 @@ use std::io;
 use std::net::SocketAddr;
 use std::sync::{Arc, Mutex};
 
+use permanence_api::plugins::Councils;
 use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::TcpStream;
 
 use crate::databases::TestDatabase;
-use crate::support::Listener;
+use crate::support::{Listener, TestApp};
 
 /// What the database did for a request.
 #[derive(Debug, Default)]
@@ -56,12 +57,13 @@ impl Meter {
         Self { database: database.at(listener.address()), done, _listener: listener }
     }
 
-    /// The database at the other end.
-    pub fn database(&self) -> TestDatabase {
-        self.database.clone()
+    /// A server whose requests are counted. Background work would add statements, also to a request: one that sees the
+    /// audit log grow asks what has changed.
+    pub async fn server(&self, councils: Councils) -> TestApp {
+        TestApp::without_background_work(self.database.clone(), councils).await
     }
 
-    /// Runs a request, and counts its work without what the server does by the clock.
+    /// Runs a request, and counts its work.
     pub async fn count<T>(&self, request: impl Future<Output = T>) -> (T, Work) {
         self.done.lock().unwrap().clear();
         let answer = request.await;
@@ -75,18 +77,18 @@ impl Meter {
     }
 }
 
-/// Whether a statement belongs to the work beside requests, or renews a key.
-fn is_background(text: &str) -> bool {
-    let is_coverage = text.contains(r#"SELECT "imports"."result" ->"#);
-    let tables = ["\"read_journals\"", "\"webhook", "\"import", "\"cursor_keys\""];
-    !is_coverage && tables.iter().any(|table| text.contains(table))
+/// Whether it depends on the clock that a statement is sent: it sets up a new connection, checks a slow or idle one, or
+/// renews a key.
+fn is_upkeep(text: &str) -> bool {
+    let starts = ["SET ", "SELECT claim_recovery"];
+    starts.iter().any(|start| text.starts_with(start))
+        || text == "SELECT 1"
+        || text.contains("\"cursor_keys\"")
 }
 
-/// Whether a connection sends a statement when it is new, or has been idle. Also the look-up of the audit log's head, with
-/// which a server that has just started writes its checkpoints.
-fn is_upkeep(text: &str) -> bool {
-    let starts = ["SET ", "SELECT claim_recovery", r#"SELECT "audit_heads"."#];
-    starts.iter().any(|start| text.starts_with(start))
+/// Whether a statement creates the key for cursors, which the first list of a council does in a transaction of its own.
+fn creates_key(text: &str) -> bool {
+    text.starts_with(r#"INSERT INTO "cursor_keys""#)
 }
 
 impl Session {
@@ -130,7 +132,7 @@ impl Session {
             return Vec::new();
         }
         let mut ended = std::mem::take(&mut self.transaction);
-        let is_of_request = !ended.iter().any(|statement| is_background(&statement.text));
+        let is_of_request = !ended.iter().any(|statement| creates_key(&statement.text));
         ended.retain(|statement| is_of_request && !is_upkeep(&statement.text));
         ended
     }
@@ -162,19 +164,25 @@ async fn carry(
     tokio::try_join!(there, back).map(drop)
 }
 
-/// Passes messages on until the connection ends. Each is noted first, so it is counted before the request is answered.
+/// Notes each message and passes it on, until the connection ends.
+///
+/// A request can be answered as soon as it has a row. So rows and `CommandComplete` wait for the message after them, by
+/// which their statement is counted.
 async fn pass(
     from: impl AsyncRead + Unpin,
     mut to: tokio::net::tcp::WriteHalf<'_>,
     note: impl Fn(u8, &[u8]),
 ) -> io::Result<()> {
-    let mut from = BufReader::new(from);
+    let (mut from, mut waiting) = (BufReader::new(from), Vec::new());
     loop {
         let kind = from.read_u8().await?;
-        let mut message = sized(&mut from).await?;
+        let message = sized(&mut from).await?;
         note(kind, &message[4..]);
-        message.insert(0, kind);
-        to.write_all(&message).await?;
+        waiting.push(kind);
+        waiting.extend(message);
+        if !matches!(kind, b'D' | b'C') {
+            to.write_all(&std::mem::take(&mut waiting)).await?;
+        }
     }
 }
 

@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use super::meter::{Meter, Work};
 use crate::databases::TestDatabase;
-use crate::support::{Client, TestApp, id};
+use crate::support::{Client, TestApp, councils, id};
 
 /// A Tuesday and a last Wednesday of a month, long after the day of the tests.
 const BRADFORD: (&str, &str) = ("bradford", "2026-06-02");
@@ -27,7 +27,7 @@ fn unique() -> String {
 impl Council {
     async fn new((code, day): (&'static str, &'static str)) -> Self {
         let meter = Meter::before(&TestDatabase::postgres());
-        let app = TestApp::on(meter.database()).await;
+        let app = meter.server(councils()).await;
         let client = app.client(code, Role::PanelAdministrator);
         Self { app, meter, day, client }
     }
@@ -150,7 +150,7 @@ async fn a_case_and_a_page_of_cases_cost_the_same_in_a_large_council() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_log() {
     let council = Council::new(BRADFORD).await;
-    let other = TestApp::on(council.app.database().clone()).await;
+    let other = council.meter.server(councils()).await;
     let elsewhere = other.client("bradford", Role::PanelAdministrator);
     let case = || json!({ "reference": Uuid::now_v7() });
     council.case().await;
