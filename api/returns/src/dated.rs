@@ -16,6 +16,14 @@ pub(super) struct Dated<'a> {
     pub(super) to: Option<NaiveDate>,
 }
 
+impl Dated<'_> {
+    /// Whether the record was over before a day.
+    pub(super) fn ended_before(&self, day: NaiveDate) -> bool {
+        let last = if self.kind == Table::Reviews { self.from } else { self.to };
+        last.is_some_and(|last| last < day)
+    }
+}
+
 macro_rules! kinds {
     ($($member:ident, $kind:ident, |$it:ident| $dates:expr;)+) => {
         /// The records that belong to one table of one year.

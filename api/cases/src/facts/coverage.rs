@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use chrono::NaiveDate;
+use chrono::{Days, NaiveDate};
 use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
 use permanence_core::contract::record::RecordKind;
 use permanence_returns::format::Table;
-use permanence_returns::reconcile;
+use permanence_returns::{reconcile, ssd_complete_from};
 use serde_json::json;
 
 use crate::care_history::history as kind;
@@ -15,6 +15,9 @@ use crate::care_history::record::CareEvent;
 use crate::care_history::repeats::drop_repeats;
 use crate::facts::child::Child;
 use crate::imported::{Absence, CaseDetails, IN_CARE, Imported, LAST_SYNC, details_of};
+
+/// A review this soon after the start of care is the first.
+const FIRST_REVIEW: Days = Days::new(31);
 
 impl Child {
     /// Gives the stored records the last day on which their source still had them, and limits the council's coverage to
@@ -106,12 +109,18 @@ impl Child {
                 .filter(move |it| it.kind == kind)
                 .filter_map(|it| it.started_on)
         };
+        let year = |day| CollectionYear::holding(day).first_year();
+        // An extract lacks the early reviews of a long time in care, unless the first one shows that they are stored.
+        let first_year = days(kind::EPISODE).min().map(|start| {
+            let (from, soon) = (ssd_complete_from(known_on), start.checked_add_days(FIRST_REVIEW));
+            let is_whole = start >= from || days(kind::REVIEW).any(|on| Some(on) <= soon);
+            if is_whole { year(start) } else { year(from) + 1 }
+        });
         // If the child's records are behind, some may be missing before a later one.
         let years = |table: Table, last: Option<NaiveDate>| {
             let is_complete = self.complete_to(source, table).is_some_and(|to| Some(to) >= last);
-            let first = days(kind::EPISODE).min().filter(|_| is_complete);
-            let year = |day| CollectionYear::holding(day).first_year();
-            let years = first.into_iter().flat_map(|first| year(first)..=year(as_of));
+            let first = first_year.filter(|_| is_complete);
+            let years = first.into_iter().flat_map(|first| first..=year(as_of));
             years.map(CollectionYear::starting).collect()
         };
         Coverage {

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::{Merging, Refresh};
 use crate::dated::Dated;
 use crate::delivered::Piece;
-use crate::episodes;
 use crate::format::Table;
 use crate::merge::Child;
+use crate::{episodes, ssd};
 
 /// Tables whose rows find their child, or are stored, only through the episodes.
 const WITH_EPISODES: [Table; 3] =
@@ -23,7 +23,7 @@ pub(super) const OF_FACTS: [Table; 2] = [Table::SsdPermanence, Table::SsdClaCare
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub struct Declared {
-    /// Whether its tables have all that the case system holds on the children in it.
+    /// Whether its tables have all that the case system holds on the children in it, for the last six years.
     pub complete: bool,
     /// Whether the names in `ssd_person` are stored.
     pub store_names: bool,
@@ -54,9 +54,30 @@ impl Refresh {
             && !child.doubts.contains(&piece)
             && !child.unread.contains(&table)
     }
+
+    /// Whether a stored record is older than the period of an SSD extract, whose lack of it then proves nothing.
+    pub(super) fn is_too_old(&self, table: Table, stored: &Dated<'_>) -> bool {
+        self.complete_from(table).is_some_and(|from| stored.ended_before(from))
+    }
+
+    fn complete_from(&self, table: Table) -> Option<NaiveDate> {
+        let delivery = self.deliveries.get(&Piece::of(table)).filter(|_| self.declared.complete)?;
+        (table.source() == Teller::Ssd).then(|| ssd::complete_from(delivery.to))
+    }
+
+    /// Whether the child's rows of a table replace a stored record. `first` is from [`first_replaced`].
+    pub(super) fn replaces(
+        &self,
+        (table, child): (Table, &Child),
+        first: Option<NaiveDate>,
+        stored: &Dated<'_>,
+    ) -> bool {
+        (stored.from >= first && !self.is_too_old(table, stored))
+            || child.has_row(table, stored.source)
+    }
 }
 
-/// The first day from which the new records of a table replace the stored ones; `None` if they replace all.
+/// The first day from which the new records of a table replace the stored ones; `None` if there is no such limit.
 pub(super) fn first_replaced(new: &[Dated<'_>], is_complete: bool) -> Option<NaiveDate> {
     let first = new.iter().map(|it| it.from).min().unwrap_or(Some(NaiveDate::MAX));
     first.filter(|_| !is_complete)
@@ -115,10 +136,17 @@ impl Merging<'_> {
         let (status, placement, provider) =
             (episode.legal_status, episode.placement, episode.provider);
         stored.iter().for_each(|earlier| episodes::fill(episode, earlier));
-        if source == Teller::Ssd && self.has_all_rows(Table::SsdLegalStatus) {
+        // The row that gave an old episode its value may have ended before the period of the extract.
+        let started_on = Some(episode.started_on);
+        let is_deleted = |table| {
+            source == Teller::Ssd
+                && self.has_all_rows(table)
+                && started_on >= self.refresh.complete_from(table)
+        };
+        if is_deleted(Table::SsdLegalStatus) {
             episode.legal_status = status;
         }
-        if source == Teller::Ssd && self.has_all_rows(Table::SsdClaPlacement) {
+        if is_deleted(Table::SsdClaPlacement) {
             (episode.placement, episode.provider) = (placement, provider);
         }
     }

@@ -2,7 +2,7 @@
 //!
 //! A list replaces its earlier version. An extract replaces the records of a table from the first date that it has for
 //! the child, because it does not state which period it covers, and earlier ones that have the id of a row. An extract
-//! that is declared complete replaces all of them.
+//! that is declared complete replaces all of them, except those that ended before its period of six years.
 
 use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, Teller};
@@ -58,7 +58,9 @@ impl Merging<'_> {
         };
         let first = first_replaced(&has, is_complete);
         let has_row = |it: &Dated<'_>| child.has_row(table, it.source);
-        let is_replaced = |it: &Dated<'_>| it.from >= first || has_row(it);
+        let refresh = self.refresh;
+        let is_replaced = |it: &Dated<'_>| refresh.replaces((table, child), first, it);
+        let has_recent = had.iter().any(|it| !refresh.is_too_old(table, it));
         let had: Vec<_> = had.into_iter().filter(is_replaced).collect();
         // Without a new record the table can still show that the stored ones were deleted or cancelled.
         let is_shown = (!had.is_empty() || (is_complete && self.is_current(table)))
@@ -70,7 +72,7 @@ impl Merging<'_> {
             let is_missed = table == Table::SsdClaEpisodes && is_in_care;
             let is_listed = self.refresh.declared.complete && child.is_in(Teller::Ssd);
             self.keep(piece, before, is_missed && !is_listed);
-            if is_episodes && is_listed && before.is_some() {
+            if is_episodes && is_listed && has_recent {
                 self.line(table, Rule::RecordAbsent, Action::StoredDataKept);
             }
             return;

@@ -84,7 +84,7 @@ impl Trial {
             if piece.year.is_none() {
                 let is_complete = self.refresh.is_complete(piece.table, child);
                 let first = first_replaced(&has, is_complete);
-                had.retain(|it| it.from >= first || child.has_row(piece.table, it.source));
+                had.retain(|it| self.refresh.replaces((piece.table, child), first, it));
                 is_shown = is_complete || !had.is_empty();
             }
             if has.is_empty() && !is_shown {

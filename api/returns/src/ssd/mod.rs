@@ -6,7 +6,7 @@
 mod ids;
 mod permanence;
 
-use chrono::NaiveDate;
+use chrono::{Months, NaiveDate};
 use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 
 pub(super) use ids::{Id, Ids};
@@ -26,6 +26,14 @@ pub(super) const MAX_LENGTH: usize = 200;
 const PLACEHOLDER: &str = "SSD_PH";
 /// Data warehouses write this for an unknown id.
 const UNKNOWN: &str = "-1";
+/// The published scripts leave out records that ended over six years ago. A month less allows for an inexact day of the extract.
+const PERIOD: Months = Months::new(6 * 12 - 1);
+
+/// The first day from which a complete extract of this day has every record. Its lack of an older one proves nothing.
+#[must_use]
+pub fn complete_from(drawn_on: NaiveDate) -> NaiveDate {
+    drawn_on.checked_sub_months(PERIOD).unwrap_or(NaiveDate::MIN)
+}
 
 /// The column with the id of a row, for the tables whose rows become records.
 pub(super) const fn id_column(table: Table) -> Option<&'static str> {
