@@ -78,8 +78,9 @@ pub struct ImportCreate {
     #[serde(default)]
     #[schema(example = false)]
     pub again: bool,
-    /// Whether the SSD extract has all that the case system holds on the children in it, for the tables that it has. Their
-    /// other records from earlier extracts are then withdrawn, and a review that is missing counts as not held.
+    /// Whether the SSD extract has all that the case system holds on the children in it, for the tables that it has and the
+    /// last six years. Their other records of that time are then withdrawn, a review that is missing counts as not held, and a
+    /// child in care without a present plan in `ssd_cla_care_plan` has no plan.
     #[serde(default)]
     #[schema(example = false)]
     pub complete: bool,

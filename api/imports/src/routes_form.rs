@@ -43,7 +43,7 @@ impl FormParts for ImportCreate {
             .property("again", switch("Whether to import the files even if the latest import had the same ones."))
             .property(
                 "complete",
-                switch("Whether the SSD extract has all that the case system holds on the children in it."),
+                switch("Whether the SSD extract has all that the case system holds on the children in it, for the last six years."),
             )
             .property("storeNames", switch("Whether to store the children's names from `ssd_person` or Annex A list 8."))
             .property(

@@ -41,6 +41,8 @@ pub(super) struct Ledger {
     pub(super) taken_back: BTreeSet<(usize, u32)>,
     /// Sections with a refused row that may be about any child.
     pub(super) faulty: BTreeSet<usize>,
+    /// For each section of care plans, its last row so far, and whether that stops short or was refused.
+    pub(super) last_plans: BTreeMap<usize, (u32, bool)>,
     /// The number of children with an episode for which a table of an SSD extract has no row.
     pub(super) unlinked: BTreeMap<Table, u32>,
 }

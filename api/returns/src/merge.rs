@@ -49,6 +49,8 @@ pub struct Child {
     pub(super) doubts: BTreeSet<Piece>,
     /// The tables of an SSD extract in which a value of the child was not used.
     pub(super) unread: BTreeSet<Table>,
+    /// Whether a present care plan of the child has words that say nothing about permanence.
+    pub(super) has_temporary_plan: bool,
     /// The ids of the rows that replace their stored record, also if they give no new one, as a cancelled review does.
     pub(super) row_ids: BTreeMap<Table, BTreeSet<String>>,
     pub(super) allocations: Vec<Allocation>,

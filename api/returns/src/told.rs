@@ -48,6 +48,21 @@ pub struct SourceFact {
     pub known_on: Option<NaiveDate>,
 }
 
+impl SourceFacts {
+    /// A row without facts, for a child whom a table lacks.
+    pub(super) fn empty(table: Table, known_on: NaiveDate) -> Self {
+        Self {
+            by: table.source(),
+            list: table.name(),
+            known_on,
+            file: String::new(),
+            row: 0,
+            facts: Vec::new(),
+            unread: Unread::default(),
+        }
+    }
+}
+
 impl SourceFact {
     /// Whether its value is the day of the list, and so moves with each new list.
     #[must_use]
@@ -87,6 +102,8 @@ pub fn reconcile(mut lists: Vec<(&str, &mut Vec<SourceFact>)>) {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Facts {
     pub(super) known: Vec<SourceFact>,
+    /// Whether the row is a present care plan whose words say nothing about permanence.
+    pub(super) is_temporary_plan: bool,
     pub(super) unread: Unread,
 }
 

@@ -60,7 +60,7 @@ pub struct Options {
     /// Import the files even if the latest import had the same ones
     #[arg(long)]
     again: bool,
-    /// The SSD extract has all that the case system holds on the children in it: withdraw their other records
+    /// The SSD extract has all records of its children from the last six years: withdraw their others of that time, and show missing reviews and plans
     #[arg(long)]
     complete: bool,
     /// Store the children's names from an SSD extract or Annex A list 8

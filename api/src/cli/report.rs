@@ -75,6 +75,9 @@ pub struct Options {
     /// A kind of step that the files show for no child is reported once as not checked.
     #[arg(long, value_name = "DATE", value_parser = date)]
     steps_tracked_from: Option<NaiveDate>,
+    /// The SSD extract has all records of its children from the last six years: a review or plan that it lacks is missing
+    #[arg(long)]
+    complete: bool,
     /// Collection year of all files, such as 2025-26, if the files do not show it
     #[arg(long)]
     year: Option<CollectionYear>,

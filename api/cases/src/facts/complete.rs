@@ -81,7 +81,8 @@ impl Child {
         settled: &BTreeMap<String, Settled>,
         as_of: NaiveDate,
     ) -> Completeness {
-        let listed = settled.get(fact::HAS_PERMANENCE_PLAN).filter(|it| it.by == Teller::AnnexA);
+        let listed = settled.get(fact::HAS_PERMANENCE_PLAN);
+        let listed = listed.filter(|it| it.by == Teller::AnnexA || is_listed_without_plan(it));
         let listed_plans = listed.map(|it| Current::files(it.told.known_on));
         if let Some(imported) = &sources.synced {
             return self.completeness_of_sync(imported, &sources.accounts, listed_plans, as_of);
@@ -155,6 +156,11 @@ impl Child {
         let own = self.events.iter().filter(|it| it.kind == REVIEW && it.withdrawn_on.is_none());
         own.filter(|it| Teller::of(&it.source) == Teller::Api).filter_map(|it| it.started_on)
     }
+}
+
+/// Whether list 8 or an SSD extract gave this answer to whether the child has a plan, and it is no.
+pub(super) fn is_listed_without_plan(answer: &Settled) -> bool {
+    [Teller::AnnexA, Teller::Ssd].contains(&answer.by) && answer.told.value == false
 }
 
 /// Whether one of these episodes and reviews is dated after the last day of a source, and was stored after its records.

@@ -7,7 +7,7 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use serde_json::{Map, Value, json};
 
-use super::complete::{REVIEWS_KNOWN_TO, Source};
+use super::complete::{REVIEWS_KNOWN_TO, Source, is_listed_without_plan};
 use super::sheet::Sheet;
 use crate::syncs::is_quiet;
 
@@ -16,6 +16,7 @@ const PLAN_DUE: Months = Months::new(4);
 
 impl Sheet<'_> {
     pub(super) fn conclude_from_silence(&mut self) {
+        self.keep_listed_plan();
         self.conclude_on_plan();
         if self.complete.episodes.source != Source::Files {
             self.settled.remove(fact::RECORDS_KNOWN_TO);
@@ -67,14 +68,27 @@ impl Sheet<'_> {
         }
     }
 
+    /// An SSD extract reads only one form of the case system, so its lack of a plan does not end one that Annex A names.
+    fn keep_listed_plan(&mut self) {
+        let lists = self.accounts.iter().filter(|it| it.by == Teller::AnnexA);
+        let mut answers = lists.filter_map(|it| it.facts.get(fact::HAS_PERMANENCE_PLAN));
+        if let Some(told) = answers.find(|it| it.value == true)
+            && self.timeline.plan().is_some()
+            && let Some(answer) = self.settled.get_mut(fact::HAS_PERMANENCE_PLAN)
+            && is_listed_without_plan(answer)
+        {
+            *answer = Settled { by: Teller::AnnexA, told: told.clone() };
+        }
+    }
+
     fn conclude_on_plan(&mut self) {
         let (episodes, plans) = (self.complete.episodes, self.complete.plans);
         let due_on = self.timeline.in_care().and_then(|time| {
             time.reviews.get(1).copied().or(time.started_on.checked_add_months(PLAN_DUE))
         });
         let listed = self.settled.get(fact::HAS_PERMANENCE_PLAN);
-        let has_none = |it: &&Settled| it.by == Teller::AnnexA && it.told.value == false;
-        let none_listed_on = listed.filter(has_none).map(|it| it.told.known_on);
+        let none_listed_on =
+            listed.filter(|it| is_listed_without_plan(it)).map(|it| it.told.known_on);
         let has_plan = self.settled.contains_key(fact::PERMANENCE_PLAN_ON)
             || (listed.is_some() && none_listed_on.is_none());
         // A plan that was due before staff took the child over may be in the other system.

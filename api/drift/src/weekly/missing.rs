@@ -119,7 +119,7 @@ impl MissingFact {
             ),
             fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => (
                 means,
-                "Import Annex A list 8 with its permanence plans, or record the plan. In a sync, send every plan, and name `permanence_plan` in `completeKinds`.",
+                "Import Annex A list 8 or a complete SSD extract with the permanence plans, or record the plan. In a sync, send every plan, and name `permanence_plan` in `completeKinds`.",
             ),
             fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => {
                 (means, "Import Annex A list 10, or record the day on the case.")

@@ -5,7 +5,7 @@ use itertools::Itertools as _;
 use permanence_cases::facts::complete::{Completeness, Current, Source};
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::Finding;
-use permanence_core::care::{CareState, Doubt};
+use permanence_core::care::{CareState, Doubt, Teller};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Step;
@@ -22,6 +22,8 @@ pub(super) struct Remedies {
     lacks_start: bool,
     /// Whether the episodes end in a doubt, so that newer files would show no more.
     ends_in_doubt: bool,
+    /// Whether an SSD extract has the child.
+    is_in_ssd: bool,
 }
 
 impl Remedies {
@@ -30,7 +32,8 @@ impl Remedies {
         let ends_in_doubt =
             matches!(care.doubt(), Some(EndDoesNotFit | EndWithoutReason | NextEpisodeMissing));
         let lacks_start = sheet.timeline.in_care().is_some_and(|time| time.may_be_earlier);
-        Self { complete: sheet.complete, lacks_start, ends_in_doubt }
+        let is_in_ssd = sheet.accounts.iter().any(|it| it.by == Teller::Ssd);
+        Self { complete: sheet.complete, lacks_start, ends_in_doubt, is_in_ssd }
     }
 
     /// The next step for a finding that cannot be known; `None` if it names no missing fact.
@@ -91,6 +94,9 @@ impl Remedies {
             ("option_chosen_on", _) => "Record the plan with its day and its option.",
             (fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION, source) => {
                 match source {
+                    Source::Files if plans.is_none() && self.is_in_ssd => {
+                        "Import a complete SSD extract with this child's permanence plan in `ssd_cla_care_plan`, and check its report. Or record the plan."
+                    }
                     Source::Files if plans.is_none() => {
                         "Import Annex A list 8 with this child's permanence plan, or record the plan."
                     }

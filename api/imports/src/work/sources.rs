@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use permanence_cases::facts::record::ListedFacts;
 use permanence_returns::Merging;
+use permanence_returns::format::Table;
 use permanence_service::{Audited as _, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::audit::record::ChangedRecord;
@@ -18,8 +19,10 @@ impl Update<'_> {
     pub fn listed(&mut self, merging: &mut Merging<'_>) -> Result<Vec<ListedFacts>, ServiceError> {
         let stored = &self.stored.lists;
         let names = stored.iter().map(|list| list.list.as_str());
-        let names: BTreeSet<&str> =
+        let mut names: BTreeSet<&str> =
             names.chain(self.child.facts.iter().map(|it| it.list)).collect();
+        // This table can say something about a child without a row.
+        names.insert(Table::SsdClaCarePlan.name());
         let mut after = Vec::new();
         for name in names {
             let before = stored.iter().find(|list| list.list == name);

@@ -168,6 +168,7 @@ const LISTS: &[List] = &[
             list_review_invalid list_row_older list_stale list_start_invalid lists_differ many_children_leave
             many_children_missing marked_for_removal missing_member name_not_usable names_not_in_files no_children
             owner_not_worker permission_missing person_left person_other person_unknown placement_changed
+            plans_absent plans_implausible plans_incomplete
             plans_not_declared quotation_mark_open record_not_in_extract record_withdrawn reference_assumed
             reference_changed removes_many_records required review_booked review_cancelled_not_readable
             review_cancelled_unknown review_not_held reviews_implausible role_not_allocated_worker row_contradicted

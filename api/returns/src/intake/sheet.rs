@@ -139,6 +139,9 @@ impl<'b, 'a> SheetIntake<'b, 'a> {
                 (Table::AnnexAList8, Some(name)) if USUALLY_FILLED.contains(&name) => {
                     values.push((place, Cow::Borrowed(cells::CUT)));
                 }
+                (Table::SsdClaCarePlan, Some(crate::ssd::PLAN)) => {
+                    values.push((place, Cow::Borrowed(cells::CUT)));
+                }
                 (Table::Episodes, Some(name @ "DEC")) if !self.has_short_row => {
                     self.has_short_row = true;
                     let issue = line(Rule::CellsTooFew, Action::KeptAsItStands);

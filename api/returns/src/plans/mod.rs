@@ -127,9 +127,17 @@ fn published(text: &str) -> Option<&'static str> {
     SPELLINGS.published.iter().find(|(_, all)| all.contains(&text)).map(|(key, _)| key.as_str())
 }
 
+/// Whether a text is a form of plans on which nothing is ticked.
+pub(crate) fn is_unticked(text: &str) -> bool {
+    answers(text).is_some_and(|it| !it.values().any(is_ticked))
+}
+
+fn answers(text: &str) -> Option<Map<String, Value>> {
+    serde_json::from_str(text.trim().trim_matches(['[', ']'])).ok()
+}
+
 fn ticked(text: &str) -> Option<PlanReading> {
-    let answers: Map<String, Value> =
-        serde_json::from_str(text.trim().trim_matches(['[', ']'])).ok()?;
+    let answers = answers(text)?;
     let ticked = answers.iter().filter(|(_, answer)| is_ticked(answer));
     let keys: BTreeSet<&str> = ticked.clone().filter_map(|(code, _)| published(code)).collect();
     match keys.iter().filter(|key| **key != "open").exactly_one() {

@@ -28,6 +28,7 @@ impl Reader {
         let mut pieces = BTreeMap::new();
         let mut allocations = Allocations::default();
         let (mut names, mut unread) = ([None, None], BTreeSet::new());
+        let mut has_temporary_plan = false;
         let mut row_ids: BTreeMap<Table, BTreeSet<String>> = BTreeMap::new();
         let legacy = whose.rows.iter().map(|it| cells::reference(it.row.text("PERS_LEGACY_ID")));
         let other_reference = legacy
@@ -43,6 +44,12 @@ impl Reader {
             // Most involvements are those of other professionals.
             if self.ledger.issues.len() > lines && table != Table::SsdInvolvements {
                 unread.insert(table);
+            }
+            if table == Table::SsdClaCarePlan {
+                let own = (at.row, record.is_none() || ssd::is_cut_plan(row.text(ssd::PLAN)));
+                let last = self.ledger.last_plans.entry(at.section).or_default();
+                *last = own.max(*last);
+                has_temporary_plan |= record.as_ref().is_some_and(|(_, it)| it.is_temporary_plan);
             }
             if let Some(id) = ssd::row_id(table, &row)
                 && self.ledger.refused.last() != Some(&at)
@@ -86,6 +93,7 @@ impl Reader {
         child.unchecked = whose.unchecked;
         child.places = places;
         child.pieces = pieces;
+        child.has_temporary_plan = has_temporary_plan;
         (child.names, child.unread, child.row_ids) = (names, unread, row_ids);
         child.allocations = allocations.latest();
         child.history.coverage = self.coverage.clone();

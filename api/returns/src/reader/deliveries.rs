@@ -26,6 +26,7 @@ impl Reader {
             faulty: self.holds.faulty.clone(),
             confirmed,
             declared: self.holds.declared,
+            plan_doubt: self.holds.plan_doubt,
         }
     }
 
@@ -163,7 +164,7 @@ impl Reader {
         }
     }
 
-    /// Reports a declaration that the files give no use for.
+    /// Reports a declaration that the files give no use for, or not its full use.
     fn report_declared(&mut self) {
         let declared = self.holds.declared;
         let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == Teller::Ssd);
@@ -177,6 +178,15 @@ impl Reader {
                 .issues
                 .extend(is_unused.then(|| Issue::of_file("", rule, Action::KeptAsItStands)));
         }
+        let table = Table::SsdClaCarePlan;
+        // A table that is held back has an issue already.
+        let is_held = self.holds.held.contains_key(&Piece::of(table));
+        if let Some(rule) = self.holds.plan_doubt.filter(|_| !is_held) {
+            let plans = self.drafts.iter().find(|it| it.table == Some(table));
+            let file = plans.map_or("", |it| it.file.as_str());
+            let issue = Issue::of_file(file, rule, Action::KeptAsItStands);
+            self.ledger.issues.push(Issue { table: Some(table), ..issue });
+        }
         if declared.store_names {
             for section in &mut self.ledger.sections {
                 section.columns_not_kept.retain(|name| !is_name(section.table, name));
@@ -185,7 +195,7 @@ impl Reader {
     }
 
     /// The numbers of rows of a table that were read and used.
-    fn rows(&self, piece: Piece) -> (u32, u32) {
+    pub(crate) fn rows(&self, piece: Piece) -> (u32, u32) {
         let sections = self.ledger.sections.iter();
         let own = sections.filter(|it| (it.table, it.year) == (Some(piece.table), piece.year));
         own.fold((0, 0), |(read, used), section| (read + section.read, used + section.used))
@@ -197,10 +207,12 @@ impl Reader {
         pieces.filter(|piece| matches!(self.rows(*piece), (1.., 0))).collect()
     }
 
-    /// The tables with refused rows whose child is not known.
+    /// The tables with refused rows whose child is not known, and a table of plans that is cut off.
     pub(crate) fn faulty(&self) -> BTreeSet<Piece> {
         let nameless = self.drafts.iter().enumerate().filter(|(_, draft)| draft.not_used > 0);
         let places = nameless.map(|(place, _)| place).chain(self.ledger.faulty.iter().copied());
+        let cut = self.ledger.last_plans.iter().filter(|(_, (_, is_cut))| *is_cut);
+        let places = places.chain(cut.map(|(place, _)| *place));
         places.filter_map(|place| self.ledger.piece(place)).collect()
     }
 }

@@ -10,6 +10,7 @@ use permanence_core::care::{CareHistory, Teller};
 use super::Merging;
 use super::complete::{OF_FACTS, first_replaced};
 use super::losses::watched;
+use super::missing_plans::{PLANS, says_none};
 use crate::dated::{self, Dated};
 use crate::delivered::Piece;
 use crate::episodes;
@@ -17,7 +18,7 @@ use crate::format::Table;
 use crate::onto::{Years, onto};
 use crate::report::{Action, Issue, Rule};
 use crate::told::{self, SourceFact, SourceFacts};
-use crate::unread::{Unread, column_of};
+use crate::unread::column_of;
 
 impl Merging<'_> {
     pub(super) fn extracted(
@@ -118,7 +119,8 @@ impl Merging<'_> {
     ) -> Option<SourceFacts> {
         let piece = Piece { table: Table::named(name)?, year: None };
         let delivered = self.refresh.deliveries.get(&piece)?.to;
-        let new = self.child.facts.iter().find(|list| list.list == name);
+        let no_plan = (piece.table == PLANS).then(|| self.missing_plan()).flatten();
+        let new = self.child.facts.iter().find(|list| list.list == name).or(no_plan.as_ref());
         let Some((written, facts)) = stored else {
             self.known_to(piece, new?.known_on);
             return new.cloned();
@@ -126,14 +128,26 @@ impl Merging<'_> {
         let before = self.known_before(piece.table, written);
         let in_care_since = told::looked_after(facts, true);
         let Some(new) = new else {
-            if OF_FACTS.contains(&piece.table) && self.has_all_rows(piece.table) {
+            // A table that cannot show a missing plan does not take one back either.
+            let still_lacks_plan = says_none(facts) && !self.child.has_temporary_plan;
+            if OF_FACTS.contains(&piece.table)
+                && self.has_all_rows(piece.table)
+                && !still_lacks_plan
+            {
                 self.known_to(piece, delivered);
-                return (!facts.is_empty()).then(|| self.without_facts(piece.table, delivered));
+                if facts.is_empty() {
+                    return None;
+                }
+                self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
+                return Some(SourceFacts::empty(piece.table, delivered));
             }
             let is_missed = piece.table == Table::AnnexAList8 && in_care_since.is_some();
             self.keep(piece, Some(before), is_missed);
             return None;
         };
+        if no_plan.is_some() && !facts.is_empty() && !says_none(facts) {
+            self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
+        }
         let mut new = new.clone();
         if !self.refresh.confirmed {
             new.unread.fill(&mut new.facts, facts, before);
@@ -169,20 +183,6 @@ impl Merging<'_> {
         }
         self.known_to(piece, new.known_on);
         (!is_same || new.known_on < written).then_some(new)
-    }
-
-    /// The row that withdraws the child's facts from a table.
-    fn without_facts(&mut self, table: Table, known_on: NaiveDate) -> SourceFacts {
-        self.line(table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
-        SourceFacts {
-            by: table.source(),
-            list: table.name(),
-            known_on,
-            file: String::new(),
-            row: 0,
-            facts: Vec::new(),
-            unread: Unread::default(),
-        }
     }
 
     fn known_before(&self, table: Table, written: NaiveDate) -> NaiveDate {

@@ -24,7 +24,7 @@ const OF_CARE: [&str; 4] = ["has_permanence_plan", "reviews", "legal_status", "p
 const OF_ADOPTION: [&str; 3] = ["placement_order_on", "matched_on", "placed_for_adoption_on"];
 
 /// More children than in a group of siblings.
-const MANY: usize = 10;
+pub(super) const MANY: usize = 10;
 
 /// The losses in one table.
 #[derive(Debug, Default)]

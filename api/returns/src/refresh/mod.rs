@@ -8,6 +8,7 @@ mod earlier;
 mod extracts;
 mod in_care;
 mod losses;
+mod missing_plans;
 mod returns;
 mod trial;
 
@@ -37,6 +38,8 @@ pub struct Refresh {
     pub(crate) faulty: BTreeSet<Piece>,
     pub(crate) confirmed: bool,
     pub(crate) declared: Declared,
+    /// Why a complete extract cannot show a missing plan.
+    pub(crate) plan_doubt: Option<Rule>,
 }
 
 #[derive(Debug)]

@@ -8,6 +8,7 @@ use permanence_core::care::{CareHistory, CollectionYear, Teller};
 
 use super::complete::{OF_FACTS, first_replaced};
 use super::losses::Losses;
+use super::missing_plans::{MissingPlans, PLANS, says_none};
 use super::{Declared, Refresh};
 use crate::dated::{self, Dated};
 use crate::delivered::{Behind, Piece};
@@ -34,6 +35,8 @@ pub struct Holds {
     /// Tables with refused rows whose child is not known.
     pub(crate) faulty: BTreeSet<Piece>,
     pub(crate) declared: Declared,
+    /// Why a complete extract cannot show a missing plan.
+    pub(crate) plan_doubt: Option<Rule>,
 }
 
 impl From<Declared> for Holds {
@@ -50,6 +53,7 @@ pub struct Trial {
     today: NaiveDate,
     tables: BTreeMap<Piece, Balance>,
     losses: BTreeMap<Piece, Losses>,
+    plans: MissingPlans,
 }
 
 /// What one table adds and takes away.
@@ -71,7 +75,8 @@ struct Balance {
 impl Trial {
     #[must_use]
     pub fn new(refresh: Refresh, today: NaiveDate) -> Self {
-        Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new() }
+        let plans = MissingPlans::default();
+        Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new(), plans }
     }
 
     /// Adds a child of the files, with its stored history from one source.
@@ -156,8 +161,10 @@ impl Trial {
             let losses = self.losses.entry(Piece { table, year: None }).or_default();
             losses.row(row, stored(row.list), is_open);
         }
+        let facts = |table: Table| stored(table.name()).map(|it| it.1).unwrap_or_default();
+        self.plans.add(&self.refresh, child, facts(PLANS));
         for table in OF_FACTS {
-            if stored(table.name()).is_some_and(|(_, facts)| !facts.is_empty()) {
+            if !facts(table).is_empty() && !says_none(facts(table)) {
                 self.add_value(child, table, child.facts.iter().any(|it| it.list == table.name()));
             }
         }
@@ -170,7 +177,8 @@ impl Trial {
         let judged = self.refresh.deliveries.keys();
         let judged = judged.filter(|piece| !self.refresh.confirmed && !unusable.contains(piece));
         let held = judged.filter_map(|piece| Some((*piece, self.reason(*piece)?))).collect();
-        Holds { held, unusable, faulty, declared: self.refresh.declared }
+        let plan_doubt = self.plans.doubt(&self.refresh, reader);
+        Holds { held, unusable, faulty, declared: self.refresh.declared, plan_doubt }
     }
 
     fn reason(&self, piece: Piece) -> Option<Refusal> {

@@ -10,7 +10,7 @@ use chrono::{Months, NaiveDate};
 use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 
 pub(super) use ids::{Id, Ids};
-pub(super) use permanence::{DAYS as PERMANENCE, care_plan, permanence};
+pub(super) use permanence::{DAYS as PERMANENCE, PLAN, care_plan, is_cut_plan, permanence};
 
 use crate::annex_a::{born, legal_status};
 use crate::format::Table;

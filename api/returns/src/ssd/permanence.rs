@@ -4,6 +4,7 @@ use permanence_core::PermanenceOption;
 use permanence_core::care::AdoptionDecision;
 
 use crate::parts::Part;
+use crate::plans::{PlanReading, is_unticked};
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
 use crate::told::Facts;
@@ -12,6 +13,7 @@ use crate::unread::Dependents;
 const DECIDED: &str = "PERM_ADM_DECISION_DATE";
 const REVERSED: &str = "PERM_DECISION_REVERSED_DATE";
 const ORDER: &str = "PERM_PERMANENCE_ORDER_TYPE";
+pub(crate) const PLAN: &str = "LACP_CLA_CARE_PLAN_JSON";
 
 /// Date columns, with the fact that each sets.
 pub(crate) const DAYS: Dependents = &[
@@ -79,6 +81,14 @@ pub(crate) fn care_plan(cells: &mut Cells<'_>) -> Option<Facts> {
     if ended.value().is_some_and(|end| drawn.is_none_or(|drawn| end <= drawn)) {
         return Some(facts);
     }
-    cells.plan("LACP_CLA_CARE_PLAN_JSON").add_to(&mut facts, Some(started));
+    let (reading, text) = (cells.plan(PLAN), cells.text(PLAN));
+    facts.is_temporary_plan =
+        reading == PlanReading::Silent && !text.is_empty() && !is_unticked(text);
+    reading.add_to(&mut facts, Some(started));
     Some(facts)
+}
+
+/// Whether the text of a plan stops short.
+pub(crate) fn is_cut_plan(text: &str) -> bool {
+    text == crate::cells::CUT || (text.contains('{') && !text.contains('}'))
 }

@@ -183,7 +183,7 @@ pub struct ImportFolder {
     pub council: CouncilCode,
     /// Path of the folder. The service moves the files and writes reports there.
     pub path: PathBuf,
-    /// Whether each SSD extract has all that the case system holds on the children in it.
+    /// Whether each SSD extract has all that the case system holds on the children in it, for the last six years.
     #[serde(default)]
     pub complete: bool,
     /// Whether the children's names in an SSD extract are stored.

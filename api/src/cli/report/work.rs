@@ -20,9 +20,9 @@ use permanence_imports::summary::counted;
 use permanence_imports::work::work_and_list_plans;
 use permanence_os::files::{TEMPORARY_VARIABLE, remove_temporary};
 use permanence_panel::people::names::Names;
-use permanence_returns::PlanText;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Rule, Section};
+use permanence_returns::{Declared, PlanText};
 use permanence_service::config::{Config, Database};
 use permanence_service::rights::Rights;
 use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceError};
@@ -135,7 +135,8 @@ pub(in crate::cli) async fn import_and_warn(
     paths: &[PathBuf],
     year: Option<CollectionYear>,
 ) -> Result<(), Failure> {
-    let Imported { result, problems, .. } = read(context, paths, year, None, false).await?;
+    let Imported { result, problems, .. } =
+        read(context, paths, year, None, Declared::default()).await?;
     require_children(&result, &problems)?;
     if !problems.is_empty() {
         let lines = first_problems(&problems).join("\n");
@@ -156,7 +157,7 @@ async fn read(
     paths: &[PathBuf],
     year: Option<CollectionYear>,
     mapping: Option<&Path>,
-    with_names: bool,
+    declared: Declared,
 ) -> Result<Imported, Failure> {
     for path in paths {
         path.metadata().map_err(|cause| {
@@ -172,7 +173,7 @@ async fn read(
     }
     writeln!(stderr(), "Reading {} ...", counted(files.len(), "file", "files"))?;
     let (import, plans) =
-        import(context, upload(context, &files, year, &mapping, with_names).await?).await?;
+        import(context, upload(context, &files, year, &mapping, declared).await?).await?;
     let mut problems = problems(context, &import).await?;
     // A table of the council's own may have the names.
     problems.retain(|it| it.issue.rule != Rule::NamesAbsent.id());
@@ -204,7 +205,7 @@ async fn report(
         &options.paths,
         options.year,
         options.mapping.as_deref(),
-        options.names.is_some(),
+        Declared { complete: options.complete, store_names: options.names.is_some() },
     )
     .await?;
     // Last week's report may be among the files. A file with data is never replaced.
@@ -260,11 +261,11 @@ async fn upload(
     files: &[FileToSend],
     year: Option<CollectionYear>,
     mapping: &Value,
-    with_names: bool,
+    declared: Declared,
 ) -> Result<Import, Failure> {
     let CouncilContext { services, caller, .. } = context;
     let mut arriving = Arriving::begin(services, caller)?;
-    arriving.declared.store_names = with_names;
+    arriving.declared = declared;
     arriving.map(mapping).map_err(with_faults)?;
     let mut chunk = vec![0; 1 << 16];
     for file in files {

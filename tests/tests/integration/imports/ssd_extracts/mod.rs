@@ -5,6 +5,8 @@ mod following;
 mod guards;
 mod links;
 mod options;
+mod plans;
+mod six_years;
 
 use std::collections::BTreeMap;
 
@@ -84,6 +86,13 @@ impl Extract {
     fn add(mut self, table: &'static str, row: &str) -> Self {
         self.0.get_mut(table).unwrap().push_str(&format!("{row}\n"));
         self
+    }
+
+    fn write(&self, folder: &std::path::Path) {
+        std::fs::create_dir_all(folder).unwrap();
+        for (name, text) in &self.0 {
+            std::fs::write(folder.join(format!("{name}.csv")), text).unwrap();
+        }
     }
 
     /// The files, in a folder that is named by a day in March.

@@ -54,17 +54,10 @@ async fn the_kind_is_kept_and_an_option_without_use_is_reported() {
     report.line("names_not_in_files");
 }
 
-fn write(extract: &Extract, folder: &std::path::Path) {
-    std::fs::create_dir_all(folder).unwrap();
-    for (name, text) in &extract.0 {
-        std::fs::write(folder.join(format!("{name}.csv")), text).unwrap();
-    }
-}
-
 #[tokio::test]
 async fn a_watched_folder_declares_its_extracts() {
     let folder = tempfile::tempdir().unwrap();
-    write(&extract(), &folder.path().join("2026-03-10"));
+    extract().write(&folder.path().join("2026-03-10"));
     let folders = format!(
         r#"[{{ council = "bradford", path = "{}", complete = true, store_names = true }}]"#,
         folder.path().display()
@@ -89,7 +82,7 @@ async fn the_command_sends_the_options_in_its_form() {
     let server = Process::start(home.path(), &[]);
     let token = server.token(Role::IntegrationClient);
     let import = |extract: &Extract, flag: &str| {
-        write(extract, &home.path().join("extract"));
+        extract.write(&home.path().join("extract"));
         let arguments = [
             "import",
             "--council",
