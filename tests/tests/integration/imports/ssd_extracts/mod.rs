@@ -4,6 +4,8 @@ mod corrections;
 mod following;
 mod guards;
 mod links;
+#[cfg(unix)]
+mod nightly;
 mod options;
 mod plans;
 mod six_years;
