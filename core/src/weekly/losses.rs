@@ -56,9 +56,11 @@ impl Course<'_> {
                 && BEFORE_COURT.contains(&it.status.fact())
         };
         let statuses = self.timeline.in_care().map_or(&[][..], |it| &it.legal_statuses);
-        let is_before_court = match statuses.first().is_some_and(|it| it.started_on < on) {
-            true => statuses.iter().any(was_before_court),
-            false => self.has_status(&BEFORE_COURT) && self.status_since() < Some(on),
+        // The present status may come from a list that is newer than the episodes.
+        let is_before_court = match self.status_since() {
+            Some(since) if since < on => self.has_status(&BEFORE_COURT),
+            None if statuses.is_empty() => self.has_status(&BEFORE_COURT),
+            _ => statuses.iter().any(was_before_court),
         };
         let is_step_forward = match next.group {
             Some(Adoptive | Parents) => left.group != Some(Adoptive),

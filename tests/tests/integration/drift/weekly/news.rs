@@ -107,6 +107,25 @@ fn list_8_alone_shows_a_lost_home_from_week_to_week() {
 }
 
 #[test]
+fn a_home_is_lost_after_a_final_order_that_only_list_8_shows() {
+    let children = "
+        REMOVED | 2022-05-01 | Return home | 2025-01-06 S C1 P1, 2025-08-04 L C2 P1, 2026-03-04 P C2 U6
+        RETURNED | 2024-11-01 | Adoption | 2025-01-06 S C1 U6, 2025-07-07 L E1 U6, 2025-11-03 P E1 A6, 2026-03-04 P E1 U6
+        COURT | 2022-05-01 | Other | 2025-01-06 S C1 P1, 2026-03-04 P C1 U6";
+    let folder = tempfile::tempdir().unwrap();
+    for (drawn_on, today) in
+        [("2026-02-27", "2026-03-02"), ("2026-03-06", "2026-03-09 --since week.xlsx")]
+    {
+        export(&folder, children, drawn_on);
+        std::fs::remove_dir_all(folder.path().join(format!("in/2025-26 {drawn_on}"))).unwrap();
+        report(&folder, &format!("--as-of {today} --out week.xlsx"));
+    }
+    let lost = ["REMOVED | Lost a permanent home", "RETURNED | Lost a permanent home"];
+    assert_eq!(changes(&folder), [lost[0], lost[1], "COURT | Moved"]);
+    assert!(Workbook::open(&folder).lines(WAITING, &["Reference"]).contains(&"REMOVED".to_owned()));
+}
+
+#[test]
 fn after_a_loss_a_new_home_counts_once_it_has_lasted() {
     let carers = "2023-05-01 S C2 U4, 2024-05-01 P C2 U4";
     let folder = first_week(&format!(
