@@ -321,7 +321,8 @@ impl Reader {
         let name = |place: usize| Some(draft.columns.get(place).copied()??.name);
         let cells = row.cells.iter().filter_map(|(place, text)| Some((name(*place)?, *text)));
         // In a list an empty cell says "none", which a missing column does not.
-        let is_list = table.source() == permanence_core::care::Teller::AnnexA;
+        let is_list = table.source() == permanence_core::care::Teller::AnnexA
+            || table == Table::SsdPermanence;
         let blanks = draft.columns.iter().flatten().filter(|_| is_list).map(|it| (it.name, ""));
         let named = Named {
             at: RowAt { section: row.section, row: row.number, child: None },

@@ -126,7 +126,7 @@ impl Cells<'_> {
         self.row.text(column)
     }
 
-    /// Whether an Annex A list has this column, and the cell is empty.
+    /// Whether an Annex A list or the SSD table of permanence has this column, and the cell is empty.
     pub(super) fn is_left_empty(&self, column: &str) -> bool {
         self.text(column).is_empty() && self.has_column(column)
     }

@@ -12,14 +12,16 @@ use crate::unread::Dependents;
 
 const DECIDED: &str = "PERM_ADM_DECISION_DATE";
 const REVERSED: &str = "PERM_DECISION_REVERSED_DATE";
+const MATCHED: &str = "PERM_MATCHED_DATE";
+const PLACED: &str = "PERM_PLACED_FOR_ADOPTION_DATE";
 const ORDER: &str = "PERM_PERMANENCE_ORDER_TYPE";
 pub(crate) const PLAN: &str = "LACP_CLA_CARE_PLAN_JSON";
 
 /// Date columns, with the fact that each sets.
 pub(crate) const DAYS: Dependents = &[
     ("PERM_PLACEMENT_ORDER_DATE", &["placement_order_on"]),
-    ("PERM_MATCHED_DATE", &["matched_on"]),
-    ("PERM_PLACED_FOR_ADOPTION_DATE", &["placed_for_adoption_on"]),
+    (MATCHED, &["matched_on"]),
+    (PLACED, &["placed_for_adoption_on"]),
 ];
 
 /// The words for each order, with the option that it grants.
@@ -56,6 +58,10 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     };
     if reversed_on.is_some_and(|day| day < decided_on) {
         return cells.refuse(Rule::CeasedBeforePlaced, REVERSED);
+    }
+    // As in Annex A, an empty cell means that there is no match, unless the child has come further.
+    if ordered.is_none() && cells.is_left_empty(MATCHED) && cells.text(PLACED).is_empty() {
+        facts.none(reversed_on.or(Some(decided_on)), &["matched_on"]);
     }
     let reason = "PERM_DECISION_REVERSED_REASON";
     let decision = AdoptionDecision {
