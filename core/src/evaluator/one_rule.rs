@@ -38,6 +38,16 @@ fn repeat(context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
     }
 }
 
+/// Gives the findings of a step the day that its rule repeats as `since`, if they have none.
+fn date_step(context: &Context<'_>, rule: &Rule, answer: &mut ClauseAnswer) {
+    let fact = rule.step.and_then(|_| rule.repeats.get("since"));
+    let Some((fact, day)) = fact.and_then(|it| Some((it, context.date(it)?))) else { return };
+    for finding in answer.findings.iter_mut().filter(|it| it.since.is_none()) {
+        context.anchor(finding, fact, day);
+        finding.ran_out_on = Some(day);
+    }
+}
+
 pub(super) fn answer(
     context: &Context<'_>,
     rule: &Rule,
@@ -64,6 +74,7 @@ pub(super) fn answer(
     for unmet in &rule.unmet {
         unmet.raise(context, rule, &mut answer);
     }
+    date_step(context, rule, &mut answer);
     rule.plan.explain(context, &mut answer);
     for finding in &mut answer.findings {
         if finding.clauses.is_empty() {

@@ -88,11 +88,12 @@ fn meeting(rule: &Rule) -> BTreeSet<FactName> {
     named
 }
 
-/// Whether a fact has dates that the care history does not give.
+/// Whether a fact has dates of the council's own work, which the care history does not give.
 fn is_step(context: &Context<'_>, name: &FactName) -> bool {
     let dictionary = context.policy().dictionary();
     dictionary.get(name.as_str()).is_some_and(|fact| has_days(&fact.kind))
         && *name != fact::REVIEW_ON
+        && !Step::is_progress(name.as_str())
         && !matches!(
             dictionary.vocabulary().supplier(name.as_str()),
             Some(Supplier::Case | Supplier::CareHistory)

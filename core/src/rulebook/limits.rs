@@ -14,11 +14,23 @@ use crate::evaluation::{Capability, Finding};
 use crate::facts::{FactValue, Facts};
 use crate::mechanism::{Context, Mechanism};
 
+const PROGRESS: [&str; 8] = [
+    "adoption_application_lodged_on",
+    "adoption_consent_on",
+    "care_order_discharged_on",
+    fact::MATCHED_ON,
+    "proceedings_concluded_on",
+    "proceedings_extended_to",
+    "proceedings_issued_on",
+    "revocation_application_on",
+];
+
 /// A step of the council's own process, such as a hearing, a meeting or a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum Step {
-    /// It raises no flag if it was due before `steps_tracked_from`.
+    /// It raises no flag if it was due before `steps_tracked_from`. If its mechanism gives no day, as with a checklist, name the
+    /// fact with that day as `repeats: { since: FACT }`.
     Once,
     /// Its due date counts from `steps_tracked_from` at the earliest.
     Repeating,
@@ -32,6 +44,13 @@ impl Step {
     /// The fact that asks for the one-off steps that were due before that day too. Their findings then cannot be known, and lack
     /// only that day.
     pub const WITH_EARLIER: &'static str = "with_earlier_steps";
+
+    /// Whether a fact shows a child's progress towards a court order or a family. It is not a step of the council: staff are not
+    /// expected to record it unless they are asked, so it is unknown until they do.
+    #[doc(hidden)]
+    pub fn is_progress(name: &str) -> bool {
+        PROGRESS.contains(&name)
+    }
 
     /// Whether the step of a finding would be on record if it had been taken. A finding without a day counts from the start of care.
     pub fn would_be_recorded(facts: &Facts, finding: &Finding) -> bool {

@@ -1,5 +1,5 @@
-//! Distinguishes missing facts from unchecked ones. If no source can show what a council's rule needs, the child is only counted.
-//! A limit of the law always names its child.
+//! Distinguishes missing facts from unchecked ones. The council's own earlier steps are only counted, and so is what files cannot
+//! show. A limit of the law always names its child.
 
 use std::collections::BTreeSet;
 
@@ -25,6 +25,8 @@ pub(super) struct Reach {
     matches: bool,
     /// A return must not have the reviews of short breaks (its check 399).
     reviews: bool,
+    /// Whether files are the source of the child's episodes.
+    is_from_files: bool,
 }
 
 /// What could not be checked for a child.
@@ -47,10 +49,11 @@ impl Reach {
             && sheet.child.events.iter().all(|it| Teller::of(&it.source) == Teller::Ssda903);
         let has_breaks = sheet.value(fact::SHORT_BREAKS_STARTED_ON).is_some()
             || sheet.value("legal_status").is_some_and(|it| it == "short_breaks");
+        let is_from_files = sheet.complete.episodes.source == Source::Files;
         Self {
+            is_from_files,
             reviews: !(has_breaks && is_in_returns_only),
-            plans: sheet.complete.plans.is_some()
-                || sheet.complete.episodes.source != Source::Files,
+            plans: sheet.complete.plans.is_some() || !is_from_files,
             matches: listed.any(|it| it.name == fact::MATCHED_ON),
         }
     }
@@ -63,15 +66,33 @@ impl Reach {
         policy: &Policy,
     ) -> Unchecked {
         let (dictionary, law) = (policy.dictionary(), statute::on(question.as_of));
+        let is_step = |finding: &Finding| {
+            let mut rules = finding.clauses.iter().flat_map(|id| policy.rules_of(id));
+            rules.any(|rule| rule.step.is_some())
+        };
+        // Sources often lack the day of an old plan or review. A step that counts from it was due before the council's first day.
+        let is_earlier = |finding: &Finding, name: &str| {
+            [
+                fact::OPTION_CHOSEN_ON,
+                fact::FIRST_STATUTORY_REVIEW_ON,
+                fact::SECOND_STATUTORY_REVIEW_ON,
+            ]
+            .contains(&name)
+                && is_step(finding)
+                && question.facts.date(Step::TRACKED_FROM).is_some()
+                && !Step::would_be_recorded(&question.facts, finding)
+        };
         let is_hidden = |finding: &Finding, name: &str| {
             let name = snake(name);
             if !self.reviews && OF_REVIEWS.contains(&name.as_str()) {
                 return true;
             }
             let is_shown = match dictionary.vocabulary().supplier(&name) {
+                _ if is_earlier(finding, &name) => false,
                 Some(Supplier::Case | Supplier::CareHistory) => true,
                 Some(Supplier::Plans) if self.plans => true,
                 Some(Supplier::AdoptionList) if self.matches => true,
+                _ if !self.is_from_files && (!is_step(finding) || Step::is_progress(&name)) => true,
                 _ => {
                     Step::would_be_recorded(&question.facts, finding)
                         && Step::is_on_record(&question.facts, &name)
@@ -88,8 +109,9 @@ impl Reach {
         let (mut hidden, mut open, mut clauses) =
             (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for finding in findings.iter().filter(|it| it.certainty == Certainty::CannotBeKnown) {
-            let (start, matter) =
-                (missing_start(finding, policy), finding.matter.as_ref().unwrap_or(&finding.code));
+            let start =
+                missing_start(finding, policy).filter(|it| !is_earlier(finding, &snake(it)));
+            let matter = finding.matter.as_ref().unwrap_or(&finding.code);
             let (own, others): (Vec<&String>, Vec<_>) =
                 finding.missing.iter().partition(|it| Some(*it) != start && is_hidden(finding, it));
             if own.is_empty() || start.is_some() {

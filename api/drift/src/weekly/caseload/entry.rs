@@ -7,8 +7,10 @@ use permanence_cases::child::Child;
 use permanence_cases::imported::confirmed_end;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
+use permanence_core::code::snake;
+use permanence_core::rulebook::Step;
 use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
-use permanence_core::{Certainty, Code, Finding};
+use permanence_core::{Certainty, Code, Finding, statute};
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -69,8 +71,14 @@ impl Entry {
     }
 }
 
+/// A council's finding that lacks only a fact of the child's progress can be reported too: the report's author knows that fact.
 pub(crate) fn can_be_reported(finding: &Finding) -> bool {
+    let is_law = |id| statute::on(NaiveDate::MAX).is_some_and(|law| law.clause(id).is_some());
     finding.certainty != Certainty::CannotBeKnown
+        || (finding.ran_out_on.is_some()
+            && finding.missing.iter().all(|it| Step::is_progress(&snake(it)))
+            && !finding.missing.is_empty()
+            && !finding.clauses.iter().any(is_law))
 }
 
 pub(super) async fn entries(
