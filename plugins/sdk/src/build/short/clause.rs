@@ -8,8 +8,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_core::condition::Condition;
+use permanence_core::contract::fact;
 use permanence_core::evaluation::Severity;
-use permanence_core::rulebook::{ClauseKind, Held, Rule};
+use permanence_core::rulebook::{ClauseKind, Held, Rule, Step};
 use permanence_core::{Capability, ClauseId, Code, FactName};
 use schemars::JsonSchema;
 use serde::Deserialize;
@@ -58,6 +59,8 @@ pub(super) struct ShortClause {
     requires: Option<Condition>,
     /// The date from which `requires` has had to hold, so that the list can show the days overdue. Default: by `per`.
     since: Option<FactName>,
+    /// What happens if `requires` has had to hold since [before the council's first day](rulebook.md#work-from-before-the-first-day). Default: `listed`.
+    earlier: Option<Earlier>,
     /// What happens if `requires` does not hold. Default: `flag`.
     otherwise: Option<Otherwise>,
     /// A task for the `responsible` role.
@@ -137,6 +140,20 @@ enum Otherwise {
     Refuse,
 }
 
+/// What happens to a child if a requirement began before `steps_tracked_from`.
+#[derive(Clone, Copy, PartialEq, Deserialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+enum Earlier {
+    /// The child is on the weekly list until it is recorded.
+    Listed,
+    /// The child is only counted as not checked.
+    Counted,
+}
+
+/// The facts that a case system's plans give.
+const OF_PLANS: [&str; 4] =
+    [fact::HAS_PERMANENCE_PLAN, fact::OPTION, fact::OPTION_CHOSEN_ON, fact::PERMANENCE_PLAN_ON];
+
 /// The keys that say something only about `due`, `requires` or `task`.
 const OF_A_RULE: [&str; 14] = [
     "per",
@@ -169,6 +186,7 @@ impl Expansion<'_> {
         }
         if clause.long.is_empty() {
             self.warn_of_clause(node);
+            self.ask_for_earlier(&clause, node);
         }
         if !self.is_in_force(clause.effective_from, clause.effective_to, &node.at) {
             return;
@@ -247,13 +265,14 @@ impl Expansion<'_> {
         let of_span = clause.per.map(|per| self.required_in(per, requires, node));
         let mechanism = json!({ "must_be_recorded": { "requires": of_span.as_ref().unwrap_or(requires), "flag": flag, "effect": effect, "since": clause.since } });
         let mut rule = self.finding_rule(clause, flag, self.conditions(clause));
-        extend(&mut rule, json!({ "rule": mechanism }));
+        let step = (clause.earlier == Some(Earlier::Counted)).then_some(Step::Once);
+        extend(&mut rule, json!({ "rule": mechanism, "step": step }));
         // No import shows the council's own steps, so an empty list or a missing record proves nothing there.
         let tests = node.get("requires").map(Node::all).unwrap_or_default();
         let needs_record = tests.iter().any(|test| test.get("recorded").is_some());
         let mut steps = read_by([requires]);
         steps.retain(|it| {
-            !self.is_imported(it.as_str()) && (needs_record || self.recurs(it.as_str()))
+            self.is_own_step(it.as_str()) && (needs_record || self.recurs(it.as_str()))
         });
         if clause.about == Subject::Child && clause.long.is_empty() && !steps.is_empty() {
             let shown = json!({ "fact": steps, "recorded": true });
@@ -263,6 +282,21 @@ impl Expansion<'_> {
             );
         }
         rule
+    }
+
+    /// Warns of a requirement that would list every child for work that was done before the council came here.
+    fn ask_for_earlier(&mut self, clause: &ShortClause, node: &Node) {
+        let is_own =
+            |name: &FactName| self.is_own_step(name.as_str()) && !OF_PLANS.contains(&name.as_str());
+        // A day that staff enter here shows that they follow the matter here.
+        if clause.about == Subject::Child
+            && clause.earlier.is_none()
+            && read_by(&clause.requires).iter().any(is_own)
+            && !clause.since.as_ref().is_some_and(is_own)
+        {
+            let text = "on your first day, this lists every child for whom the work was done before and is not recorded here. Add earlier: counted to only count them, or earlier: listed.";
+            self.draft.report.warn(&node.get("requires").unwrap_or(node).at, text);
+        }
     }
 
     /// What the rules with a finding have in common.
@@ -336,6 +370,10 @@ impl ShortClause {
             ("otherwise", "otherwise needs requires.")
         } else if self.since.is_some() && self.requires.is_none() {
             ("since", "since needs requires.")
+        } else if self.earlier.is_some() && (self.requires.is_none() || !is_child) {
+            ("earlier", "earlier needs requires, in a clause about the child.")
+        } else if self.earlier == Some(Earlier::Counted) && self.since.is_none() {
+            ("earlier", "say from which day the work is due: add per, such as per: plan, or since.")
         } else if is_child && self.otherwise == Some(Otherwise::Refuse) {
             ("otherwise", "only a booking or a decision can be refused: add about.")
         } else if self.about == Subject::Decision && self.due.is_some() {

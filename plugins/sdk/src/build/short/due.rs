@@ -205,7 +205,10 @@ impl Expansion<'_> {
             "not_before": self.after_loss(due, &met, source),
             "returns": { "due": "due_on", "status": "status", "non_working_day": "non_working_day" },
         });
-        let is_step = !met.facts.iter().all(|fact| self.is_imported(fact));
+        let is_step = due.met_by.iter().any(|it| match it {
+            Either::Word(fact) => self.is_own_step(fact.as_str()),
+            Either::Map(_) => true,
+        });
         let step = if then_every.is_some() { Step::Repeating } else { Step::Once };
         Some(Deadline {
             settled_by: is_step.then(|| self.tracking_day(source)).into_iter().collect(),

@@ -44,6 +44,28 @@ fn a_misleading_word_loads_with_one_warning_at_its_line() {
     }
 }
 
+#[test]
+fn a_requirement_for_the_councils_own_work_asks_about_earlier_children() {
+    let warnings = |keys: &str| {
+        let text =
+            format!("{THREE_LINES}clauses:\n- {{ id: ANY-01, says: It is done., {keys} }}\n");
+        compiled(&text).map(|it| it.warnings.into_iter().map(|it| it.text).collect::<Vec<_>>())
+    };
+    let meeting = "per: plan, requires: { fact: planning_meetings, recorded: true }";
+    let asked = warnings(meeting).unwrap();
+    assert!(matches!(&asked[..], [one] if one.contains("Add earlier: counted")), "{asked:?}");
+    for keys in [
+        format!("{meeting}, earlier: counted"),
+        format!("{meeting}, earlier: listed"),
+        "requires: { fact: option, is: [adoption, residential] }".to_owned(),
+    ] {
+        assert_eq!(warnings(&keys).unwrap(), [""; 0], "{keys}");
+    }
+    let undated =
+        warnings("requires: { fact: planning_meetings, recorded: true }, earlier: counted");
+    assert!(format!("{:?}", undated.unwrap_err()).contains("add per, such as per: plan, or since"));
+}
+
 /// The keys of a clause, the facts on 1 July 2026, and what it must answer.
 const ANSWERS: &[(&str, &str, &str)] = &[
     (
