@@ -2,8 +2,8 @@
 
 use std::sync::{Arc, LazyLock};
 
-use permanence_api::plugins::{Councils, LoadSettings, Source, load};
-use permanence_tests::support::{councils, library};
+use permanence_api::plugins::Councils;
+use permanence_tests::support::{compiled, councils, tutorial};
 
 #[derive(Debug)]
 pub struct Council {
@@ -86,7 +86,7 @@ impl Council {
         static LAW: LazyLock<Councils> = LazyLock::new(|| compiled("law", LAW_ALONE));
         let all = match self.code {
             "law" => LAW.clone(),
-            "anytown" => compiled("anytown", &tutorial()),
+            "anytown" => tutorial(),
             _ => councils(),
         };
         all.iter().filter(|it| it.code().as_str() == self.code).map(Arc::clone).collect()
@@ -94,20 +94,3 @@ impl Council {
 }
 
 const LAW_ALONE: &str = "council: { code: law, name: Anytown Council, gss: E06000099 }\nedition: { id: '1', title: The law alone }\n";
-
-fn tutorial() -> String {
-    let blocks = include_str!("../../docs/rulebook.md").split("```");
-    blocks.filter_map(|block| block.strip_prefix("yaml anytown.yaml\n")).collect()
-}
-
-fn compiled(code: &str, rulebook: &str) -> Councils {
-    let folder = tempfile::tempdir().expect("a folder");
-    let source = folder.path().join(format!("{code}.yaml"));
-    std::fs::write(&source, rulebook).expect("a file");
-    let built = permanence_plugin::build::compile(&source).expect("a rulebook");
-    std::fs::remove_file(source).expect("the file");
-    std::fs::write(folder.path().join(format!("{code}.rulebook.json")), built).expect("a file");
-    let settings =
-        LoadSettings::new(Source::Folder(folder.path().into()), true, library("permanence"));
-    load(&settings).expect("it loads").councils
-}

@@ -252,7 +252,8 @@ rules:
     responsible: social_worker
     message: The child has lived with adopters for over {time_to_apply}, and no adoption application has been lodged.
     matter: adoption_application
-    next_step: Write an exception report for the panel on the adoption application.
+    next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record the fact
+      `adoptionApplicationLodgedOn`.
     book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]
@@ -282,7 +283,8 @@ rules:
     severity: escalated
     message: The child has lived with adopters for over {time_to_apply_escalated}, and no adoption application has been lodged.
     matter: adoption_application
-    next_step: Write an exception report for the panel on the adoption application.
+    next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record the fact
+      `adoptionApplicationLodgedOn`.
     book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]

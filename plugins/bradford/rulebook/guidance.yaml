@@ -1,5 +1,11 @@
 # Guidance to show beside a plan, and the one rule in it.
 
+facts:
+  may_be_apart_from:
+    means: The day of the child's last move, or the later day from which a brother or sister lives elsewhere.
+    latest: [placement_started_on, sibling_elsewhere_on]
+    if_unknown: ignore
+
 clauses:
   - id: BRA-GUIDANCE-02
     at: App. 2, opening
@@ -190,6 +196,7 @@ rules:
             - {fact: placement_started_on, after: lived_with_sibling_on}
             - {fact: sibling_elsewhere_on, after: lived_with_sibling_on}
     when: *may_be_apart
+    step: once
     rule:
       must_be_recorded:
         requires:
@@ -199,3 +206,4 @@ rules:
             - {fact: siblings_placed_apart, is: false}
             - {all: [{fact: siblings_placed_apart, absent: false}, {fact: siblings_placed_apart, known: false}]}
         flag: siblings_apart_without_reason
+        since: may_be_apart_from

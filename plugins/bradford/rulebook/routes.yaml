@@ -75,6 +75,7 @@ clauses:
     when: {all: [*child, {fact: discharge_application_issued_on, on_or_before: as_of}]}
     requires: {fact: discharge_heard_on, recorded: true}
     since: discharge_application_issued_on
+    earlier: counted
     after_care: true
     flag: discharge_without_panel
     responsible: social_worker
@@ -393,6 +394,8 @@ rules:
     matter: special_guardianship_support
     next_step: Bring the support plan to the Permanence Panel.
     book_as: [special_guardianship_support]
+    step: once
+    repeats: {since: sgo_part_decided_on}
     when: {all: [*child, {fact: sgo_part_decided_on, known: true}, {not: {fact: looked_after, is: false}}]}
     rule:
       checklist: {given: *parts, required: [sgo_support_plan], flag: sgo_part_undecided}

@@ -143,6 +143,8 @@ clauses:
     message: The child has a fostering plan and no match, and is not on the permanence tracker.
     matter: permanence_tracker
     next_step: Add the child to section E of the tracker.
+    since: panel_or_referral_on
+    earlier: counted
     long: {if_unknown: ignore}
   - id: BRA-TRACKER-08
     at: App. 1 s2.3

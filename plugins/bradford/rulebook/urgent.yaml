@@ -29,6 +29,7 @@ clauses:
         - {fact: participants, has: one_adoption_family_finding_team_manager}
         - {fact: participants, has: [fostering_team_manager, supervising_social_worker]}
     since: adoption_requested_on
+    earlier: counted
     after_care: true
     flag: adoption_request_not_discussed
     responsible: social_worker

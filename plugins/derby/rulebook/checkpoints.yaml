@@ -68,6 +68,7 @@ clauses:
               - &with_long_term_relatives { all: [{ fact: placement_type, is: connected_person }, { fact: matched, is: true }] }
           - { fact: special_guardianship_order_on, yes: false }
       settled_by: [placement_type, special_guardianship_explored_on]
+      step: once
       responsible: social_worker
       message: The child has lived with the same foster carers for over {time_before_exploration}, and Special Guardianship
         has not been explored.

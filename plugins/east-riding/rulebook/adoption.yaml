@@ -5,6 +5,10 @@ values:
   presentation_limit: 2 calendar_months
 
 facts:
+  adoption_considered_from:
+    means: The day from which adoption is considered, by the plan, its contingency or the referral.
+    latest: [plan_chosen_on, adoption_contingency_on, adoption_referral_form_sent_on]
+    if_unknown: ignore
   adoption_plan_recipient_names:
     means: Who was sent the adoption plan, by name or else by role.
     all: [name, role, entry]
@@ -85,7 +89,8 @@ clauses:
   message: The adoption team was not consulted by the time the plan for adoption was made.
   matter: adoption_team
   next_step: Consult the adoption team, and note the day on the referral.
-  since: permanence_plan_on
+  since: plan_chosen_on
+  earlier: counted
   long:
     if_unknown: ignore
     certain_when: &plan_on_record { fact: has_recorded_plan, is: true }
@@ -104,6 +109,7 @@ clauses:
                 - all: [ { fact: permanence_plan_on, on_or_before: endorsing_review_on }, { fact: endorsing_review_on, before: option_chosen_on } ]
       certain_when: *plan_on_record
       settled_by: [adoption_representative_invited_on]
+      step: once
       responsible: social_worker
       message: No one from the adoption team was invited to the review that endorsed the plan.
       rule:
@@ -135,6 +141,8 @@ clauses:
   message: Adoption is being considered, and the adoption team has not been sent the referral form.
   matter: adoption_team
   next_step: Send the adoption referral form to the adoption team.
+  since: adoption_considered_from
+  earlier: counted
   long:
     if_unknown: ignore
     also: [checkpoints, exceptions]
@@ -149,12 +157,14 @@ clauses:
       drift_ends_when: *not_on_record
       matter: adoption_team
       next_step: Invite the Adoption Team Manager to send a representative to the review.
+      step: once
       responsible: social_worker
       message: Adoption is being considered, and the Adoption Team Manager has not been asked to send a representative to the review.
       rule:
         must_be_recorded:
           requires: { fact: adoption_team_manager_invited_on, none: false }
           flag: adoption_team_manager_not_invited
+          since: adoption_considered_from
 
 - id: ERY-PAPERWORK-01
   at: "List B, item 3"
@@ -169,6 +179,7 @@ clauses:
       drift_ends_when: *no_plan_on_record
       matter: adoption_plan
       next_step: Write the adoption plan with the adoption link worker.
+      step: once
       settled_by: [adoption_plan_on]
       certain_when:
         any:
@@ -218,7 +229,6 @@ clauses:
     if_unknown: ignore
     settled_by: [option, adoption_plan_on]
     certain_when: *plan_on_record
-    step: null
     rule:
       returns: { due: due_date, status: status, non_working_day: non_working_day }
 
@@ -243,6 +253,8 @@ clauses:
   message: The adoption plan has not been sent to everyone who must receive it.
   matter: adoption_plan
   next_step: Send the adoption plan to the core group and the reviewing officer.
+  since: adoption_plan_on
+  earlier: counted
   long:
     if_unknown: ignore
     concerns: { any: [ { fact: adoption_plan_on, none: false }, { fact: adoption_plan, yes: true } ] }

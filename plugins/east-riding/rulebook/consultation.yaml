@@ -1,5 +1,11 @@
 # Who is consulted about the plan, and who is informed of it.
 
+facts:
+  plan_chosen_on:
+    means: The day from which the present plan needs its consultation. Recording the same plan again does not change it.
+    first_of: [option_chosen_on, latest_plan_on]
+    if_unknown: ignore
+
 clauses:
 - id: ERY-MEETING-01
   at: "List B, item 2"
@@ -27,6 +33,8 @@ clauses:
       drift_ends_when: &no_plan_on_record { not: *plan_on_record }
       matter: consultation
       next_step: Consult everyone who is missing, and record it.
+      step: once
+      repeats: &since_plan { since: plan_chosen_on }
       settled_by: [consulted, reunification_clearly_achievable]
       # Without the child or the parents it is always incomplete.
       certain_when:
@@ -74,6 +82,8 @@ clauses:
       drift_ends_when: *no_plan_on_record
       matter: consultation
       next_step: Explain the options to each parent, and record their view.
+      step: once
+      repeats: *since_plan
       concerns:
         any:
           - all: [ { fact: persons, absent: false }, { any: [ *not_stored, *plan_on_record, { fact: persons, yes: true } ] } ]
@@ -100,6 +110,8 @@ clauses:
       drift_ends_when: *no_plan_on_record
       matter: consultation
       next_step: Ask the child, and record the child's wishes and feelings.
+      step: once
+      repeats: *since_plan
       concerns:
         any:
           - *plan_on_record
@@ -138,6 +150,8 @@ clauses:
       drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, recorded: false } ] }
       matter: proposed_plan
       next_step: Inform everyone who was consulted of the plan, and ask for comments.
+      step: once
+      repeats: *since_plan
       responsible: social_worker
       settled_by: [notified]
       certain_when: { fact: sent_to, absent: false }
@@ -147,7 +161,10 @@ clauses:
         code: proposed_plan
         if_given: missing_recipients
         occasion: plan_to_send_on
-        when: { any: [ { fact: plan_to_send_on, absent: true }, { fact: latest_plan_on, none: false } ] }
+        when:
+          all:
+            - any: [ { fact: plan_to_send_on, absent: true }, { fact: latest_plan_on, none: false } ]
+            - not: { fact: plan_chosen_on, before: steps_tracked_from }
       rule:
         coded:
           name: consultees_told

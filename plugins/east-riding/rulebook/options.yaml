@@ -78,6 +78,7 @@ clauses:
       message: The permanence plan names none of the policy's six options.
       matter: permanence_plan
       next_step: Record a plan with one of the six options, and name a carer's order among its orders.
+      step: once
       rule:
         must_be_recorded:
           requires: { fact: option, is: [return_home, family_and_friends, adoption, permanent_fostering, residential, early_permanence] }
@@ -116,6 +117,8 @@ clauses:
     application for Special Guardianship or Child Arrangements.
   matter: carers_order
   next_step: Consider whether to support an application by the carer. Use the form `carers_order_consideration`.
+  since: plan_chosen_on
+  earlier: counted
   long:
     if_unknown: ignore
     also: [checkpoints, exceptions]

@@ -21,6 +21,7 @@ facts:
     means: The start of the time in care, or the latest review that endorsed an option other than adoption.
   option_written: { type: { code: options }, means: "The option of the latest plan that is a care event." }
   adoption_chosen_on: { type: date, scope: plan, means: "The day of the first record of the present plan for adoption." }
+  adoption_contingency_on: { type: date, scope: plan, means: "The day on which the present plan first named adoption as its contingency." }
   adoption_endorsed_on: { type: date, scope: plan, means: "The day of the first review that endorsed it." }
   adoption_plan_sent_to: { type: { list: { code: null } }, scope: plan, means: "Who was sent the latest adoption plan, by role." }
   plan_to_send_on: { type: date, means: "The day of the latest plan, or of the latest consultation if that is later." }
@@ -106,6 +107,7 @@ recorded:
 - { fact: adoption_counts_from, member: date, from: care_event, where: { kind: episode, start: S } }
 - { fact: adoption_counts_from, <<: *endorsing, unless: { endorsed_option: [adoption, early_permanence, null] } }
 - { fact: adoption_chosen_on, take: first, member: date, from: care_event, where: { kind: permanence_plan, option: adoption } }
+- { fact: adoption_contingency_on, take: first, member: date, from: care_event, where: { kind: permanence_plan, contingency: adoption } }
 - { fact: adoption_endorsed_on, take: first, <<: *endorsing, where: { form: review_record, endorsed_option: adoption } }
 - { fact: adoption_being_considered, value: false, <<: *plan }
 - { fact: adoption_being_considered, value: true, <<: *plan, where: { kind: permanence_plan, option: [adoption, early_permanence] } }

@@ -91,7 +91,9 @@ clauses:
       responsible: social_worker
       message: The child has been with the adopters for more than {application_limit} and no application has been made.
       matter: adoption_application
-      next_step: Bring the case to the next panel, with the reasons why the adopters have not applied.
+      next_step: >-
+        Bring the case to the next panel, with the reasons why the adopters have not applied. If they have, record the fact
+        `adoptionApplicationLodgedOn`.
       book_as: [adoption_review]
       rule:
         due_date:

@@ -30,3 +30,23 @@ pub fn own_councils() -> Councils {
     let settings = LoadSettings::new(Source::Folder(build_folder()), true, library("permanence"));
     load(&settings).expect("the folder is there").councils
 }
+
+/// Anytown, with the rulebook that `docs/rulebook.md` builds.
+pub fn tutorial() -> Councils {
+    let blocks = include_str!("../../../docs/rulebook.md").split("```");
+    let parts = blocks.filter_map(|block| block.strip_prefix("yaml anytown.yaml\n"));
+    compiled("anytown", &parts.collect::<String>())
+}
+
+/// A council with this rulebook in YAML.
+pub fn compiled(code: &str, rulebook: &str) -> Councils {
+    let folder = tempfile::tempdir().expect("a folder");
+    let source = folder.path().join(format!("{code}.yaml"));
+    std::fs::write(&source, rulebook).expect("a file");
+    let built = permanence_plugin::build::compile(&source).expect("a rulebook");
+    std::fs::remove_file(source).expect("the file");
+    std::fs::write(folder.path().join(format!("{code}.rulebook.json")), built).expect("a file");
+    let settings =
+        LoadSettings::new(Source::Folder(folder.path().into()), true, library("permanence"));
+    load(&settings).expect("it loads").councils
+}

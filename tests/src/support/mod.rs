@@ -24,7 +24,7 @@ pub use app::{NOW, TestApp};
 pub use builders::Builder;
 pub use built::{build_folder, library};
 pub use client::{Callers, Client, id, text};
-pub use councils::{councils, own_councils, pinned};
+pub use councils::{compiled, councils, own_councils, pinned, tutorial};
 pub use day::Day;
 pub use demo::Demo;
 pub use filling::filled_on;
@@ -65,7 +65,7 @@ macro_rules! on_both_servers {
                 }
 
                 #[tokio::test]
-                #[ignore = "needs PostgreSQL: run ./test --all"]
+                #[ignore = "needs PostgreSQL: run ./test ignored long"]
                 async fn postgres() {
                     promise(&TestApp::on(TestDatabase::postgres()).await).await;
                 }

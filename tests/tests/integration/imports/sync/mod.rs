@@ -10,6 +10,7 @@ mod disagreements;
 mod doubts;
 mod ends;
 mod extracts;
+mod first_days;
 mod gaps;
 mod guards;
 mod histories;
