@@ -1,7 +1,7 @@
 //! Creates a separate SQLite or PostgreSQL database for each test, and runs each test on both.
 //!
 //! `PERMANENCE_TEST_POSTGRES` contains the URL of a cluster in which tests may create databases (`.ci/postgres start`).
-//! Tests that need it are marked `#[ignore]`, so `cargo test` names them and leaves them to `./test --all`, which runs all of them.
+//! Tests that need it are marked `#[ignore]`, so `cargo test` names them and leaves them to `./test ignored long`.
 
 use std::fs::{self, Permissions};
 use std::net::SocketAddr;
@@ -335,7 +335,7 @@ macro_rules! on_both_databases {
             }
 
             #[tokio::test]
-            #[ignore = "needs PostgreSQL: run ./test --all"]
+            #[ignore = "needs PostgreSQL: run ./test ignored long"]
             async fn postgres() {
                 promise(&$crate::databases::TestDatabase::postgres()).await;
             }
