@@ -19,6 +19,12 @@ pub fn responses(name: &str) -> Value {
     serde_json::from_str(&decompressed(&format!("{DATABASES}/{name}.json.gz"))).expect("JSON")
 }
 
+/// The last sync that the database of a release received.
+pub fn sync(commit: &str) -> Value {
+    let file = File::open(format!("{DATABASES}/{commit}.sync.json")).expect("it is committed");
+    serde_json::from_str(&read_to_string(file).expect("text")).expect("JSON")
+}
+
 /// The API description of a release.
 pub fn description(commit: &str) -> Value {
     serde_json::from_str(&decompressed(&format!("{DESCRIPTIONS}/{commit}.json.gz"))).expect("JSON")

@@ -5,6 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use chrono::NaiveDate;
 use permanence_api::auth::Role;
 use permanence_api::store::migrations;
 use serde_json::{Value, json};
@@ -84,6 +85,16 @@ const FORMAT_23: Release = Release {
         ("tasks give_case_access", 1),
     ],
     corrected_last_days: 6,
+    ..FORMAT_16
+};
+/// The database of format 23, which the release upgraded and then worked on. It adds a loan, cover for leave, a confirmation, a
+/// booking with `about`, a sync with `completeKinds`, and a restore after which a grant waits for an operator.
+const FORMAT_24: Release = Release {
+    commit: "01142f7a",
+    format: 24,
+    time: "2026-04-09T09:00:00Z",
+    later_work: &[],
+    corrected_last_days: 0,
     ..FORMAT_16
 };
 
@@ -274,14 +285,14 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
 }
 
 /// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.
-async fn the_sync_continues(database: TestDatabase, kind: &str) {
-    let app = upgraded(database, &FORMAT_23, kind).await;
+async fn the_sync_continues(database: TestDatabase, release: &Release, kind: &str) {
+    let app = upgraded(database, release, kind).await;
     let (system, head) =
         (app.client("derby", Role::IntegrationClient), app.client("derby", Role::HeadOfService));
-    let then = released::responses(&format!("{}.{kind}", FORMAT_23.commit));
-    let mut sync: Value =
-        serde_json::from_str(include_str!("../../../data/released/82cf19d6.sync.json")).unwrap();
-    sync["extractedOn"] = json!("2026-04-01");
+    let then = released::responses(&format!("{}.{kind}", release.commit));
+    let mut sync = released::sync(release.commit);
+    let last_day: NaiveDate = text(&sync["extractedOn"]).parse().unwrap();
+    sync["extractedOn"] = json!(last_day.succ_opt());
     let cases = async || head.all("/cases").await.iter().map(id).collect::<BTreeSet<_>>();
     let before = cases().await;
 
@@ -361,11 +372,33 @@ async fn a_database_of_format_23_opens_without_loss_on_postgres() {
 
 #[tokio::test]
 async fn a_sync_continues_in_a_database_of_format_23_on_sqlite() {
-    the_sync_continues(TestDatabase::empty_sqlite(), "sqlite").await;
+    the_sync_continues(TestDatabase::empty_sqlite(), &FORMAT_23, "sqlite").await;
 }
 
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_sync_continues_in_a_database_of_format_23_on_postgres() {
-    the_sync_continues(TestDatabase::empty_postgres(), "postgres").await;
+    the_sync_continues(TestDatabase::empty_postgres(), &FORMAT_23, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_database_of_format_24_opens_without_loss_on_sqlite() {
+    opens_whole(TestDatabase::empty_sqlite(), &FORMAT_24, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_database_of_format_24_opens_without_loss_on_postgres() {
+    opens_whole(TestDatabase::empty_postgres(), &FORMAT_24, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_sync_continues_in_a_database_of_format_24_on_sqlite() {
+    the_sync_continues(TestDatabase::empty_sqlite(), &FORMAT_24, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_sync_continues_in_a_database_of_format_24_on_postgres() {
+    the_sync_continues(TestDatabase::empty_postgres(), &FORMAT_24, "postgres").await;
 }
