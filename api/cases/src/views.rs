@@ -92,8 +92,8 @@ pub struct CaseView {
     /// Whether the case is hidden from everyone without access to it.
     #[schema(example = false)]
     pub restricted: bool,
-    /// Operations that the caller may call next. In strict mode, only the case in an overview can have `createExceptionReport`,
-    /// because that depends on the child's findings.
+    /// Operations that the caller may call next. An open case offers `createExceptionReport` even if the child has no finding
+    /// to report; only the case in `getCaseOverview` checks that.
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["updateCase", "createBooking"]))]
     #[value(operations(case).on(Some(case)))]
@@ -155,7 +155,6 @@ impl CaseView {
             let names = ["closeCase", "reopenCase", "undoCaseMerge"];
             self.operations.require(names.map(|name| (name, Err(error.clone()))));
         }
-        self.operations = self.operations.without_if(!offers.has_report, "createExceptionReport");
         if !offers.has_tracker {
             self.operations.refuse("recordTrackerEntry", "The council's policy has no tracker.");
         }
@@ -190,9 +189,6 @@ pub struct CaseOffers {
     writer: Caller,
     today: NaiveDate,
     has_tracker: bool,
-    /// Whether `createExceptionReport` is among the operations. A report explains a finding, and reading a case evaluates none.
-    /// Without strict mode every open case offers it, as released clients expect.
-    has_report: bool,
     /// Whether the caller can decide outside panel; `None` in a list.
     urgent: Option<Result<(), ServiceError>>,
 }
@@ -205,7 +201,6 @@ impl CaseOffers {
             writer: acting_with(caller.clone(), Right::CasesWrite),
             today,
             has_tracker: policy.is_some_and(|it| !it.rulebook.trackers.is_empty()),
-            has_report: !services.is_strict(),
             urgent: None,
         }
     }
@@ -214,12 +209,6 @@ impl CaseOffers {
     pub async fn of_one(services: &Services, caller: &Caller, case: Option<&Case>) -> Self {
         let urgent = Some(decides_urgently(services, caller, case).await);
         Self { urgent, ..Self::of_list(services, caller) }
-    }
-
-    /// For a response that evaluates the child's findings, and takes back the offer of a report if there is none.
-    #[must_use]
-    pub fn with_report(self) -> Self {
-        Self { has_report: true, ..self }
     }
 }
 

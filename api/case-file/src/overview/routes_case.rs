@@ -4,7 +4,7 @@ use permanence_api_macros::op;
 use permanence_cases::retention::views::tag;
 use permanence_cases::routes::CasePath;
 use permanence_cases::single::Unchecked;
-use permanence_cases::views::{CaseOffers, CaseView};
+use permanence_cases::views::CaseView;
 use permanence_http::auth::{PendingAuthz, scope};
 use permanence_http::{Path, Reply, Routes, Tagged};
 
@@ -40,7 +40,6 @@ async fn get_case(
     let who = who.complete(list).await?;
     let (services, caller) = (who.services(), who.caller());
     let (case, retention) = found.for_caller(services, &caller).await?;
-    let offers = CaseOffers::of_one(services, &caller, Some(&case)).await;
-    let view = case_view(services, &caller, &case, &retention, &offers).await;
+    let view = case_view(services, &caller, &case, &retention).await;
     Ok(Tagged::with_tag(view, tag(&case, &retention)))
 }

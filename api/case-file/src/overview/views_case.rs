@@ -14,12 +14,11 @@ pub(super) async fn case_view(
     caller: &Caller,
     case: &Case,
     retention: &Retention,
-    offers: &CaseOffers,
 ) -> CaseView {
     let mut view = CaseView::new(case, retention);
     if let Some(into) = merged_into(case).filter(|_| caller.rights.has(Right::CasesWrite)) {
         let check = undo::check(services, caller, [into, case.id]).await;
         view.operations.require([("undoCaseMerge", check)]);
     }
-    view.checked(case, offers)
+    view.checked(case, &CaseOffers::of_one(services, caller, Some(case)).await)
 }

@@ -7,7 +7,7 @@ use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::record::Case;
 use permanence_cases::retention;
-use permanence_cases::views::{CaseOffers, CaseView};
+use permanence_cases::views::CaseView;
 use permanence_core::Capability;
 use permanence_drift::exception_reports::record::ReportFilter;
 use permanence_drift::exception_reports::service as exception_reports;
@@ -117,8 +117,7 @@ pub(super) async fn overview(
 async fn case_part(context: &CouncilContext, case: &Case) -> Result<CaseView, ServiceError> {
     let CouncilContext { services, caller, .. } = context;
     let retention = retention::service::get(services, caller, case).await?;
-    let offers = CaseOffers::of_one(services, caller, Some(case)).await.with_report();
-    let mut view = case_view(services, caller, case, &retention, &offers).await;
+    let mut view = case_view(services, caller, case, &retention).await;
     let references = view.people.iter().filter_map(|one| one.person.clone());
     let names = Names::load(context, [], [], references).await?;
     for one in view.people.iter_mut().filter(|one| one.name.is_none()) {

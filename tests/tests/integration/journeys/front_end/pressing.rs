@@ -157,6 +157,10 @@ impl Presser {
                     {
                         self.faults.push(format!("{state}: {at}: a list offers it"));
                     }
+                    // A case offers it without reading the findings. `report_offers` tries it for each user.
+                    if name == "createExceptionReport" {
+                        continue;
+                    }
                     let again = DEPENDENT.contains(&name.as_str()).then_some(state);
                     if !self.tried.insert(format!("{at} {again:?}")) {
                         continue;

@@ -1,4 +1,4 @@
-//! An exception report explains a finding, so it is offered where the findings are known.
+//! An exception report explains a finding. An overview offers it only if there is one; a case does not read the findings.
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -7,7 +7,7 @@ use super::desk::items;
 use super::offers::{BEFORE, child};
 use super::pressing::{Office, REVIEWERS, USERS};
 use crate::databases::TestDatabase;
-use crate::support::{Client, TestApp, councils};
+use crate::support::{Client, TestApp, councils, id};
 
 const REPORT: &str = "createExceptionReport";
 const NO_FINDING: &str = "The child has no finding to report.";
@@ -32,8 +32,10 @@ async fn press_for_all(office: &Office, path: &str) -> Vec<&'static str> {
         let case = overview.expect(200).json()["case"].clone();
         assert_eq!(offers_report(&case), reason(&case).is_none(), "{name}: {case}");
         let alone = user.get(path).ok().await;
-        assert!(!offers_report(&alone) && reason(&alone).is_none(), "{name}: {alone}");
-        assert!(!user.all("/cases").await.iter().any(offers_report), "{name}");
+        let is_permitted = offers_report(&case) || reason(&case) == Some(NO_FINDING);
+        assert_eq!(offers_report(&alone), is_permitted, "{name}: {alone}");
+        assert_eq!(reason(&alone).is_none(), is_permitted, "{name}: {alone}");
+        assert_eq!(user.all("/cases").await.iter().any(offers_report), is_permitted, "{name}");
 
         let report = json!({ "code": "statutory_first_review_overdue", "reasons": "The reviewing officer was ill.", "plan": "Hold it next week." });
         let path = format!("{path}/exception-reports");
@@ -59,7 +61,7 @@ async fn miss_the_first_review(head: &Client, path: &str) {
 }
 
 #[tokio::test]
-async fn a_report_is_offered_exactly_when_it_can_be_made() {
+async fn an_overview_offers_a_report_exactly_when_it_can_be_made() {
     let office = Office::open(TestDatabase::sqlite(), "derby", BEFORE).await;
     let path = format!("/cases/{}", child(&office.user("clerk"), "CH-1").await);
     assert_eq!(press_for_all(&office, &path).await, [""; 0]);
@@ -73,12 +75,20 @@ async fn a_report_is_offered_exactly_when_it_can_be_made() {
 }
 
 #[tokio::test]
-async fn without_strict_mode_a_case_offers_a_report_as_released_clients_expect() {
-    let app = TestApp::with(TestDatabase::sqlite(), councils(), BEFORE, &[]).await;
-    let head = app.client("derby", Role::HeadOfService);
-    let path = format!("/cases/{}", head.case("CH-1").id().await);
-    assert!(!offers_report(&head.get(&format!("{path}/overview")).ok().await["case"]));
-    miss_the_first_review(&head, &path).await;
-    assert!(offers_report(&head.get(&path).ok().await));
-    assert!(offers_report(&head.all("/cases").await[0]));
+async fn every_open_case_offers_a_report_in_both_modes() {
+    for strict in ["true", "false"] {
+        let settings = [("PERMANENCE__STRICT", strict)];
+        let app = TestApp::with(TestDatabase::sqlite(), councils(), BEFORE, &settings).await;
+        let head = app.client("derby", Role::HeadOfService).any_version();
+        let created = head.case("CH-1").create().await;
+        let path = format!("/cases/{}", id(&created));
+        assert!(offers_report(&created), "strict: {strict}");
+        assert!(offers_report(&head.get(&path).ok().await), "strict: {strict}");
+        assert!(offers_report(&head.all("/cases").await[0]), "strict: {strict}");
+        assert!(!offers_report(&head.get(&format!("{path}/overview")).ok().await["case"]));
+
+        let closure = json!({ "closedOn": "2026-01-05", "reason": "Opened by mistake." });
+        head.put(&format!("{path}/closure"), closure).success().await;
+        assert!(!offers_report(&head.get(&path).ok().await), "strict: {strict}");
+    }
 }
