@@ -92,7 +92,7 @@ pub struct CaseCreate {
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Option<String>,
-    /// Team, by its name in tokens.
+    /// Team, as in the `teams` that `getMe` returns to its manager.
     #[rule(len(1, 200))]
     #[schema(example = "north")]
     pub team: Option<String>,
@@ -157,7 +157,7 @@ pub struct CaseUpdate {
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Patch<String>,
-    /// Team, by its name in tokens.
+    /// Team, as in the `teams` that `getMe` returns to its manager.
     #[rule(len(1, 200))]
     #[schema(example = "north")]
     pub team: Patch<String>,

@@ -65,7 +65,7 @@ pub struct CaseView {
     #[rule(len(1, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Option<String>,
-    /// Team, by its name in tokens.
+    /// Team, as in the `teams` that `getMe` returns to its manager.
     #[rule(len(1, 200))]
     #[schema(example = "north")]
     pub team: Option<String>,

@@ -112,6 +112,7 @@ impl AppState {
         councils: Councils,
     ) -> Result<Self, StartError> {
         config.apply_to(&councils)?;
+        let auth = auth.with_teams(config.access.teams.clone());
         let folder = config.database.reads_folder();
         permanence_service::data_files::create_folder(&folder)
             .map_err(|cause| StoreError::from(cause).in_path(&folder))?;
@@ -133,7 +134,7 @@ impl AppState {
             imports: Arc::default(),
             webhooks: Arc::new(config.webhooks.clone()),
             mail: Arc::new(config.mail.clone()),
-            access: config.access,
+            access: config.access.clone(),
             scratch: config.database.scratch_folder(),
             checkpoints: config.database.checkpoints_folder(),
         };

@@ -1,5 +1,6 @@
 //! `permanence config`: checks the configuration before the server uses it.
 
+use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::Write;
 use std::path::Path;
@@ -8,6 +9,7 @@ use clap::{Args, Subcommand};
 use permanence_events::mail::Mailer;
 use permanence_host::plugins::{self, Councils};
 use permanence_http::auth;
+use permanence_service::access::teams::teams_in_use;
 use permanence_service::config::{Config, Mode};
 use permanence_service::{data_files, rules};
 use permanence_store::audit::read_journal::ReadJournal;
@@ -32,8 +34,8 @@ enum Command {
     /// `database.checkpoints`, the mail server, the secrets and the recipients of backups. It fails if a part cannot be
     /// used, or if the database may have lost an entry of the destruction log.
     ///
-    /// It warns of files that other users can open, of an identity provider's council that is not loaded, and of a
-    /// rulebook that drops something which open records use.
+    /// It warns of files that other users can open, of an identity provider's council that is not loaded, of a team
+    /// under `[auth.issuers.teams]` that no open case has, and of a rulebook that drops something which open records use.
     ///
     /// After a redaction, the server rebuilds SQLite's tables of records. That needs free space of 2.5 times their
     /// size, including one copy of them in `SQLITE_TMPDIR`. This command warns if there is less. The server would then
@@ -131,6 +133,29 @@ fn not_loaded(config: &Config, loaded: &Councils) -> Vec<String> {
     warnings
 }
 
+/// A warning for each translated team that no open case has. There is none before the cases have teams.
+async fn unused_teams(
+    config: &Config,
+    loaded: &Councils,
+    store: &Store,
+) -> Result<Vec<String>, StoreError> {
+    let mut warnings = Vec::new();
+    for (index, issuer) in config.auth.issuers.iter().enumerate() {
+        let named: BTreeSet<&String> = config.access.teams.of(&issuer.issuer).collect();
+        if named.is_empty() {
+            continue;
+        }
+        let codes = loaded.iter().map(|council| council.code());
+        let own = codes.filter(|code| issuer.councils.is_empty() || issuer.councils.contains(code));
+        let in_use = teams_in_use(store, &own.collect::<Vec<_>>()).await?;
+        for team in named.into_iter().filter(|it| !in_use.is_empty() && !in_use.contains(*it)) {
+            let key = format!("auth.issuers[{index}].teams");
+            warnings.push(format!("`{key}` names \"{team}\", but no open case has that team"));
+        }
+    }
+    Ok(warnings)
+}
+
 fn database(
     config: &Config,
     councils: Option<&Councils>,
@@ -150,6 +175,7 @@ fn database(
             for (code, what) in rules::dropped_since_last(&store, today, councils).await? {
                 warnings.push(format!("the rulebook of {code} drops {what}; a reload refuses it"));
             }
+            warnings.extend(unused_teams(config, councils, &store).await?);
         }
         losses::compare(config, &store, true, warnings).await?;
         Ok("it can be read and written".to_owned())

@@ -1,9 +1,13 @@
 //! The caller, as this service sees the token. Permission: `policy.read`, which every role has.
 
 use permanence_api_macros::{dto, op};
+use permanence_service::access::teams::has_no_team_case;
 
 use super::{Permitted, Principal, Reach, Right, scope};
+use crate::app::State;
 use crate::{Json, Reply, Routes};
+
+const LOG_TARGET: &str = "permanence_api::auth::routes";
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_me);
@@ -34,8 +38,25 @@ pub struct HeldPermission {
     pub cases: Vec<Covered>,
 }
 
+/// A likely mistake in the caller's access.
+#[dto]
+pub struct CallerWarning {
+    /// Its code. `teams_without_children`: the caller is a manager, and their teams give them no open case.
+    #[rule(len(1, 80))]
+    #[schema(example = "teams_without_children")]
+    pub code: String,
+    /// What is wrong.
+    #[rule(len(1, 500))]
+    #[schema(example = "Your token names no team.")]
+    pub message: String,
+    /// What to do.
+    #[rule(len(1, 500))]
+    #[schema(example = "Ask your administrator to give you your team at the identity provider.")]
+    pub next_step: String,
+}
+
 /// The caller.
-#[dto(from(who: &Principal))]
+#[dto(from(who: &Principal, warnings: Vec<CallerWarning>))]
 #[schema(as = CallerProfile)]
 pub struct Me {
     /// Id of the caller at the identity provider; records name the caller by it.
@@ -51,7 +72,7 @@ pub struct Me {
     #[schema(example = json!(["social_worker"]))]
     #[value(who.roles.iter().map(|role| role.as_str().to_owned()).collect())]
     pub roles: Vec<String>,
-    /// Teams, by the council's own names.
+    /// Teams, as they are compared with the `team` of a case: those in the token, translated by the server's configuration.
     #[rule(items(0, 500))]
     #[schema(example = json!(["north"]))]
     pub teams: Vec<String>,
@@ -59,15 +80,47 @@ pub struct Me {
     #[rule(items(1, 100))]
     #[value(Right::ALL.iter().filter_map(|right| held(who, *right)).collect())]
     pub permissions: Vec<HeldPermission>,
+    /// Likely mistakes in the caller's access. Show them to the user.
+    #[rule(items(0, 10))]
+    #[value(warnings)]
+    pub warnings: Vec<CallerWarning>,
 }
 
 /// Get the caller
 ///
 /// Returns the caller's id, councils, roles, teams and permissions, as this server reads them from the access token. The API
 /// description names the permission of every operation, so a client can hide what the caller may not do.
+///
+/// A team manager whose teams give them no open case gets the warning `teams_without_children`. The usual cause is that tokens
+/// and cases spell the team differently.
 #[op(get "/v1/me", tag = "Councils")]
-async fn get_me(who: Permitted<scope::PolicyRead>) -> Reply<Json<Me>> {
-    Ok(Json(Me::from(&*who)))
+async fn get_me(who: Permitted<scope::PolicyRead>, state: State) -> Reply<Json<Me>> {
+    // The rest of the response comes from the token, so it is sent even if the database fails.
+    let is_warned = has_no_team_case(&state.services, &who).await.unwrap_or_else(|fault| {
+        let error = &fault as &dyn std::error::Error;
+        tracing::warn!(target: LOG_TARGET, error, "the teams of a caller were not checked");
+        false
+    });
+    let warnings = Vec::from_iter(is_warned.then(|| teams_without_children(&who)));
+    Ok(Json(Me::new(&who, warnings)))
+}
+
+fn teams_without_children(who: &Principal) -> CallerWarning {
+    let (message, next_step) = match who.teams.is_empty() {
+        true => (
+            "Your token names no team.",
+            "Ask your administrator to give you your team at the identity provider, and to check `teams_claim` in the server's configuration.",
+        ),
+        false => (
+            "None of your teams has an open case that you can see.",
+            "If you expect children, ask your administrator to compare your `teams` with the `team` of their cases. If the names differ, the administrator can translate them under `[auth.issuers.teams]` in the server's configuration.",
+        ),
+    };
+    CallerWarning {
+        code: "teams_without_children".to_owned(),
+        message: message.to_owned(),
+        next_step: next_step.to_owned(),
+    }
 }
 
 fn held(who: &Principal, right: Right) -> Option<HeldPermission> {

@@ -73,7 +73,7 @@ pub struct PersonCreate {
     #[rule(items(0, 20))]
     #[schema(example = json!(["social_worker"]))]
     pub roles: Vec<String>,
-    /// Team, by its name in tokens.
+    /// Team, as in the `teams` that `getMe` returns to its manager.
     #[rule(len(1, 200))]
     #[schema(example = "north")]
     pub team: Option<String>,
@@ -132,7 +132,7 @@ pub struct PersonUpdate {
     #[rule(items(0, 20))]
     #[schema(example = json!(["social_worker"]))]
     pub roles: Option<Vec<String>>,
-    /// Team, by its name in tokens.
+    /// Team, as in the `teams` that `getMe` returns to its manager.
     #[rule(len(1, 200))]
     #[schema(example = "north")]
     pub team: Patch<String>,

@@ -11,6 +11,7 @@ pub mod store_chairs;
 pub mod store_claims;
 mod store_cover;
 pub mod store_readers;
+pub mod teams;
 
 use std::sync::Arc;
 

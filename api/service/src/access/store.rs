@@ -6,6 +6,7 @@ use chrono::{DateTime, Utc};
 use diesel::prelude::*;
 use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
+use permanence_core::case::CaseStatus;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{attendance, case_access, cases, external_refs};
 use permanence_store::{CaseScope, Conn, StoreError, load, on, row, within_scope};
@@ -96,6 +97,24 @@ pub fn case_ids_within<'a>(
             query
         })
     })
+}
+
+/// The teams that have an open case other than the hidden ones.
+pub(super) async fn open_teams(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    hidden: &[CaseId],
+) -> Result<Vec<String>, StoreError> {
+    let teams: Vec<Option<String>> = load!(
+        conn,
+        cases::table
+            .filter(cases::council.eq(council.as_str()))
+            .filter(cases::status.eq(CaseStatus::Open.as_str()))
+            .filter(cases::id.ne_all(hidden))
+            .select(cases::team)
+            .distinct()
+    )?;
+    Ok(teams.into_iter().flatten().collect())
 }
 
 pub(crate) async fn case_id_of_reference(

@@ -6,6 +6,7 @@ mod councils;
 mod layers;
 mod mail;
 mod serving;
+mod teams;
 mod webhooks;
 
 use std::collections::BTreeMap;
@@ -23,6 +24,7 @@ use crate::rights::Role;
 pub use councils::CouncilSettings;
 pub use layers::DEFAULTS;
 pub use mail::{Mail, MailRoute, MailTls, Password};
+pub use teams::IssuerTeams;
 pub use webhooks::Webhooks;
 
 #[derive(Debug, Clone, Deserialize)]
@@ -282,7 +284,7 @@ fn roles_claim() -> String {
 }
 
 /// Who sees a child.
-#[derive(Debug, Clone, Copy, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Access {
     /// Whether the narrower rules of `docs/permissions.md` apply.
@@ -293,6 +295,9 @@ pub struct Access {
     /// The top-level key `copy`, for the same reason.
     #[serde(skip)]
     pub(crate) is_copy: bool,
+    /// The tables `auth.issuers.teams`, for the same reason.
+    #[serde(skip)]
+    pub teams: IssuerTeams,
 }
 
 /// Rate limits for each caller.
@@ -350,7 +355,8 @@ impl Config {
 
     /// Turns on strict mode, which includes strict access.
     pub fn make_strict(&mut self) {
-        self.access = Access { strict: true, strict_mode: true, ..self.access };
+        self.access.strict = true;
+        self.access.strict_mode = true;
     }
 
     /// Whether the database is a copy, which must reach nothing that the live server uses.

@@ -8,3 +8,4 @@ pub(crate) mod process;
 pub(crate) mod provider;
 mod refusals;
 mod set_up;
+mod teams;

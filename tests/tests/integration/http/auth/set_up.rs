@@ -42,6 +42,7 @@ async fn checked(issuer: &str, edit: (&str, &str), claims: &Value) -> Result<Arc
     let example = example.replace(issuer, provider.address()).replace(edit.0, edit.1);
     let config = load(&example, "development");
     let auth = Authenticator::new(&config.auth, &config.limits, None);
+    let auth = auth.with_teams(config.access.teams);
     let mut claims = claims.clone();
     claims["iss"] = json!(provider.address());
     for (name, moment) in [("iat", now()), ("nbf", now()), ("exp", now() + 300)] {
@@ -58,7 +59,7 @@ fn entra() -> Value {
         "azp": "11112222-bbbb-3333-cccc-4444dddd5555", "azpacr": "0", "ver": "2.0", "scp": "access",
         "oid": "22223333-cccc-4444-dddd-5555eeee6666", "sub": "HKZpfaHyWadeOouYlitjrI-KffTm222X5rrV3xDqfKQ",
         "name": "Trillian McMillan", "preferred_username": "trillian@example.org",
-        "roles": ["Permanence.TeamManager", "team-north"],
+        "roles": ["Permanence.TeamManager", "team-north", "ChildrenInCare1"],
         "aio": "AXQAi/8IAAAA", "rh": "I", "uti": "fqiBqXLPj0eQa82S",
     })
 }
@@ -87,7 +88,7 @@ async fn a_token_of_entra_id_gives_the_caller_roles_and_teams() {
     let caller = caller(ENTRA, ("", ""), &entra()).await;
     assert_eq!(caller.subject, "22223333-cccc-4444-dddd-5555eeee6666");
     assert!(caller.roles.iter().eq([&Role::TeamManager]));
-    assert!(caller.teams.contains("team-north"));
+    assert!(caller.teams.contains("team-north") && caller.teams.contains("Children in Care 1"));
     assert!(caller.councils.iter().map(|council| council.as_str()).eq(["anytown"]));
 }
 
@@ -97,7 +98,7 @@ async fn teams_of_entra_id_can_be_groups() {
     claims["groups"] = json!(["33334444-dddd-5555-eeee-6666ffff7777"]);
     let edit = ("teams_claim = \"roles\"", "teams_claim = \"groups\"");
     let caller = caller(ENTRA, edit, &claims).await;
-    assert!(caller.teams.iter().eq(["33334444-dddd-5555-eeee-6666ffff7777"]));
+    assert!(caller.teams.iter().eq(["Children in Care 2"]));
 }
 
 #[tokio::test]
