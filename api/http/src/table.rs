@@ -14,7 +14,7 @@ const LEFT_OUT: [&str; 4] = ["etag", "operations", "notOffered", "nextOperation"
 
 /// New columns that their schema would put before a released one, by the type of the items.
 /// They come last, in this order, because some programs read a table by position.
-const APPENDED: [(&str, &str); 12] = [
+const APPENDED: [(&str, &str); 14] = [
     ("BookingSummary", "heldOn"),
     ("BookingSummary", "about"),
     ("CareEventView", "counts"),
@@ -22,6 +22,8 @@ const APPENDED: [(&str, &str); 12] = [
     ("CaseFactView", "warnings"),
     ("CaseView", "people"),
     ("CaseView", "warnings"),
+    ("DecisionSummary", "requestType"),
+    ("DecisionSummary", "rationale"),
     ("RedactionView", "preview.discussionLeftTo"),
     ("TaskView", "schema"),
     ("TaskView", "openDays"),

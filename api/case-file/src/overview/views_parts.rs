@@ -23,6 +23,7 @@ use permanence_panel::bookings::lists as bookings;
 use permanence_panel::bookings::record::BookingFilter;
 use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::record::DecisionFilter;
+use permanence_panel::decisions::requests::RequestTypes;
 use permanence_panel::decisions::service as decisions;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::record::{FollowUp, FollowUpFilter};
@@ -144,7 +145,9 @@ async fn panel_part(
         let (all, _) = decisions::list(context, filter, true, None, MAX_ENTRIES).await?;
         let offers =
             DecisionOffers::of_list(context, &context.caller.scope, &all, |_| Some(case)).await?;
-        Ok(Some(all.iter().map(|one| DecisionSummary::new(one, Some(case), &offers)).collect()))
+        let requests = RequestTypes::load(context, &all).await?;
+        let view = |one| DecisionSummary::new(one, Some(case), &offers, &requests);
+        Ok(Some(all.iter().map(view).collect()))
     };
     let tasks = async {
         let filter = FollowUpFilter { case_id: Some(case.id), today, ..FollowUpFilter::default() };

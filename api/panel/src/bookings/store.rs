@@ -55,6 +55,24 @@ pub async fn booking_list(
     Ok(BookingRow::records(rows))
 }
 
+/// Returns the type of request of each of these bookings.
+pub(crate) async fn booking_request_types(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[BookingId],
+) -> Result<Vec<(BookingId, String)>, StoreError> {
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    load!(
+        conn,
+        bookings::table
+            .filter(bookings::council.eq(council.as_str()))
+            .filter(bookings::id.eq_any(ids))
+            .select((bookings::id, bookings::request_type))
+    )
+}
+
 /// Lists the bookings of a sitting on which the place of a case depends, oldest first: its own, and those that have a slot. With
 /// `all_places`, also those that hold a place without a slot.
 pub(crate) async fn booking_list_for_place(

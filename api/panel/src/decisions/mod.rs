@@ -12,6 +12,7 @@ pub mod ratification;
 pub mod recommendation;
 pub mod record;
 pub mod recorder;
+pub mod requests;
 pub mod routes;
 pub mod routes_recommendation;
 pub mod routes_urgent;

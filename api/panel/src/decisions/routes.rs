@@ -21,6 +21,7 @@ use super::history::is_history;
 use super::record::{
     Decision, DecisionCursor, DecisionFilter, DecisionKind, DecisionStatus, MemberView,
 };
+use super::requests::RequestTypes;
 use super::service;
 use super::service::{Decided, NewDecision};
 use super::views::{ActionSet, Consensus, DecisionSummary, DecisionView, MemberViewRecord};
@@ -234,7 +235,7 @@ async fn record_decision(
 /// List decisions
 ///
 /// Returns decisions in date order, on the cases within the caller's scope: those of panels, of chairs, and those made outside
-/// panel. `getDecision` adds the reasons, the policy's findings and the tasks.
+/// panel. Each has its type of request and its reasons. `getDecision` adds the conditions, the policy's findings and the tasks.
 #[op(get "/v1/councils/{council}/decisions", tag = "Panel")]
 async fn list_decisions(
     who: Authz<scope::PanelRead>,
@@ -259,7 +260,9 @@ async fn list_decisions(
     let names = Names::load(&context, found.iter().map(|one| one.case_id), [], []).await?;
     let readable = who.scope_of(Right::CasesRead);
     let offers = DecisionOffers::of_list(&context, &readable, &found, |id| names.case(id)).await?;
-    let view = |one: &Decision| DecisionSummary::new(one, names.case(one.case_id), &offers);
+    let requests = RequestTypes::load(&context, &found).await?;
+    let view =
+        |one: &Decision| DecisionSummary::new(one, names.case(one.case_id), &offers, &requests);
     listing.complete(who.sees_all()).page(found.iter().map(view), next)
 }
 

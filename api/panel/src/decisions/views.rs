@@ -16,6 +16,7 @@ use uuid::Uuid;
 use super::history::is_history;
 use super::ratification::ratifiable;
 use super::record::{Decision, DecisionKind, DecisionStatus, MemberView, Ratification};
+use super::requests::RequestTypes;
 use super::service::Decided;
 use super::views_note::CaseNoteView;
 use super::views_status::{RatificationStatus, RatificationView, WithdrawalView};
@@ -109,7 +110,7 @@ pub struct JudgedBy {
 }
 
 /// A decision in a list.
-#[dto(from(decision: &Decision, case: Option<&Case>, offers: &DecisionOffers))]
+#[dto(from(decision: &Decision, case: Option<&Case>, offers: &DecisionOffers, requests: &RequestTypes))]
 pub struct DecisionSummary {
     /// Unique id.
     pub id: Uuid,
@@ -162,6 +163,15 @@ pub struct DecisionSummary {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(decision.version).into())]
     pub etag: String,
+    /// Type of request that was decided; null if none was recorded.
+    #[rule(len(1, 80))]
+    #[schema(example = "permanent_fostering_match")]
+    #[value(requests.of(decision))]
+    pub request_type: Option<String>,
+    /// Reasons for the decision.
+    #[rule(len(1, 20000))]
+    #[schema(example = "The carers meet the child's needs, and the child wants to stay.")]
+    pub rationale: String,
 }
 
 /// A decision with its tasks.

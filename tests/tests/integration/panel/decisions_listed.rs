@@ -100,6 +100,30 @@ on_both_databases!(
         }
     }
 
+    async fn a_table_of_decisions_ends_with_the_request_and_the_reasons(database: &TestDatabase) {
+        let day = anytown(database, TODAY).await;
+        let (outside, item) = waiting(&day).await;
+        let of_panel = ratify(&day, &outside, &item, "ratified").await.expect(201).json();
+        let case = of_panel["caseId"].as_str().expect("an id");
+        let mut body = urgent(&super::case(&day, "CH-2").await, "placement_move", "noted");
+        body["rationale"] = json!("=1+1");
+        day.post(Role::HeadOfService, "/urgent-decisions", &body).created().await;
+
+        let table = day.get(Role::PanelChair, "/decisions").header("accept", "text/csv");
+        let table = table.await.expect(200).text;
+        let lines: Vec<&str> = table.lines().collect();
+        assert_eq!(lines.len(), 4, "{table}");
+        assert!(lines[0].ends_with(",createdAt,child,requestType,rationale"), "{table}");
+        assert!(lines[2].ends_with(",placement_move,The panel heard it."), "{table}");
+        assert!(lines[3].ends_with(",placement_move,'=1+1"), "{table}");
+        let overview = day.get(Role::HeadOfService, &format!("/cases/{case}/overview")).ok().await;
+        let latest = &overview["decisions"][0];
+        assert_eq!(
+            (&latest["requestType"], &latest["rationale"]),
+            (&json!("placement_move"), &of_panel["rationale"])
+        );
+    }
+
     async fn pages_contain_each_decision_once_in_both_sort_orders(database: &TestDatabase) {
         let day = anytown(database, TODAY).await;
         // Two decisions have the same date: they are sorted by the order in which they were recorded.

@@ -193,6 +193,8 @@ on_both_databases!(
         let booking = id(&booking);
         let action = |text: &str| json!({ "caseId": case, "description": text, "dueOn": "2026-04-01", "responsibleRole": "social_worker" });
         let old = id(&council.post(CLERK, "/actions", action("SEALED visit")).created().await);
+        let urgent = json!({ "caseId": case, "requestType": "special_guardianship_support", "outcome": "approved", "rationale": "SEALED reasons", "reason": "The court sits on Friday.", "timescale": "This week." });
+        council.post(HEAD, "/urgent-decisions", urgent).created().await;
 
         let council = Council::new(database).await;
         let mut adoption = episode("2024-01-10", Some(("2025-06-02", "E11")));
@@ -226,7 +228,8 @@ on_both_databases!(
         assert!(worker.get("/tasks?mine=true").await.text.contains("New visit"));
         assert_eq!(worker.get(&format!("{path}/care-events")).items().await.len(), 1);
         let parts = ["", "/overview", "/timeline", "/facts"].map(|part| format!("{path}{part}"));
-        for list in parts.iter().map(String::as_str).chain(["/tasks", "/actions", "/bookings"]) {
+        let lists = ["/tasks", "/actions", "/bookings", "/decisions"];
+        for list in parts.iter().map(String::as_str).chain(lists) {
             let text = worker.get(list).await.expect(200).text;
             assert!(!text.contains("SEALED") && !text.contains(&old), "{list}: {text}");
         }
