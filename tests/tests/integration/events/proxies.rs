@@ -43,7 +43,9 @@ fn proxy() -> (SocketAddr, Incoming<String>) {
 fn self_signed() -> SocketAddr {
     let own = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).expect("a certificate");
     let key = PrivateKeyDer::Pkcs8(own.signing_key.serialize_der().into());
-    let config = rustls::ServerConfig::builder().with_no_client_auth();
+    let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
+    let config = rustls::ServerConfig::builder_with_provider(provider);
+    let config = config.with_safe_default_protocol_versions().expect("TLS").with_no_client_auth();
     let config =
         Arc::new(config.with_single_cert(vec![own.cert.der().clone()], key).expect("a key"));
     mock(move |mut stream| {
