@@ -3,10 +3,11 @@
 use permanence_api_macros::dto;
 use permanence_core::care::Doubt;
 
-/// A contradiction in the child's records. The child is on the list `questions` until it is settled.
+/// A contradiction in the child's records, which is on the list `questions` until it is settled. For a care event it can also be
+/// a value that no rule can use.
 #[dto]
 pub struct RecordWarning {
-    /// Its code, as on that list.
+    /// Its code, as on that list or in the issues of a sync.
     #[rule(len(1, 80))]
     #[schema(example = "closed_while_in_care")]
     pub code: String,

@@ -28,6 +28,11 @@ pub(crate) fn is_broken(text: &str) -> bool {
         || text.strip_prefix("Err:").is_some_and(is_number)
 }
 
+/// Whether a text stands in place of an id: -1 in a data warehouse, or the number of a provision that Ofsted does not inspect.
+pub fn is_unknown_id(text: &str) -> bool {
+    text == "-1" || text.eq_ignore_ascii_case("XXXXXXX") || is_broken(text)
+}
+
 /// Whether a database's client printed this around the rows: the line below the heading, or the number of rows.
 pub(crate) fn is_decoration(text: &str) -> bool {
     const COUNTS: [&str; 7] = [

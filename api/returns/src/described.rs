@@ -1,11 +1,17 @@
 //! Reads a code that is written with its description, or as its description alone.
 
-use crate::annex_a;
-use crate::format::Format;
+use permanence_core::care::{CodedValue, LegalStatus};
 
-/// The code of this set that a text stands for; `None` if it could be several, or none.
+use crate::format::Format;
+use crate::{annex_a, cells};
+
+/// The code of this set that a text is or stands for; `None` if it could be several, or none.
 pub(super) fn code(set: &str, text: &str) -> Option<&'static str> {
     let codes = || Format::get().codes(set);
+    let whole = cells::code(text);
+    if let Some((code, _)) = codes().find(|(code, _)| *code == whole) {
+        return Some(code);
+    }
     // Codes without a digit are also letters and words, so they count only in capitals.
     let as_code = |word: &str| {
         let has_digit = word.contains(|c: char| c.is_ascii_digit());
@@ -37,7 +43,12 @@ pub(super) fn code(set: &str, text: &str) -> Option<&'static str> {
         .or_else(|| {
             codes().find(|(_, label)| label.eq_ignore_ascii_case(text)).map(|(code, _)| code)
         })
-        .or_else(|| annex_a::code_by_phrases(set, text))
+        .or_else(|| match set {
+            // The SSD has these two in words of its own.
+            LegalStatus::COLUMN => annex_a::legal_status(text).map(CodedValue::code),
+            "MISSING" => (whole == "AWAY").then_some("A"),
+            _ => annex_a::code_by_phrases(set, text),
+        })
 }
 
 #[cfg(test)]
@@ -64,6 +75,9 @@ mod tests {
                 "E46",
             ),
             ("LS", "Full care order", "C2"),
+            ("LS", "CLA - C1 - Care order (interim)", "C1"),
+            ("MISSING", "Away", "A"),
+            ("SEX", "1.0", "1"),
             ("PLACE", "Long-term fostering (U4)", "U4"),
             ("PLACE", "f) U6: Foster placement", "U6"),
             ("CIN", "Abuse or Neglect", "N1"),

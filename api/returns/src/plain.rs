@@ -4,10 +4,12 @@ use std::borrow::Cow;
 
 use chrono::NaiveDate;
 
-use crate::cells;
 use crate::dates::{self, Order, Written};
+use crate::plans::{self, PlanReading};
 use crate::report::Rule;
+use crate::{cells, described};
 
+pub use crate::cells::is_unknown_id;
 pub use crate::released::Claim;
 
 /// Says whether the caller knows a row of a file, or of a sheet in it, as a heading.
@@ -127,10 +129,26 @@ pub fn cell(text: &str) -> Cow<'_, str> {
     cells::clean(text)
 }
 
-/// A cell with a code of the return.
+/// The code in one of the return's sets, such as `LS`, that a cell has or describes; `None` if it could be several, or none.
 #[must_use]
-pub fn cell_code(text: &str) -> String {
-    cells::code(&cells::clean(text))
+pub fn code(set: &str, text: &str) -> Option<&'static str> {
+    described::code(set, &cells::clean(text))
+}
+
+/// The sex that a cell has as a code or in words, as a case stores it.
+#[must_use]
+pub fn sex(text: &str) -> Option<&'static str> {
+    code("SEX", text).map(|code| match code {
+        "1" | "M" => "male",
+        "2" | "F" => "female",
+        _ => "not_known",
+    })
+}
+
+/// What a cell says about the permanence plan, and whether it is a published spelling.
+#[must_use]
+pub fn plan(text: &str) -> (PlanReading, bool) {
+    plans::read(&cells::clean(text))
 }
 
 #[cfg(test)]

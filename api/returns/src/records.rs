@@ -259,10 +259,10 @@ impl Cells<'_> {
         (!text.is_empty() && !cells::is_broken(self.text(column))).then_some(text)
     }
 
-    /// The id of a referral, unchanged. Data warehouses write -1 for an unknown one.
+    /// The id of a referral, unchanged.
     pub(super) fn referral(&self, column: &str) -> Option<String> {
         let id = self.text(column);
-        let is_id = (1..=200).contains(&id.len()) && id != "-1" && !cells::is_broken(id);
+        let is_id = (1..=200).contains(&id.len()) && !cells::is_unknown_id(id);
         is_id.then(|| id.to_owned())
     }
 
@@ -281,29 +281,17 @@ impl Cells<'_> {
     }
 
     fn code_in(&mut self, set: &str, column: &str, rule: Rule, required: bool) -> Option<String> {
-        let mut code = cells::code(self.row.text(column));
-        if code.is_empty() {
-            if required {
+        let text = self.row.text(column);
+        let Some(code) = described::code(set, text) else {
+            if required || !cells::code(text).is_empty() {
                 self.note(rule, Action::ValueNotUsed, column);
             }
             return None;
+        };
+        if Format::get().standing(set, code, self.year()) == Standing::NotThatYear {
+            self.note(Rule::CodeNotThatYear, Action::KeptAsItStands, column);
         }
-        if Format::get().label(set, &code).is_none()
-            && let Some(described) = described::code(set, self.row.text(column))
-        {
-            code = described.to_owned();
-        }
-        match Format::get().standing(set, &code, self.year()) {
-            Standing::InUse => {}
-            Standing::NotThatYear => {
-                self.note(Rule::CodeNotThatYear, Action::KeptAsItStands, column)
-            }
-            Standing::Unknown => {
-                self.note(rule, Action::ValueNotUsed, column);
-                return None;
-            }
-        }
-        Some(code)
+        Some(code.to_owned())
     }
 
     fn coded<T: CodedValue>(&mut self, rule: Rule, required: bool) -> Option<T> {

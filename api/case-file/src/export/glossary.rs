@@ -16,9 +16,11 @@ pub(super) const STORY: &[(&str, &str)] = &[
     ("social_worker", "On {startedOn} a social worker began to work with you[, until {endedOn}]."),
     ("review", "On {startedOn} there was a review of your care.[{details/participation=PN0} You were under four.| Your part in it: {details/participation}.]"),
     ("planning_meeting", "On {startedOn} there was a meeting to plan a permanent home for you.[ It was attended by: {details/attended}.]"),
-    ("permanence_plan", "On {startedOn} a plan for your permanent home was agreed: {details/option}.[ It applied until {endedOn}.]"),
+    ("permanence_plan", "On {startedOn} [{details/option=no_plan}you had no plan for a permanent home\
+        |a plan for your permanent home was agreed: {details/option}].[ It applied until {endedOn}.]"),
     ("assessment", "[On {startedOn} there|There] was an assessment: {details/assessment}.[ It ended on {endedOn}.]"),
-    ("placed_for_adoption", "On {startedOn} the council decided that you should be placed for adoption.[ This decision was reversed on {endedOn}.]"),
+    ("placed_for_adoption", "On {startedOn} the council decided that you should be placed for adoption.\
+        [ You were matched with adopters on {details/matchedOn}.][ This decision was reversed on {endedOn}.]"),
     ("adoption", "Your adoption is recorded[, following the decision of {startedOn}].[ You were matched with your adopters on {details/matchedOn}.]"),
     ("missing", "From {startedOn}[ to {endedOn}] you were recorded as away from where you lived."),
     ("liberty_order", "From {startedOn}[ to {endedOn}] a court order limited your freedom (a deprivation of liberty order)."),

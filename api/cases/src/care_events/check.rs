@@ -1,10 +1,11 @@
-//! Checks a plan, a planning meeting or an assessment against the council's policy when it is recorded.
+//! Checks an event when it is recorded: against the council's policy, and against the child's other events.
 
 use permanence_core::{Capability, Finding};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::kinds::CareEventKind;
 use super::record::CareEvent;
+use super::remarks::{self, Remark};
 use crate::assessment::{add_new, is_problem};
 use crate::facts::child::child_of;
 
@@ -14,6 +15,19 @@ use crate::facts::child::child_of;
 /// happened to a child is recorded in any case.
 pub(super) async fn findings(context: &CouncilContext, event: &CareEvent) -> Option<Vec<Finding>> {
     if is_about_plan(event) { ask(context, event).await.ok() } else { None }
+}
+
+/// The value of an event that changes nothing.
+pub(super) async fn without_effect(context: &CouncilContext, event: &CareEvent) -> Option<Remark> {
+    let kind = CareEventKind::parse(&event.kind).filter(|_| event.withdrawn_on.is_none())?;
+    let others = match kind {
+        CareEventKind::Adoption => child_of(context, event.case_id).await.ok()?.events,
+        _ => Vec::new(),
+    };
+    let ends =
+        others.iter().filter_map(|it| remarks::adopted_on(it.ended_on, it.details.get("end")));
+    let days = (event.started_on, event.ended_on);
+    remarks::without_effect(kind, days, event.details.as_object()?, ends.max())
 }
 
 async fn ask(context: &CouncilContext, event: &CareEvent) -> Result<Vec<Finding>, ServiceError> {

@@ -6,4 +6,4 @@ pub mod service;
 pub mod views;
 pub mod views_details;
 
-pub use crate::care_history::{history, kinds, origin, record, repeats, store};
+pub use crate::care_history::{history, kinds, origin, record, remarks, repeats, store, values};

@@ -22,11 +22,10 @@ use super::kinds::CareEventKind;
 use super::origin::add_refs;
 use super::record::CareEvent;
 use super::service::{CareEventChange, NewCareEvent};
-use super::views::CareEventView;
-use super::views_details::{CareEventDetails, members, merge};
-use super::{check, service};
+use super::views::{CareEventView, warnings_of};
+use super::views_details::{CareEventDetails, members, merge, refuse_unread};
+use super::{check, service, values};
 use crate::routes_path::CasePath;
-use crate::views_warnings::RecordWarning;
 use crate::warnings;
 
 pub fn configure(routes: &mut Routes) {
@@ -160,6 +159,9 @@ impl Scope for RecordsEvents {
 /// episodes of one day, count once. An event that does not fit the others is stored, with `warnings`. To send whole histories,
 /// use `syncCases`. An independent reviewing officer can record a `review` without the permission.
 ///
+/// Codes and the options of plans are read like the cells of a file, so "Full care order" is stored as `C2`. A value that is stored
+/// but that no rule can use is named in `warnings`.
+///
 /// If staff enter an episode or a review that is later than the imported ones, their entries take over as the source of the
 /// child's records. For a synced child, this happens only once the sync has paused for over three days.
 ///
@@ -179,7 +181,9 @@ async fn create_care_event(
     }
     let (context, case_id) = (who.context()?, path.case_id.into());
     let CouncilContext { services, caller, .. } = &context;
-    let mut details = members(&body.details)?;
+    let vocabulary = context.policy(services.today())?.dictionary().vocabulary();
+    let (mut details, mut remarks) = members(body.kind, &body.details, vocabulary)?;
+    refuse_unread(&remarks)?;
     add_refs(&mut details, &read_refs(body.external_refs.as_deref().unwrap_or_default(), &[]));
     let new = NewCareEvent {
         kind: body.kind,
@@ -191,11 +195,12 @@ async fn create_care_event(
     let draft = new.clone().event(case_id, services.now());
     let findings = check::findings(&context, &draft).await;
     let doubts = warnings::with_event(&context, &draft).await;
+    remarks.extend(check::without_effect(&context, &draft).await);
     let council = caller.council.clone();
     let answer = move |event: &CareEvent| {
         let location =
             format!("/v1/councils/{council}/cases/{}/care-events/{}", event.case_id, event.id);
-        let (findings, warnings) = (findings.clone(), RecordWarning::list(doubts.clone()));
+        let (findings, warnings) = (findings.clone(), warnings_of(doubts.clone(), &remarks));
         let view = CareEventView { findings, warnings, ..CareEventView::of(event)? };
         Ok(Created::new(view, location, event.version))
     };
@@ -239,14 +244,20 @@ async fn update_care_event(
         CareEventView::of(&service::get_event(who.services(), &who.caller(), case_id, id).await?)
     };
     let body = body.read(stored).await?;
-    let why = body.why.clone();
-    let change = CareEventChange { edit: Arc::new(move |event| merge(event, body.clone())), why };
+    let context = who.context()?;
+    let vocabulary = context.policy(context.services.today())?.dictionary().vocabulary();
+    let (why, mut sent) = (body.why.clone(), body.details.clone().unwrap_or_default());
+    let own = vocabulary.clone();
+    let change =
+        CareEventChange { edit: Arc::new(move |event| merge(event, body.clone(), &own)), why };
     let event =
         service::update_event(who.services(), &who.caller(), case_id, id, admits(version), change)
             .await?;
-    let context = who.context()?;
+    let kind = CareEventKind::parse(&event.kind);
+    let mut remarks = kind.map(|it| values::read(it, &mut sent, vocabulary)).unwrap_or_default();
+    remarks.extend(check::without_effect(&context, &event).await);
     let findings = check::findings(&context, &event).await;
-    let warnings = RecordWarning::list(warnings::with_event(&context, &event).await);
+    let warnings = warnings_of(warnings::with_event(&context, &event).await, &remarks);
     Ok(Tagged::new(
         CareEventView { findings, warnings, ..CareEventView::of(&event)? },
         event.version,

@@ -3,6 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Finding;
+use permanence_core::care::Doubt;
 use permanence_http::problem::Problem;
 use permanence_http::{ETag, Operations};
 use permanence_service::external::record::ExternalRef;
@@ -14,6 +15,7 @@ use uuid::Uuid;
 use super::kinds::CareEventKind;
 use super::origin::SOURCE;
 use super::record::CareEvent;
+use super::remarks::Remark;
 use super::views_details::CareEventDetails;
 use crate::views_warnings::RecordWarning;
 
@@ -57,7 +59,8 @@ pub struct CareEventView {
     pub created_at: DateTime<Utc>,
     /// Time of the last change.
     pub updated_at: DateTime<Utc>,
-    /// In the response to a change of an episode, a review, a plan or a decision for adoption: the contradictions in the child's records. Otherwise null.
+    /// In the response to a change of an episode, a review, a plan or a decision for adoption: the contradictions in the child's records.
+    /// After a change of any event: the values that no rule can use. Otherwise null.
     #[rule(items(0, 50))]
     #[schema(example = json!(null))]
     pub warnings: Option<Vec<RecordWarning>>,
@@ -102,4 +105,21 @@ impl CareEventView {
             updated_at: event.updated_at,
         })
     }
+}
+
+/// The doubts about the child's records, and the remarks on the values of a request.
+pub(super) fn warnings_of(
+    doubts: Option<Vec<Doubt>>,
+    remarks: &[Remark],
+) -> Option<Vec<RecordWarning>> {
+    let mut warnings = RecordWarning::list(doubts);
+    for Remark { member, cause } in remarks {
+        let (code, message, next_step) = cause.words();
+        warnings.get_or_insert_default().push(RecordWarning {
+            code: code.to_owned(),
+            message: format!("`{member}`: {message}"),
+            next_step: next_step.to_owned(),
+        });
+    }
+    warnings
 }

@@ -2,16 +2,19 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_http::field_errors;
 use permanence_http::problem::{Place, Problem};
 use permanence_service::{Fault, ServiceError};
 use serde_json::{Map, Value};
 use validator::Validate as _;
 
-use super::kinds::{CareEventKind, member_pointer, read_values};
+use super::kinds::{CareEventKind, member_pointer};
 use super::origin::SOURCE;
 use super::record::CareEvent;
+use super::remarks::{Cause, Remark};
 use super::routes::CareEventUpdate;
+use super::values;
 
 /// A date whose day, or day and month, may be unknown.
 #[dto(both)]
@@ -33,42 +36,42 @@ pub struct PartialDate {
 }
 
 /// Details of a care event. The kind of event determines which fields are allowed; any other field is rejected,
-/// unless it is null or false.
+/// unless it is null or false. A description, such as "Full care order", is stored and returned as its code.
 #[dto(both)]
 #[derive(Default)]
 pub struct CareEventDetails {
-    /// Episode: reason for the new episode, a code of the statutory return (RNE).
-    #[rule(len(1, 10))]
+    /// Episode: reason for the new episode, a code or description of the statutory return (RNE).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "S")]
     pub start: Option<String>,
-    /// Episode: legal status, a code of the statutory return (LS).
-    #[rule(len(1, 10))]
+    /// Episode: legal status, a code or description of the statutory return (LS).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "C2")]
     pub legal_status: Option<String>,
-    /// Episode: type of placement, a code of the statutory return (PLACE).
-    #[rule(len(1, 10))]
+    /// Episode: type of placement, a code or description of the statutory return (PLACE).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "U6")]
     pub placement: Option<String>,
-    /// Episode: provider of the placement, a code of the statutory return (PLACE_PROVIDER).
-    #[rule(len(1, 10))]
+    /// Episode: provider of the placement, a code or description of the statutory return (PLACE_PROVIDER).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "PR1")]
     pub provider: Option<String>,
-    /// Episode: reason why the episode ended, a code of the statutory return (REC).
-    #[rule(len(1, 10))]
+    /// Episode: reason why the episode ended, a code or description of the statutory return (REC).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "X1")]
     pub end: Option<String>,
-    /// Episode: reason for the change of placement, a code of the statutory return (REASON_PLACE_CHANGE).
-    #[rule(len(1, 10))]
+    /// Episode: reason for the change of placement, a code or description of the statutory return (REASON_PLACE_CHANGE).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "CARPL")]
     pub placement_change: Option<String>,
-    /// Episode: category of need, a code of the statutory return (CIN).
-    #[rule(len(1, 10))]
+    /// Episode: category of need, a code or description of the statutory return (CIN).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "N1")]
     pub need: Option<String>,
@@ -82,24 +85,25 @@ pub struct CareEventDetails {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "3f")]
     pub home: Option<String>,
-    /// Review: how the child took part, a code of the statutory return.
-    #[rule(len(1, 10))]
+    /// Review: how the child took part, a code or description of the statutory return.
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "PN1")]
     pub participation: Option<String>,
-    /// Placed for adoption: reason for the reversal of the decision, a code of the statutory return.
-    #[rule(len(1, 10))]
+    /// Placed for adoption: reason for the reversal of the decision, a code or description of the statutory return.
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "RD1")]
     pub reversal_reason: Option<String>,
-    /// Adoption: date of the match.
+    /// Placed for adoption: date of the match with adopters. On an adoption it is only history.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub matched_on: Option<NaiveDate>,
     /// Adoption: whether the adopters were the child's foster carers before.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by_former_foster_carer: Option<bool>,
-    /// Previous permanence or plan: permanence option, a code.
-    #[rule(len(1, 80))]
+    /// Plan: a code of the list `options`, or a wording such as "Long term fostering". Previous permanence: a code or description
+    /// of the statutory return (PREV_PERM).
+    #[rule(len(1, 1000))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "permanent_fostering")]
     pub option: Option<String>,
@@ -107,12 +111,13 @@ pub struct CareEventDetails {
     #[rule(nested)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ordered: Option<PartialDate>,
-    /// Missing, social worker, liberty order: kind of period, a code of the source.
-    #[rule(len(1, 20))]
+    /// Missing, social worker, liberty order: kind of period. The first two have a code or description of the statutory return
+    /// (MISSING, SW_REASON).
+    #[rule(len(1, 500))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "M")]
     pub kind: Option<String>,
-    /// Plan: contingency options, as codes.
+    /// Plan: contingency options, as codes or wordings.
     #[rule(items(0, 20))]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = json!(["special_guardianship"]))]
@@ -168,27 +173,46 @@ pub struct CareEventDetails {
     pub referral: Option<String>,
 }
 
-/// The details in the form in which they are stored.
-pub fn members(details: &CareEventDetails) -> Result<Map<String, Value>, Problem> {
-    match serde_json::to_value(details).map_err(Problem::internal)? {
-        Value::Object(mut members) => {
-            read_values(&mut members);
-            members.retain(|_, value| !value.is_null());
-            Ok(members)
-        }
-        _ => Ok(Map::new()),
-    }
+/// The details in the form in which they are stored, and the remarks on their values.
+pub fn members(
+    kind: CareEventKind,
+    details: &CareEventDetails,
+    vocabulary: &Vocabulary,
+) -> Result<(Map<String, Value>, Vec<Remark>), Problem> {
+    let Value::Object(mut members) = serde_json::to_value(details).map_err(Problem::internal)?
+    else {
+        return Ok(Default::default());
+    };
+    let remarks = values::read(kind, &mut members, vocabulary);
+    members.retain(|_, value| !value.is_null());
+    Ok((members, remarks))
+}
+
+/// Refuses the values that cannot be stored. Unlike a sync, a single request is used whole or not at all.
+pub(super) fn refuse_unread(remarks: &[Remark]) -> Result<(), ServiceError> {
+    let message = "This is not a code, or the description of exactly one.";
+    let unread = remarks.iter().filter(|it| it.cause == Cause::NotUnderstood);
+    let faults: Vec<_> =
+        unread.map(|it| Fault::new(member_pointer(it.member), "unknown_code", message)).collect();
+    if faults.is_empty() { Ok(()) } else { Err(ServiceError::Invalid(faults)) }
 }
 
 /// Applies a merge patch to an event; the details are validated as strictly as those of a new event.
-pub fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(), ServiceError> {
+pub fn merge(
+    event: &mut CareEvent,
+    patch: CareEventUpdate,
+    vocabulary: &Vocabulary,
+) -> Result<(), ServiceError> {
     event.started_on = patch.started_on.apply(event.started_on);
     event.ended_on = patch.ended_on.apply(event.ended_on);
     event.withdrawn_on = patch.withdrawn_on.apply(event.withdrawn_on);
     let (Some(mut changes), Value::Object(details)) = (patch.details, &mut event.details) else {
         return Ok(());
     };
-    read_values(&mut changes);
+    let kind = CareEventKind::parse(&event.kind);
+    if let Some(kind) = kind {
+        refuse_unread(&values::read(kind, &mut changes, vocabulary))?;
+    }
     for (name, value) in changes {
         if !CareEventKind::is_member(&name) {
             let message = "This field is unknown.";
@@ -211,7 +235,7 @@ pub fn merge(event: &mut CareEvent, patch: CareEventUpdate) -> Result<(), Servic
             )
         })?;
     let Err(errors) = read.validate() else {
-        if let Some(kind) = CareEventKind::parse(&event.kind) {
+        if let Some(kind) = kind {
             kind.drop_unset(details);
         }
         return Ok(());

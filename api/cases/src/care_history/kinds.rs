@@ -8,29 +8,11 @@ use permanence_api_macros::dto;
 use permanence_core::care::{
     CodedValue, EndReason, EpisodeStart, LegalStatus, Placement, Provider,
 };
-use permanence_core::identifier::owned_id;
-use permanence_returns::plain::cell_code;
 use permanence_service::Fault;
 use serde_json::{Map, Value};
 use strum::VariantArray;
 
 use super::origin::SOURCE;
-
-/// The members of the details that have a code of the return.
-const CODES: [&str; 9] = [
-    "start",
-    "legalStatus",
-    "placement",
-    "provider",
-    "end",
-    "placementChange",
-    "need",
-    "participation",
-    "reversalReason",
-];
-
-/// The members of the details that are sentences. All other texts are ids or codes of the council.
-const SENTENCES: [&str; 2] = ["note", "timescale"];
 
 /// Kind of event.
 #[dto(code)]
@@ -94,7 +76,7 @@ impl CareEventKind {
                 &["legalStatus", "placement"],
             ),
             Self::Review => (&["participation"], &[]),
-            Self::PlacedForAdoption => (&["reversalReason", "referral"], &[]),
+            Self::PlacedForAdoption => (&["reversalReason", "referral", "matchedOn"], &[]),
             Self::Adoption => (&["matchedOn", "byFormerFosterCarer"], &[]),
             Self::PreviousPermanence => (&["option", "ordered"], &["option"]),
             Self::Missing | Self::SocialWorker | Self::LibertyOrder => (&["kind"], &[]),
@@ -142,26 +124,6 @@ impl CareEventKind {
     }
 }
 
-/// Reads the ids and codes in the details of a request as those of a file. A code that is only a placeholder becomes null.
-pub fn read_values(details: &mut Map<String, Value>) {
-    for (name, value) in details.iter_mut().filter(|it| !SENTENCES.contains(&it.0.as_str())) {
-        match value {
-            Value::String(text) if CODES.contains(&name.as_str()) => {
-                *value = Some(cell_code(text)).filter(|it| !it.is_empty()).into();
-            }
-            Value::String(text) => *text = owned_id(&*text),
-            Value::Array(items) => {
-                for item in items {
-                    if let Value::String(text) = item {
-                        *text = owned_id(&*text);
-                    }
-                }
-            }
-            _ => {}
-        }
-    }
-}
-
 /// Validates an event against its kind. Returns all errors, each with its position in the request body.
 #[must_use]
 pub fn faults(
@@ -193,7 +155,11 @@ pub fn faults(
         if name != "note" && name != SOURCE && !may.contains(&name.as_str()) {
             add(&pointer, "not_of_this_kind", "This field is not allowed for this kind of event.");
         } else if !is_of_its_set(name, value) {
-            add(&pointer, "unknown_code", "This is not a code of the statutory return (SSDA903).");
+            add(
+                &pointer,
+                "unknown_code",
+                "This is not a code of the statutory return (SSDA903), or the description of exactly one.",
+            );
         }
     }
     faults

@@ -4,5 +4,7 @@ pub mod history;
 pub mod kinds;
 pub mod origin;
 pub mod record;
+pub mod remarks;
 pub mod repeats;
 pub mod store;
+pub mod values;

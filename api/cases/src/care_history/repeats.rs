@@ -210,7 +210,7 @@ impl Imported {
             && !is_synced(event, self)
     }
 
-    fn has_stopped(&self, event: &CareEvent) -> bool {
+    pub(crate) fn has_stopped(&self, event: &CareEvent) -> bool {
         self.synced.iter().any(|(system, it)| it.has_stopped && event.id_in(system).is_some())
     }
 }

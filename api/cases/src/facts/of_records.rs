@@ -1,4 +1,4 @@
-//! The facts that meetings, assessments, forms, bookings and decisions give under every policy.
+//! The facts that meetings, assessments, matches, forms, bookings and decisions give under every policy.
 
 use std::collections::BTreeMap;
 
@@ -19,6 +19,7 @@ use super::sheet::Sheet;
 use super::stated::Named;
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
+use crate::care_history::values::MATCHED_ON;
 
 const MATCH: &str = "permanent_fostering_match";
 const MATCH_APPROVED_ON: &str = "match_approved_on";
@@ -41,7 +42,30 @@ pub(super) fn events(sheet: &Sheet<'_>) -> Account {
             facts.set(&fact::outcome_of(kind), outcome.clone(), done);
         }
     }
+    if let Some(on) = matched_on(sheet) {
+        facts.set(fact::MATCHED_ON, json!(on), on);
+    }
     facts.account
+}
+
+/// The match on the latest decision for adoption that is in force. Without one the fact is unknown, as in the SSD: a source that
+/// never has matches looks the same.
+fn matched_on(sheet: &Sheet<'_>) -> Option<NaiveDate> {
+    let mut decisions = sheet.events(CareEventKind::PlacedForAdoption);
+    decisions.retain(|(_, it)| it.ended_on.is_none_or(|on| on > sheet.as_of));
+    let (latest, _) = *decisions.last()?;
+    // Files take over from a sync that has stopped.
+    let is_replaced = |event: &CareEvent| {
+        let mut imports = sheet.accounts.iter().filter(|it| it.by.is_import());
+        imports.any(|it| it.facts.contains_key(fact::MATCHED_ON))
+            && sheet.child.imported().has_stopped(event)
+    };
+    let matches = decisions.iter().filter_map(|(decided_on, event)| {
+        let on = day(event.details.get(MATCHED_ON)?)?;
+        // Another source may date the same decision later, but not after its match.
+        (on <= sheet.as_of && on.max(*decided_on) >= latest && !is_replaced(event)).then_some(on)
+    });
+    matches.max()
 }
 
 /// A date on a form holds from that date on, any other value from the day on which the form was completed.

@@ -8,6 +8,7 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::facts::Dictionary;
 use permanence_core::option::PermanenceOption;
+use permanence_returns::PlanReading;
 use serde_json::{Value, json};
 
 use super::record::{CaseFact, FROM_TABLE, ListedFacts};
@@ -15,7 +16,10 @@ use super::said::entered_on;
 use super::sheet::Sheet;
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
+use crate::care_history::values::{is_no_plan, without_option};
 use crate::facts::child::Child;
+
+const IS_ORDER_FOR_CARERS: &str = "plan_is_order_for_carers";
 
 impl Child {
     /// Those of imports first, and then in the order in which they were recorded.
@@ -35,6 +39,7 @@ impl Child {
         entries.extend(
             records.filter_map(|it| Some((it.at, of_record(&it.record, dictionary, as_of)?))),
         );
+        end_at_no_plan(&mut entries, dictionary);
         // The option in a table must not replace one that users record.
         let has_own = entries.iter().any(|(_, it)| !it.by.is_import() && it.option.is_some());
         let said = self.said.iter().filter(|it| {
@@ -43,6 +48,20 @@ impl Child {
         entries.extend(said.filter_map(|it| Some((it.recorded_at, of_said(it)?))));
         entries.sort_by_key(|(at, entry)| (!entry.by.is_import(), *at));
         entries.into_iter().map(|(_, entry)| entry).collect()
+    }
+}
+
+/// An event which says that there is no plan is not one, and ends the events with a plan before it.
+fn end_at_no_plan(entries: &mut Vec<(DateTime<Utc>, PlanEntry)>, dictionary: &Dictionary) {
+    let is_none = |entry: &PlanEntry| {
+        let option = entry.option.as_deref().filter(|_| entry.source == PlanSource::Event);
+        option.is_some_and(|it| is_no_plan(it, dictionary.vocabulary()))
+    };
+    let days: Vec<NaiveDate> =
+        entries.extract_if(.., |it| is_none(&it.1)).map(|it| it.1.on).collect();
+    for (_, entry) in entries.iter_mut().filter(|it| it.1.source == PlanSource::Event) {
+        let later = days.iter().copied().filter(|day| *day > entry.on);
+        entry.ended_on = later.chain(entry.ended_on).min();
     }
 }
 
@@ -116,7 +135,7 @@ impl Sheet<'_> {
             name if fact::OF_TIMELINE.contains(&name) => self.dictionary.wants(name),
             name => !given.by.is_import() && !self.is_said(name, &given.told.value),
         };
-        let facts = self.timeline.plan_facts().into_iter().filter(is_shown);
+        let facts = self.plan_facts().into_iter().filter(is_shown);
         facts
             .map(|(name, it)| Account { by: it.by, facts: BTreeMap::from([(name, it.told)]) })
             .collect()
@@ -126,7 +145,7 @@ impl Sheet<'_> {
     pub(super) fn choose_plan(&mut self) {
         let mut entries = self.timeline.plans().iter().flat_map(|plan| &plan.entries);
         let has_own = entries.any(|entry| !entry.by.is_import());
-        let mut facts = self.timeline.plan_facts();
+        let mut facts = self.plan_facts();
         for name in [fact::OPTION, fact::PERMANENCE_PLAN_ON] {
             match facts.remove(name).filter(|_| has_own) {
                 Some(given) => drop(self.settled.insert(name.to_owned(), given)),
@@ -148,6 +167,20 @@ impl Sheet<'_> {
             Some(_) => self.settled.retain(|own, it| own != name || it.told.value == true),
             None => {}
         }
+    }
+
+    /// A plan without a single option gives the same facts as in a list.
+    fn plan_facts(&self) -> BTreeMap<String, Settled> {
+        let mut facts = self.timeline.plan_facts();
+        let option = facts.get(fact::OPTION).and_then(|it| it.told.value.as_str());
+        if let Some(reading) =
+            option.and_then(|it| without_option(it, self.dictionary.vocabulary()))
+            && let Some(mut given) = facts.remove(fact::OPTION)
+        {
+            given.told.value = json!(reading == PlanReading::OrderForCarers);
+            facts.insert(IS_ORDER_FOR_CARERS.to_owned(), given);
+        }
+        facts
     }
 
     pub(super) fn is_said(&self, name: &str, value: &Value) -> bool {

@@ -143,8 +143,11 @@ impl<'a> Sheet<'a> {
         if !self.dictionary.recorded().is_empty() {
             let reads_events =
                 self.dictionary.recorded().iter().any(|it| it.from == RecordKind::CareEvent);
-            let events: Vec<Record> =
-                self.child.event_records().take_while(|_| reads_events).collect();
+            let events: Vec<Record> = self
+                .child
+                .event_records(self.dictionary.vocabulary())
+                .take_while(|_| reads_events)
+                .collect();
             let records = self.child.stored_records().map(|named| &named.record).chain(&events);
             let known = |name: &FactName| self.value(name.as_str()).cloned();
             let facts = current_facts(records, self.dictionary, &self.timeline, self.as_of, known);

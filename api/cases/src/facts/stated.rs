@@ -6,12 +6,15 @@ use permanence_core::care::Teller;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{HISTORY, Record, RecordKind, THIS_BOOKING, day};
+use permanence_core::vocabulary::Vocabulary;
 use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::BookingId;
 use serde_json::{Map, Value};
 
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::origin::SOURCE;
+use crate::care_history::record::CareEvent;
+use crate::care_history::values::is_no_plan;
 use crate::facts::child::Child;
 
 /// A record from which facts about a child follow.
@@ -131,7 +134,9 @@ impl Child {
     #[must_use]
     pub fn records(&self) -> Vec<(Option<BookingId>, Record)> {
         let stored = self.stored_records().map(|it| (it.booking_id, it.record.clone()));
-        stored.chain(self.event_records().map(|record| (None, record))).collect()
+        stored
+            .chain(self.event_records(&Vocabulary::shared()).map(|record| (None, record)))
+            .collect()
     }
 
     /// Prepares the records for questions about one booking. What the panel did with the item itself is such a question,
@@ -160,8 +165,12 @@ impl Child {
         })
     }
 
-    pub(super) fn event_records(&self) -> impl Iterator<Item = Record> {
-        self.events.iter().filter(|event| event.withdrawn_on.is_none()).filter_map(|event| {
+    pub(super) fn event_records(&self, vocabulary: &Vocabulary) -> impl Iterator<Item = Record> {
+        let counts = |event: &&CareEvent| {
+            let option = event.details.get("option").and_then(|it| it.as_str());
+            event.withdrawn_on.is_none() && !option.is_some_and(|it| is_no_plan(it, vocabulary))
+        };
+        self.events.iter().filter(counts).filter_map(|event| {
             // A relative needs no date, and counts from the day of the entry.
             let is_person = matches!(
                 CareEventKind::parse(&event.kind),

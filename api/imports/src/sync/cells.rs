@@ -1,9 +1,8 @@
 //! Reads the values of a sync with the code that reads the cells of a file, because both come from the same database.
 
 use chrono::NaiveDate;
-use permanence_cases::care_events::kinds::read_values;
-use permanence_core::identifier::bare;
-use permanence_returns::plain::{Dates, NoDay, cell};
+use permanence_core::identifier::{bare, owned_id};
+use permanence_returns::plain::{self, Dates, NoDay, cell};
 use permanence_service::case_people;
 use serde_json::Value;
 
@@ -13,12 +12,11 @@ use super::record::DETAILS;
 pub(super) fn read_fields(part: &mut Value) {
     let Value::Object(members) = part else { return };
     members.retain(|name, value| {
-        // The padding of a fixed-width column does not count towards the length of a code.
         if let Some(details) = value.as_object_mut().filter(|_| name == DETAILS) {
-            read_values(details);
+            details.iter_mut().for_each(|(name, value)| read_detail(name, value));
         }
         read_fields(value);
-        if value.is_u64() && is_id(name) {
+        if value.is_u64() && (is_id(name) || name == "sex") {
             *value = value.to_string().into();
         }
         let Some(text) = value.as_str() else { return true };
@@ -40,8 +38,42 @@ pub(super) fn day(day: NaiveDate) -> Option<NaiveDate> {
 }
 
 /// A worker or a team; `None` for a placeholder.
-pub(super) fn id(text: &str) -> Option<String> {
+pub(crate) fn id(text: &str) -> Option<String> {
     Some(cell(text).into_owned()).filter(|it| !it.is_empty())
+}
+
+/// A name; `None` for a placeholder. Nan and Na are names.
+pub(super) fn name(text: &str) -> Option<String> {
+    let mut letters = bare(text).chars();
+    let is_name = letters.next().is_some_and(char::is_uppercase) && letters.all(char::is_lowercase);
+    (is_name || !cell(text).is_empty()).then(|| text.to_owned())
+}
+
+/// The sex as files give it, or else in the council's own words.
+pub(crate) fn sex(text: &str) -> Option<String> {
+    plain::sex(text).map(str::to_owned).or_else(|| id(text))
+}
+
+/// Lets a text pass the schema if a file could have it. Its meaning is read later, as for any care event.
+fn read_detail(name: &str, value: &mut Value) {
+    let Some(text) = value.as_str() else { return };
+    *value = match name {
+        "note" | "timescale" => return,
+        "byFormerFosterCarer"
+        | "livesWithChild"
+        | "ordered"
+        | "contingency"
+        | "orders"
+        | "attended"
+            if cell(text).is_empty() =>
+        {
+            Value::Null
+        }
+        "byFormerFosterCarer" => plain::code("FOSTER_CARE", text)
+            .map_or_else(|| text.into(), |code| (code == "1").into()),
+        // The padding of a fixed-width column does not count towards the length of an id.
+        _ => owned_id(text).into(),
+    };
 }
 
 fn is_id(member: &str) -> bool {

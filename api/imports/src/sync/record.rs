@@ -7,7 +7,9 @@ use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_cases::care_events::history::{EPISODE, REVIEW};
 use permanence_cases::care_events::kinds::CareEventKind;
+use permanence_cases::care_events::remarks::{Cause, Remark};
 use permanence_cases::care_events::service::NewCareEvent;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_returns::report::{Action, Rule, Severity};
 use permanence_service::case_people::SEPARATOR;
 use permanence_store::ids::CaseId;
@@ -50,6 +52,8 @@ pub(crate) struct Sent {
     pub(crate) changes_only: bool,
     /// Whether the database was restored since the system last sent a child, so that changes may be lost.
     pub(crate) follows_recovery: bool,
+    /// The council's code lists.
+    pub(crate) vocabulary: Vocabulary,
     pub(crate) children: Vec<SentChild>,
 }
 
@@ -104,6 +108,8 @@ pub(crate) struct SentChild {
     pub(crate) events: Vec<(String, NewCareEvent)>,
     /// The errors in values and events. What is stored for these stays.
     pub(crate) unread: Vec<SyncIssue>,
+    /// The values that no rule can use. Unlike an error, they leave nothing unknown that the weekly list needs from the sync.
+    pub(crate) warnings: Vec<SyncIssue>,
     /// The members that name a person who is not among the staff.
     pub(crate) unknown_people: Vec<&'static str>,
     /// Whether the council has any staff on record.
@@ -236,6 +242,23 @@ impl SyncIssue {
     pub(crate) fn warning(rule: &str, member: &str, message: &str) -> Self {
         let severity = Severity::Warning.as_str().to_owned();
         Self { severity, ..Self::refusal(rule, member, message).with(Action::KeptAsItStands) }
+    }
+
+    pub(super) fn of_remark(
+        kind: CareEventKind,
+        id: &str,
+        Remark { member, cause }: Remark,
+    ) -> Self {
+        let (rule, message, next_step) = cause.words();
+        let member = format!("{}.{member}", kind.as_str());
+        let issue = Self::warning(rule, &member, &format!("{message} {next_step}")).about(Some(id));
+        match cause {
+            Cause::NotUnderstood => issue.with(Action::ValueNotUsed),
+            Cause::ReadFromPhrase => {
+                Self { severity: Severity::Notice.as_str().to_owned(), ..issue }
+            }
+            _ => issue,
+        }
     }
 
     pub(crate) fn with(self, action: Action) -> Self {

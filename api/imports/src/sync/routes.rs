@@ -89,7 +89,7 @@ pub struct CaseSync {
     /// Date of birth.
     #[schema(example = "2018-06-11")]
     pub date_of_birth: Option<NaiveDate>,
-    /// Sex as recorded by the council.
+    /// Sex as recorded by the council. A code of the statutory return is stored as `male`, `female` or `not_known`.
     #[rule(len(0, 50))]
     #[schema(example = "female")]
     pub sex: Option<String>,
@@ -177,8 +177,11 @@ pub struct CareEventSync {
 /// A child is `refused` if their id or reference is missing, repeated or another child's, or if their case was merged or
 /// disposed of. The whole request returns 422 only for an unknown field, or an error outside `cases`.
 ///
-/// Dates and codes are read like the cells of a file: `9999-12-31` and `NULL` mean no date. `07/04/2025` is not used, because
-/// it could be in April or July.
+/// Values are read like the cells of a file. "Full care order" and "C2 - Full care order" are stored as `C2`, and the plan "Long term
+/// fostering" as `permanent_fostering`. `NULL` means no value, and `9999-12-31` no date. A value with several meanings is never
+/// guessed: `07/04/2025` could be in April or July. Each value that no rule can use has an issue.
+///
+/// Send a match with adopters as `details.matchedOn` on the event `placed_for_adoption`. Without it the match is unknown.
 ///
 /// A change of staff counts from the day of the sync. To name yourself as staff, you need `cases.write` for the whole council.
 ///
@@ -190,11 +193,14 @@ async fn sync_cases(
     path: Path<SystemPath>,
     body: Partial<CasesSync>,
 ) -> Reply<Json<SyncResults>> {
+    let (context, today) = (who.context()?, who.services().today());
+    let vocabulary = context.policy(today)?.dictionary().vocabulary().clone();
+    let lists = vocabulary.clone();
     let (
         CasesSync { dry_run, confirm, complete_kinds, extracted_on, changes_only, .. },
         mut children,
-    ) = off_worker(move || read(body)).await??;
-    let (system, today) = (system_of(&path.system)?, who.services().today());
+    ) = off_worker(move || read(body, &lists)).await??;
+    let system = system_of(&path.system)?;
     if extracted_on.is_some_and(|day| day > today) {
         let message = "The day of the extract must not be in the future.";
         return Err(ServiceError::invalid("/extractedOn", "in_the_future", message).into());
@@ -208,6 +214,7 @@ async fn sync_cases(
         service::follows_recovery(who.services(), &who.caller(), &system).await?;
     let sent = Arc::new(Sent {
         follows_recovery,
+        vocabulary,
         system,
         extracted_on,
         day: extracted_on.unwrap_or(today),

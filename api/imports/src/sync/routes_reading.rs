@@ -3,9 +3,11 @@
 use chrono::Datelike as _;
 use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::care_events::kinds::{CareEventKind, faults};
+use permanence_cases::care_events::remarks::{self, Cause};
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_cases::care_events::views_details::members;
 use permanence_core::identifier::{self, owned_id};
+use permanence_core::vocabulary::Vocabulary;
 use permanence_http::problem::{FieldError, Problem};
 use permanence_http::{PartReader, Partial, Reply};
 use permanence_returns::report::Action;
@@ -28,11 +30,14 @@ const REQUIRED: &str = "This field is required.";
 const FIRST_YEAR: i32 = 1950;
 
 /// The options of a request, and its children.
-pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>)> {
+pub(super) fn read(
+    body: Partial<CasesSync>,
+    vocabulary: &Vocabulary,
+) -> Reply<(CasesSync, Vec<SentChild>)> {
     let mut body = match body {
         Partial::Invalid(body) => body,
         Partial::Valid(mut body) => {
-            let children = body.cases.drain(..).map(|case| child_of(case, Vec::new()));
+            let children = body.cases.drain(..).map(|case| child_of(case, Vec::new(), vocabulary));
             let children = children.collect::<Reply<_>>()?;
             return Ok((body, children));
         }
@@ -74,7 +79,7 @@ pub(super) fn read(body: Partial<CasesSync>) -> Reply<(CasesSync, Vec<SentChild>
             lacks_open_episode |= kind == EPISODE && is_open && event.is_none();
             case.care_events.extend::<Option<CareEventSync>>(event);
         }
-        let mut child = child_of(case, unread)?;
+        let mut child = child_of(case, unread, vocabulary)?;
         child.lacks_open_episode |= lacks_open_episode;
         if !has_reference {
             child.reference.clear();
@@ -162,12 +167,21 @@ fn of_member(kind: &str, id: Option<&str>, error: &FieldError, is_used: bool) ->
     SyncIssue::refusal(&error.code, &member, &error.message).with(action).about(id)
 }
 
-fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
+fn child_of(
+    case: CaseSync,
+    mut unread: Vec<SyncIssue>,
+    vocabulary: &Vocabulary,
+) -> Reply<SentChild> {
     let (mut events, mut lacks_open_episode) = (Vec::<(String, NewCareEvent)>::new(), false);
-    for CareEventSync { id, kind, started_on, ended_on, details } in case.care_events {
+    let mut warnings = Vec::new();
+    for CareEventSync { id, kind, started_on: sent_start, ended_on, details } in case.care_events {
         let id = owned_id(id);
-        let started_on = started_on.filter(|day| day.year() >= FIRST_YEAR);
-        let mut details = members(&details.unwrap_or_default())?;
+        let started_on = sent_start.filter(|day| day.year() >= FIRST_YEAR);
+        let (mut details, remarks) = members(kind, &details.unwrap_or_default(), vocabulary)?;
+        for remark in remarks.iter().filter(|it| it.cause == Cause::NotUnderstood) {
+            details.shift_remove(remark.member);
+        }
+        warnings.extend(remarks.into_iter().map(|it| SyncIssue::of_remark(kind, &id, it)));
         kind.drop_unset(&mut details);
         let ended_on = ended_on.and_then(cells::day);
         let mut new = NewCareEvent { kind, started_on, ended_on, details, source: None };
@@ -201,6 +215,14 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
                 None => unread.push(issue),
             }
         }
+        if is_used && started_on.is_none() && sent_start.and_then(cells::day).is_some() {
+            let (member, message) = (
+                format!("{}.startedOn", kind.as_str()),
+                "The day is before 1950, so it was not stored.",
+            );
+            let issue = SyncIssue::warning("date_invalid", &member, message);
+            warnings.push(issue.with(Action::ValueNotUsed).about(Some(&id)));
+        }
         lacks_open_episode |= kind == CareEventKind::Episode && ended_on.is_none() && !is_used;
         match events.iter().find(|(other, it)| *other == id && it.kind == kind) {
             Some((_, first)) if *first != new => {
@@ -215,9 +237,9 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
             _ => {}
         }
     }
+    warnings.extend(without_effect(&events));
     let reference = identifier::bare(&case.reference);
     unread.extend(reference.is_empty().then(|| missing("reference", REQUIRED)));
-    let text = |text: Option<String>| text.filter(|it| !it.trim().is_empty());
     let people = [
         case.team_manager,
         case.reviewing_officer,
@@ -227,24 +249,37 @@ fn child_of(case: CaseSync, mut unread: Vec<SyncIssue>) -> Reply<SentChild> {
         case.carers,
     ];
     let named = |((member, _), text): ((&'static str, &str), Option<String>)| {
-        Some((member, case_people::tidy(&text?)?))
+        Some((member, case_people::tidy(&text.filter(|it| cells::id(it).is_some())?)?))
     };
     Ok(SentChild {
         people: case_people::COLUMNS.into_iter().zip(people).filter_map(named).collect(),
         sent_id: case.id,
         former_ids: case.former_ids.unwrap_or_default(),
         reference: identifier::reference(reference).to_owned(),
-        given_name: text(case.given_name),
-        family_name: text(case.family_name),
+        given_name: case.given_name.as_deref().and_then(cells::name),
+        family_name: case.family_name.as_deref().and_then(cells::name),
         date_of_birth: case.date_of_birth.and_then(cells::day),
         restricted: case.restricted,
-        sex: text(case.sex).map(owned_id),
+        sex: case.sex.as_deref().and_then(cells::sex),
         social_worker: case.social_worker.as_deref().and_then(cells::id),
         team: case.team.as_deref().and_then(cells::id),
-        service: text(case.service).map(owned_id),
+        service: case.service.as_deref().and_then(cells::id),
         events,
         unread,
+        warnings,
         lacks_open_episode,
         ..SentChild::default()
+    })
+}
+
+/// The warnings about values that are stored and change nothing.
+fn without_effect(events: &[(String, NewCareEvent)]) -> impl Iterator<Item = SyncIssue> {
+    let ends =
+        events.iter().filter_map(|(_, it)| remarks::adopted_on(it.ended_on, it.details.get("end")));
+    let adopted_on = ends.max();
+    events.iter().filter_map(move |(id, it)| {
+        let days = (it.started_on, it.ended_on);
+        let remark = remarks::without_effect(it.kind, days, &it.details, adopted_on)?;
+        Some(SyncIssue::of_remark(it.kind, id, remark))
     })
 }

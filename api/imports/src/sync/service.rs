@@ -8,6 +8,7 @@ use permanence_cases::care_events::history::EPISODE;
 use permanence_cases::protections::access::service::RESTRICT;
 use permanence_cases::protections::service::logged;
 use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
+use permanence_returns::report::Action;
 use permanence_returns::{is_majority, is_many};
 use permanence_service::audit::kinds::SYNC_DAY;
 use permanence_service::external::record::{ExternalRef, ReferredKind};
@@ -218,6 +219,13 @@ fn shown(child: Compared, given: &SentChild) -> ChildResult {
                 vec![SyncIssue::refusal("case_restricted", "id", message)],
             )
         }
-        _ => ChildResult::without_change(SyncStatus::Restricted, given.unread.clone()),
+        _ => {
+            let of_restriction = child.result.issues.iter().filter(|it| {
+                it.member.as_deref() == Some("restricted")
+                    && it.action == Action::KeptAsItStands.as_str()
+            });
+            let issues = given.unread.iter().chain(&given.warnings).chain(of_restriction).cloned();
+            ChildResult::without_change(SyncStatus::Restricted, issues.collect())
+        }
     }
 }

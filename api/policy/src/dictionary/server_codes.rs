@@ -168,7 +168,7 @@ const LISTS: &[List] = &[
             list_review_invalid list_row_older list_stale list_start_invalid lists_differ many_children_leave
             many_children_missing marked_for_removal missing_member name_not_usable names_not_in_files no_children
             owner_not_worker permission_missing person_left person_other person_unknown placement_changed
-            plans_absent plans_implausible plans_incomplete
+            plan_assumed plan_is_none plans_absent plans_implausible plans_incomplete
             plans_not_declared quotation_mark_open record_not_in_extract record_withdrawn reference_assumed
             reference_changed removes_many_records required review_booked review_cancelled_not_readable
             review_cancelled_unknown review_not_held reviews_implausible role_not_allocated_worker row_contradicted
@@ -177,7 +177,8 @@ const LISTS: &[List] = &[
             sheet_with_records social_worker_ended_first sources_differ start_without_end_of_care table_empty
             table_not_kept table_not_refreshed table_not_used too_many_children too_many_issues
             too_many_rows_of_child too_many_tables value_invalid value_missing value_removed value_synced
-            value_too_long workbook_not_readable workbook_too_large year_ambiguous year_name_differs year_not_known",
+            value_too_long value_without_effect workbook_not_readable workbook_too_large year_ambiguous
+            year_name_differs year_not_known",
     },
 ];
 

@@ -105,7 +105,7 @@ impl PlanReading {
     }
 }
 
-fn read(text: &str) -> (PlanReading, bool) {
+pub(crate) fn read(text: &str) -> (PlanReading, bool) {
     // Ticks that were cut short still have the name of every plan.
     if text.contains(['{', '}']) {
         return ticked(text).map_or((PlanReading::NotUnderstood, false), |it| (it, true));

@@ -8,7 +8,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::{Cells, Header, Row};
 use crate::report::{Action, Rule};
-use crate::{cells, dates};
+use crate::{cells, dates, plain};
 
 impl Cells<'_> {
     pub(super) fn header(&mut self) -> Header {
@@ -16,11 +16,8 @@ impl Cells<'_> {
         if birth.value().is_none() {
             self.note(Rule::BirthInvalid, Action::ValueNotUsed, "DOB");
         }
-        let sex = self.code("SEX", Rule::SexInvalid, true).map(|code| match code.as_str() {
-            "1" | "M" => "male".to_owned(),
-            "2" | "F" => "female".to_owned(),
-            _ => "not_known".to_owned(),
-        });
+        let sex = self.code("SEX", Rule::SexInvalid, true);
+        let sex = sex.as_deref().and_then(plain::sex).map(str::to_owned);
         Header { date_of_birth: birth.value(), sex }
     }
 
@@ -58,7 +55,7 @@ impl Cells<'_> {
             placement_change,
             need,
             // The placeholder for "not inspected" does not show whether two placements are the same.
-            provision: self.named("URN").filter(|number| number != "XXXXXXX"),
+            provision: self.named("URN").filter(|number| !cells::is_unknown_id(number)),
             home: home(self.row),
             referral: None,
             source: self.ledger.source(self.at),

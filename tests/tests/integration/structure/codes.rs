@@ -18,7 +18,7 @@ const OTHER_FILES: [&str; 5] =
     ["api/src/", "api/store/", "api/host/src/batch/", "/export/glossary.rs", "metrics.rs"];
 
 /// Names of fields and actions that stand before a message, as a code does.
-const NOT_CODES: [&str; 9] = [
+const NOT_CODES: [&str; 10] = [
     "cases",
     "child_not_used",
     "columns",
@@ -26,13 +26,16 @@ const NOT_CODES: [&str; 9] = [
     "file",
     "id",
     "reference",
+    "restricted",
     "sheet",
     "status",
 ];
 
 /// The files that write the report of an import or a sync.
 fn reports_issues(file: &Source) -> bool {
-    let Some(path) = file.path.strip_prefix("api/imports/src/") else { return false };
+    let Some(path) = file.path.strip_prefix("api/imports/src/") else {
+        return file.path == "api/cases/src/care_history/remarks.rs";
+    };
     ["report.rs", "sync/", "tables/", "work/"].iter().any(|start| path.starts_with(start))
         && !["sync/routes.rs", "tables/check.rs", "tables/mapping.rs"].contains(&path)
 }

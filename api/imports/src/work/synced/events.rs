@@ -11,19 +11,22 @@ use permanence_cases::care_events::origin::{SOURCE, add_refs, sync_key};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
 use permanence_cases::care_events::service::NewCareEvent;
+use permanence_cases::care_events::values::{self, MATCHED_ON};
 use permanence_core::care::Teller;
 use permanence_core::identifier;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
 use permanence_service::external::record::ExternalRef;
 
 use super::finding::Ids;
 use super::{Loss, Syncing};
-use crate::sync::record::{DETAILS, SentChild};
+use crate::sync::record::{DETAILS, Sent, SentChild};
 use crate::work::stored::Stored;
 
 /// The longest `source` of a care event.
 const MAX_SOURCE: usize = 50;
+const LOST_MATCH: Loss = Loss::Member("placed_for_adoption.matchedOn");
 
 /// The events of a sync with the stored ones that they are.
 #[derive(Default)]
@@ -40,7 +43,7 @@ pub(super) struct Pairs<'a> {
 /// Finds the stored event for each one that was sent, and notes what users have corrected in it.
 pub(super) fn pair<'a>(
     ids: &Ids,
-    given: &'a SentChild,
+    (sent, given): (&Sent, &'a SentChild),
     stored: &mut Stored,
     today: NaiveDate,
 ) -> Pairs<'a> {
@@ -54,7 +57,11 @@ pub(super) fn pair<'a>(
     // An id can also be on a withdrawn event, or on one of a merged case.
     pairs.rest.sort_by_cached_key(|it| (!it.is_synced_under(&ids.own), it.withdrawn_on.is_some()));
     for event in pairs.rest.iter().filter(|event| event.id_in(system).is_some()) {
-        stored.corrections.add_differences(event, &event.as_sent());
+        let given = event.as_sent();
+        if *event != given {
+            let [own, given] = [event.clone(), given].map(|it| as_read(it, &sent.vocabulary));
+            stored.corrections.add_differences(&own, &given);
+        }
     }
     let mut take = |is_it: &dyn Fn(&CareEvent) -> bool| {
         Some(pairs.rest.remove(pairs.rest.iter().position(is_it)?))
@@ -93,6 +100,17 @@ pub(super) fn pair<'a>(
     };
     pairs.sent.retain(|(_, new, same)| same.is_some() || !is_stored(new));
     pairs
+}
+
+/// An earlier release stored some words as they were sent. Their codes are not new values, and must not undo an edit.
+fn as_read(mut event: CareEvent, vocabulary: &Vocabulary) -> CareEvent {
+    if let Some((kind, details)) =
+        CareEventKind::parse(&event.kind).zip(event.details.as_object_mut())
+    {
+        values::read(kind, details, vocabulary);
+        details.retain(|_, value| !value.is_null());
+    }
+    event
 }
 
 /// Whether an event that a user recorded, or that had another id, is this one. That of another system's sync never is.
@@ -142,6 +160,7 @@ impl Syncing<'_, '_> {
                     new.details.entry(name).or_insert(value.clone());
                 }
             }
+            self.note_lost_match(&mut new, same.as_ref());
             let draft = draft(&self.ids.own, id, &new, same.as_ref());
             match same {
                 Some(event) => standing.push(self.update.renew(Teller::Api, event, draft)?),
@@ -172,6 +191,17 @@ impl Syncing<'_, '_> {
         let lost = had.iter().map(|(kind, had)| (Loss::Events(kind), has.get(kind) < Some(had)));
         self.losses.extend(lost);
         Ok(standing)
+    }
+
+    /// Counts a match that a decision in force has lost, and keeps it while the loss is held back.
+    fn note_lost_match(&mut self, new: &mut NewCareEvent, same: Option<&CareEvent>) {
+        let is_in_force = new.kind == CareEventKind::PlacedForAdoption && new.ended_on.is_none();
+        let last = same.filter(|_| is_in_force).map(CareEvent::as_sent);
+        let Some(on) = last.as_ref().and_then(|it| it.details.get(MATCHED_ON)) else { return };
+        if self.given.held.contains(&LOST_MATCH) {
+            new.details.entry(MATCHED_ON).or_insert_with(|| on.clone());
+        }
+        *self.losses.entry(LOST_MATCH).or_default() |= !new.details.contains_key(MATCHED_ON);
     }
 }
 

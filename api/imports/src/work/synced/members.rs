@@ -10,6 +10,7 @@ use permanence_service::case_people;
 use super::{Loss, Syncing};
 use crate::edits::{is_kept, overrides};
 use crate::report::{padded_twin, redacted};
+use crate::sync::cells;
 
 pub(super) const REFERENCE: &str = "reference";
 const BIRTH: &str = "dateOfBirth";
@@ -89,10 +90,17 @@ impl Syncing<'_, '_> {
             update.changes.lines.push(redacted(&self.given.reference, name, Action::ValueNotUsed));
         }
         let before = last.get(name).and_then(Option::as_ref);
-        // An earlier release noted some values with their padding. Without it they are not new, and must not undo an edit.
+        // An earlier release stored placeholders. Clearing one is not a loss, and must not undo an edit.
+        if new.is_none() && !is_unread && before.is_some_and(|it| cells::id(it).is_none()) {
+            return stored.filter(|it| Some(it) != before);
+        }
+        // It also noted some values with their padding, and a sex as its code. As they are read now, they are not new.
+        let is_same = |(old, new): (&String, &String)| {
+            is_same_reference(old, new) || (name == "sex" && cells::sex(old).as_ref() == Some(new))
+        };
         let is_repeated = ["reference", "sex", "service"].contains(&name)
             && stored.as_ref() != before
-            && before.zip(new.as_ref()).is_some_and(|(old, new)| is_same_reference(old, new))
+            && before.zip(new.as_ref()).is_some_and(is_same)
             && stored != new;
         let new = if is_unread || is_held || is_repeated { before } else { new.as_ref() };
         if new.is_some() || (last.contains_key(name) && SYNCED.contains(&name)) {

@@ -10,7 +10,6 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use permanence_cases::care_events::history::history;
-use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::{is_outdated, later_admission};
 use permanence_cases::disposed::Disposed;
@@ -23,11 +22,9 @@ use permanence_cases::merged::Duplicate;
 use permanence_cases::owners::sent_for;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
-use permanence_core::Code;
 use permanence_core::care::{
     CareHistory, Coverage, Doubt, Episode, Evidence, SourceState, Teller, Timeline,
 };
-use permanence_core::rulebook::Policy;
 use permanence_returns::report::{Action, Severity};
 use permanence_returns::{Behind, Refresh, check_history};
 use permanence_service::case_people;
@@ -98,17 +95,10 @@ pub(crate) async fn compare(
         },
         staff: Arc::default(),
     };
-    let (sent, council) =
-        (Arc::clone(sent), services.councils.get(caller.council.as_str()).cloned());
+    let sent = Arc::clone(sent);
     let compared = tokio::task::spawn_blocking(move || {
         let children = sent.children.iter().zip(found);
-        let compare = |(given, found)| {
-            let mut compared = child(&context, &sent, given, found)?;
-            let policy = council.as_ref().and_then(|it| it.policy().on(context.today));
-            compared.result.issues.extend(policy.and_then(|it| unknown_option(given, it)));
-            Ok(compared)
-        };
-        children.map(compare).collect()
+        children.map(|(given, found)| child(&context, &sent, given, found)).collect()
     });
     compared.await.map_err(|_| READING)?
 }
@@ -142,7 +132,7 @@ fn child(
         });
     }
     let taken_back = age::taken_back((sent, given), &ids, &matched.stored);
-    let pairs = events::pair(&ids, given, &mut matched.stored, context.today);
+    let pairs = events::pair(&ids, (sent, given), &mut matched.stored, context.today);
     note_closure(&mut matched, &last);
     let is_named = |it: &Duplicate| {
         it.external_refs.contains(&ids.own) || it.references.contains(&given.reference)
@@ -165,7 +155,14 @@ fn child(
     issues.extend(
         taken_back.map(|_| SyncIssue::from(of_doubt("", Doubt::TakenBack)).with(Action::HeldBack)),
     );
+    issues.extend(given.warnings.iter().cloned());
     issues.extend(warnings(given, &values, has_double));
+    let is_restricted = matched.case.as_ref().is_some_and(|it| it.restricted);
+    if is_restricted && last.restricts && given.restricted == Some(false) {
+        let message =
+            "A sync cannot lift a restriction. A person with access to the case must do that.";
+        issues.push(SyncIssue::warning("value_without_effect", "restricted", message));
+    }
     issues.extend(given.held.iter().copied().map(SyncIssue::from));
     issues.extend(changes.lines.drain(..).map(SyncIssue::from));
     let case_id = changes.case_of.values().next().copied();
@@ -195,21 +192,6 @@ fn child(
         is_hidden,
         restricts,
     })
-}
-
-/// A current plan whose option the council does not know.
-fn unknown_option(given: &SentChild, policy: &Policy) -> Option<SyncIssue> {
-    let plans =
-        given.events.iter().map(|it| &it.1).filter(|it| it.kind == CareEventKind::PermanencePlan);
-    let option =
-        Code::new(plans.max_by_key(|it| it.started_on)?.details.get("option")?.as_str()?).ok()?;
-    let message = "The option of the latest plan is not a code of the list `options`. It was stored as it is, and no rule for a kind of plan applies.";
-    policy
-        .dictionary()
-        .vocabulary()
-        .list(&Code::new("options").ok()?)
-        .is_some_and(|all| !all.codes.contains_key(&option))
-        .then(|| SyncIssue::warning("code_unknown", "careEvents", message))
 }
 
 /// The people whom no record has, and a case that may be the same child's.

@@ -3,6 +3,7 @@
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::routes::CareEventUpdate;
 use permanence_cases::care_events::views_details::merge;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_service::ServiceError;
 use permanence_store::ids::{CareEventId, CaseId};
 use serde_json::json;
@@ -25,7 +26,7 @@ fn a_patch_of_the_details_rejects_a_list_in_place_of_an_object() {
     };
     let patch = json!({ "details": { "ordered": [2019, 3, 14] } });
     let patch: CareEventUpdate = serde_json::from_value(patch).unwrap();
-    let refused = merge(&mut event, patch).unwrap_err();
+    let refused = merge(&mut event, patch, &Vocabulary::shared()).unwrap_err();
     let ServiceError::Invalid(faults) = refused else {
         unreachable!("{refused:?}");
     };

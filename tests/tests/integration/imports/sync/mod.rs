@@ -14,12 +14,14 @@ mod first_days;
 mod gaps;
 mod guards;
 mod histories;
+mod matches;
 mod merges;
 mod nights;
 mod padding;
 mod pilot;
 mod quiet;
 mod values;
+mod words;
 mod workers;
 
 use permanence_api::auth::Role;

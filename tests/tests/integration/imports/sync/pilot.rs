@@ -155,6 +155,18 @@ impl Pilot {
         self.reasons(list, reference).await.into_iter().find(|it| it["code"] == code)
     }
 
+    /// The value of a fact; `None` if it is unknown.
+    pub async fn fact(&self, reference: &str, name: &str) -> Option<Value> {
+        let path = self.path(reference).await + "/facts";
+        let facts = self.by(Role::HeadOfService).all(&path).await;
+        facts.into_iter().find(|it| it["name"] == name).map(|mut it| it["value"].take())
+    }
+
+    pub async fn stage(&self, reference: &str) -> Value {
+        let rows = self.by(Role::HeadOfService).all("/overdue-children?list=tracker").await;
+        rows.into_iter().find(|it| it["reference"] == reference).unwrap()["stage"].take()
+    }
+
     pub async fn summary(&self) -> Value {
         self.by(Role::HeadOfService).get("/overdue-children").ok().await["summary"].take()
     }

@@ -143,6 +143,9 @@ pub fn request(world: &World, operation: &Operation, child: Option<char>) -> Opt
     })
 }
 
+/// The details of a care event that are long only to accept a description, and are stored as codes.
+const DESCRIBED: &str = "start legalStatus placement provider end placementChange need participation reversalReason option kind";
+
 struct Planter<'a> {
     world: &'a mut World,
     spec: &'a Spec,
@@ -174,7 +177,9 @@ impl Planter<'_> {
                 for (name, member) in schema["properties"].as_object().into_iter().flatten() {
                     let is_free =
                         member["maxLength"].as_u64() >= Some(200) && member["pattern"].is_null();
-                    if is_free && child.is_some() {
+                    let is_described = schema["properties"]["reversalReason"].is_object()
+                        && DESCRIBED.split(' ').any(|it| it == name);
+                    if is_free && !is_described && child.is_some() {
                         members.entry(name).or_insert_with(|| "<text>".into());
                     }
                 }
