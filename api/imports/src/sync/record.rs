@@ -52,6 +52,8 @@ pub(crate) struct Sent {
     pub(crate) changes_only: bool,
     /// Whether the database was restored since the system last sent a child, so that changes may be lost.
     pub(crate) follows_recovery: bool,
+    /// Whether many of the children whom a sync of changes leaves out are out of date, so that it cannot renew them.
+    pub(crate) has_many_behind: bool,
     /// The council's code lists.
     pub(crate) vocabulary: Vocabulary,
     pub(crate) children: Vec<SentChild>,
@@ -78,6 +80,9 @@ impl Sent {
         }
         if self.changes_only && self.follows_recovery {
             let message = "The database was restored, so earlier changes may be lost. Send all children once, without `changesOnly`.";
+            warnings.push(SyncIssue::warning("full_sync_needed", "changesOnly", message));
+        } else if self.has_many_behind {
+            let message = "Many children are out of date, and a sync of changes does not renew them. An earlier request may have lacked `changesOnly`. Send all children once, without `changesOnly`.";
             warnings.push(SyncIssue::warning("full_sync_needed", "changesOnly", message));
         }
         warnings

@@ -61,7 +61,8 @@ pub struct CasesSync {
     /// they are. Default: today, but then the loss of a whole time in care waits for `confirm`.
     #[schema(example = json!(null))]
     pub extracted_on: Option<NaiveDate>,
-    /// Whether you send only the children who have changed. Those who were up to date after your last request then stay so.
+    /// Whether you send only the children who have changed. Those who were up to date after your last request then stay so. Set it
+    /// also when you send one child again, or all the others are out of date until a full sync.
     #[serde(default)]
     #[schema(example = false)]
     pub changes_only: bool,
@@ -212,8 +213,11 @@ async fn sync_cases(
     let complete_kinds = complete_kinds.unwrap_or_else(|| vec![CareEventKind::Review]);
     let follows_recovery =
         service::follows_recovery(who.services(), &who.caller(), &system).await?;
+    let has_many_behind = changes_only
+        && service::has_many_behind(who.services(), &who.caller(), &system, &children).await?;
     let sent = Arc::new(Sent {
         follows_recovery,
+        has_many_behind,
         vocabulary,
         system,
         extracted_on,

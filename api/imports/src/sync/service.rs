@@ -20,8 +20,8 @@ use serde_json::json;
 
 use super::record::{ChildResult, Loss, Sent, SentChild, SyncIssue, SyncStatus};
 use super::run::import_of;
-use super::store::{has_recovery_since_sync, sync_note_in_txn};
-use super::unchanged::Unchanged;
+use super::store::{has_recovery_since_sync, open_days_by_id, sync_note_in_txn};
+use super::unchanged::{self, Unchanged};
 use crate::staff::Staff;
 use crate::store::import_create_in_txn;
 use crate::store_issues::import_issues_add_in_txn;
@@ -56,6 +56,18 @@ pub(super) async fn follows_recovery(
         .store
         .read(async |conn| has_recovery_since_sync(conn, &caller.council, system).await);
     Ok(read.await?)
+}
+
+/// Whether a sync of changes with these children leaves many of the system's others out of date.
+pub(super) async fn has_many_behind(
+    services: &Services,
+    caller: &Caller,
+    system: &str,
+    children: &[SentChild],
+) -> Result<bool, ServiceError> {
+    let read =
+        services.store.read(async |conn| open_days_by_id(conn, &caller.council, system).await);
+    Ok(unchanged::has_many_behind(&read.await?, children))
 }
 
 /// Returns the result for each child, in the order of the request.

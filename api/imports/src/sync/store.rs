@@ -5,11 +5,12 @@ use diesel::{
     BoolExpressionMethods as _, ExpressionMethods as _, NullableExpressionMethods as _,
     QueryDsl as _,
 };
+use permanence_cases::record::CaseStatus;
 use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::{RECOVERY, SYNC_DAY};
 use permanence_service::external::record::ReferredKind;
 use permanence_store::ids::{CaseId, ImportId};
-use permanence_store::schema::{audit_events, external_refs, imports};
+use permanence_store::schema::{audit_events, cases, external_refs, imports};
 use permanence_store::{Conn, StoreError, Tx, on};
 
 /// Whether the audit log has a recovery after the last request of the system that moved a child's day.
@@ -36,6 +37,26 @@ pub(super) async fn has_recovery_since_sync(
     let of_system = || of_kind(SYNC_DAY.name).filter(audit_events::subject_id.eq_any(requests));
     let synced: Option<i64> = on!(conn, get_result(of_system().select(last)))?;
     Ok(synced.is_some_and(|synced| synced < recovered))
+}
+
+/// The open cases that a system has synced, each with an id in that system and its day.
+pub(super) async fn open_days_by_id(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    system: &str,
+) -> Result<Vec<(CaseId, String, Option<NaiveDate>)>, StoreError> {
+    let open = cases::table
+        .filter(cases::council.eq(council.as_str()))
+        .filter(cases::status.eq(CaseStatus::Open.as_str()))
+        .select(cases::id);
+    let synced = external_refs::table
+        .filter(external_refs::council.eq(council.as_str()))
+        .filter(external_refs::kind.eq(ReferredKind::Case.as_str()))
+        .filter(external_refs::system.eq(system))
+        .filter(external_refs::synced_on.is_not_null())
+        .filter(external_refs::record_id.eq_any(open))
+        .select((external_refs::record_id, external_refs::external_id, external_refs::synced_on));
+    Ok(on!(conn, load(synced))?)
 }
 
 /// Sets the day of these cases in a system. Returns whether any has moved.

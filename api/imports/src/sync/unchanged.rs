@@ -6,16 +6,17 @@
 use std::collections::HashSet;
 
 use chrono::{DateTime, NaiveDate, Utc};
+use itertools::Itertools as _;
 use permanence_cases::imported::details_of;
 use permanence_cases::record::Case;
 use permanence_cases::store::{case_list_by_ids, case_update_in_txn};
 use permanence_cases::store_synced::open_sync_days;
-use permanence_core::identifier::is_same_reference;
+use permanence_core::identifier::{self, is_same_reference};
 use permanence_service::{Caller, ServiceError};
 use permanence_store::Tx;
 use permanence_store::ids::CaseId;
 
-use super::record::Sent;
+use super::record::{Sent, SentChild};
 use super::store::sync_day_set_in_txn;
 use crate::work::synced::Compared;
 
@@ -116,4 +117,19 @@ impl Unchanged {
         }
         Ok(true)
     }
+}
+
+/// Whether several of a system's cases, and over a quarter, are behind and not among these children. With that share the task
+/// `restore_sync` would follow after two weeks.
+pub(super) fn has_many_behind(
+    days: &[(CaseId, String, Option<NaiveDate>)],
+    children: &[SentChild],
+) -> bool {
+    let last = days.iter().filter_map(|(.., day)| *day).max();
+    let sent: HashSet<&str> = children.iter().map(|it| identifier::id(&it.sent_id)).collect();
+    let current =
+        days.iter().filter(|(_, id, day)| *day == last || sent.contains(identifier::id(id)));
+    let all = days.iter().map(|(case, ..)| case).unique().count();
+    let behind = all - current.map(|(case, ..)| case).unique().count();
+    behind > 1 && behind * 4 > all
 }

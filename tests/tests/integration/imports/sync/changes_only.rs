@@ -55,6 +55,35 @@ on_both_databases!(
         assert!(pilot.reason("questions", "CH-0", NOT_SENT).await.is_some());
     }
 
+    async fn after_one_request_without_changes_only_the_nightly_job_is_told(
+        database: &TestDatabase,
+    ) {
+        let (pilot, all) = (Pilot::on(database, "derby", "2026-10-01", &[]).await, children());
+        pilot.sync(&all).await;
+        let night = async |day: &str, extracted_on: &str| {
+            pilot.move_to(day);
+            let body = json!({ "cases": &all[7..], "completeKinds": ALL_KINDS, "changesOnly": true, "extractedOn": extracted_on });
+            let answer = pilot.post(body).await;
+            answer["warnings"]
+                .as_array()
+                .unwrap()
+                .iter()
+                .map(|it| it["rule"].clone())
+                .collect::<Value>()
+        };
+        // A child is sent again by day, first as the manual says.
+        assert_eq!(night("2026-10-03", "2026-10-02").await, json!([]));
+        changes(&pilot, &all[..1]).await;
+        assert_eq!(night("2026-10-04", "2026-10-03").await, json!([]));
+        pilot.sync(&all[..1]).await;
+        assert_eq!(night("2026-10-05", "2026-10-04").await, json!(["full_sync_needed"]));
+        assert_eq!(night("2026-10-06", "2026-10-05").await, json!(["full_sync_needed"]));
+
+        pilot.sync(&all).await;
+        assert_eq!(night("2026-11-02", "2026-11-01").await, json!([]));
+        assert_eq!(overdue(&pilot).await.len(), 8);
+    }
+
     async fn changes_resume_after_files_have_gone_on_for_a_quiet_week(database: &TestDatabase) {
         let (pilot, all) = (Pilot::on(database, "derby", "2026-10-01", &[]).await, children());
         pilot.sync(&all).await;
