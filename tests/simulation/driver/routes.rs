@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{Datelike as _, Days, Months, NaiveDate};
 use permanence_api::demo::{InventedChild, Plan, Turn};
+use permanence_returns::format::Format;
 use permanence_tests::support::wait_until;
 use serde_json::{Value, json};
 
@@ -92,7 +93,7 @@ impl Driver {
                 Route::Sync if world.is_syncing() => {
                     let cases = lives
                         .iter()
-                        .map(|it| synced(&format!("{:?}", it.child), it.case(), it.events()));
+                        .map(|it| synced(&format!("{:?}", it.child), it.case(), as_written(it)));
                     sync(&self.server, cases.chain([steady_child(world)]).collect()).await?;
                 }
                 Route::Sync => {}
@@ -239,6 +240,34 @@ fn steady_child(world: &World) -> Value {
     let worker = Person::Worker(world.workers[0]).subject();
     let case = json!({ "reference": "STEADY", "dateOfBirth": Child::A.born(), "socialWorker": worker, "team": "north" });
     synced("steady", case, events)
+}
+
+/// The events as the case system has them: in codes for one child, and in words for the others, as in Liquidlogic's tables.
+fn as_written(life: &Life) -> Vec<Value> {
+    let mut events = life.events();
+    for details in events.iter_mut().map(|it| &mut it["details"]).filter(|_| life.child != Child::C)
+    {
+        for (name, set) in
+            [("start", "RNE"), ("legalStatus", "LS"), ("placement", "PLACE"), ("end", "REC")]
+        {
+            let Some(code) = details[name].as_str() else { continue };
+            let label = Format::get().label(set, code).expect("a label");
+            details[name] = json!(if life.child == Child::A {
+                label.to_owned()
+            } else {
+                format!("{code} - {label}")
+            });
+        }
+        let wording = match details["option"].as_str() {
+            Some("return_home") => "Return to family",
+            Some("permanent_fostering") => "Long term fostering",
+            Some("special_guardianship") => "SGO to relatives",
+            Some("adoption") => "Adoption",
+            _ => continue,
+        };
+        details["option"] = json!(wording);
+    }
+    events
 }
 
 fn key(event: &Value) -> String {
