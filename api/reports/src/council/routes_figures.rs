@@ -95,8 +95,9 @@ fn quarters(
 ) -> Reply<Period> {
     let begins = |day: NaiveDate| day.day() == 1 && day.month0().is_multiple_of(3);
     let ends = |day: &NaiveDate| day.succ_opt().is_some_and(begins);
-    let to = to.or_else(|| today.iter_days().rev().find(ends)).unwrap_or(today);
-    let from = from.or_else(|| usual_start(to)?.iter_days().rev().find(|day| begins(*day)));
+    let back_from = |day: NaiveDate| std::iter::successors(Some(day), NaiveDate::pred_opt);
+    let to = to.or_else(|| back_from(today).find(ends)).unwrap_or(today);
+    let from = from.or_else(|| back_from(usual_start(to)?).find(|day| begins(*day)));
     let period = period(from, to, today)?;
     let pointer = match (begins(period.from), ends(&period.to)) {
         (true, true) => return Ok(period),

@@ -46,7 +46,9 @@ impl Staff<'_> {
         let Self { setup, base, administrator, .. } = self;
         let (next, requests) = self.next_sitting().await?;
         let day: NaiveDate = text(&next, "heldOn").unwrap_or_default().parse()?;
-        let day = day.iter_weeks().rev().find(|day| *day < setup.clock().today());
+        let mut weeks =
+            std::iter::successors(Some(day), |it| it.checked_sub_signed(TimeDelta::weeks(1)));
+        let day = weeks.find(|day| *day < setup.clock().today());
         let day = day.ok_or("there is no earlier week")?;
         let end = evening(day);
         setup.set_clock(end - NOTICE);
