@@ -40,7 +40,6 @@ const SOURCES: &[&str] = &[
     "leaving_care_director_approved_on",
     "left_care_on",
     "legal_status",
-    "legal_status_started_on",
     "long_term_fostering_conditions",
     "looked_after",
     "looked_after_before_remand",

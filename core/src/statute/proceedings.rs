@@ -9,10 +9,12 @@ use crate::facts::FactValue;
 const ISSUED: &str = "proceedings_issued_on";
 const CONCLUDED: &str = "proceedings_concluded_on";
 const EXTENDED: &str = "proceedings_extended_to";
+const INTERIM_ORDER: &str = "interim_care_order";
+const FINAL_ORDERS: [&str; 2] = ["care_order", "placement_order"];
 
 pub(super) fn add(input: &mut Input<'_>) {
     let facts = input.sent;
-    let is_running = input.is("legal_status", "interim_care_order")
+    let is_running = input.is("legal_status", INTERIM_ORDER)
         || (facts.is_absent("legal_status") && facts.boolean("looked_after") != Some(false));
     // An end before the day of issue is that of other proceedings.
     let concluded = facts.date(CONCLUDED).filter(|day| Some(*day) >= facts.date(ISSUED));
@@ -39,13 +41,11 @@ pub(super) fn add(input: &mut Input<'_>) {
     }
 }
 
-/// Whether the records show a final order, or the end of care under an interim order, since the day of issue.
+/// Whether the child has a final order, or has left care under an order since the day of issue.
 fn have_ended(input: &Input<'_>) -> bool {
-    let is_final = ["care_order", "placement_order"].iter().any(|it| input.is("legal_status", it));
+    let is_final = |name: &str| FINAL_ORDERS.iter().any(|order| input.is(name, order));
     let has_left = input.sent.boolean("looked_after") == Some(false)
-        && ["interim_care_order", "care_order", "placement_order"]
-            .iter()
-            .any(|it| input.is("last_legal_status", it));
-    let ended_on = input.past(if has_left { "left_care_on" } else { "legal_status_started_on" });
-    (is_final || has_left) && ended_on.is_some() && ended_on >= input.sent.date(ISSUED)
+        && input.past("left_care_on") >= input.sent.date(ISSUED)
+        && (is_final("last_legal_status") || input.is("last_legal_status", INTERIM_ORDER));
+    is_final("legal_status") || has_left
 }
