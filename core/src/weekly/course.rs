@@ -146,7 +146,9 @@ impl Course<'_> {
 
     pub(super) fn has_plan(&self) -> Option<bool> {
         let option = self.facts.code(fact::OPTION).map(|_| true);
-        option.or(self.facts.boolean(fact::HAS_PERMANENCE_PLAN))
+        // A rulebook with its own meaning of that fact gets only the day of the plan.
+        let dated = self.facts.date(fact::PERMANENCE_PLAN_ON).map(|_| true);
+        option.or(self.facts.boolean(fact::HAS_PERMANENCE_PLAN)).or(dated)
     }
 
     /// A placement order implies that plan, until a record names another or ends it.
