@@ -2,6 +2,7 @@
 
 mod board;
 mod exception_reports;
+mod first_morning;
 mod invented;
 mod kept_findings;
 mod known_findings;
