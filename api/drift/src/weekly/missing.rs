@@ -121,9 +121,10 @@ impl MissingFact {
                 means,
                 "Import Annex A list 8 or a complete SSD extract with the permanence plans, or record the plan. In a sync, send every plan, and name `permanence_plan` in `completeKinds`.",
             ),
-            fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => {
-                (means, "Import Annex A list 10, or record the day on the case.")
-            }
+            fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => (
+                means,
+                "Import Annex A list 10 or an SSD extract, or record the day on the case. In a sync, send the event `placed_for_adoption` with its `matchedOn`.",
+            ),
             Step::TRACKED_FROM => (
                 Some("The council's own steps that were due before it began to record them here."),
                 "Record them on the case.",

@@ -98,7 +98,7 @@ pub struct CaseSync {
     #[rule(len(0, 200))]
     #[schema(example = "sw-104")]
     pub social_worker: Option<String>,
-    /// Team, by its name in tokens.
+    /// Team, as in the `teams` that `getMe` returns to its manager.
     #[rule(len(0, 200))]
     #[schema(example = "north")]
     pub team: Option<String>,
