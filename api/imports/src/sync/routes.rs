@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::care_events::views_details::CareEventDetails;
+use permanence_core::vocabulary::Vocabulary;
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::external::system_of;
 use permanence_http::{Json, Partial, Path, Reply, Routes, off_worker};
@@ -194,14 +195,16 @@ async fn sync_cases(
     path: Path<SystemPath>,
     body: Partial<CasesSync>,
 ) -> Reply<Json<SyncResults>> {
-    let (context, today) = (who.context()?, who.services().today());
-    let vocabulary = context.policy(today)?.dictionary().vocabulary().clone();
-    let lists = vocabulary.clone();
+    let (context, today) = (who.context(), who.services().today());
+    // As in every operation, an invalid body is reported before an unknown council.
+    let policy = context.as_ref().ok().and_then(|it| it.policy(today).ok());
+    let lists = policy.map_or_else(Vocabulary::shared, |it| it.dictionary().vocabulary().clone());
     let (
         CasesSync { dry_run, confirm, complete_kinds, extracted_on, changes_only, .. },
         mut children,
     ) = off_worker(move || read(body, &lists)).await??;
     let system = system_of(&path.system)?;
+    let vocabulary = context?.policy(today)?.dictionary().vocabulary().clone();
     if extracted_on.is_some_and(|day| day > today) {
         let message = "The day of the extract must not be in the future.";
         return Err(ServiceError::invalid("/extractedOn", "in_the_future", message).into());
