@@ -48,8 +48,8 @@ pub(super) fn events(sheet: &Sheet<'_>) -> Account {
     facts.account
 }
 
-/// The match on the latest decision for adoption that is in force. Without one the fact is unknown, as in the SSD: a source that
-/// never has matches looks the same.
+/// The match on the latest decision for adoption that is in force. Without one the fact is unknown: a source that never has
+/// matches looks the same.
 fn matched_on(sheet: &Sheet<'_>) -> Option<NaiveDate> {
     let mut decisions = sheet.events(CareEventKind::PlacedForAdoption);
     decisions.retain(|(_, it)| it.ended_on.is_none_or(|on| on > sheet.as_of));

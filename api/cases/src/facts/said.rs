@@ -16,6 +16,7 @@ use serde_json::Value;
 
 use super::record::{CaseFact, FROM_TABLE};
 use super::sheet::Sheet;
+use crate::care_history::record::CareEvent;
 use crate::facts::child::Child;
 
 /// The facts with the first day of a span. A user can correct them to an earlier day.
@@ -113,7 +114,12 @@ impl Sheet<'_> {
     /// Whether the records gave a value when a user said that there is none. The user then meant to overrule them.
     fn was_on_record(&self, said: &CaseFact, value: &Value) -> Result<bool, ServiceError> {
         let mut then = Child { said: Vec::new(), ..self.child.clone() };
-        then.events.retain(|event| event.created_at <= said.recorded_at);
+        // A match is added to an event that exists already.
+        let stored_at = |event: &CareEvent| match said.name == fact::MATCHED_ON {
+            true => event.updated_at,
+            false => event.created_at,
+        };
+        then.events.retain(|event| stored_at(event) <= said.recorded_at);
         then.stated.retain(|record| record.recorded_at() <= said.recorded_at);
         Ok(then.sheet(self.dictionary, self.as_of)?.value(said.name.as_str()) == Some(value))
     }

@@ -36,7 +36,9 @@ async fn deliver(
         ])
         .await;
     let matched_on = synced.fact("S1", "matchedOn").await;
-    assert_eq!(matched_on, imported.fact("S1", "matchedOn").await, "{day}");
+    // An empty cell says that there is no match, which a sync cannot say.
+    let in_tables = imported.fact("S1", "matchedOn").await.filter(|it| !it.is_null());
+    assert_eq!(matched_on, in_tables, "{day}");
     assert_eq!(synced.stage("S1").await == "matched", matched_on.is_some(), "{day}");
     assert_eq!(imported.stage("S1").await == "matched", matched_on.is_some(), "{day}");
     matched_on
