@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use chrono::NaiveDate;
 use permanence_cases::facts::complete::Source;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::Teller;
@@ -27,6 +28,8 @@ pub(super) struct Reach {
     reviews: bool,
     /// Whether files are the source of the child's episodes.
     is_from_files: bool,
+    /// The first day on which the records show the present plan.
+    plan_seen_on: Option<NaiveDate>,
 }
 
 /// What could not be checked for a child.
@@ -52,6 +55,7 @@ impl Reach {
         let is_from_files = sheet.complete.episodes.source == Source::Files;
         Self {
             is_from_files,
+            plan_seen_on: sheet.timeline.plan().map(|it| it.started_on),
             reviews: !(has_breaks && is_in_returns_only),
             plans: sheet.complete.plans.is_some() || !is_from_files,
             matches: listed.any(|it| it.name == fact::MATCHED_ON),
@@ -71,15 +75,16 @@ impl Reach {
             rules.any(|rule| rule.step.is_some())
         };
         // Sources often lack the day of an old plan or review. A step that counts from it was due before the council's first day.
+        let tracked_from = question.facts.date(Step::TRACKED_FROM);
         let is_earlier = |finding: &Finding, name: &str| {
-            [
-                fact::OPTION_CHOSEN_ON,
-                fact::FIRST_STATUTORY_REVIEW_ON,
-                fact::SECOND_STATUTORY_REVIEW_ON,
-            ]
-            .contains(&name)
+            let is_old = match name {
+                fact::OPTION_CHOSEN_ON => self.plan_seen_on <= tracked_from,
+                fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => true,
+                _ => false,
+            };
+            is_old
                 && is_step(finding)
-                && question.facts.date(Step::TRACKED_FROM).is_some()
+                && tracked_from.is_some()
                 && !Step::would_be_recorded(&question.facts, finding)
         };
         let is_hidden = |finding: &Finding, name: &str| {

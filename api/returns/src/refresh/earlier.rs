@@ -49,10 +49,7 @@ pub(super) fn remember(new: &mut SourceFacts, old: &[SourceFact], seen_on: Naive
     let planned_on = start(old, fact::OPTION).filter(|on| *on < new.known_on);
     if !differs(fact::OPTION) && planned_on > since {
         // A plan that the list only repeats is no news.
-        let of_plan = [fact::HAS_PERMANENCE_PLAN, fact::OPTION];
-        for repeated in new.facts.iter_mut().filter(|it| of_plan.contains(&it.name.as_ref())) {
-            repeated.holds_from = planned_on;
-        }
+        date_plan(new, planned_on);
     } else if let Some((started_on, option)) = planned_on.zip(text(old, fact::OPTION))
         && find(&new.facts, fact::OPTION).is_some()
     {
@@ -67,6 +64,24 @@ pub(super) fn remember(new: &mut SourceFacts, old: &[SourceFact], seen_on: Naive
         _ => true,
     });
     new.facts.extend((!spans.is_empty()).then(|| SourceFact::of_earlier_spans(&spans)));
+}
+
+/// The SSD has a new row for each issue of a care plan. With the same option it is the same plan for permanence.
+pub(super) fn keep_start_of_plan(new: &mut SourceFacts, old: &[SourceFact]) {
+    let planned_on = start(old, fact::OPTION);
+    if text(&new.facts, fact::OPTION) == text(old, fact::OPTION)
+        && planned_on.is_some()
+        && planned_on < start(&new.facts, fact::OPTION)
+    {
+        date_plan(new, planned_on);
+    }
+}
+
+fn date_plan(row: &mut SourceFacts, since: Option<NaiveDate>) {
+    let of_plan = [fact::HAS_PERMANENCE_PLAN, fact::OPTION];
+    for repeated in row.facts.iter_mut().filter(|it| of_plan.contains(&it.name.as_ref())) {
+        repeated.holds_from = since;
+    }
 }
 
 fn start(facts: &[SourceFact], name: &str) -> Option<NaiveDate> {

@@ -154,6 +154,8 @@ impl Merging<'_> {
         }
         if piece.table == Table::AnnexAList8 {
             super::earlier::remember(&mut new, facts, before);
+        } else if piece.table == Table::SsdClaCarePlan {
+            super::earlier::keep_start_of_plan(&mut new, facts);
         }
         let is_same = told::is_same((written, facts), &new);
         // A child who returned to care has two rows, and the later one may be the one that is lacking.
