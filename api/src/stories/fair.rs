@@ -1,9 +1,9 @@
 //! Rejects shortcuts with which a story would prove a rule without creating the records that the rule reads.
 
-use permanence_core::code::camel;
+use permanence_core::code::{camel, snake};
 use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::source::{is_of_case, records_giving};
-use permanence_core::rulebook::Policy;
+use permanence_core::rulebook::{Policy, Step};
 use permanence_http::openapi::members;
 use reqwest::Method;
 use serde_json::{Map, Value};
@@ -39,7 +39,11 @@ pub(super) fn facts(
     policy: &Policy,
 ) -> Result<(), String> {
     if let Some(fact) = given.get("fact").filter(|_| operation.method == Method::PUT) {
-        check(&plain(fact), Stated::ForCase, policy)?;
+        // No record that staff enter says that there is no match yet.
+        let says_none = given.get("value").is_some_and(Value::is_null);
+        if !(says_none && Step::is_progress(&snake(&plain(fact)))) {
+            check(&plain(fact), Stated::ForCase, policy)?;
+        }
     }
     let books = operation.returns == "BookingView";
     let stated = if books { Stated::WithBooking } else { Stated::WithRecord };

@@ -26,6 +26,10 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     };
     let needed: BTreeSet<FactName> =
         meeting(rule).iter().flat_map(|name| context.would_settle(name)).collect();
+    if !rule.certain_when.as_ref().is_some_and(|it| it.holds(context)) {
+        let is_unasked = |it: &&FactName| Step::is_progress(it.as_str()) && context.is_absent(it);
+        finding.lacks(needed.iter().filter(is_unasked).cloned());
+    }
     let steps = needed.iter().filter(|name| is_step(context, name) && context.is_absent(name));
     let (not_taken, unknown): (Vec<&FactName>, Vec<_>) = steps.partition(|it| is_complete(it));
     let had_doubt = !finding.missing.is_empty();

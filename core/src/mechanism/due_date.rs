@@ -193,7 +193,11 @@ impl DueDate {
                 self.met_days(context).filter(|(day, _)| (since..=context.as_of()).contains(day));
             days.max_by_key(|(day, _)| *day).map(|(day, fact)| (period, day, fact))
         });
-        let (period, since, fact) = last.unwrap_or((anchor.offset, since, &anchor.fact));
+        // If the first one was due before the council's first day, the next is due a whole period after that day.
+        let tracked_from = rule.step.and_then(|step| rule.tracked_from(step, context.facts()));
+        let first = self.then_every.filter(|_| anchor.offset.from(since) < tracked_from);
+        let (period, since, fact) =
+            last.unwrap_or((first.unwrap_or(anchor.offset), since, &anchor.fact));
         let mut due = period.from(self.start(context, rule, since))?;
         if let Some(floor) = self.not_before.as_ref().and_then(|fact| context.date(fact)) {
             due = due.max(floor);

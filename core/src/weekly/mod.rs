@@ -150,7 +150,16 @@ impl Assessment {
         });
         // The earliest limit of a matter is the one to meet, whoever sets it.
         let soon = others(by_matter(soon).into_iter().map(earliest).collect());
-        let unknown = others(by_matter(outlook.findings.iter().filter(|it| !is_known(it))));
+        // Accepting a delay under the policy does not settle a question of the law on the same matter.
+        let is_asked = |reason: &Reason| {
+            let same = |it: &Reason| it.matter == reason.matter;
+            let is_of_policy = |it: &Reason| same(it) && it.basis != Basis::Law;
+            !assessment.is_late(&reason.matter)
+                || (reason.basis == Basis::Law && assessment.accepted.iter().any(is_of_policy))
+        };
+        let unknown = by_matter(outlook.findings.iter().filter(|it| !is_known(it)));
+        let unknown = unknown.iter().filter_map(|findings| Reason::of(findings, as_of));
+        let unknown: Vec<Reason> = unknown.filter(is_asked).collect();
         assessment.due_soon = soon.into_iter().map(|reason| reason.due_soon(as_of)).collect();
         assessment.unknown = outlook.situation.gaps(as_of);
         let next_step = || "Check whether it applies, and supply the missing data.".to_owned();

@@ -3,6 +3,12 @@
 values:
   assessment_limit: 35 working_days
 
+facts:
+  plan_to_endorse_on:
+    means: The day of the latest recorded plan, or else of the first plan.
+    first_of: [latest_plan_on, permanence_plan_on]
+    if_unknown: ignore
+
 clauses:
 - id: ERY-DEADLINE-02
   at: "List D (procedure), step 1"
@@ -252,7 +258,8 @@ clauses:
   flag: plan_not_endorsed_by_team_manager
   responsible: team_manager
   message: The Team Manager has not endorsed the permanence plan.
-  since: permanence_plan_on
+  since: plan_to_endorse_on
+  earlier: counted
   long:
     if_unknown: ignore
     also: [plan_check]

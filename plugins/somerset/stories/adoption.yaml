@@ -7,6 +7,7 @@ steps:
 - team_manager listExceptions:
   lacks: { items: [{ finding: { code: no_match_within_six_months } }] }
 - day: 2026-01-08
+- social_worker putCaseFact: { fact: matchedOn, value: null }
 - team_manager listExceptions:
   finds: { SOM-EXCEPTION-01: { code: no_match_within_six_months, dueOn: 2026-01-07 } }
   says: [Bring the adoption plan to the next panel]
@@ -21,6 +22,7 @@ steps:
 - team_manager listExceptions:
   clears: [SOM-EXCEPTION-01]
 - day: 2026-08-03
+- social_worker putCaseFact: { fact: adoptionApplicationLodgedOn, value: null }
 - team_manager listExceptions:
   finds: { SOM-EXCEPTION-02: { code: no_adoption_application_within_six_months, dueOn: 2026-08-02 } }
   says: [Bring the case to the next panel]

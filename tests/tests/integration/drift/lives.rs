@@ -133,8 +133,9 @@ on_both_databases!(
         assert_eq!(life.set("matchedOn", json!("2025-05-01")).await["applies"], false);
         life.set("adoptionApplicationLodgedOn", json!("2025-10-01")).await;
         assert_eq!(life.found("SOM-EXCEPTION-02", "2026-02-02").await, "");
-        assert_eq!(life.found("SOM-EXCEPTION-01", "2026-12-01").await, "certain");
-        assert_eq!(life.found("SOM-EXCEPTION-02", TODAY).await, "certain");
+        // No one has been asked about the next adopters.
+        assert_eq!(life.found("SOM-EXCEPTION-01", "2026-12-01").await, "cannot_be_known");
+        assert_eq!(life.found("SOM-EXCEPTION-02", TODAY).await, "cannot_be_known");
         // The second values need no version, and the match is before the move.
         assert_eq!(life.set("matchedOn", json!("2027-02-01")).await["applies"], true);
         life.set("adoptionApplicationLodgedOn", json!(TODAY)).await;

@@ -221,6 +221,10 @@ async fn occasions(
         for one in answer.follow_ups.iter().filter(is_own) {
             let mut draft = Draft::from(one);
             draft.clauses.clone_from(&rule.clauses);
+            // A new occasion can have a time limit that counts from years ago, such as from the second review.
+            if draft.due_on.is_some() && draft.due_on < facts.date(Step::TRACKED_FROM) {
+                draft.due_on = draft.due_on.max(Some(on));
+            }
             match found.iter_mut().find(|(it, _)| (it.kind, &it.code) == (draft.kind, &draft.code))
             {
                 Some((known, since)) => {

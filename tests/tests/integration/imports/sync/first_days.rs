@@ -3,7 +3,8 @@
 use super::pilot::{Pilot, Way, held, plan, stay, with};
 use super::*;
 use crate::databases::TestDatabase;
-use crate::support::{compiled, id};
+use crate::imports::texts;
+use crate::support::{compiled, id, text, tutorial};
 
 const FIRST_DAY: &str = "2026-09-07";
 const APPLICATION: &str = "adoptionApplicationLodgedOn";
@@ -103,6 +104,7 @@ clauses:
   says: A placement order follows a plan for adoption within {within}.
   when: { fact: option, is: adoption }
   due: { within: 6 calendar_months, of: option_chosen_on, met_by: placement_order_on }
+- { id: ANY-04, says: An order needs a match., when: { fact: legal_status, is: placement_order }, requires: { fact: matched_on, recorded: true } }
 - { id: ANY-02, says: Each plan has a meeting., per: plan, requires: { fact: planning_meetings, recorded: true }, earlier: counted }
 ";
     let settings = [("PERMANENCE__COUNCILS__ANYTOWN__STEPS_TRACKED_FROM", FIRST_DAY)];
@@ -114,16 +116,16 @@ clauses:
     let body = json!({ "cases": [with_adopters("EARLY", "2026-02-02"), new, waits], "completeKinds": ["review", "permanence_plan"] });
     app.client("anytown", Role::IntegrationClient).post("/external/lcs/cases", body).ok().await;
     let head = app.client("anytown", Role::HeadOfService);
-    for (list, expected) in
-        [("overdue", &["NEW ANY-02", "WAITS ANY-03"][..]), ("missing_data", &["EARLY ANY-01"])]
-    {
+    for (list, expected) in [
+        ("overdue", &["NEW ANY-02", "WAITS ANY-03"][..]),
+        ("missing_data", &["EARLY ANY-01", "EARLY ANY-04"]),
+    ] {
         let mut found = Vec::new();
         for row in head.all(&format!("/overdue-children?list={list}")).await {
             for reason in
                 [&row["reason"]].into_iter().chain(row["furtherReasons"].as_array().unwrap())
             {
-                let [reference, clause] =
-                    [&row["reference"], &reason["clauses"][0]].map(crate::support::text);
+                let [reference, clause] = [&row["reference"], &reason["clauses"][0]].map(text);
                 found.extend(clause.starts_with("ANY").then(|| format!("{reference} {clause}")));
             }
         }
@@ -192,5 +194,127 @@ async fn east_riding_asks_for_consultation_only_on_a_new_plan() {
     let codes = pilot.codes("overdue", "CHANGED").await;
     for code in ["consultation_incomplete", "adoption_team_not_consulted"] {
         assert!(codes.contains(&code.to_owned()), "{codes:?}");
+    }
+}
+
+fn waiting(matched_on: Option<&str>) -> Value {
+    let decided = json!({ "id": "1", "kind": "placed_for_adoption", "startedOn": "2025-08-04", "details": { "matchedOn": matched_on } });
+    with(
+        "WAITS",
+        &[
+            stay("2025-08-20", "S E1 U6"),
+            held("2026-08-24"),
+            plan("2025-08-20", "adoption"),
+            decided,
+        ],
+    )
+}
+
+#[tokio::test]
+async fn a_match_from_the_case_system_replaces_the_answer_that_there_is_none() {
+    let pilot = start("somerset").await;
+    pilot.sync(&[waiting(None)]).await;
+    state(&pilot, "WAITS", "matchedOn", Value::Null).await;
+    assert_eq!(pilot.codes("overdue", "WAITS").await, ["no_match_within_six_months"]);
+
+    // The match is typed in late, so its day is before that answer.
+    pilot.move_to("2026-09-14");
+    pilot.sync(&[waiting(Some("2026-09-03"))]).await;
+    assert_eq!(pilot.codes("overdue", "WAITS").await, NONE);
+}
+
+#[tokio::test]
+async fn a_delay_that_is_accepted_under_the_policy_leaves_the_question_of_the_law() {
+    let pilot = start("bradford").await;
+    pilot.sync(&[waiting(None)]).await;
+    let body = json!({
+        "code": "placement_order_not_placed_over_26_weeks", "reasons": "A family is being assessed.",
+        "plan": "Go to the adoption panel.", "acceptedUntil": "2027-01-04"
+    });
+    let path = pilot.path("WAITS").await + "/exception-reports";
+    pilot.by(Role::HeadOfService).post(&path, body).created().await;
+    assert_eq!(pilot.codes("overdue", "WAITS").await, NONE);
+    assert_eq!(
+        pilot.codes("missing_data", "WAITS").await,
+        ["statutory_placement_delay_not_reviewed"]
+    );
+}
+
+#[tokio::test]
+async fn dudley_gives_a_new_plan_no_task_that_was_due_years_ago() {
+    let pilot = start("dudley").await;
+    pilot.move_to("2026-10-01");
+    let reviews = ["2021-02-01", "2021-04-21", "2026-08-24"].map(held);
+    let plans =
+        [plan("2021-04-21", "permanent_fostering"), plan("2026-10-01", "special_guardianship")];
+    pilot
+        .sync(&[with("OLD", &[&[stay("2021-01-11", "S C2 U3")], &reviews[..], &plans].concat())])
+        .await;
+    let tasks = pilot.by(Role::HeadOfService).all("/tasks").await;
+    let own = tasks.iter().filter(|it| it["reference"] == "OLD");
+    let days: Vec<&str> = own.filter_map(|it| it["followUp"]["dueOn"].as_str()).collect();
+    assert_eq!(days.iter().min(), Some(&"2026-10-01"), "{tasks:?}");
+}
+
+/// The tutorial's council on one of its days.
+async fn in_anytown(database: &TestDatabase, day: &str) -> TestApp {
+    let settings = [("PERMANENCE__COUNCILS__ANYTOWN__STEPS_TRACKED_FROM", FIRST_DAY)];
+    TestApp::with(database.clone(), tutorial(), &format!("{day}T09:00:00Z"), &settings).await
+}
+
+async fn listed(app: &TestApp, list: &str, clause: &str) -> Vec<String> {
+    let head = app.client("anytown", Role::HeadOfService);
+    let mut rows = head.all(&format!("/overdue-children?list={list}")).await;
+    rows.retain(|row| {
+        let mut reasons =
+            [&row["reason"]].into_iter().chain(row["furtherReasons"].as_array().unwrap());
+        reasons.any(|it| it["clauses"].as_array().unwrap().contains(&json!(clause)))
+    });
+    let mut references: Vec<String> = rows.iter().map(|row| text(&row["reference"])).collect();
+    references.sort();
+    references
+}
+
+#[tokio::test]
+async fn a_repeating_meeting_is_first_due_a_whole_period_after_the_first_day() {
+    let database = TestDatabase::sqlite();
+    let cases =
+        [with("OLD", &[stay("2025-01-06", "S C2 U6")]), with("NEW", &[stay(FIRST_DAY, "S C2 U6")])];
+    for (day, late) in [("2026-10-19", &["NEW"][..]), ("2026-10-20", &["NEW", "OLD"])] {
+        let app = in_anytown(&database, day).await;
+        let system = app.client("anytown", Role::IntegrationClient);
+        system.post("/external/lcs/cases", json!({ "cases": cases })).ok().await;
+        assert_eq!(listed(&app, "overdue", "ANY-MEETING-01").await, late, "{day}");
+    }
+}
+
+#[tokio::test]
+async fn with_ssd_tables_only_a_plan_that_changes_is_asked_for_its_day() {
+    let database = TestDatabase::sqlite();
+    let nights = [
+        (FIRST_DAY, [("2025-03-03", "LTFOST18"), ("2025-03-03", "RETURNEV")], &[][..]),
+        ("2026-10-05", [("2026-10-01", "LTFOST18"), ("2026-10-01", "LTFOST18")], &["S2"]),
+    ];
+    for (day, plans, named) in nights {
+        let row =
+            |(child, (on, tick))| format!("{child},{on},,\"{{\"\"{tick}\"\": \"\"Y\"\"}}\"\n");
+        let plans: String = ["S1", "S2"].into_iter().zip(plans).map(row).collect();
+        let plans = format!(
+            "lacp_person_id,lacp_cla_care_plan_start_date,lacp_cla_care_plan_end_date,lacp_cla_care_plan_json\n{plans}"
+        );
+        let episodes = "clae_cla_episode_id,clae_person_id,clae_cla_id,clae_cla_episode_start_date,clae_cla_episode_start_reason,\
+            clae_cla_episode_ceased_date\ne1,S1,c1,2025-01-06,S,\ne2,S2,c2,2025-01-06,S,\n";
+        let files = texts(&[
+            (
+                &format!("{day}/person.csv"),
+                "pers_person_id,pers_sex,pers_dob\nS1,F,2018-06-11\nS2,M,2017-03-02\n",
+            ),
+            (&format!("{day}/episodes.csv"), episodes),
+            (&format!("{day}/plans.csv"), &plans),
+        ]);
+        let app = in_anytown(&database, day).await;
+        let body = json!({ "kind": "ssd", "complete": true, "files": files });
+        app.client("anytown", Role::IntegrationClient).import(&body).await;
+        assert_eq!(listed(&app, "missing_data", "ANY-FOSTERING-01").await, named, "{day}");
     }
 }
