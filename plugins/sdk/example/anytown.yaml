@@ -123,6 +123,7 @@ clauses:
     when: { fact: option, recorded: true }
     requires: { any: [{ fact: fallback_options, none: false }, { fact: option_chosen_on, before: 2026-01-01 }] }
     since: option_chosen_on
+    earlier: counted
 
   - id: ANY-MATCH-02
     says: The panel agrees a match only with its papers and the child's social worker.

@@ -19,10 +19,10 @@ clauses:
   - { id: ANY-MEETING, says: A placement has a meeting., per: placement, due: &met { within: 3 calendar_days, met_by: planning_meetings }, flag: late }
   - { id: ANY-AFTER, says: A meeting follows a move., per: placement, due: { <<: *met, beforehand: none }, flag: late }
   - { id: ANY-ROUNDS, says: Meetings go on., per: placement, due: { <<: *met, then_every: 6 weeks }, flag: late }
-  - { id: ANY-HAS-MET, says: A placement has a meeting., per: placement, requires: { fact: planning_meetings, at_least: 1 }, flag: late }
+  - { id: ANY-HAS-MET, says: A placement has a meeting., per: placement, requires: { fact: planning_meetings, at_least: 1 }, earlier: listed, flag: late }
   - { id: ANY-REVIEW, says: A review follows a move., per: placement, due: { within: 4 weeks, met_by: reviews }, flag: late }
-  - { id: ANY-CONFIRMED, says: The carers confirm., per: placement, requires: { fact: confirmed_for_good_on, recorded: true }, flag: late }
-  - { id: ANY-AGREE, says: The parents agree., per: legal_status, requires: { fact: parents_agree, recorded: true, is: true }, flag: late }
+  - { id: ANY-CONFIRMED, says: The carers confirm., per: placement, requires: { fact: confirmed_for_good_on, recorded: true }, earlier: listed, flag: late }
+  - { id: ANY-AGREE, says: The parents agree., per: legal_status, requires: { fact: parents_agree, recorded: true, is: true }, earlier: listed, flag: late }
   - { id: ANY-ADMISSION, says: An admission is agreed., per: time_in_care, due: &agreed { met_by: { agreed_at: permanence_panel } }, flag: late }
   - { id: OLD-ADMISSION, says: An admission is agreed., due: { <<: *agreed, by: became_looked_after_on }, flag: late }
   - { id: ANY-ONCE, says: Each child is agreed once., per: child, due: { <<: *agreed, within: 1 weeks, of: became_looked_after_on }, flag: late }

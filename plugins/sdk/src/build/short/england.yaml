@@ -91,7 +91,7 @@ last_lawful_days:
 partial:
   matched_on:
     with: placed_for_adoption_on
-    because: "it is about adopters, and only an imported list gives it. Name placed_for_adoption_on beside it; for a fostering match write { agreed_at: PANEL }"
+    because: "it is about adopters, and is unknown unless a source or a user gives it. Name placed_for_adoption_on beside it; for a fostering match write { agreed_at: PANEL }"
   permanence_plan_updated_on:
     with: option_chosen_on
     because: "it is unknown while a child has only one plan. Define a fact with { first_of: [permanence_plan_updated_on, option_chosen_on] }"

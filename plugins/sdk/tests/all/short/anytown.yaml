@@ -115,6 +115,7 @@ clauses:
     says: Each child has a contingency plan.
     when: { fact: became_looked_after_on, on_or_after: 2020-01-01 }
     requires: { fact: contingency_plan_on, known: true }
+    earlier: listed
     until: { fact: permanence_achieved, is: true }
     examples:
       - { as_of: 2026-03-17, facts: { became_looked_after_on: 2026-03-02, contingency_plan_on: null }, expect: { certainty: certain } }

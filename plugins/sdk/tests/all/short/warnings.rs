@@ -199,7 +199,7 @@ clauses: [{{ id: ANY-01, says: A rule., {keys}, examples: [{{ as_of: 2026-07-01,
 #[test]
 fn a_rule_that_says_something_else_than_its_text_gets_a_warning() {
     let early = "per: time_in_care, due: { before: 2 weeks, met_by: planning_meetings }";
-    let one = "requires: { fact: fallback_options, has: [adoption, residential] }";
+    let one = "requires: { fact: fallback_options, has: [adoption, residential] }, earlier: listed";
     for (keys, says, warnings) in [
         (early, "Soon after.", 1),
         (early, "Before care.", 0),
