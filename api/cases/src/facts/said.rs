@@ -114,11 +114,11 @@ impl Sheet<'_> {
     /// Whether the records gave a value when a user said that there is none. The user then meant to overrule them.
     fn was_on_record(&self, said: &CaseFact, value: &Value) -> Result<bool, ServiceError> {
         let mut then = Child { said: Vec::new(), ..self.child.clone() };
-        // A match is added to an event that exists already.
-        let stored_at = |event: &CareEvent| match said.name == fact::MATCHED_ON {
-            true => event.updated_at,
-            false => event.created_at,
-        };
+        // A match is added to an event or a row that exists already.
+        let is_match = said.name == fact::MATCHED_ON;
+        let stored_at =
+            |event: &CareEvent| if is_match { event.updated_at } else { event.created_at };
+        then.listed.retain(|row| !is_match || row.recorded_at <= said.recorded_at);
         then.events.retain(|event| stored_at(event) <= said.recorded_at);
         then.stated.retain(|record| record.recorded_at() <= said.recorded_at);
         Ok(then.sheet(self.dictionary, self.as_of)?.value(said.name.as_str()) == Some(value))
