@@ -150,12 +150,12 @@ impl Assessment {
         });
         // The earliest limit of a matter is the one to meet, whoever sets it.
         let soon = others(by_matter(soon).into_iter().map(earliest).collect());
-        // Accepting a delay under the policy does not settle a question of the law on the same matter.
+        // A delay under the policy does not settle a question of the law on the same matter.
         let is_asked = |reason: &Reason| {
-            let same = |it: &Reason| it.matter == reason.matter;
-            let is_of_policy = |it: &Reason| same(it) && it.basis != Basis::Law;
-            !assessment.is_late(&reason.matter)
-                || (reason.basis == Basis::Law && assessment.accepted.iter().any(is_of_policy))
+            let mut late = assessment.overdue.iter().chain(&assessment.accepted);
+            !late.any(|it| {
+                it.matter == reason.matter && (it.basis == Basis::Law || reason.basis != Basis::Law)
+            })
         };
         let unknown = by_matter(outlook.findings.iter().filter(|it| !is_known(it)));
         let unknown = unknown.iter().filter_map(|findings| Reason::of(findings, as_of));

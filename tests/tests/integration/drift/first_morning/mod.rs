@@ -138,16 +138,16 @@ async fn first_morning(council: &str, overdue: &[&str]) {
         assert_eq!(others.collect::<Vec<_>>(), [&Row::default(); 0], "{way:?}");
         mornings.push(morning);
     }
-    let [returns, ssd, mut sync] = mornings.try_into().ok().unwrap();
-    // No file has the application to the court.
-    sync.rows.retain(|row| row.2 != "adoption_application");
-    if council == "somerset" {
-        for row in sync.rows.extract_if(.., |row| row.2 == "adoption_match").collect::<Vec<_>>() {
-            sync.rows.insert((row.0, "overdue", row.2));
-        }
-    }
+    let [returns, ssd, sync] = mornings.try_into().ok().unwrap();
     for (way, other) in [(Way::Ssd, ssd), (Way::Sync, sync)] {
-        let rows: Vec<&Row> = returns.rows.symmetric_difference(&other.rows).collect();
+        // No file has the application to the court, and a sync cannot say that there is no match. `late_in` has these rows.
+        let is_lacking = |row: &&Row| {
+            way == Way::Sync
+                && (row.2 == "adoption_application"
+                    || (council == "somerset" && row.2 == "adoption_match"))
+        };
+        let rows: Vec<&Row> =
+            returns.rows.symmetric_difference(&other.rows).filter(|it| !is_lacking(it)).collect();
         assert!(rows.is_empty(), "{way:?} and the returns differ: {rows:?}");
         let stages = returns.stages.iter().zip(&other.stages).filter(|(one, other)| one != other);
         assert_eq!(stages.collect::<Vec<_>>(), [], "{way:?}");

@@ -224,9 +224,38 @@ async fn a_match_from_the_case_system_replaces_the_answer_that_there_is_none() {
 }
 
 #[tokio::test]
-async fn a_delay_that_is_accepted_under_the_policy_leaves_the_question_of_the_law() {
+async fn a_match_in_ssd_tables_replaces_that_answer_too() {
+    let pilot = start("somerset").await;
+    let import = async |matched_on: &str| {
+        let permanence = format!(
+            "perm_person_id,perm_adm_decision_date,perm_placement_order_date,perm_matched_date,perm_decision_reversed_date\n\
+            S1,2025-08-04,2025-08-20,{matched_on},\n"
+        );
+        let episodes = "clae_cla_episode_id,clae_person_id,clae_cla_id,clae_cla_episode_start_date,clae_cla_episode_start_reason,\
+            clae_cla_episode_ceased_date\ne1,S1,c1,2025-08-20,S,\n";
+        let statuses = "lega_person_id,lega_legal_status,lega_legal_status_start_date,lega_legal_status_end_date\nS1,E1,2025-08-20,\n";
+        let person = "pers_person_id,pers_sex,pers_dob\nS1,F,2023-06-11\n";
+        let files = [
+            ("person.csv", person),
+            ("episodes.csv", episodes),
+            ("statuses.csv", statuses),
+            ("permanence.csv", &permanence),
+        ];
+        pilot.import(&files).await;
+        pilot.reason("overdue", "S1", "no_match_within_six_months").await.is_some()
+    };
+    assert!(import("").await);
+    state(&pilot, "S1", "matchedOn", Value::Null).await;
+    pilot.move_to("2026-09-14");
+    assert!(!import("2026-09-03").await);
+}
+
+#[tokio::test]
+async fn a_delay_under_the_policy_leaves_the_question_of_the_law() {
     let pilot = start("bradford").await;
     pilot.sync(&[waiting(None)]).await;
+    let question = ["statutory_placement_delay_not_reviewed"];
+    assert_eq!(pilot.codes("missing_data", "WAITS").await, question);
     let body = json!({
         "code": "placement_order_not_placed_over_26_weeks", "reasons": "A family is being assessed.",
         "plan": "Go to the adoption panel.", "acceptedUntil": "2027-01-04"
@@ -234,10 +263,7 @@ async fn a_delay_that_is_accepted_under_the_policy_leaves_the_question_of_the_la
     let path = pilot.path("WAITS").await + "/exception-reports";
     pilot.by(Role::HeadOfService).post(&path, body).created().await;
     assert_eq!(pilot.codes("overdue", "WAITS").await, NONE);
-    assert_eq!(
-        pilot.codes("missing_data", "WAITS").await,
-        ["statutory_placement_delay_not_reviewed"]
-    );
+    assert_eq!(pilot.codes("missing_data", "WAITS").await, question);
 }
 
 #[tokio::test]
