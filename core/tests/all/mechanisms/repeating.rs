@@ -49,7 +49,9 @@ fn a_repeating_step_counts_from_the_day_from_which_steps_are_tracked() {
         let due = json!({ "then_every": "6 weeks", "met_by": ["visits"] });
         let policy = deadline(due, json!({ "step": step })).unwrap();
         let facts = |visits| json!({ "visits": visits, "stepsTrackedFrom": "2026-06-01" });
-        assert_eq!(judge(&policy, "2026-06-16", facts(json!([]))), "overdue 2026-06-15");
+        // The first visit was due before that day, so the next has a whole period.
+        assert_eq!(judge(&policy, "2026-06-16", facts(json!([]))), "open 2026-07-13");
+        assert_eq!(judge(&policy, "2026-07-14", facts(json!([]))), "overdue 2026-07-13");
         assert_eq!(judge(&policy, "2026-06-16", facts(json!(["2026-03-05"]))), "open 2026-07-13");
     }
 }
