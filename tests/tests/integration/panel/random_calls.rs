@@ -163,12 +163,20 @@ on_both_databases!(
             false => None,
         };
         let known = prepare(&one).await;
-        let until = Instant::now() + Duration::from_secs(seconds());
-        let clients = (0..CLIENTS).map(|seed| {
-            let day = if seed % 2 == 0 { &one } else { other.as_ref().unwrap_or(&one) };
-            client(day, seed, &known, until)
-        });
-        futures_util::future::join_all(clients).await;
+        let expected =
+            [("book", 201), ("book", 409), ("move", 200), ("withdraw", 200), ("decide", 201)];
+        // On a busy machine one round may be too short for every kind of call.
+        for round in 0..10 {
+            let until = Instant::now() + Duration::from_secs(seconds());
+            let clients = (round * CLIENTS..(round + 1) * CLIENTS).map(|seed| {
+                let day = if seed % 2 == 0 { &one } else { other.as_ref().unwrap_or(&one) };
+                client(day, seed, &known, until)
+            });
+            futures_util::future::join_all(clients).await;
+            if expected.iter().all(|(what, status)| known.count_of(what, *status) > 0) {
+                break;
+            }
+        }
 
         let mut decided = BTreeMap::new();
         for sitting in &known.sittings {
@@ -180,9 +188,7 @@ on_both_databases!(
             assert_eq!(view["status"], "in_force");
         }
         let calls = known.calls.lock().expect("calls").clone();
-        for (what, status) in
-            [("book", 201), ("book", 409), ("move", 200), ("withdraw", 200), ("decide", 201)]
-        {
+        for (what, status) in expected {
             assert!(
                 known.count_of(what, status) > 0,
                 "no {what} had the status {status}: {calls:?}"
