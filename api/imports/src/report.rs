@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 
 use permanence_core::care::Doubt;
+use permanence_returns::PlanDoubt;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Issue, Rule, Severity};
 use permanence_store::ids::CaseId;
@@ -208,6 +209,26 @@ pub(crate) fn unlinked(table: Table, children: u32) -> Line {
     let issue = Issue::of_file("", Rule::ChildNotLinked, Action::KeptAsItStands);
     Line::from(Issue { table: Some(table), severity: Severity::Warning, ..issue })
         .saying("episode_not_linked", &message)
+}
+
+/// A complete SSD extract cannot show a missing plan.
+pub(crate) fn plan_doubt(doubt: PlanDoubt, file: &str) -> Line {
+    let (rule, message) = match doubt {
+        PlanDoubt::Absent => (
+            "plans_absent",
+            "The extract has no usable row of ssd_cla_care_plan, so it cannot show which children have no plan. Export that table too.",
+        ),
+        PlanDoubt::Incomplete => (
+            "plans_incomplete",
+            "The last row of the table is cut off or unusable, or a row belongs to no known child, so the table cannot show which children have no plan. Export it again.",
+        ),
+        PlanDoubt::Implausible => (
+            "plans_implausible",
+            "The table has no plan for an unusual share of the children who need one, so they are not listed as overdue. Check the export, or confirm the import if they have no plan.",
+        ),
+    };
+    let issue = Issue::of_file(file, Rule::CompleteNotUsed, Action::KeptAsItStands);
+    Line::from(Issue { table: Some(Table::SsdClaCarePlan), ..issue }).saying(rule, message)
 }
 
 /// A file names a worker who is not among the council's people.

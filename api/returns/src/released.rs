@@ -25,6 +25,12 @@ pub fn open_claiming(
     })
 }
 
+/// A cell with a code of the return.
+#[must_use]
+pub fn cell_code(text: &str) -> String {
+    permanence_core::identifier::code(&crate::cells::clean(text))
+}
+
 /// The day on which the child left care with this episode. An end without a reason for leaving does not count.
 #[must_use]
 pub fn left_care_on(episode: &Episode) -> Option<NaiveDate> {

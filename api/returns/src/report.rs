@@ -248,9 +248,6 @@ rules! {
     CorrectionKept = "correction_kept", Warning, "A user or another system corrected this, and the source differs. The correction stays; make it in the source too.";
     FormerReference = "former_reference", Warning, "This is a former reference of a child whom the files also have under the current one.";
     CompleteNotUsed = "complete_not_used", Warning, "Only an SSD extract can be declared complete, and the files have none. They were imported as usual.";
-    PlansAbsent = "plans_absent", Warning, "The extract has no usable row of ssd_cla_care_plan, so it cannot show which children have no plan. Export that table too.";
-    PlansIncomplete = "plans_incomplete", Warning, "The last row of the table is cut off or unusable, or a row belongs to no known child, so the table cannot show which children have no plan. Export it again.";
-    PlansFew = "plans_implausible", Warning, "The table has no plan for an unusual share of the children who need one, so they are not listed as overdue. Check the export, or confirm the import if they have no plan.";
     NamesAbsent = "names_not_in_files", Warning, "The files have no names. They are read from ssd_person, or from a column Name, Forename or Surname in Annex A list 8.";
     NameInvalid = "name_not_usable", Warning, "The name is longer than 200 characters.";
     AllocationInvalid = "allocation_not_usable", Warning, "The team or worker is longer than 200 characters or contains control characters.";

@@ -205,6 +205,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if lacks_many && !confirmed {
         writer.line(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()).await?;
     }
+    if let Some((doubt, file)) = reader.plan_doubt() {
+        writer.line(crate::report::plan_doubt(doubt, file)).await?;
+    }
     for (table, children) in reader.unlinked() {
         writer.line(crate::report::unlinked(*table, *children)).await?;
     }

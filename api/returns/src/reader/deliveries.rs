@@ -164,7 +164,7 @@ impl Reader {
         }
     }
 
-    /// Reports a declaration that the files give no use for, or not its full use.
+    /// Reports a declaration that the files give no use for.
     fn report_declared(&mut self) {
         let declared = self.holds.declared;
         let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == Teller::Ssd);
@@ -178,20 +178,21 @@ impl Reader {
                 .issues
                 .extend(is_unused.then(|| Issue::of_file("", rule, Action::KeptAsItStands)));
         }
-        let table = Table::SsdClaCarePlan;
-        // A table that is held back has an issue already.
-        let is_held = self.holds.held.contains_key(&Piece::of(table));
-        if let Some(rule) = self.holds.plan_doubt.filter(|_| !is_held) {
-            let plans = self.drafts.iter().find(|it| it.table == Some(table));
-            let file = plans.map_or("", |it| it.file.as_str());
-            let issue = Issue::of_file(file, rule, Action::KeptAsItStands);
-            self.ledger.issues.push(Issue { table: Some(table), ..issue });
-        }
         if declared.store_names {
             for section in &mut self.ledger.sections {
                 section.columns_not_kept.retain(|name| !is_name(section.table, name));
             }
         }
+    }
+
+    /// Why the extract cannot show a missing plan, with the file of the plans if there is one.
+    #[must_use]
+    pub fn plan_doubt(&self) -> Option<(crate::PlanDoubt, &str)> {
+        let table = Table::SsdClaCarePlan;
+        // A table that is held back has an issue already.
+        let is_held = self.holds.held.contains_key(&Piece::of(table));
+        let plans = self.drafts.iter().find(|it| it.table == Some(table));
+        Some((self.holds.plan_doubt.filter(|_| !is_held)?, plans.map_or("", |it| it.file.as_str())))
     }
 
     /// The numbers of rows of a table that were read and used.

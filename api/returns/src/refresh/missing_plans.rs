@@ -15,7 +15,6 @@ use crate::format::Table;
 use crate::merge::Child;
 use crate::plans::PlanReading;
 use crate::reader::Reader;
-use crate::report::Rule;
 use crate::told::{Facts, SourceFact, SourceFacts};
 use crate::unread::find;
 
@@ -23,6 +22,14 @@ pub(super) const PLANS: Table = Table::SsdClaCarePlan;
 
 /// About when the second review is due, and with it the plan.
 const PLAN_DUE: Months = Months::new(4);
+
+/// Why the table of plans in a complete extract cannot show a missing plan.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PlanDoubt {
+    Absent,
+    Incomplete,
+    Implausible,
+}
 
 /// How many of the children who should have a plan lack one in the table.
 #[derive(Debug, Default)]
@@ -43,7 +50,7 @@ impl MissingPlans {
     }
 
     /// Why the table of a complete extract cannot show a missing plan.
-    pub(super) fn doubt(&self, refresh: &Refresh, reader: &Reader) -> Option<Rule> {
+    pub(super) fn doubt(&self, refresh: &Refresh, reader: &Reader) -> Option<PlanDoubt> {
         let has_episodes = refresh.deliveries.contains_key(&Piece::of(Table::SsdClaEpisodes));
         let (missing, piece) = (self.newly_missing, Piece::of(PLANS));
         let is_implausible =
@@ -51,11 +58,11 @@ impl MissingPlans {
         if !refresh.declared.complete || !has_episodes {
             None
         } else if refresh.day_of_plans().is_none() || reader.rows(piece).1 == 0 {
-            Some(Rule::PlansAbsent)
+            Some(PlanDoubt::Absent)
         } else if reader.faulty().contains(&piece) {
-            Some(Rule::PlansIncomplete)
+            Some(PlanDoubt::Incomplete)
         } else {
-            (is_implausible && !refresh.confirmed).then_some(Rule::PlansFew)
+            (is_implausible && !refresh.confirmed).then_some(PlanDoubt::Implausible)
         }
     }
 }

@@ -20,6 +20,7 @@ use permanence_core::care::{CareHistory, Coverage, Episode, Teller};
 pub use complete::Declared;
 pub(crate) use losses::Losses;
 pub use losses::{is_majority, is_many};
+pub use missing_plans::PlanDoubt;
 pub use trial::{Holds, Trial, is_unusual};
 
 use crate::allocation::Allocation;
@@ -39,7 +40,7 @@ pub struct Refresh {
     pub(crate) confirmed: bool,
     pub(crate) declared: Declared,
     /// Why a complete extract cannot show a missing plan.
-    pub(crate) plan_doubt: Option<Rule>,
+    pub(crate) plan_doubt: Option<PlanDoubt>,
 }
 
 #[derive(Debug)]

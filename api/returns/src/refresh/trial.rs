@@ -8,7 +8,7 @@ use permanence_core::care::{CareHistory, CollectionYear, Teller};
 
 use super::complete::{OF_FACTS, first_replaced};
 use super::losses::Losses;
-use super::missing_plans::{MissingPlans, PLANS, says_none};
+use super::missing_plans::{MissingPlans, PLANS, PlanDoubt, says_none};
 use super::{Declared, Refresh};
 use crate::dated::{self, Dated};
 use crate::delivered::{Behind, Piece};
@@ -36,7 +36,7 @@ pub struct Holds {
     pub(crate) faulty: BTreeSet<Piece>,
     pub(crate) declared: Declared,
     /// Why a complete extract cannot show a missing plan.
-    pub(crate) plan_doubt: Option<Rule>,
+    pub(crate) plan_doubt: Option<PlanDoubt>,
 }
 
 impl From<Declared> for Holds {
