@@ -6,13 +6,15 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::contract::source::{is_of_case, records_giving};
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Form, Policy, Recorded, Rule};
-use permanence_core::weekly::Reason;
+use permanence_core::weekly::{Basis, Reason};
 use permanence_core::{FactName, statute};
 use serde_json::{Value, json};
 
 pub(super) fn add(reasons: &mut [Reason], policy: &Policy, as_of: NaiveDate) {
     for reason in reasons.iter_mut().filter(|it| !it.next_step.contains('`')) {
-        let is_booked = !policy.requests_to_book(&reason.clauses, Some(&reason.matter)).is_empty();
+        // A booking that the policy asks for on the same matter does not meet the law.
+        let is_booked = reason.basis != Basis::Law
+            && !policy.requests_to_book(&reason.clauses, Some(&reason.matter)).is_empty();
         let in_book = |book: &Policy| {
             let rules = reason.clauses.iter().flat_map(|id| book.rules_of(id));
             let own = rules.filter(|rule| rule.next_step.as_ref() == Some(&reason.next_step));

@@ -135,7 +135,7 @@ async fn first_morning(council: &str, overdue: &[&str]) {
         }
         let is_expected = |it: &str| OF_THE_LAW.contains(&it) || overdue.contains(&it);
         let others = morning.rows.iter().filter(|row| row.1 == "overdue" && !is_expected(&row.2));
-        assert_eq!(others.collect::<Vec<_>>(), [&Row::default(); 0], "{way:?}");
+        assert_eq!(others.collect::<Vec<_>>(), Vec::<&Row>::new(), "{way:?}");
         mornings.push(morning);
     }
     let [returns, ssd, sync] = mornings.try_into().ok().unwrap();

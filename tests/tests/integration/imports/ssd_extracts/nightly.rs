@@ -76,6 +76,7 @@ const TABLES: [(&str, &str, &[&str]); 10] = [
 ];
 
 /// Writes the tables of four children as `sqlcmd` prints them. Only the first `planned` children have a plan.
+#[expect(clippy::disallowed_methods, reason = "the script names its folder after the real day")]
 fn fill_tables(folder: &Path, planned: usize) {
     let cell = |cell: &str| match cell.strip_prefix('@') {
         Some(ago) => {

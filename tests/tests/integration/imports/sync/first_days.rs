@@ -267,6 +267,17 @@ async fn a_delay_under_the_policy_leaves_the_question_of_the_law() {
 }
 
 #[tokio::test]
+async fn the_laws_row_names_its_fact_although_the_policy_asks_for_a_booking() {
+    let pilot = start("bradford").await;
+    pilot.sync(&[waiting(None)]).await;
+    state(&pilot, "WAITS", "placementDelayReviewedOn", Value::Null).await;
+    let rows = pilot.reasons("overdue", "WAITS").await;
+    assert!(text(&rows[0]["nextStep"]).contains("`placementDelayReviewedOn`"), "{rows:?}");
+    state(&pilot, "WAITS", "placementDelayReviewedOn", json!(FIRST_DAY)).await;
+    assert_eq!(pilot.codes("overdue", "WAITS").await, ["placement_order_not_placed_over_26_weeks"]);
+}
+
+#[tokio::test]
 async fn dudley_gives_a_new_plan_no_task_that_was_due_years_ago() {
     let pilot = start("dudley").await;
     pilot.move_to("2026-10-01");
