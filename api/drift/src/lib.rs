@@ -7,5 +7,6 @@ pub mod comparisons;
 pub mod exception_reports;
 pub mod exceptions;
 mod released;
+pub mod steps;
 pub mod trackers;
 pub mod weekly;

@@ -72,7 +72,7 @@ pub(crate) async fn compare(
             let listed = seen.filter(was_in_files).map(|(child, it)| {
                 let mut then = then.clone();
                 then.unknown.extend(not_used(child, &it.outlook.situation));
-                Listed::of(&Tracked::of(it, &then, window, &reports, |_| ()), &then)
+                Listed::of(&Tracked::of(it, &then, window, &reports), &then)
             });
             let compared = Compared {
                 new: entry.now.new_since(&then),

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use chrono::{NaiveDate, TimeDelta};
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
+use permanence_core::ClauseId;
 use permanence_core::facts::Dictionary;
 use permanence_core::weekly::{Assessment, Basis, Rank, Reason, Stage, Window};
-use permanence_core::{ClauseId, Code};
 use permanence_panel::people::names::Names;
 use permanence_store::ids::CaseId;
 use strum::VariantArray;
@@ -20,9 +20,6 @@ use super::missing::{Counts, EARLIER_STEPS, missing_facts};
 use super::snapshot::{Listed, Snapshot};
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
-
-/// The owner of a step for which no rule names a role.
-const DEFAULT_OWNER: &str = "social_worker";
 
 /// A list of children.
 #[dto(code)]
@@ -368,9 +365,4 @@ impl<'a> Row<'a> {
     pub fn key(&self) -> (Rank, &'a str) {
         (self.rank, &self.child.case.reference)
     }
-}
-
-/// The role that is to take the next step.
-pub fn owner(reason: &Reason) -> &str {
-    reason.owner.as_ref().map_or(DEFAULT_OWNER, Code::as_str)
 }

@@ -10,8 +10,8 @@ use permanence_core::facts::Dictionary;
 use permanence_core::rulebook::Step;
 use permanence_core::{ClauseId, Finding};
 
-use super::remedy::remedy_of_episode;
 use super::sources::{CONSISTENT_RECORDS, VALID_DATA};
+use crate::steps::remedy::remedy_of_episode;
 use crate::weekly::caseload::entry::Entry;
 
 /// As words that can follow "Not checked:".

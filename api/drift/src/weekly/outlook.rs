@@ -10,7 +10,7 @@ use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::{Policy, Step};
 use permanence_core::weekly::{
-    Assessment, Basis, Outlook, Practice, Progress, Reason, Situation, Wait, Window,
+    Assessment, Outlook, Practice, Progress, Reason, Situation, Wait, Window,
 };
 use permanence_core::{Answer, Capability, FactName, FactValue, Finding};
 use permanence_host::plugins::{Asked, Council, EvaluateError};
@@ -21,11 +21,11 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::earlier::was_open;
 use super::families::Kin;
-use super::remedy::Remedies;
 use super::service::assess;
 use super::sources::{gap_in_episode, not_in_sync, question};
 use super::store::ReportOn;
 use super::unchecked::{Reach, Unchecked, take_earlier_steps};
+use crate::steps::remedy::Remedies;
 
 /// What the law, the policy and the warnings of drift say about a child.
 pub(crate) struct Evaluated {
@@ -42,7 +42,7 @@ pub(crate) struct Evaluated {
     pub care: CareState,
     /// The doubts about the records, and the gaps in them.
     of_records: Vec<Reason>,
-    remedies: Remedies,
+    pub remedies: Remedies,
     /// Whether a running sync leaves the child out. Their question then depends on how many others it leaves out.
     pub is_left_out: bool,
     /// Whether the case was open, or is closed and in doubt.
@@ -53,11 +53,6 @@ impl Evaluated {
     /// The findings as reasons, with the doubts about the records.
     pub(crate) fn assess(&self, window: Window, reports: &[ReportOn]) -> Assessment {
         let mut assessment = assess(&self.outlook, window, reports);
-        for reason in assessment.unknown.iter_mut().filter(|it| it.basis != Basis::Records) {
-            if let Some(step) = self.remedies.next_step(reason) {
-                reason.next_step = step;
-            }
-        }
         assessment.unknown.extend(self.of_records.iter().cloned());
         assessment
     }

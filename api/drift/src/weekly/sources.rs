@@ -9,7 +9,7 @@ use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::weekly::{Reason, Situation, long_date};
 
-use super::remedy::remedy_of_episode;
+use crate::steps::remedy::remedy_of_episode;
 
 /// The codes of the gaps in the present episode. They are missing data and no questions, because a whole file may lack the column.
 pub(super) const GAPS_IN_EPISODE: [&str; 2] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN];

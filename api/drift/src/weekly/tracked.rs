@@ -43,17 +43,15 @@ pub struct Tracked {
 }
 
 impl Tracked {
-    /// `now` is the assessment under the law and the policy. `follow` can change the steps of the warnings.
+    /// `now` is the assessment under the law and the policy.
     pub(crate) fn of(
         seen: &Evaluated,
         now: &Assessment,
         window: Window,
         reports: &[ReportOn],
-        follow: impl FnOnce(&mut [Reason]),
     ) -> Self {
         let Assessment { overdue: mut warnings, mut accepted, .. } =
             assess_warnings(seen, window, reports);
-        follow(&mut warnings);
         for reasons in [&mut warnings, &mut accepted] {
             reasons
                 .sort_by_key(|reason| seen.warnings.iter().position(|it| it.code == reason.code));
@@ -61,9 +59,8 @@ impl Tracked {
         let (asked, waiting): (Vec<_>, Vec<_>) =
             warnings.into_iter().partition(|it| it.matter == Practice::SAME_CARER);
         let open = seen.warnings.iter().filter(|it| waiting.iter().any(|own| own.code == it.code));
-        let pressing = waiting.first().or(now.overdue.first()).or(asked.first());
         let mut tracked = Self {
-            stage: seen.progress.as_ref().and_then(|progress| progress.reason(pressing)),
+            stage: seen.progress.as_ref().and_then(|progress| progress.reason(None)),
             progress: seen.progress.clone(),
             wait: seen.wait.clone(),
             unseen: seen.unseen.clone(),
@@ -79,6 +76,12 @@ impl Tracked {
             tracked.picture = picture(&seen.timeline, born, window.as_of).map(Box::new);
         }
         tracked
+    }
+
+    /// The matter whose step is also that of the child's stage.
+    pub(super) fn pressing<'a>(&'a self, now: &'a Assessment) -> Option<&'a Reason> {
+        let asked = self.questions.iter().find(|it| it.matter == Practice::SAME_CARER);
+        self.waiting.first().or(now.overdue.first()).or(asked)
     }
 
     /// Whether the weekly page names the child.

@@ -2,19 +2,20 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
-use permanence_core::Certainty;
 use permanence_core::care::Doubt;
+use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Reason, Stage};
+use permanence_core::{Certainty, Code};
 use permanence_http::Operations;
 use permanence_http::values::texts;
 use permanence_panel::people::names::Names;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
-use super::lists::{ListKind, Row, Weekly, owner};
-use super::under_way::requests_to_book;
+use super::lists::{ListKind, Row, Weekly};
 use super::words::Basis;
+use crate::steps::Step;
 
 /// A child on the weekly list.
 #[dto]
@@ -84,7 +85,7 @@ pub struct OverdueChild {
 }
 
 /// A reason for which a child is on a list: the findings of law and policy on one matter.
-#[dto(from(reason: &Reason, list: ListKind, as_of: NaiveDate, policy: &Policy))]
+#[dto(from(reason: &Reason, step: Option<&Step>, list: ListKind, as_of: NaiveDate, policy: &Policy))]
 pub struct OverdueReason {
     /// The reason in one sentence. On the list `resolved` it is that of the day `since`.
     #[rule(len(1, 4000))]
@@ -119,17 +120,17 @@ pub struct OverdueReason {
     /// What to do; null on the list `resolved`.
     #[rule(len(1, 4000))]
     #[schema(example = "Agree a permanence plan and record it.")]
-    #[value((list != ListKind::Resolved).then(|| reason.next_step.clone()))]
+    #[value(step.map(|it| it.text.clone()))]
     pub next_step: Option<String>,
     /// The role that owns the next step: the one that the rule names if it can read this list, otherwise the social worker.
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
-    #[value(owner(reason).to_owned())]
+    #[value(step.map(|it| &*it.owner).or(reason.owner.as_ref().map(Code::as_str)).unwrap_or(SOCIAL_WORKER).to_owned())]
     pub responsible_role: String,
     /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
     #[rule(items(0, 50))]
     #[schema(example = json!(["exception_report"]))]
-    #[value(texts(requests_to_book(reason, policy)))]
+    #[value(texts(step.and_then(Step::requests).unwrap_or(policy.requests_to_book(&reason.clauses, Some(&reason.matter)))))]
     pub request_types: Vec<String>,
     /// The facts that would settle it.
     #[rule(items(0, 200))]
@@ -157,7 +158,10 @@ impl OverdueChild {
         );
         let worker_name = case.social_worker.as_deref().and_then(|it| names.by_reference(it));
         let progress = row.child.tracked.progress.as_ref();
-        let view = |reason: &Reason| OverdueReason::new(reason, list, as_of, policy);
+        let view = |reason: &Reason| {
+            let step = row.child.step(reason).filter(|_| list != ListKind::Resolved);
+            OverdueReason::new(reason, step, list, as_of, policy)
+        };
         Self {
             case_id: case.id.into(),
             reference: case.reference.clone(),

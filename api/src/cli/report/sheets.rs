@@ -5,7 +5,7 @@ use permanence_core::code::camel;
 use permanence_core::rulebook::Clause;
 use permanence_core::weekly::{Progress, Rank, WaitState, length, long_date};
 use permanence_drift::weekly::changes::{Change, Changes};
-use permanence_drift::weekly::lists::{ListKind, MissingFact, Row, owner};
+use permanence_drift::weekly::lists::{ListKind, MissingFact, Row};
 use permanence_drift::weekly::page::PageOne;
 use permanence_drift::weekly::words::{Basis, ORDER_OF_WAITING, cited, further, plan};
 use permanence_imports::summary::TableSummary;
@@ -44,8 +44,10 @@ const DAYS: Column =
 const CERTAINTY: Column = ("Certainty", |_, row| {
     text(if row.main.certainty == Certainty::AtLeast { "At least this long" } else { "Certain" })
 });
-const STEP: Column = ("Next step", |_, row| text(&row.main.next_step));
-const OWNER: Column = ("Owner", |report, row| text(&report.label(Some(owner(row.main)))));
+const STEP: Column = ("Next step", |_, row| row.child.step(row.main).map(|it| &it.text).into());
+const OWNER: Column = ("Owner", |report, row| {
+    text(&report.label(row.child.step(row.main).map(|it| it.owner.as_str())))
+});
 const FURTHER: Column = ("Further reasons", |_, row| text(&further(row).join(" ")));
 const KNOWN_TO: Column =
     ("Data up to", |_, row| row.main.known_to.or(row.child.situation.known_to).into());

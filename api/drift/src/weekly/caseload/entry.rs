@@ -8,7 +8,7 @@ use permanence_cases::imported::confirmed_end;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::code::snake;
-use permanence_core::rulebook::Step;
+use permanence_core::rulebook;
 use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
 use permanence_core::{Certainty, Code, Finding, statute};
 use permanence_service::board::Judged;
@@ -16,14 +16,16 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
+use crate::steps::{Given, Step};
 use crate::weekly::families::Kin;
 use crate::weekly::notes::Carried;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 use crate::weekly::snapshot::Topic;
+use crate::weekly::sources;
+use crate::weekly::steps::Reasons;
 use crate::weekly::store::{ReportOn, reports_on};
 use crate::weekly::tracked::Tracked;
 use crate::weekly::unchecked::Unchecked;
-use crate::weekly::{owners, sources, under_way, where_to_record};
 
 /// A child on one day, with their findings and the reasons for each list.
 pub struct Entry {
@@ -56,12 +58,22 @@ pub struct Entry {
     pub(crate) unchecked: Unchecked,
     /// With a reason here, the child is on no other list and in no figure.
     pub(crate) not_in_files: Vec<Reason>,
+    /// The step of each reason.
+    steps: Vec<Step>,
 }
 
 impl Entry {
     /// The child's duties, warnings and questions, accepted or not.
     pub fn matters(&self) -> impl Iterator<Item = (Topic, &Reason)> {
         self.tracked.matters(&self.now)
+    }
+
+    /// The step of one of the child's reasons; `None` for a reason of an earlier day.
+    #[must_use]
+    pub fn step(&self, reason: &Reason) -> Option<&Step> {
+        let reasons =
+            Reasons { now: &self.now, tracked: &self.tracked, not_in_files: &self.not_in_files };
+        reasons.find(reason, &self.steps)
     }
 
     /// Whether the records leave open if a matter still applies.
@@ -76,7 +88,7 @@ pub(crate) fn can_be_reported(finding: &Finding) -> bool {
     let is_law = |id| statute::on(NaiveDate::MAX).is_some_and(|law| law.clause(id).is_some());
     finding.certainty != Certainty::CannotBeKnown
         || (finding.ran_out_on.is_some()
-            && finding.missing.iter().all(|it| Step::is_progress(&snake(it)))
+            && finding.missing.iter().all(|it| rulebook::Step::is_progress(&snake(it)))
             && !finding.missing.is_empty()
             && !finding.clauses.iter().any(is_law))
 }
@@ -118,29 +130,25 @@ pub(super) async fn entries(
             let (mut now, mut tracked) = (Assessment::default(), Tracked::default());
             if is_listed && absent.is_none() {
                 now = seen.assess(window, &reports);
-                for reasons in [&mut now.overdue, &mut now.due_soon] {
-                    where_to_record::add(reasons, policy, window.as_of);
-                    under_way::follow(reasons, &child, policy, window.as_of);
-                }
-                owners::give_to_readers(&mut now, policy);
                 now.unknown.extend(sources::not_used(&child, situation));
-                let option = seen.progress.as_ref().and_then(|it| it.option.as_ref());
-                tracked = Tracked::of(&seen, &now, window, &reports, |warnings| {
-                    under_way::follow_warnings(warnings, (&child, option), policy, window.as_of)
-                });
-                under_way::follow_stage(&mut tracked, &child, policy, window.as_of);
-                under_way::follow_accepted(now.accepted.iter_mut().chain(&mut tracked.accepted));
-                if child.case.restricted {
-                    owners::of_restricted(&mut now, &mut tracked, policy);
-                }
+                tracked = Tracked::of(&seen, &now, window, &reports);
             }
+            let not_in_files: Vec<Reason> = absent.iter().filter(|_| is_listed).cloned().collect();
+            let given = Given {
+                child: &child,
+                policy,
+                as_of: window.as_of,
+                progress,
+                remedies: seen.remedies,
+            };
+            let steps =
+                Reasons { now: &now, tracked: &tracked, not_in_files: &not_in_files }.steps(&given);
             let is_reportable =
                 seen.outlook.findings.iter().chain(&seen.warnings).any(can_be_reported);
             let is_checked = is_listed && absent.is_none();
             let unchecked = if is_checked { seen.unchecked } else { Unchecked::default() };
             let mut outlook = seen.outlook;
             let is_accounted_for = has_left || is_checked;
-            let not_in_files = absent.into_iter().filter(|_| is_listed).collect();
             let confirmed = seen.care.left_on().and_then(|_| confirmed_end(&child.case));
             let case = Case { details: Value::Null, ..child.case };
             outlook.findings.retain(|_| is_in_caseload);
@@ -165,6 +173,7 @@ pub(super) async fn entries(
                 tracked,
                 unchecked,
                 not_in_files,
+                steps,
             }
         });
         Ok(entries.collect())

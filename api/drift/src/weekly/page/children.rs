@@ -7,7 +7,7 @@ use permanence_core::{Certainty, Code};
 use permanence_pages::Run;
 
 use super::{PageOne, bold, plain};
-use crate::weekly::lists::{Entry, owner};
+use crate::weekly::lists::Entry;
 use crate::weekly::words::plan;
 
 /// Below this age in years, it is given in months.
@@ -84,12 +84,13 @@ impl PageOne<'_> {
         Some(format!("{bound}{}", length(reason.due_on?, self.lists.window.as_of)))
     }
 
-    pub(super) fn step(&self, reason: &Reason) -> String {
-        let role = match owner(reason) {
+    pub(super) fn step(&self, child: &Entry, reason: &Reason) -> String {
+        let Some(step) = child.step(reason) else { return String::new() };
+        let role = match step.owner.as_str() {
             "independent_reviewing_officer" => "Reviewing officer".to_owned(),
             role => Code::new(role).map(|it| self.label(&it)).unwrap_or_default(),
         };
-        format!("{role}: {}", reason.next_step)
+        format!("{role}: {}", step.text)
     }
 
     /// The stage, the legal status and the plan.

@@ -204,7 +204,8 @@ impl PageOne<'_> {
                 .reasons()
                 .find(|it| it.matter != Practice::WHOLE_WAIT || child.tracked.has_lost_home());
             let why = step.map_or_else(|| self.stage(child), |it| it.message.clone());
-            let words = vec![plain(why), Run::Break, plain(self.step(step.unwrap_or(row.main)))];
+            let words =
+                vec![plain(why), Run::Break, plain(self.step(child, step.unwrap_or(row.main)))];
             vec![
                 Text(
                     [self.child(child, above), Vec::from_iter(room.team(child).map(plain))]

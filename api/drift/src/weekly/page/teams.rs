@@ -139,7 +139,7 @@ impl PageOne<'_> {
         let old = reason.known_to.filter(|day| Some(*day) != self.lists.known_to());
         let more = [
             old.map(|day| format!("From data up to {}.", long_date(day))),
-            Some(self.step(reason)),
+            Some(self.step(child, reason)),
             self.note(child, reason).map(|it| format!("Note: {it}")),
         ];
         let mut runs = self.mark(child, [reason]);

@@ -1,4 +1,4 @@
-//! Adds to a row's step where to record it, if a fact or a form ends the row. Nothing else would show its name.
+//! Where staff record the step that a rule names.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -10,25 +10,43 @@ use permanence_core::weekly::{Basis, Reason};
 use permanence_core::{FactName, statute};
 use serde_json::{Value, json};
 
-pub(super) fn add(reasons: &mut [Reason], policy: &Policy, as_of: NaiveDate) {
-    for reason in reasons.iter_mut().filter(|it| !it.next_step.contains('`')) {
-        // A booking that the policy asks for on the same matter does not meet the law.
-        let is_booked = reason.basis != Basis::Law
-            && !policy.requests_to_book(&reason.clauses, Some(&reason.matter)).is_empty();
-        let in_book = |book: &Policy| {
-            let rules = reason.clauses.iter().flat_map(|id| book.rules_of(id));
-            let own = rules.filter(|rule| rule.next_step.as_ref() == Some(&reason.next_step));
-            // A derived fact cannot be entered.
-            own.filter_map(met_by)
-                .next()
-                .filter(|it| book.dictionary().derived_from(it.as_str()).is_none())
-        };
-        let fact =
-            statute::on(as_of).into_iter().chain([policy]).find_map(in_book).filter(|_| !is_booked);
-        if let Some(place) = fact.and_then(|it| place_of(&it, policy)) {
-            reason.next_step = format!("{} {place}", reason.next_step);
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Place {
+    Fact(FactName),
+    /// Any of the forms with these titles.
+    Forms(Vec<String>),
+}
+
+impl Place {
+    pub(super) fn sentence(&self) -> String {
+        match self {
+            Self::Fact(fact) => format!("The day goes in the fact `{}`.", fact.camel()),
+            Self::Forms(titles) => {
+                format!(
+                    "Use the form {}.",
+                    titles.iter().map(|it| format!("\"{it}\"")).join(" or ")
+                )
+            }
         }
     }
+}
+
+pub(super) fn of(reason: &Reason, policy: &Policy, as_of: NaiveDate) -> Option<Place> {
+    // A booking that the policy asks for on the same matter does not meet the law.
+    let is_booked = reason.basis != Basis::Law
+        && !policy.requests_to_book(&reason.clauses, Some(&reason.matter)).is_empty();
+    if is_booked || reason.next_step.contains('`') {
+        return None;
+    }
+    let in_book = |book: &Policy| {
+        let rules = reason.clauses.iter().flat_map(|id| book.rules_of(id));
+        let own = rules.filter(|rule| rule.next_step.as_ref() == Some(&reason.next_step));
+        // A derived fact cannot be entered.
+        own.filter_map(met_by)
+            .next()
+            .filter(|it| book.dictionary().derived_from(it.as_str()).is_none())
+    };
+    place_of(&statute::on(as_of).into_iter().chain([policy]).find_map(in_book)?, policy)
 }
 
 /// The first fact that meets a rule. Any further ones are its other names, or the days that it is compared with.
@@ -54,16 +72,16 @@ fn first_fact(condition: &Value) -> Option<FactName> {
     }
 }
 
-fn place_of(fact: &FactName, policy: &Policy) -> Option<String> {
+fn place_of(fact: &FactName, policy: &Policy) -> Option<Place> {
     let is_day = fact.as_str().ends_with("_on")
         && !is_of_case(fact)
         && policy.dictionary().get(fact.as_str()).is_some();
     match records_giving(policy, fact).as_slice() {
-        [] if is_day => Some(format!("The day goes in the fact `{}`.", fact.camel())),
+        [] if is_day => Some(Place::Fact(fact.clone())),
         kinds if kinds.contains(&RecordKind::Form) && !kinds.contains(&RecordKind::CareEvent) => {
             let forms = policy.rulebook.forms.iter().filter(|form| gives(form, fact, policy));
-            let titles = forms.map(|it| format!("\"{}\"", it.title)).join(" or ");
-            (!titles.is_empty()).then(|| format!("Use the form {titles}."))
+            let titles = forms.map(|it| it.title.clone()).collect_vec();
+            (!titles.is_empty()).then_some(Place::Forms(titles))
         }
         _ => None,
     }

@@ -16,7 +16,7 @@ const SYNC_REVIEWS: &str = "Send every review in the sync and name `review` in `
 
 /// How a child's records arrive.
 #[derive(Clone, Copy)]
-pub(super) struct Remedies {
+pub(crate) struct Remedies {
     complete: Completeness,
     /// Whether no record says that the first episode is the start of care.
     lacks_start: bool,
@@ -26,8 +26,25 @@ pub(super) struct Remedies {
     is_in_ssd: bool,
 }
 
+/// What settles a finding that cannot be known.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Supply {
+    remedies: Vec<&'static str>,
+    /// The facts that staff set by name.
+    facts: Vec<String>,
+}
+
+impl Supply {
+    pub(super) fn sentence(&self) -> String {
+        let names = self.facts.iter().map(|it| format!("`{it}`")).join(" or ");
+        let by_name = (!names.is_empty())
+            .then(|| format!("Record {names} on the case, or record that there is none."));
+        self.remedies.iter().copied().unique().chain(by_name.as_deref()).join(" ")
+    }
+}
+
 impl Remedies {
-    pub(super) fn of(sheet: &Sheet<'_>, care: CareState) -> Self {
+    pub(crate) fn of(sheet: &Sheet<'_>, care: CareState) -> Self {
         use Doubt::{EndDoesNotFit, EndWithoutReason, NextEpisodeMissing};
         let ends_in_doubt =
             matches!(care.doubt(), Some(EndDoesNotFit | EndWithoutReason | NextEpisodeMissing));
@@ -36,22 +53,17 @@ impl Remedies {
         Self { complete: sheet.complete, lacks_start, ends_in_doubt, is_in_ssd }
     }
 
-    /// The next step for a finding that cannot be known; `None` if it names no missing fact.
-    pub(super) fn next_step(self, reason: &Reason) -> Option<String> {
-        let (mut steps, mut others) = (Vec::new(), Vec::new());
+    /// `None` if the reason names no missing fact.
+    pub(super) fn of_reason(self, reason: &Reason) -> Option<Supply> {
+        let mut supply = Supply::default();
         // That is a setting of the server, and no fact of the case.
         for name in reason.missing.iter().filter(|it| snake(it) != Step::TRACKED_FROM) {
             match self.remedy(name, reason.known_to) {
-                Some(step) => steps.push(step.to_owned()),
-                None => others.push(format!("`{name}`")),
+                Some(remedy) => supply.remedies.push(remedy),
+                None => supply.facts.push(name.clone()),
             }
         }
-        let others = others.join(" or ");
-        steps.extend(
-            (!others.is_empty())
-                .then(|| format!("Record {others} on the case, or record that there is none.")),
-        );
-        Some(steps.into_iter().unique().join(" ")).filter(|it| !it.is_empty())
+        (supply != Supply::default()).then_some(supply)
     }
 
     /// `None` for a fact that staff set by name.
@@ -110,7 +122,7 @@ impl Remedies {
 }
 
 /// What settles a fact that every episode should have.
-pub(super) fn remedy_of_episode(name: &str) -> Option<&'static str> {
+pub(crate) fn remedy_of_episode(name: &str) -> Option<&'static str> {
     match name {
         "legal_status" => {
             Some("Give the present episode its legal status: `legalStatus`, or `LS` in a return.")

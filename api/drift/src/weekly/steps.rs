@@ -1,0 +1,57 @@
+//! The step of each reason of a child. The released type of a reason cannot hold it, so the steps are kept beside the reasons.
+
+use permanence_core::Certainty;
+use permanence_core::weekly::{Assessment, Practice, Reason};
+
+use super::tracked::Tracked;
+use crate::steps::{Given, Part, Step};
+
+/// The reasons of a child on all lists.
+#[derive(Clone, Copy)]
+pub(super) struct Reasons<'a> {
+    pub now: &'a Assessment,
+    pub tracked: &'a Tracked,
+    pub not_in_files: &'a [Reason],
+}
+
+impl<'a> Reasons<'a> {
+    /// One step for each reason, in the order of [`Self::all`].
+    pub(super) fn steps(self, given: &Given<'_>) -> Vec<Step> {
+        let mut steps: Vec<Step> = Vec::new();
+        for (reason, part) in self.all() {
+            let step = match part {
+                Part::Stage => {
+                    let pressing = self.tracked.pressing(self.now);
+                    Step::of_stage(reason, pressing.and_then(|it| self.find(it, &steps)), given)
+                }
+                _ => Step::of(reason, part, given),
+            };
+            steps.push(step);
+        }
+        steps
+    }
+
+    /// The step of one of the reasons, or of a copy of it.
+    pub(super) fn find<'s>(self, reason: &Reason, steps: &'s [Step]) -> Option<&'s Step> {
+        steps.get(self.all().position(|(own, _)| own == reason)?)
+    }
+
+    /// The stage is last, because its step can be that of another reason.
+    fn all(self) -> impl Iterator<Item = (&'a Reason, Part)> {
+        let Self { now, tracked, not_in_files } = self;
+        let duties = now.overdue.iter().chain(&now.accepted).chain(&now.due_soon);
+        let unknown = now.unknown.iter().chain(not_in_files);
+        let warnings = tracked.waiting.iter().chain(&tracked.accepted);
+        let of_question = |it: &Reason| match it.certainty {
+            _ if it.matter == Practice::SAME_CARER => Part::Warning,
+            Certainty::CannotBeKnown => Part::Unknown,
+            _ => Part::Duty,
+        };
+        duties
+            .map(|it| (it, Part::Duty))
+            .chain(unknown.map(|it| (it, Part::Unknown)))
+            .chain(warnings.map(|it| (it, Part::Warning)))
+            .chain(tracked.questions.iter().map(move |it| (it, of_question(it))))
+            .chain(tracked.stage.iter().map(|it| (it, Part::Stage)))
+    }
+}
