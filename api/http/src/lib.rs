@@ -25,6 +25,7 @@ mod endpoint;
 pub mod external;
 mod faults;
 pub mod filters;
+pub mod fixed_fields;
 mod form;
 pub mod health;
 mod idempotency;

@@ -79,5 +79,7 @@ fn invalid(pointer: &str, code: &str, message: &str) -> Problem {
 pub fn form_schema(schema: &Map<String, Value>) -> Value {
     let mut schema = schema.clone();
     schema.shift_remove("$schema");
-    Value::Object(schema)
+    let mut schema = Value::Object(schema);
+    crate::fixed_fields::mark(&mut schema);
+    schema
 }

@@ -9,4 +9,5 @@ pub mod scope;
 pub mod service;
 pub mod store;
 pub(crate) mod terms;
+mod ticked;
 pub(crate) mod views;

@@ -6,12 +6,14 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::outcome::admits;
 use permanence_http::values::{code, optional_code};
 use permanence_http::{About, IfMatch, Json, Path, Reply, Routes, Tagged};
+use permanence_service::CouncilContext;
+use permanence_store::ids::{PanelMemberId, SittingId};
 use uuid::Uuid;
 
 use super::record::Capacity;
 use super::service::{AttendanceList, Present};
 use super::views::{ApologyRecord, InterestRecord};
-use super::{record as stored, service};
+use super::{record as stored, service, ticked};
 use crate::sittings::routes::SittingPath;
 use crate::sittings::views::SittingDetail;
 
@@ -22,9 +24,15 @@ pub fn configure(routes: &mut Routes) {
 /// Attendance at a sitting: the complete list, which replaces the previous one.
 #[dto(both)]
 pub struct AttendanceRecord {
-    /// Everyone who attends.
+    /// Everyone who attends, apart from those in `membersPresent`.
     #[rule(items(0, 500), nested)]
     pub present: Vec<PresentInput>,
+    /// Ids of panel members who attend in their post, as returned by `listMembers`. The server adds each to `present`, unless
+    /// they are already there.
+    #[serde(default)]
+    #[rule(items(0, 500))]
+    #[schema(example = json!([]))]
+    pub members_present: Vec<Uuid>,
     /// Role that chairs the sitting. Default: the planned chair if present, otherwise their deputy.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "head_of_service")]
@@ -110,7 +118,20 @@ impl From<InterestRecord> for stored::Interest {
 }
 
 impl AttendanceRecord {
-    pub(crate) fn read(self) -> Reply<AttendanceList> {
+    /// The complete list for a sitting.
+    pub(crate) async fn list(
+        self,
+        context: &CouncilContext,
+        sitting_id: SittingId,
+    ) -> Reply<AttendanceList> {
+        let members: Vec<PanelMemberId> =
+            self.members_present.iter().map(|&id| id.into()).collect();
+        let mut list = self.read()?;
+        ticked::add(context, sitting_id, &members, &mut list.present).await?;
+        Ok(list)
+    }
+
+    fn read(self) -> Reply<AttendanceList> {
         let present = self.present.into_iter().enumerate().map(|(index, one)| {
             let at = |name: &str| format!("/present/{index}/{name}");
             Ok(Present {
@@ -168,8 +189,8 @@ async fn record_attendance(
     version: IfMatch,
     body: Json<AttendanceRecord>,
 ) -> Reply<About<Tagged<SittingDetail>>> {
-    let list = body.0.read()?;
     let context = who.context()?;
+    let list = body.0.list(&context, path.sitting_id.into()).await?;
     let attended = service::record(&context, path.sitting_id.into(), admits(version), list).await?;
     SittingDetail::tagged(&context, &attended).await
 }

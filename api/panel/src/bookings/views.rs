@@ -7,6 +7,7 @@ use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
 use permanence_core::Finding;
 use permanence_core::outcomes::AllowedOutcome;
+use permanence_http::fixed_fields;
 use permanence_http::outcome::once;
 use permanence_http::{Created, Idempotency, NotOffered, Reply, Tagged, UnofferedOperation};
 use permanence_service::{CouncilContext, Creation, Idempotent, ServiceError};
@@ -25,8 +26,8 @@ use crate::follow_ups::views::FollowUpView;
 use crate::offers::Checks;
 use crate::offers::bookings::checks;
 use crate::offers::forms::outcomes_for_caller;
-use crate::offers::schemas::OperationForm;
 use crate::offers::tasks::TaskOffers;
+use crate::offers::views::OperationForm;
 use crate::papers::views::PaperView;
 use crate::posts::views::OnBehalfView;
 use crate::views::NamedDayView;
@@ -231,7 +232,10 @@ impl BookingView {
         context: &CouncilContext,
         judged: &Judged,
     ) -> Reply<Tagged<Self>> {
-        let (outcomes, offered) = Box::pin(outcomes_for_caller(context, &judged.item)).await?;
+        let (mut outcomes, offered) = Box::pin(outcomes_for_caller(context, &judged.item)).await?;
+        for outcome in &mut outcomes {
+            fixed_fields::mark(&mut outcome.schema);
+        }
         let view = Self::checked(context, judged).await?;
         let view = Self {
             forms: Some(of_booking(context, &view, &outcomes)?),

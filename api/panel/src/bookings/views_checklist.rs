@@ -3,6 +3,7 @@
 use chrono::{DateTime, Utc};
 use permanence_api_macros::dto;
 use permanence_core::contract::Papers;
+use permanence_http::fixed_fields;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 
@@ -86,6 +87,7 @@ pub(super) fn paper_forms(
     }
     let (policy, question) = (item.edition(context)?, &judgement.question);
     let entries = judgement.checklist.iter().map(|it| &it.document);
-    let forms = Papers::schemas(policy, question, &judgement.paperwork, entries.clone());
+    let mut forms = Papers::schemas(policy, question, &judgement.paperwork, entries.clone());
+    forms.iter_mut().for_each(fixed_fields::mark);
     Ok(entries.map(ToString::to_string).zip(forms).collect())
 }

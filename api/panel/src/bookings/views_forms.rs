@@ -8,7 +8,8 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
 
 use super::views::BookingView;
-use crate::offers::schemas::{OperationForm, day, form, listed, object, text, tick};
+use crate::offers::schemas::{day, listed, object, text, tick};
+use crate::offers::views::{OperationForm, form};
 
 const ADVISES: &str = "recordLegalAdvice";
 const RECOMMENDS: &str = "recordRecommendation";

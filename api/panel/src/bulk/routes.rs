@@ -189,7 +189,7 @@ async fn record_attendance_lists(
             if who.chairing().is_some_and(|it| !it.has(Some(id.into()))) {
                 return Err(not_in_the_chair("/sittingId").into());
             }
-            let list = entry.attendance.read()?;
+            let list = entry.attendance.list(&context, id.into()).await?;
             attendance::record(&context, id.into(), admits(IfMatch::of(&entry.etag)), list).await?;
             Ok::<_, Problem>(())
         };

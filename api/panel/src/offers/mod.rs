@@ -9,6 +9,7 @@ pub(crate) mod forms;
 pub(crate) mod minutes;
 pub(crate) mod schemas;
 pub mod tasks;
+pub(crate) mod views;
 
 use permanence_service::ServiceError;
 

@@ -1,21 +1,8 @@
 //! The parts from which the forms of sittings, bookings and tasks are built.
 
-use permanence_api_macros::dto;
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
 use serde_json::{Map, Value, json};
-
-/// The form of an operation.
-#[dto]
-pub struct OperationForm {
-    /// The operation to which the result is sent.
-    #[rule(len(1, 80))]
-    #[schema(example = "recordLegalAdvice")]
-    pub operation: String,
-    /// JSON Schema (2020-12) of its body, with the council's codes and their labels.
-    #[schema(value_type = Object, example = json!({"type": "object", "required": []}))]
-    pub schema: Value,
-}
 
 /// A field of a form: its name, its title and its schema.
 type Field = (&'static str, &'static str, Value);
@@ -23,10 +10,6 @@ type Field = (&'static str, &'static str, Value);
 pub(crate) fn listed(policy: &Policy, list: &str) -> Vec<Code> {
     let list = policy.dictionary().vocabulary().lists().get(list);
     list.into_iter().flat_map(|it| it.codes.keys().cloned()).collect()
-}
-
-pub(crate) fn form(operation: &str, schema: Value) -> OperationForm {
-    OperationForm { operation: operation.to_owned(), schema }
 }
 
 pub(crate) fn object(fields: impl IntoIterator<Item = Field>, required: &[&str]) -> Value {

@@ -22,7 +22,7 @@ use crate::attendance::record::Attendance;
 use crate::attendance::service as attendance;
 use crate::attendance::views::{ApologyRecord, AttendanceView};
 use crate::minutes::service::{has_taken_place, refuse_second_draft, with_draft};
-use crate::offers::schemas::OperationForm;
+use crate::offers::views::OperationForm;
 use crate::views::{NamedDayView, QuorumView};
 
 // `drafts` are the sittings whose minutes have a draft.

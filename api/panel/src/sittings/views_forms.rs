@@ -5,6 +5,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_service::codes::{known_code, label};
+use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -14,7 +15,8 @@ use super::views::SittingDetail;
 use crate::attendance::terms::all_terms;
 use crate::attendance::views::AttendanceView;
 use crate::members::record::PanelMember;
-use crate::offers::schemas::{OperationForm, form, listed, object, text, tick, with};
+use crate::offers::schemas::{listed, object, text, tick, with};
+use crate::offers::views::{OperationForm, form};
 
 const BOOKS: &str = "createBooking";
 const ATTENDS: &str = "recordAttendance";
@@ -33,7 +35,7 @@ pub(super) async fn of_sitting(
     };
     let mut forms = Vec::new();
     if offers(BOOKS) {
-        forms.push(form(BOOKS, booking(policy, panel, sitting)));
+        forms.push(form(BOOKS, booking(context, policy, panel, sitting)));
     }
     if offers(ATTENDS) {
         let members = all_terms(context).await?;
@@ -42,7 +44,7 @@ pub(super) async fn of_sitting(
     Ok(forms)
 }
 
-fn booking(policy: &Policy, panel: &Panel, sitting: &Sitting) -> Value {
+fn booking(context: &CouncilContext, policy: &Policy, panel: &Panel, sitting: &Sitting) -> Value {
     let choice = |codes: &[Code]| policy.dictionary().choice(codes);
     let requests = match panel.request_types.is_empty() {
         true => listed(policy, "request_types"),
@@ -53,13 +55,21 @@ fn booking(policy: &Policy, panel: &Panel, sitting: &Sitting) -> Value {
     let id = sitting.id.to_string();
     let fields = [
         ("caseId", "Case", json!({ "type": "string", "format": "uuid" })),
-        ("sittingId", "Sitting", json!({ "type": "string", "const": id, "default": id })),
+        ("sittingId", "Sitting", json!({ "type": "string", "const": id })),
         ("requestType", "Request", choice(&requests)),
-        ("requestedBy", "Requested by", choice(&roles(policy, panel))),
+        (
+            "requestedBy",
+            "Requested by, if you book for someone else",
+            choice(&roles(policy, panel)),
+        ),
         ("about", "What it is about, if not the present plan or carers", choice(&about)),
         ("waitIfFull", "Wait for a place if the sitting is full", tick()),
     ];
-    object(fields, &["caseId", "sittingId", "requestType", "requestedBy"])
+    let mut required = vec!["caseId", "sittingId", "requestType"];
+    // A system books for a person, and has to say for whom.
+    required
+        .extend(context.caller.rights.has_role(Role::IntegrationClient).then_some("requestedBy"));
+    object(fields, &required)
 }
 
 /// The result replaces the list, so the form begins with all that is recorded.
@@ -105,6 +115,7 @@ fn attendance(
         json!({ "const": it.id, "title": format!("{}, {}", it.name, label(policy, it.role.as_str())) })
     });
     let members = members.collect_vec();
+    let ticks = members_to_tick(&members, &rows);
     let member = (!members.is_empty())
         .then(|| ("memberId", "Member", json!({ "type": "string", "oneOf": members })));
     let booking = json!({ "type": "string", "format": "uuid" });
@@ -134,15 +145,32 @@ fn attendance(
     let chairs =
         chairs.iter().map(|(session, chair)| json!({ "session": session, "chair": chair }));
     let chairs = list(object(chair, &["session", "chair"]), chairs);
+    let title =
+        if rows.is_empty() && ticks.is_some() { "Others who are present" } else { "Present" };
+    let rows = rows.into_iter().map(sent).collect_vec();
+    let present = json!({ "type": "array", "items": person, "default": rows });
     let fields = [
-        ("present", "Present", list(person, rows.into_iter())),
+        ("present", title, present),
         ("chair", "Chair, if not the planned one", with_default(role, json!(chairing))),
         ("apologies", "Apologies", list(apology, view.apologies.iter().map(|it| json!(it)))),
         ("reason", "Reason for a correction", text(2000)),
     ];
     let chairs =
         (!sessions.is_empty()).then_some(("sessionChairs", "Other chairs of sessions", chairs));
-    object(fields.into_iter().chain(chairs), &["present"])
+    let ticks = ticks.map(|it| ("membersPresent", "Members who are present", it));
+    object(ticks.into_iter().chain(fields).chain(chairs), &["present"])
+}
+
+/// The members who are not on the list yet, none of them ticked. They are choices and not rows of the default, so that a
+/// client which sends the default unchanged records no one.
+fn members_to_tick(members: &[Value], rows: &[Value]) -> Option<Value> {
+    let is_listed =
+        |member: &&Value| rows.iter().any(|row| row.get("memberId") == member.get("const"));
+    let others = members.iter().filter(|it| !is_listed(it)).collect_vec();
+    (!others.is_empty()).then(|| {
+        let items = json!({ "type": "string", "oneOf": others });
+        json!({ "type": "array", "items": items, "uniqueItems": true, "default": [] })
+    })
 }
 
 /// The posts of the panel, and the other roles that have work under the policy.
@@ -154,14 +182,16 @@ fn roles(policy: &Policy, panel: &Panel) -> Vec<Code> {
     all.filter(|it| known_code(policy, "roles", "", it).is_ok()).collect()
 }
 
-/// A list that begins with these records, without their empty fields and those that only a response has.
+/// A record without its empty fields and those that only a response has.
+fn sent(mut record: Value) -> Value {
+    if let Value::Object(fields) = &mut record {
+        fields.retain(|name, it| !it.is_null() && !["id", "name"].contains(&name.as_str()));
+    }
+    record
+}
+
+/// A list that begins with these records.
 fn list(items: Value, recorded: impl Iterator<Item = Value>) -> Value {
-    let sent = |mut record: Value| {
-        if let Value::Object(fields) = &mut record {
-            fields.retain(|name, it| !it.is_null() && !["id", "name"].contains(&name.as_str()));
-        }
-        record
-    };
     let recorded = recorded.map(sent).collect_vec();
     let recorded = if recorded.is_empty() { Value::Null } else { recorded.into() };
     with_default(with(json!({ "type": "array" }), "items", items), recorded)

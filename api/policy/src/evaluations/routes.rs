@@ -5,7 +5,7 @@ use permanence_api_macros::{dto, op};
 use permanence_core::{Answer, Capability, ClauseId, Request};
 use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
-use permanence_http::{Json, Path, Reply, Routes};
+use permanence_http::{Json, Path, Reply, Routes, fixed_fields};
 use serde_json::{Map, Value};
 
 use super::service;
@@ -61,7 +61,11 @@ async fn evaluate(
 ) -> Reply<Json<Answer>> {
     let council = service::council(&who.services().councils, who.council())?;
     let today = who.services().today();
-    Ok(Json(service::evaluate(council, capability, &body.0.into(), today).await?))
+    let mut answer = service::evaluate(council, capability, &body.0.into(), today).await?;
+    for outcome in &mut answer.outcomes {
+        fixed_fields::mark(&mut outcome.schema);
+    }
+    Ok(Json(answer))
 }
 
 /// Evaluate a clause

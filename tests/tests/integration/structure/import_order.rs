@@ -15,7 +15,7 @@ const PANEL_RECORDS: &str = "members people posts follow_ups attendance sittings
     decisions letters minutes panel_file forms duties due_work calendars mail";
 const PANEL_USE_CASES: &str = "refusal panel_file members people posts follow_ups duties sittings bookings due_work \
     attendance letters decisions minutes legal_advice papers offers forms calendars mail tasks bulk";
-const PANEL_VIEWS: &str = "views people posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";
+const PANEL_VIEWS: &str = "views offers people posts follow_ups attendance papers decisions bookings sittings minutes forms tasks bulk";
 const PANEL_ROUTES: &str = "members people sittings bookings follow_ups attendance letters decisions minutes \
     legal_advice bulk papers forms calendars tasks";
 

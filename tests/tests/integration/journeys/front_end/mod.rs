@@ -4,6 +4,7 @@ mod deciders;
 mod desk;
 mod etags;
 mod hidden;
+mod known_values;
 mod labels;
 mod offers;
 mod pressing;

@@ -11,12 +11,12 @@ use super::desk::{Desk, filled, items};
 use crate::databases::TestDatabase;
 use crate::support::{Answered, Callers as _, id, text};
 
-fn form(record: &Value, operation: &str) -> Option<Value> {
+pub(super) fn form(record: &Value, operation: &str) -> Option<Value> {
     items(&record["forms"]).find(|it| it["operation"] == operation).map(|it| it["schema"].clone())
 }
 
 /// What a form library sends if the user changes nothing.
-fn unchanged(schema: &Value) -> Value {
+pub(super) fn unchanged(schema: &Value) -> Value {
     let fields = schema["properties"].as_object().expect("fields").iter();
     let body = fields.filter_map(|(name, it)| Some((name.clone(), it.get("default")?.clone())));
     let body = Value::Object(body.collect());
