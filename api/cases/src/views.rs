@@ -6,7 +6,7 @@ use permanence_http::{ETag, NotOffered, Operations, Reply, Tagged, UnofferedOper
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::access::sealed::Seal;
 use permanence_service::external::record::ExternalRef;
-use permanence_service::rights::Right;
+use permanence_service::rights::{Right, Role};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
 use uuid::Uuid;
 
@@ -154,6 +154,12 @@ impl CaseView {
         if let Err(error) = refuse_only_named(&offers.writer, case, offers.today) {
             let names = ["closeCase", "reopenCase", "undoCaseMerge"];
             self.operations.require(names.map(|name| (name, Err(error.clone()))));
+        }
+        if offers.writer.rights.has_role(Role::IndependentReviewingOfficer)
+            && merged_into(case).is_none()
+        {
+            // The officer may record a review of every case that they can read.
+            self.operations.add("createCareEvent", Right::CasesRead);
         }
         if !offers.has_tracker {
             self.operations.refuse("recordTrackerEntry", "The council's policy has no tracker.");

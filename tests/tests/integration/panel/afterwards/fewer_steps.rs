@@ -135,8 +135,14 @@ on_both_databases!(
 
     async fn a_reviewing_officer_corrects_a_review_and_nothing_else(database: &TestDatabase) {
         let office = Office::open(database, "derby").await;
-        let events = format!("/cases/{}/care-events", office.booked("CH-1", json!({})).await.case);
+        let case = format!("/cases/{}", office.booked("CH-1", json!({})).await.case);
+        let events = format!("{case}/care-events");
         let officer = office.user("officer", Role::IndependentReviewingOfficer);
+        let overview = officer.get(&format!("{case}/overview")).ok().await;
+        let listed = officer.all("/cases").await;
+        for view in [&officer.get(&case).ok().await, &overview["case"], &listed[0]] {
+            assert_eq!(view["operations"], json!(["createCareEvent", "submitForm"]));
+        }
         let episode = id(&officer.all(&events).await[0]);
         let review = id(&officer
             .post(&events, json!({ "kind": "review", "startedOn": "2026-02-02" }))
