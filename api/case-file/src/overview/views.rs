@@ -1,9 +1,11 @@
 //! The records of one child as the API returns them together.
 
+use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::assessment::Assessment;
 use permanence_cases::care_events::views::CareEventView;
 use permanence_cases::views::CaseView;
+use permanence_core::weekly::Stage;
 use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::routes::ExceptionView;
 use permanence_drift::trackers::views::TrackerEntryView;
@@ -62,4 +64,8 @@ pub struct CaseOverview {
     pub form_submissions: Option<Vec<FormSubmissionView>>,
     /// The times in care, each with its episodes, placements, legal statuses, plans and reviews.
     pub timeline: CareTimeline,
+    /// The child's stage, as in `listOverdueChildren`; null for a child who is not in care, and without `exceptions.read`.
+    pub stage: Option<Stage>,
+    /// The first day of that stage on record.
+    pub stage_since: Option<NaiveDate>,
 }

@@ -9,6 +9,7 @@ use permanence_cases::record::Case;
 use permanence_cases::retention;
 use permanence_cases::views::CaseView;
 use permanence_core::Capability;
+use permanence_core::weekly::Progress;
 use permanence_drift::exception_reports::record::ReportFilter;
 use permanence_drift::exception_reports::service as exception_reports;
 use permanence_drift::exception_reports::views::ExceptionReportView;
@@ -66,6 +67,7 @@ struct PanelPart {
 #[derive(Default)]
 struct DriftPart {
     has_nothing_to_report: bool,
+    progress: Option<Progress>,
     exceptions: Option<Vec<ExceptionView>>,
     assessments: [Option<Assessment>; 3],
     reports: Option<Vec<ExceptionReportView>>,
@@ -102,6 +104,8 @@ pub(super) async fn overview(
             .collect(),
         care_events: CareEventView::list(&events, &child.counting_events())?,
         timeline: CareTimeline::of(sheet, context.council.has_tracking_day()),
+        stage: drift.progress.as_ref().map(|it| it.stage),
+        stage_since: drift.progress.and_then(|it| it.since),
         bookings: panel.bookings,
         decisions: panel.decisions,
         tasks: panel.tasks,
@@ -173,7 +177,7 @@ async fn drift_part(
     let reports = ReportFilter { case_id: Some(case.id), ..ReportFilter::default() };
     let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
     let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
-    let ((exceptions, is_reportable), (reports, _), (entries, _), answers) = try_join!(
+    let (found, (reports, _), (entries, _), answers) = try_join!(
         Box::pin(exceptions_of_child(context, sheet.child.clone(), &question)),
         exception_reports::list(context, reports, None, MAX_ENTRIES),
         trackers::list(context, entries, None, MAX_ENTRIES),
@@ -181,9 +185,12 @@ async fn drift_part(
     )?;
     let names = Names::default().with_case(case);
     Ok(DriftPart {
-        has_nothing_to_report: !is_reportable,
+        has_nothing_to_report: !found.is_reportable,
+        progress: found.progress,
         assessments: answers.map(|answer| Some(Assessment::of(&[&answer]))),
-        exceptions: Some(exceptions.into_iter().map(|one| exception_view(one, today)).collect()),
+        exceptions: Some(
+            found.exceptions.into_iter().map(|one| exception_view(one, today)).collect(),
+        ),
         reports: Some(ExceptionReportView::list(context, &reports, &names).await?),
         entries: Some(entries.iter().map(|one| TrackerEntryView::new(one, &names)).collect()),
     })

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use chrono::{Datelike as _, NaiveDate};
 use permanence_cases::child::Child;
 use permanence_core::Finding;
+use permanence_core::weekly::Progress;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::people::names::Names;
@@ -39,16 +40,27 @@ pub async fn exception_page(
     page_of(&context, &select(&context, question.as_of, &question.filter).await?, &question).await
 }
 
-/// The same for a child who was loaded within the caller's scope, after their due work.
-/// Also returns whether an exception report can be made on the child.
+/// What the lists of drift say about one child.
+pub struct ChildDrift {
+    pub exceptions: Vec<DriftException>,
+    /// Whether an exception report can be made on the child.
+    pub is_reportable: bool,
+    /// `None` unless the child is in care.
+    pub progress: Option<Progress>,
+}
+
+/// The first page for a child who was loaded within the caller's scope, after their due work.
 pub async fn exceptions_of_child(
     context: &CouncilContext,
     child: Child,
     question: &ExceptionQuestion,
-) -> Result<(Vec<DriftException>, bool), ServiceError> {
+) -> Result<ChildDrift, ServiceError> {
     let cases = Selection::of_children(context, vec![child], question.as_of).await?;
     let is_reportable = cases.groups.iter().flat_map(|it| it.entries()).any(|it| it.is_reportable);
-    Ok((page_of(context, &cases, question).await?.0, is_reportable))
+    let progress =
+        cases.groups.iter().flat_map(|it| it.entries()).find_map(|it| it.tracked.progress.clone());
+    let (exceptions, _) = page_of(context, &cases, question).await?;
+    Ok(ChildDrift { exceptions, is_reportable, progress })
 }
 
 async fn page_of(

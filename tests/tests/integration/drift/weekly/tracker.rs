@@ -65,6 +65,11 @@ on_both_databases!(
             let own = row(&tracker, child);
             let [code, since] = ["stage", "stageSince"].map(|it| own[it].as_str().unwrap());
             assert_eq!(format!("{code} {since}"), stage, "{child}");
+            let path = format!("/cases/{}/overview", own["caseId"].as_str().unwrap());
+            let overview = day.get(Role::HeadOfService, &path).await.expect(200).json();
+            assert_eq!([&overview["stage"], &overview["stageSince"]], [code, since], "{child}");
+            let for_lawyer = day.get(Role::LegalAdviser, &path).await.expect(200).json();
+            assert_eq!(for_lawyer["stage"], Value::Null, "{child}");
             assert_eq!(own["lastReviewOn"], "2026-02-02", "{child}");
             let found = codes(row(&waiting, child));
             assert!(
