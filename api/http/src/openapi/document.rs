@@ -129,6 +129,7 @@ fn finish(mut document: OpenApi) -> Value {
     super::values::explain(&mut document);
     super::open::mark(&mut document);
     super::codes::open(&mut document);
+    super::code_lists::name(&mut document);
     super::examples::complete(document)
 }
 

@@ -4,6 +4,7 @@
 //! [`document()`] builds the API description.
 //! Nothing is described twice, so the description cannot differ from the code.
 
+mod code_lists;
 mod codes;
 pub mod document;
 pub mod downgrade;

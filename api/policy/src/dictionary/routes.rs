@@ -120,8 +120,8 @@ pub struct FactDescription {
 /// `import_issues` and `server`, which has statuses and kinds. The lists `ssda903_*` have the codes of an episode, such as
 /// `U6`. A code that is only stored as it was sent, such as a category of need, has no label. New codes can be added at any time.
 ///
-/// In a menu, offer only the codes marked `used`. Look up a task's code in `actions`. For a code that has no list named here,
-/// use the first list that has it.
+/// In a menu, offer only the codes marked `used`. In the API description, a field's `x-code-list` names its list. If that list
+/// lacks a code, or the field names none, use the first list that has the code.
 #[op(get "/v1/councils/{council}/codes", tag = "Councils")]
 async fn list_codes(
     who: Authz<scope::PolicyRead>,

@@ -14,7 +14,7 @@ const NOT_CODES: &str = "actor assigneeRef by cancelledBy completedBy content co
     grantedBy id ids person personRef placedBy recordedBy reference releasedBy requestedBy schema socialWorker subject
     submittedBy system team";
 
-const RECORDED: &str = include_str!("../../../../../openapi/responses.json");
+pub(super) const RECORDED: &str = include_str!("../../../../../openapi/responses.json");
 
 /// The labelled codes of all included councils; the recorded responses come from several.
 async fn labelled() -> BTreeSet<String> {

@@ -1,5 +1,6 @@
 //! The API specification is up to date, complete and consistent.
 
+mod code_lists;
 mod compatibility;
 mod errors;
 mod labels;
