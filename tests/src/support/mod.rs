@@ -10,6 +10,7 @@ mod demo;
 mod filling;
 mod listener;
 mod pdf;
+pub mod plain_words;
 mod process;
 mod random;
 pub mod receiver;
