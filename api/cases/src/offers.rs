@@ -1,6 +1,6 @@
 //! The checks of a case's offers that depend on the caller's roles and posts, or on the policy.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Mutex, PoisonError};
 
 use chrono::NaiveDate;
@@ -9,14 +9,13 @@ use permanence_core::contract::fact;
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Capability, Code, CouncilCode, Effect, Finding};
+use permanence_service::access::chairs::{ChairPosts, means_the_chair};
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::rights::{Right, Rights, Role, reach};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, case_people};
 use permanence_store::Conn;
 
-use crate::posts::{
-    NO_POST, THE_CHAIR, chairs_of, held_by_others, records_for_others, roles_in_post,
-};
+use crate::posts::{NO_POST, held_by_others, records_for_others, roles_in_post};
 use crate::record::Case;
 use crate::store_posts::posts_of_person;
 
@@ -34,19 +33,22 @@ fn roles(rights: Rights) -> impl Iterator<Item = Role> {
     Role::ALL.iter().copied().filter(move |role| rights.has_role(*role))
 }
 
+/// A post, with the only panel for whose requests the caller holds it.
+type Held = (String, Option<String>);
+
 /// Whether each post may decide outside panel, with the day on which the policy said so.
 #[derive(Default)]
-struct UrgentDeciders(Mutex<HashMap<String, (NaiveDate, bool)>>);
+struct UrgentDeciders(Mutex<HashMap<Held, (NaiveDate, bool)>>);
 
 impl UrgentDeciders {
-    fn get(&self, post: &str, today: NaiveDate) -> Option<bool> {
+    fn get(&self, held: &Held, today: NaiveDate) -> Option<bool> {
         let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        known.get(post).filter(|it| it.0 == today).map(|it| it.1)
+        known.get(held).filter(|it| it.0 == today).map(|it| it.1)
     }
 
-    fn set(&self, post: &str, today: NaiveDate, decides: bool) {
+    fn set(&self, held: Held, today: NaiveDate, decides: bool) {
         let mut known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        known.insert(post.to_owned(), (today, decides));
+        known.insert(held, (today, decides));
     }
 }
 
@@ -56,7 +58,7 @@ fn needs_posts(services: &Services, council: &CouncilCode, rights: Rights) -> bo
         return false;
     }
     let (known, today) = (services.kept.of::<UrgentDeciders>(council), services.today());
-    roles(rights).all(|role| known.get(role.as_str(), today) != Some(true))
+    roles(rights).all(|role| known.get(&(role.as_str().to_owned(), None), today) != Some(true))
 }
 
 /// Checks that the policy lets a post of the caller decide some request outside panel.
@@ -74,16 +76,27 @@ pub(crate) async fn decides_urgently(
     let recorded = services.store.read(read).await?;
     let named = case.map(case_people::of).unwrap_or_default();
     let named = named.iter().filter(|it| it.staff() == Some(me)).map(|it| it.role.as_str());
-    let mut own: BTreeSet<&str> = recorded.iter().map(String::as_str).chain(named).collect();
+    let mut own: BTreeMap<Option<&str>, BTreeSet<&str>> = BTreeMap::new();
+    own.entry(None).or_default().extend(named);
     for role in roles(caller.rights) {
-        own.insert(role.as_str());
+        own.entry(None).or_default().insert(role.as_str());
     }
-    let (known, mut decides) = (services.kept.of::<UrgentDeciders>(council), false);
-    for post in with_implied(context.policy(today)?, own) {
-        if known.get(post, today).is_none() {
-            known.set(post, today, Box::pin(accepts(&context, post, today)).await?);
+    for one in &recorded {
+        let panel = one.panel.as_deref().filter(|_| ChairPosts::is_general(&one.post));
+        own.entry(panel).or_default().insert(&one.post);
+    }
+    let known = services.kept.of::<UrgentDeciders>(council);
+    let mut decides = false;
+    for (panel, posts) in own {
+        for post in with_implied(context.policy(today)?, posts) {
+            let held = (post.to_owned(), panel.map(str::to_owned));
+            let answer = match known.get(&held, today) {
+                Some(answer) => answer,
+                None => Box::pin(accepts(&context, post, panel, today)).await?,
+            };
+            known.set(held, today, answer);
+            decides |= answer;
         }
-        decides |= known.get(post, today) == Some(true);
     }
     let reason = "The policy lets none of your posts decide outside panel.";
     decides.then_some(()).ok_or_else(|| ServiceError::Conflict(reason.into()))
@@ -94,7 +107,8 @@ fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<
     let holds = |post: &&str| roles_in_post(policy, post).any(|role| own.contains(role));
     let held: Vec<&str> = held_by_others(policy).filter(holds).collect();
     own.extend(held);
-    if chairs_of(policy, None).map(Code::as_str).chain(THE_CHAIR).any(|it| own.contains(it)) {
+    let chairs = ChairPosts::of(policy);
+    if own.iter().any(|it| chairs.has_for_any(it)) {
         own.insert(PANEL_CHAIR);
     }
     own
@@ -104,6 +118,7 @@ fn with_implied<'a>(policy: &'a Policy, mut own: BTreeSet<&'a str>) -> BTreeSet<
 async fn accepts(
     context: &CouncilContext,
     post: &str,
+    panel: Option<&str>,
     today: NaiveDate,
 ) -> Result<bool, ServiceError> {
     let (policy, is_head) = (context.policy(today)?, post == Role::HeadOfService.as_str());
@@ -125,7 +140,10 @@ async fn accepts(
     let heard = policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
     let types: BTreeSet<&Code> =
         heard.chain(list.into_iter().flat_map(|it| it.codes.keys())).collect();
-    for request_type in types {
+    let is_heard = |request: &&Code| {
+        panel.is_none_or(|own| policy.panel_for(request).is_none_or(|it| it.code == *own))
+    };
+    for request_type in types.into_iter().filter(is_heard) {
         let is_refused = async |capability: Capability, post: &str| {
             let mut sheet = FactSheet::default();
             sheet
@@ -144,7 +162,7 @@ async fn accepts(
         }
         if is_head
             || is_refused(urgent, NO_POST).await?
-            || (!THE_CHAIR.contains(&post)
+            || (!means_the_chair(post)
                 && is_refused(any, NO_POST).await?
                 && !is_refused(any, post).await?)
         {

@@ -1,12 +1,8 @@
 //! Which roles hold the posts of a policy.
 
 use permanence_core::Code;
-use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
 use permanence_service::rights::{Rights, Role};
-
-/// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
-pub const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
 
 /// A role that decides nothing. Rules that refuse it as the decision maker name those who may decide.
 pub const NO_POST: &str = "foster_carer";

@@ -128,7 +128,7 @@ impl Works for Steps {
         for (step, _) in state.iter().filter(|(_, taken)| *taken) {
             let Some(needs) = refusal(&state, step) else { continue };
             let mut finding = context.finding(rule, &needs.error, Effect::Block, |label| {
-                format!("{label}: {} comes first.", vocabulary.label(&needs.step).to_lowercase())
+                format!("{label}. This step comes first: {}.", vocabulary.label(&needs.step))
             });
             finding.evidence.insert("step".into(), step.step.to_string().into());
             answer.findings.push(finding);

@@ -91,14 +91,14 @@ fn usual_members(context: &Context<'_>, outcome: &Code) -> Map<String, Value> {
         "view": titled("View", text(4000)),
         "dissents": { "title": "Dissents", "type": "boolean", "default": false },
     } });
-    let action = json!({ "type": "object", "required": ["action"], "properties": {
-        "action": {
-            "title": "Code of the action", "description": "A code of the list `actions`, or one of your own.",
-            "type": "string", "pattern": "^[a-z0-9_]{1,80}$", "examples": ["visit_child"],
-        },
+    let action = json!({ "type": "object", "required": ["description"], "properties": {
         "description": titled("What is to be done", text(2000)),
         "responsibleRole": titled("Responsible", dictionary.choice(&acting)),
         "dueOn": titled("Due on", day()),
+        "action": {
+            "title": "Code of the action", "description": "Leave this empty, unless your council gives its actions codes.",
+            "type": "string", "pattern": "^[a-z0-9_]{1,80}$", "examples": ["visit_child"],
+        },
     } });
     let own = json!({ "type": "string", "const": outcome, "default": outcome });
     let mut members: Vec<(&str, &str, Value)> = vec![

@@ -179,17 +179,26 @@ impl<I: Ids> Booking<I> {
         self.status.after(wanted).ok_or_else(|| {
             let reason = match (wanted, self.status) {
                 (BookingMove::Decide, BookingStatus::Decided) => "The booking is already decided.",
-                (BookingMove::Decide, BookingStatus::RemovedFromList) => {
-                    "The booking was removed from the agenda because required papers were missing."
+                (BookingMove::Decide, BookingStatus::Deferred | BookingStatus::Withdrawn) => {
+                    "The booking is not on the agenda of its sitting."
                 }
-                (BookingMove::Decide, _) => "The booking is not on the agenda of its sitting.",
                 (BookingMove::Keep, _) => {
                     "The booking was not removed from the agenda because of missing papers."
                 }
                 (BookingMove::Relocate, _) => {
                     "The booking is decided or withdrawn. Create a new one."
                 }
-                _ => "The booking is no longer on its sitting.",
+                (_, BookingStatus::Decided) => {
+                    "The booking is decided. To change it, withdraw the decision first."
+                }
+                (_, BookingStatus::Withdrawn) => "The booking is already withdrawn.",
+                (_, BookingStatus::Deferred) => {
+                    "The booking is deferred, so it is on no agenda. Move it to a sitting first."
+                }
+                (_, BookingStatus::RemovedFromList) => {
+                    "The booking was removed from the agenda because required papers were missing."
+                }
+                (_, BookingStatus::Listed) => "The booking is still on the agenda of its sitting.",
             };
             Rejection::Conflict(reason)
         })

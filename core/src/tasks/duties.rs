@@ -12,8 +12,10 @@ use crate::panel::{FollowUpKind, FollowUpState};
 use crate::rulebook::{Duty, Policy, Recorded};
 
 /// The members of an action's details with its period.
-pub(super) const PERIOD_FROM: &str = "periodFrom";
-const PERIOD_TO: &str = "periodTo";
+#[doc(hidden)]
+pub const PERIOD_FROM: &str = "periodFrom";
+#[doc(hidden)]
+pub const PERIOD_TO: &str = "periodTo";
 
 /// The most periods of one duty that get an action at once, such as after a long pause.
 const MAX_AT_ONCE: usize = 4;

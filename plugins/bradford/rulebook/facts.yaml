@@ -46,7 +46,7 @@ codes:
     codes:
       book_exception_report: {label: Book the exception report on the next sitting}
       book_final_care_plan: {label: Book the final care plan on a sitting before the review that decides on it}
-      follow_up_action: {label: Follow up action}
+      follow_up_action: {label: Carry out the action that the panel set}
       summary: {label: Put a summary of the decision on the child's file}
       panel_decision_tracker: {label: Enter the decision on the tracking sheet}
       confirm_legal_advice: {label: Confirm the legal advice to the panel administrator}

@@ -28,6 +28,29 @@ codes:
       give_panel_date: {label: Tell the social worker the date of the early permanence panel}
       invite_to_panel: {label: Invite the social worker and the team manager to the early permanence panel}
       email_referral: {label: E-mail the gateway referral or the placement referral form to the panel}
+      agree_planning_meeting: {label: "Agree a date for the permanence planning meeting"}
+      allocate_family_finder: {label: "Allocate a family finder"}
+      allocate_sgo_worker: {label: "Allocate a special guardianship social worker"}
+      arrange_matching_meeting: {label: "Arrange the matching meeting"}
+      assemble_permanence_bundle: {label: "Put together the papers for the Fostering Panel"}
+      chief_officer_sign_off: {label: "Sign off the business case as Chief Officer"}
+      head_of_service_lac_sign_off: {label: "Sign off the business case as Head of Service"}
+      complete_and_send_arp_referral: {label: "Complete and send the referral to the Access to Resources Panel"}
+      complete_initial_sections: {label: "Complete the first sections of the permanency assessment report"}
+      create_pen_picture: {label: "Write a pen picture of the child"}
+      explore_sgo_and_transfer_with_carer: {label: "Talk with the carer about special guardianship and a transfer to the council"}
+      explore_sgo_with_carer: {label: "Talk with the carer about special guardianship"}
+      external_search_and_collate_responses: {label: "Search among the agencies, and collect their responses"}
+      obtain_external_search_permission: {label: "Get written permission to search outside the council"}
+      pass_responses_to_workers: {label: "Pass the agencies' responses to both workers"}
+      recommend_at_second_review: {label: "Recommend the plan at the second review"}
+      recommend_initial_assessments_and_support_plans: {label: "Recommend the first assessments and support plans"}
+      record_internal_search_result: {label: "Record the result of the search among the council's own carers"}
+      request_fee_reduction: {label: "Ask the commissioning team to seek a lower fee"}
+      schedule_fostering_panel: {label: "Book the match onto the Fostering Panel"}
+      send_pen_picture_to_internal_carers: {label: "Send the pen picture to the council's own carers"}
+      send_permission_to_placements_team: {label: "Send the permission to the placements team"}
+      send_sgo_referral_form: {label: "Send the referral form for special guardianship"}
   documents:
     title: Documents
     codes:

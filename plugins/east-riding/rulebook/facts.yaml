@@ -7,6 +7,7 @@ codes:
     codes:
       endorse_permanence_plan: { label: Discuss and endorse the permanence plan }
       proposed_plan: { label: Inform everyone who was consulted of the proposed plan }
+      hold_early_review: { label: Hold an early review }
   roles:
     title: Roles
     codes:

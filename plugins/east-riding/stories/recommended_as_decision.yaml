@@ -17,7 +17,7 @@ steps:
   says: [Approved by Rowan Ashdown]
 - day: 2026-05-20
 - head_of_service listTasks: { mine: true }
-  has: { items: [{ operation: recordDecision, followUp: { code: obtain_decision } }] }
+  has: { items: [{ operation: recordDecision, followUp: { code: obtain_decision, dueOn: 2026-05-20 } }] }
 - head_of_service getBooking:
   has: { booking: { operations: [recordDecision] }, outcomes: [{ code: supported }] }
 - head_of_service recordDecision: &decided

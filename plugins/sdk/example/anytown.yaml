@@ -10,6 +10,7 @@ values:
 
 codes:
   documents: { referral_form: Referral form }
+  actions: { write_to_parents: Write to the parents }
   request_types:
     carer_approval: { label: Approval of a carer, group: carers }
 

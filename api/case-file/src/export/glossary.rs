@@ -145,7 +145,7 @@ pub(super) const TECHNICAL: &[&str] = &[
     "hasRefusedRow",
     "siblingCarers",
     "accepted", "because", "byClause", "certainty", "clauses", "complete", "completeKinds", "completedByRecord", "createdAt", "dueKey",
-    "edition", "effect", "error", "factsKnownTo", "file", "fileType", "followsWorker", "knownTo", "line", "merge",
+    "edition", "effect", "error", "factsKnownTo", "file", "fileType", "followsWorker", "knownTo", "line", "mentionOn", "merge",
     "minutesRequired", "missingFields", "missingRecipients", "occasionOn", "operation",
     "outcomes", "permitted", "pluginDigest", "pluginId", "pluginVersion", "issuedSha256", "quorum", "recordedAt", "requestHash",
     "setByPanel", "severity", "sha256", "silent", "size", "sourceKey", "table", "updatedAt", "version",

@@ -9,6 +9,7 @@ use permanence_core::Finding;
 use permanence_core::care::{CodedValue as _, LegalStatus, Placement};
 use permanence_core::care::{Plan, Teller};
 use permanence_core::contract::record::day;
+use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::Policy;
 use permanence_drift::weekly::picture::picture;
 use permanence_pages::{Block, Document, Text};
@@ -64,7 +65,8 @@ impl Summary<'_> {
             }
         }
         let mut findings = Vec::new();
-        add_new(&mut findings, self.findings.iter().filter(|finding| is_problem(finding)));
+        let needs_action = |it: &&Finding| is_problem(it) && it.severity != Severity::Information;
+        add_new(&mut findings, self.findings.iter().filter(needs_action));
         page.heading(2, "Findings").list(findings.iter().map(finding).collect());
         if findings.is_empty() {
             page.paragraph("The council's rules find no problem with this request.");

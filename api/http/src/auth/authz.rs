@@ -230,8 +230,7 @@ pub(super) fn held(principal: &Principal, right: Right) -> Result<Reach, Problem
         ));
     }
     if reach.is_none() {
-        let detail = format!("None of your roles has the permission {}.", right.as_str());
-        return Err(Problem::new(ProblemCode::Forbidden, detail));
+        return Err(Problem::new(ProblemCode::Forbidden, right.refusal()));
     }
     Ok(reach)
 }

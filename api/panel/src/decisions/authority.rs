@@ -5,6 +5,7 @@ use permanence_cases::record::Case;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::{Code, Effect, Finding};
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::claims::SEAT_LASTS;
 use permanence_service::access::covers;
 use permanence_service::fact_sheet::local_day;
@@ -18,7 +19,7 @@ use super::history::is_history;
 use super::record::Decision;
 use crate::panel_file::record::{PanelFile, Part};
 use crate::posts::record::{NOT_HELD, OnBehalf};
-use crate::posts::service::{Posts, THE_CHAIR};
+use crate::posts::service::Posts;
 
 /// The records that say whether the caller may change some decisions.
 #[derive(Default)]
@@ -70,7 +71,7 @@ impl Authority {
         }
         let message = match post_of(decision).as_str() {
             _ if !is_refused(context, decision, is_readable) => return Ok(true),
-            post if THE_CHAIR.contains(&post) => "Only the chair for this booking or the head of service can change what the panel decided or recommended.".to_owned(),
+            post if means_the_chair(post) => "Only the chair for this booking or the head of service can change what the panel decided or recommended.".to_owned(),
             post => format!("This is a decision of the post `{post}`. Ask its holder or the head of service to change it."),
         };
         Err(ServiceError::invalid("", NOT_HELD, message))
@@ -87,7 +88,7 @@ impl Authority {
         let hearing = place.and_then(|it| Hearing::in_file(&self.0, it));
         // A person who recorded the panel's decision in their own name chaired the item, even if the list does not say so.
         let has_other_chair = hearing.is_some()
-            && THE_CHAIR.contains(&post.as_str())
+            && means_the_chair(post.as_str())
             && OnBehalf::all_in(&decision.details).is_empty()
             && decision.details().recorded_by.is_some_and(|it| it.id != context.caller.actor.id);
         [decision.decided_on, context.services.today()].into_iter().any(|on| {

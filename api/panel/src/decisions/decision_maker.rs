@@ -1,11 +1,11 @@
 //! The decision maker of a panel that only recommends: when they receive a recommendation and decide on it, and whether they are a member.
 
 use chrono::NaiveDate;
-use permanence_cases::posts::THE_CHAIR;
 use permanence_core::Code;
 use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::rulebook::{Panel, Part};
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::ids::DecisionId;
 
@@ -78,7 +78,7 @@ pub(super) fn decides_later(
         .filter(|it| it.code == new.outcome)
         .flat_map(|it| it.decided_by)
         .collect::<Vec<_>>();
-    Ok(!posts.is_empty() && posts.iter().all(|it| !THE_CHAIR.contains(&it.as_str())))
+    Ok(!posts.is_empty() && posts.iter().all(|it| !means_the_chair(it.as_str())))
 }
 
 /// Completes the task that the decision maker has had since they received the recommendation.

@@ -3,10 +3,11 @@
 use chrono::NaiveDate;
 use permanence_cases::assessment::{add_new, is_problem};
 use permanence_core::contract::Output;
-use permanence_core::contract::code::{PANEL, PANEL_ADMINISTRATOR, PANEL_CHAIR};
+use permanence_core::contract::code::{PANEL, PANEL_ADMINISTRATOR};
 use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, Finding};
+use permanence_service::access::chairs::ChairPosts;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, DecisionId};
 use permanence_store::{Conn, StoreError};
@@ -48,7 +49,10 @@ pub(super) async fn prepare(
     add_new(&mut findings, of_booking.iter().filter(is_open));
     let findings = serde_json::to_value(findings).map_err(StoreError::from)?;
     let said = Output::DecidedBy.code(policy, &judged.answer).known().map(String::from);
-    let by_chair = said.as_deref().is_some_and(|role| is_chair(policy, item, role));
+    let by_chair = said.as_deref().is_some_and(|post| {
+        ChairPosts::of(policy).has(item.sitting.panel.as_str(), post)
+            || item.chair_role().is_some_and(|chair| *chair == *post)
+    });
     let own = own_post(context, item, new, decided_on).await?;
     let named = new.decided_by.as_ref().map(Code::to_string);
     let decided_by = named.or(said).or(own).unwrap_or_else(|| PANEL.to_owned());
@@ -95,14 +99,6 @@ async fn previous(
     let council = &context.caller.council;
     let read = async |conn: &mut Conn| decision_ids_of_bookings(conn, council, &[earlier]).await;
     Ok(context.services.store.read(read).await?.remove(&earlier))
-}
-
-/// Whether a role is the chair's: the general role, a chair named for the panel in the rulebook, or the role that is to
-/// chair this item.
-fn is_chair(policy: &Policy, item: &Item, role: &str) -> bool {
-    let panel = policy.panel(Some(item.sitting.panel.as_str()));
-    let named = panel.is_some_and(|panel| panel.chair.iter().any(|chair| *chair == *role));
-    role == PANEL_CHAIR || named || item.chair_role().is_some_and(|chair| *chair == *role)
 }
 
 /// Builds the decision record, including the edition and the plugin that assessed it.

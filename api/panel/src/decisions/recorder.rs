@@ -7,6 +7,7 @@ use permanence_core::code::camel;
 use permanence_core::contract::code::PANEL;
 use permanence_core::contract::fact;
 pub use permanence_core::panel::Recorder;
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
@@ -18,7 +19,7 @@ use crate::bookings::item::Item;
 use crate::bookings::record::recommendation_of;
 use crate::people::names::Names;
 use crate::posts::record::OnBehalf;
-use crate::posts::service::{Posts, THE_CHAIR};
+use crate::posts::service::Posts;
 
 pub use super::record::on_behalf_of;
 
@@ -95,7 +96,7 @@ pub(super) async fn note_posts(
             Some(OnBehalf { names_worker, ..posts.declared(&post) })
         }
         // The head of service can correct what the panel decided, but not decide in the place of another post.
-        false if is_correction && THE_CHAIR.contains(&post.as_str()) && posts.is_head() => {
+        false if is_correction && means_the_chair(post.as_str()) && posts.is_head() => {
             posts.overriding(&post, case)
         }
         false => posts.on_behalf(&post, Some(case)),

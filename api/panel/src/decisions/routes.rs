@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
+use permanence_core::contract::code::OTHER_ACTION;
 use permanence_http::auth::{Authz, scope};
 use permanence_http::filters::Filters;
 use permanence_http::outcome::{admits, once};
@@ -137,8 +138,13 @@ impl DecisionRecord {
         let actions = self.actions.into_iter().enumerate().map(|(index, action)| {
             let at = |name: &str| format!("/actions/{index}/{name}");
             let role = |name: &str, role: Option<String>| optional_code(&at(name), role.as_ref());
+            let is_described = action.description.as_ref().is_some_and(|it| !it.trim().is_empty());
+            if action.action.is_none() && !is_described {
+                let message = "Say what is to be done.";
+                return Err(ServiceError::invalid(at("description"), "required", message).into());
+            }
             Ok(NewAction {
-                action: code(&at("action"), &action.action)?,
+                action: code(&at("action"), action.action.as_deref().unwrap_or(OTHER_ACTION))?,
                 description: action.description,
                 responsible_role: role("responsibleRole", action.responsible_role)?,
                 assigned_to: role("assignedTo", action.assigned_to)?,

@@ -7,6 +7,7 @@ use permanence_http::outcome::admits;
 use permanence_http::values::{code, optional_code};
 use permanence_http::{Created, Idempotency, IfMatch, Json, Path, Reply, Routes};
 use permanence_service::CouncilContext;
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::chairs::not_in_the_chair;
 use serde_json::{Map, Value};
 use uuid::Uuid;
@@ -17,7 +18,7 @@ use super::urgent::NewUrgentDecision;
 use super::views::DecisionView;
 use super::{ratification, urgent};
 use crate::offers::decisions::Origin;
-use crate::posts::service::{THE_CHAIR, sent_or_own};
+use crate::posts::service::sent_or_own;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(record_urgent_decision).add(ratify_urgent_decision);
@@ -133,7 +134,7 @@ async fn record_urgent_decision(
     let names_role = body.0.decided_by.is_some();
     let new = body.0.read(&context)?;
     let new = if names_role { new } else { urgent::in_own_post(&context, new).await? };
-    if THE_CHAIR.contains(&new.decided_by.as_str())
+    if means_the_chair(new.decided_by.as_str())
         && who.chairing().is_some_and(|it| !it.is_in_office())
     {
         return Err(not_in_the_chair("/decidedBy").into());

@@ -13,6 +13,7 @@ use permanence_core::contract::fact;
 use permanence_core::contract::record::NEEDS_PANEL;
 use permanence_core::rulebook::Panel;
 use permanence_core::{Capability, Code, Effect, Facts, Finding};
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::codes::known_code;
 use permanence_service::fact_sheet::{FactSheet, read_sent};
 use permanence_service::rights::Role;
@@ -31,7 +32,7 @@ use super::service::{Decided, NewDecision, add_follow_ups_in_txn, create_in_txn,
 use crate::follow_ups::creation::arising;
 use crate::follow_ups::service::Draft;
 use crate::posts::record::NOT_HELD;
-use crate::posts::service::{Posts, THE_CHAIR};
+use crate::posts::service::Posts;
 use crate::refusal::{Member, NOT_PANEL_BUSINESS, naming_other_panels, refuse};
 
 #[derive(Debug, Clone, PartialEq)]
@@ -148,7 +149,7 @@ async fn plan(
     let mut drafts = arising(context, decided_on, without.into_facts(), with, actions).await?;
     // No panel sat, so there are no minutes, and the person who decided does the work of its chair.
     for post in drafts.iter_mut().filter_map(|it| it.responsible_role.as_mut()) {
-        if THE_CHAIR.contains(&post.as_str()) {
+        if means_the_chair(post.as_str()) {
             post.clone_from(&new.decided_by);
         }
     }
@@ -195,7 +196,7 @@ async fn names_posts(
 ) -> Result<bool, ServiceError> {
     let mut other = FactSheet::from(facts.clone());
     other.code(fact::DECIDED_BY, Code::new(NO_POST).ok().as_ref());
-    let general = (!THE_CHAIR.contains(&decided_by.as_str())).then_some(Capability::Decision);
+    let general = (!means_the_chair(decided_by.as_str())).then_some(Capability::Decision);
     for capability in [Capability::UrgentDecision].into_iter().chain(general) {
         let answer = context.ask(capability, on, other.clone().into_facts()).await?;
         // The same facts were accepted with the caller's post.

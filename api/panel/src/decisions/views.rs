@@ -58,11 +58,11 @@ pub struct MemberViewRecord {
 /// An action set by the panel.
 #[dto(both)]
 pub struct ActionSet {
-    /// Action, a code.
+    /// Action, a code. Default: `other_action`.
     #[rule(len(1, 80), pattern = "^[a-z0-9_]+$")]
     #[schema(example = "update_care_plan")]
-    pub action: String,
-    /// Description, as text.
+    pub action: Option<String>,
+    /// What is to be done. It is required if there is no `action`.
     #[rule(len(1, 2000))]
     #[schema(example = "Bring the care plan in line with the decision.")]
     pub description: Option<String>,

@@ -3,6 +3,7 @@
 use chrono::NaiveDate;
 use permanence_core::contract::code::task::APPOINT_CHAIR;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
+use permanence_core::rulebook::Policy;
 use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER, SUBJECT};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
@@ -11,6 +12,7 @@ use serde_json::json;
 
 use super::store::panels_sitting_from;
 use crate::follow_ups::engine::{self, Lock, own_work};
+use crate::follow_ups::instruction::in_sentence;
 use crate::follow_ups::record::{Verdict, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::actions_with_code;
@@ -39,7 +41,7 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
         let mut members = policy.panel(Some(&panel)).into_iter().flat_map(|it| &it.members);
         let post = members.find(|it| posts.has(&panel, it.role.as_str()));
         let post = post.map_or(PANEL_CHAIR, |it| it.role.as_str());
-        wanted.extend(task((&label(policy, &panel), post), &panel, last, today));
+        wanted.extend(task(policy, &panel, post, last, today));
     }
     let mut plan = engine::plan(tasks, context.services.now());
     plan.want(&wanted, |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
@@ -48,26 +50,31 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
 
 /// `last` is the last day of the last chair.
 fn task(
-    (name, post): (&str, &str),
+    policy: &Policy,
     panel: &str,
+    post: &str,
     last: Option<NaiveDate>,
     today: NaiveDate,
 ) -> Option<Wanted> {
     let until_then = match last {
         Some(_) => "no chair can read its papers before a sitting",
-        None => "everyone with the role `panel_chair` can read its papers and minutes",
+        None => "everyone who signs in as a panel chair can read its papers and minutes",
     };
     let text = format!(
-        "{name}: appoint its chair, with a `role` such as `{post}` and their user id as `personRef`. Until then, {until_then}."
+        "{}: appoint its chair, in a post such as {}, and give the user id with which they sign in. Until then, {until_then}.",
+        label(policy, panel),
+        in_sentence(&label(policy, post))
     );
     let mut draft =
         Draft::own(APPOINT_CHAIR, PANEL_ADMINISTRATOR, today.checked_add_days(A_WEEK)?)?;
     draft.details.insert(SUBJECT.to_owned(), json!(panel));
+    draft.details.insert("role".to_owned(), json!(post));
     let mut task = draft
         .saying(text)
         .done_by("appointMember")
         .wanted(Origin::default())
         .returning(Returns::UnlessCancelled);
     (task.ended_by, task.since) = (Some(Closer::Server), last);
+    task.updates_details = true;
     Some(task)
 }

@@ -22,7 +22,7 @@ const POSITION: &str = "position";
 const NEWS_FOR: TimeDelta = TimeDelta::days(14);
 const MAX_CHANGES: i64 = 1_000;
 
-const TEXT: &str = "The server has put back restrictions, exclusions, holds or revocations that this database lacked. A restore lost them, or someone tried them on a copy. Check the cases under `caseIds` and the council's holds, lift what is wrong, and complete this task.";
+const TEXT: &str = "The server has put back restrictions, exclusions, holds or revocations that this database lacked. A restore lost them, or someone tried them on a copy. Check the cases that this task lists and the council's holds, lift what is wrong, and complete this task.";
 
 /// Creates the task, or adds the latest changes to the open one.
 pub async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {

@@ -40,8 +40,9 @@ fn wanted(system: &str, state: &SyncState, today: NaiveDate) -> Option<Wanted> {
         ),
     };
     let description = format!(
-        "On {}, the sync from {system} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If you no longer use this sync, complete this task.",
-        long_date(today)
+        "On {}, the sync from {} {fault}, so the weekly list misses their later delays. Ask your IT service to check the job and its query. It must send every child, and a child who has left care once more. If you no longer use this sync, complete this task.",
+        long_date(today),
+        system.replace('_', " ")
     );
     let mut draft = Draft::own(RESTORE_SYNC, PANEL_ADMINISTRATOR, today)?.saying(description);
     draft.details.insert(SYSTEM.to_owned(), json!(system));

@@ -16,9 +16,11 @@ use super::engine::end_notices_in_txn;
 use super::for_post::check_change;
 use super::judgement::{load, refuse_forbidden};
 use super::minutes_steps::{Step, pass_to_children_in_txn};
+use super::of_council::is_of_council;
 use super::record::{Disclosure, FollowUp, FollowUpDetails, FollowUpKind, FollowUpState};
 use super::service::visible;
 use super::siblings::{complete_twins_in_txn, was_done_with_sibling};
+use super::store::follow_up_get;
 use crate::sittings::store::sitting_lock_in_txn;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -187,7 +189,7 @@ async fn complete_allowed(
     complete(context, id, admits, done).await
 }
 
-/// Completes a follow-up whose kind the caller has checked.
+/// Completes a follow-up that [`load`] has returned.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`]; [`ServiceError::Stale`]; [`ServiceError::Conflict`] if the follow-up is not open;
@@ -200,7 +202,15 @@ async fn complete(
 ) -> Result<FollowUp, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
     work.write(async move |unit| {
-        let follow_up = load_in_txn(unit, id, &admits).await?;
+        let found = match visible(unit.tx, unit.caller, id).await {
+            // The caller has it by their post.
+            Err(ServiceError::NotFound) => {
+                let found = follow_up_get(unit.tx, unit.council, id).await?;
+                found.filter(is_of_council).ok_or(ServiceError::NotFound)?
+            }
+            found => found?,
+        };
+        let follow_up = admitted(found, &admits)?;
         done.store_in_txn(unit, follow_up, today).await
     })
     .await
@@ -212,7 +222,10 @@ pub(crate) async fn load_in_txn(
     id: FollowUpId,
     admits: &Admits,
 ) -> Result<FollowUp, ServiceError> {
-    let found = visible(unit.tx, unit.caller, id).await?;
+    admitted(visible(unit.tx, unit.caller, id).await?, admits)
+}
+
+fn admitted(found: FollowUp, admits: &Admits) -> Result<FollowUp, ServiceError> {
     // A client that completes each follow-up itself does not expect a record to have been faster.
     if found.is_completed_by_record() && admits(found.version - 1) {
         return Ok(found);

@@ -2,10 +2,12 @@
 
 use chrono::NaiveDate;
 use permanence_core::contract::code::RATIFY;
+use permanence_core::contract::code::task::OBTAIN_DECISION;
 use permanence_core::contract::tasks::default_due_on;
 use permanence_core::contract::{Output, Reading};
 use permanence_core::evaluation::{FollowUp, FollowUpKind as PolicyKind};
 use permanence_core::rulebook::Policy;
+use permanence_core::tasks::A_WEEK;
 use permanence_core::{Answer, Capability, Code, Effect, Facts};
 use permanence_service::{CouncilContext, ServiceError};
 use serde_json::Value;
@@ -49,6 +51,10 @@ pub async fn arising(
         drafts.iter_mut().filter(|it| it.kind == FollowUpKind::Action && it.due_on.is_none())
     {
         action.due_on = default_due_on(policy, &with, &action.code, &action.clauses);
+        // This is one of the server's own steps, also if a rule creates it.
+        if action.due_on.is_none() && action.code == *OBTAIN_DECISION {
+            action.due_on = as_of.checked_add_days(A_WEEK);
+        }
     }
     Ok(marked(policy, drafts))
 }

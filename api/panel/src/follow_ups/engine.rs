@@ -15,6 +15,7 @@ use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId
 use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::json;
 
+use super::marks::Marks;
 use super::minutes_steps::Progress;
 use super::record::{
     ABOUT_TASKS, Cause, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, JobRun, OVERDUE,
@@ -218,7 +219,10 @@ async fn write_in_txn(
     }
     let at = unit.now;
     let dated = |task: Task| FollowUp { created_at: at, updated_at: at, ..task.into_row() };
-    let new: Vec<FollowUp> = changes.new.into_iter().map(dated).collect();
+    let mut new: Vec<FollowUp> = changes.new.into_iter().map(dated).collect();
+    for task in &mut new {
+        task.add_details(Marks::of_new(task));
+    }
     task_create_in_txn(unit.tx, unit.council, &new).await?;
     for task in &new {
         unit.audit(task, None)?;

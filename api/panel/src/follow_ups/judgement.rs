@@ -13,7 +13,7 @@ use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
 use super::record::{FollowUp, FollowUpKind};
-use super::service::visible;
+use super::service::{or_by_post, visible};
 use super::store::{follow_up_list_of_decision, follow_up_list_of_decisions};
 use crate::decisions::record::Decision;
 use crate::decisions::store::{decision_get, decision_list_by_ids};
@@ -27,13 +27,13 @@ pub(crate) struct Known {
     pub(crate) facts: Facts,
 }
 
-/// Loads a follow-up of any kind within the caller's scope.
+/// Loads a follow-up of any kind within the caller's scope, or one of the council's for their post.
 pub(crate) async fn load_any(
     context: &CouncilContext,
     id: FollowUpId,
 ) -> Result<FollowUp, ServiceError> {
     let read = async |conn: &mut Conn| visible(conn, &context.caller, id).await;
-    context.services.store.read(read).await
+    or_by_post(context, id, context.services.store.read(read).await).await
 }
 
 pub(crate) async fn load(

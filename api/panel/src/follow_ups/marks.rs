@@ -1,9 +1,14 @@
 //! What only the server reads in the details of a task. A response never has a field of [`Marks`], also not a new one.
 
+use chrono::{Days, NaiveDate};
+use permanence_service::fact_sheet::local_day;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::record::FollowUp;
+use super::record::{FollowUp, TASKS};
+
+/// A task without a date is mentioned in a message this long after it arose.
+const MENTION_AFTER: Days = Days::new(14);
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
@@ -20,6 +25,8 @@ pub(crate) struct Marks {
     pub(crate) minutes_version: Option<i64>,
     /// For an imported action: the values of its row.
     pub(crate) imported_row: Option<Value>,
+    /// For a task that arose without a date: the day from which a message mentions it. Imports and older versions do not set it.
+    pub(crate) mention_on: Option<NaiveDate>,
 }
 
 impl Marks {
@@ -34,6 +41,13 @@ impl Marks {
         let mut members = marks.all();
         members.retain(|_, value| !value.is_null());
         members
+    }
+
+    /// The members for a task that arises now.
+    pub(super) fn of_new(task: &FollowUp) -> Map<String, Value> {
+        let is_undated = task.due_on.is_none() && TASKS.contains(&task.kind);
+        let on = local_day(task.created_at).checked_add_days(MENTION_AFTER);
+        Self::members(|it| it.mention_on = on.filter(|_| is_undated))
     }
 
     pub(crate) fn remove_from(details: &mut Map<String, Value>) {

@@ -17,6 +17,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 use serde_json::Map;
 
+use super::marks::Marks;
 use super::record::{FollowUp, FollowUpKind};
 use super::service::{Draft, Origin};
 use super::store::task_create_in_txn;
@@ -130,6 +131,7 @@ pub async fn create(
             refuse_closed_in_txn(unit.tx, unit.council, id).await?;
         }
         let mut action = new.into_follow_up(case.as_ref(), unit.now)?;
+        action.add_details(Marks::of_new(&action));
         set_refs(&mut action.details, read_refs(&refs, &[]));
         let of = (ReferredKind::Action, action.id.untyped());
         claim_in_txn(unit.tx, unit.caller, of, &refs_in(&action.details)).await?;

@@ -7,6 +7,7 @@ use permanence_core::contract::code::{
     PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
 };
 use permanence_core::rulebook::Policy;
+use permanence_service::access::chairs::{THE_CHAIR, means_the_chair};
 use permanence_service::access::store_chairs::{Wanted, chairs as business};
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
@@ -15,6 +16,7 @@ use permanence_store::ids::SittingId;
 use permanence_store::of_cases::distinct;
 
 use super::for_post::right_to_change;
+use super::of_council::{PostHolder, is_of_council};
 use super::own::is_own;
 use super::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
 use super::staff::{Accounts, Staff};
@@ -23,7 +25,6 @@ use crate::panel_file::record::{PanelFile, Part};
 use crate::people::store_users::{people_without_account, roles_used};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Fit, Holders, Setting, holders};
-use crate::posts::service::THE_CHAIR;
 
 /// The caller, with the records that decide on their tasks.
 pub(crate) struct Owner<'a> {
@@ -55,7 +56,8 @@ impl<'a> Owner<'a> {
         tasks: &[&FollowUp],
     ) -> Result<Self, ServiceError> {
         let file = PanelFile::of_cases(tasks.iter().filter_map(|it| it.case_id));
-        let of_chair = tasks.iter().filter(|task| posts_of(task).any(|it| is_chair(&it)));
+        let of_chair =
+            tasks.iter().filter(|task| posts_of(task).any(|it| means_the_chair(it.as_str())));
         let sittings = of_chair.filter_map(|it| it.sitting_id).collect();
         Self::load(context, file, Part::Guards(context.services.now()), Some(sittings)).await
     }
@@ -73,6 +75,10 @@ impl<'a> Owner<'a> {
     pub(crate) fn has(&self, task: &FollowUp, case: Option<&Case>) -> bool {
         let list = self.list();
         list.has_by_post(task, case) || (list.is_administrator() && list.is_stranded(task, case))
+    }
+
+    pub(crate) fn as_holder(&self, context: &CouncilContext) -> Result<PostHolder, ServiceError> {
+        PostHolder::new(context, self.me.clone())
     }
 
     fn list(&self) -> List<'_> {
@@ -182,13 +188,17 @@ impl List<'_> {
     /// administrator if no token has the post and no holder is known to see the task.
     fn acts_as(&self, post: &Code, task: &FollowUp, case: Option<&Case>) -> bool {
         let Holders { named, found } = self.holders(post, task, case, [self.me]);
-        let can = |person: &String| match is_chair(post) {
+        let can = |person: &String| match means_the_chair(post.as_str()) {
             true => self.staff.can_chair(person, task, case),
             false => self.staff.can_work(person, case),
         };
-        let is_named = named
-            .iter()
-            .any(|it| self.me.stands_for(it, case.filter(|_| !is_chair(post)), self.staff.today));
+        let is_named = named.iter().any(|it| {
+            self.me.stands_for(
+                it,
+                case.filter(|_| !means_the_chair(post.as_str())),
+                self.staff.today,
+            )
+        });
         if is_named || named.iter().any(can) {
             return is_named;
         }
@@ -206,11 +216,11 @@ impl List<'_> {
             (self.staff, self.holders(post, task, case, &self.staff.accounts.people));
         let mut holders =
             found.iter().filter(|it| it.fit == Fit::Holds).map(|it| &it.person.reference);
-        !is_chair(post)
+        !means_the_chair(post.as_str())
             && holders.any(|it| {
                 staff.can_work(it, case)
                     && staff.is_user(it)
-                    && staff.surely_sees(it, case)
+                    && (is_of_council(task) || staff.surely_sees(it, case))
                     && !staff.is_sealed_for(it, task)
             })
     }
@@ -232,7 +242,7 @@ impl List<'_> {
             let Holders { named, found } = self.holders(&post, task, case, &staff.accounts.people);
             let known = found.iter().filter(|it| it.fit == Fit::Holds);
             let mut known = known.map(|it| &it.person.reference).peekable();
-            match (named.is_empty() && post != *SOCIAL_WORKER, is_chair(&post)) {
+            match (named.is_empty() && post != *SOCIAL_WORKER, means_the_chair(post.as_str())) {
                 (true, true) if !staff.is_business(None, task) => true,
                 (false, true) => !named.iter().any(|it| staff.can_chair(it, task, case)),
                 (false, false) => !named.iter().any(can),
@@ -267,7 +277,9 @@ impl List<'_> {
         people: impl IntoIterator<Item = &'p Candidate>,
     ) -> Holders<'p> {
         let (file, id) = (self.staff.file, task.sitting_id);
-        let chair = match is_chair(post) && id.is_some_and(|id| file.sittings.contains_key(&id)) {
+        let chair = match means_the_chair(post.as_str())
+            && id.is_some_and(|id| file.sittings.contains_key(&id))
+        {
             true => Chair::in_file(self.policy, file, id, task.booking_id),
             false => Chair::general(),
         };
@@ -281,10 +293,6 @@ impl List<'_> {
 }
 
 /// The post that is responsible for a task, and the one that carries it out.
-fn posts_of(task: &FollowUp) -> impl Iterator<Item = Code> {
+pub(super) fn posts_of(task: &FollowUp) -> impl Iterator<Item = Code> {
     task.responsible_role.clone().into_iter().chain(task.details().assigned_to.flatten())
-}
-
-fn is_chair(post: &Code) -> bool {
-    THE_CHAIR.contains(&post.as_str())
 }

@@ -13,6 +13,7 @@ use permanence_store::Conn;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, FollowUpId, SittingId};
 use serde_json::{Map, Value, json};
 
+use super::of_council::{PostHolder, is_of_council};
 use super::record::{FollowUp, FollowUpDetails, FollowUpFilter, FollowUpKind, Wanted};
 use super::siblings::once;
 use super::stand_ins::{MinutesOf, minutes_once};
@@ -173,10 +174,27 @@ pub(crate) async fn get(
         None if Chairing::of_request().is_some() => visible(conn, &context.caller, id).await,
         found => found.ok_or(ServiceError::NotFound),
     };
-    let FollowUp { case_id, sitting_id, .. } = context.services.store.read(read).await?;
+    let load = async || or_by_post(context, id, context.services.store.read(read).await).await;
+    let FollowUp { case_id, sitting_id, .. } = load().await?;
     let filter = FollowUpFilter { case_id, sitting_id, ..FollowUpFilter::default() };
     catch_up(context, About::FollowUps(&filter), Extent::All).await?;
-    context.services.store.read(read).await
+    load().await
+}
+
+/// Looks for a task that was not found in the caller's scope among the council's tasks for their posts.
+pub(super) async fn or_by_post(
+    context: &CouncilContext,
+    id: FollowUpId,
+    in_scope: Result<FollowUp, ServiceError>,
+) -> Result<FollowUp, ServiceError> {
+    if context.caller.scope.all || !matches!(in_scope, Err(ServiceError::NotFound)) {
+        return in_scope;
+    }
+    let found = context.read(async |conn, council| follow_up_get(conn, council, id).await).await?;
+    match found.filter(is_of_council) {
+        Some(task) if Box::pin(PostHolder::load(context)).await?.has(&task) => Ok(task),
+        _ => in_scope,
+    }
 }
 
 /// Loads a follow-up if its case is within the caller's scope. One without a case is for the whole council, and for a chair.

@@ -1,18 +1,24 @@
 //! Keeps one piece of work from being listed or chased twice.
 
+use permanence_core::Code;
 use permanence_core::contract::code::MINUTES;
 use permanence_core::contract::code::task::{BOOK_AGAIN, CORRECT_MINUTES};
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::Policy;
 use permanence_service::Caller;
 use permanence_service::access::chairs::Chairing;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::FollowUpId;
 use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
+use serde_json::Value;
 
 use super::minutes_steps::{Step, revision_of};
 use super::record::FollowUpKind;
 use super::record::{FollowUp, FollowUpState, ON_MINUTES};
-use super::store::{follow_up_list_of_booking, follow_up_list_of_sittings};
+use super::store::{
+    follow_up_list_of_booking, follow_up_list_of_decision, follow_up_list_of_sittings,
+};
 use crate::decisions::record::REVIEW;
 use crate::minutes::store::revisions_of_sittings;
 
@@ -94,6 +100,49 @@ pub(crate) async fn reviews_once(
                     == (&one.responsible_role, one.assignee_id)
         };
         if !others.iter().any(stands_for) {
+            kept.push(one);
+        }
+    }
+    Ok(kept)
+}
+
+/// The actions that another follow-up completes, each with the code of that one. An open letter stands for such an action.
+#[derive(Default)]
+pub(crate) struct LetterActions(Vec<(Code, Value)>);
+
+impl LetterActions {
+    pub(crate) fn of(policy: &Policy) -> Self {
+        let mut all = Vec::new();
+        for entry in policy.rulebook.recorded.iter().filter(|it| it.from == RecordKind::FollowUp) {
+            let Some(code) = entry.only.get("code") else { continue };
+            all.extend(entry.completes.iter().map(|action| (action.clone(), code.clone())));
+        }
+        Self(all)
+    }
+}
+
+/// Leaves out each action for which a letter of its decision stands.
+pub(crate) async fn letters_once(
+    conn: &mut Conn,
+    caller: &Caller,
+    all: Vec<FollowUp>,
+    LetterActions(actions): &LetterActions,
+) -> Result<Vec<FollowUp>, StoreError> {
+    let mut kept = Vec::with_capacity(all.len());
+    for one in all {
+        let twin = actions.iter().find(|(action, _)| *action == one.code).zip(one.decision_id);
+        let Some(((_, letter), id)) = twin else {
+            kept.push(one);
+            continue;
+        };
+        let stands_for = |it: &FollowUp| {
+            (it.kind, it.status, it.due_key <= one.due_key)
+                == (FollowUpKind::Letter, one.status, true)
+                && (&it.responsible_role, it.assignee_id)
+                    == (&one.responsible_role, one.assignee_id)
+                && *letter == it.code.as_str()
+        };
+        if !follow_up_list_of_decision(conn, &caller.council, id).await?.iter().any(stands_for) {
             kept.push(one);
         }
     }

@@ -308,3 +308,28 @@ pub(crate) async fn follow_up_list_of_decisions(
     let named = of_council.filter(follow_ups::decision_id.eq_any(ids));
     load!(conn, named.select(FollowUpRow::as_select())).map(FollowUpRow::records)
 }
+
+pub(crate) async fn follow_up_list_by_ids(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    ids: &[FollowUpId],
+) -> Result<Vec<FollowUp>, StoreError> {
+    let of_council = follow_ups::table.filter(follow_ups::council.eq(council.as_str()));
+    let named = of_council.filter(follow_ups::id.eq_any(ids));
+    load!(conn, named.select(FollowUpRow::as_select())).map(FollowUpRow::records)
+}
+
+/// The open tasks that have neither a due date nor a reminder.
+pub(crate) async fn follow_up_list_undated(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Vec<FollowUp>, StoreError> {
+    use follow_ups::dsl;
+    let open = dsl::follow_ups
+        .filter(dsl::council.eq(council.as_str()))
+        .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
+        .filter(dsl::status.eq(FollowUpState::Open.as_str()))
+        .filter(dsl::due_key.eq(NO_DAY))
+        .filter(dsl::remind_on.is_null());
+    load!(conn, open.select(FollowUpRow::as_select())).map(FollowUpRow::records)
+}

@@ -148,9 +148,7 @@ pub(crate) async fn check_privilege<S: Scope>(
 
 fn forbidden(clauses: &[String]) -> Problem {
     if clauses.is_empty() {
-        let right = Right::PrivilegedRead.as_str();
-        let detail = format!("None of your roles has the permission {right}.");
-        return Problem::new(ProblemCode::Forbidden, detail);
+        return Problem::new(ProblemCode::Forbidden, Right::PrivilegedRead.refusal());
     }
     let detail = "The council's policy does not let any of your posts read this advice.";
     let fault = FieldError::at(Place::Path, "/bookingId", "privileged", detail);

@@ -103,7 +103,7 @@ impl Tasks {
             (None, _) if lacks_reference => (
                 "updateMember",
                 format!(
-                    "Messages wait for {name}, whose appointment is not linked to a person. With updateMember, set its personRef to the reference of a person who has an email address."
+                    "Messages wait for {name}, whose appointment is not linked to a person. Change the appointment, and link it to a person who has an email address."
                 ),
             ),
             (None, _) => (

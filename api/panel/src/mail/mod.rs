@@ -13,6 +13,7 @@ mod sent;
 mod state;
 pub(crate) mod store;
 mod text;
+mod undated;
 mod unsent;
 
 use std::collections::BTreeMap;
@@ -55,6 +56,8 @@ pub struct Message {
     pub text: String,
     pub invitation: Option<Invitation>,
     to: Recipient,
+    /// Whether it only mentions tasks without a date.
+    is_only_undated: bool,
     receipts: Vec<Receipt>,
     reaches: Vec<Reach>,
 }
@@ -84,20 +87,23 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
     let state = State::load(context).await?;
     unsent::settle(&state).await?;
     let summary = format!("summary:{}", state.today);
+    let mention = undated::of_day(state.today);
     let mut all = news::of(&state);
-    let abouts = all.iter().map(|one| one.about.clone()).chain([summary.clone()]);
+    let abouts = all.iter().map(|one| one.about.clone()).chain([summary.clone(), mention.clone()]);
     let abouts = abouts.chain(state.upcoming().flat_map(invitations::abouts));
     let memory = Memory::load(context, abouts.collect()).await?;
     let reaches = Reach::all(&all);
     sent::complete_reached(context, &reaches, &memory).await?;
     all.retain(|one| one.to.id.is_none_or(|id| !memory.has(&one.about, id)));
+    all.retain(|one| !one.is_undated() || one.to.id.is_none_or(|id| !memory.has(&mention, id)));
     let mut all = reminders::without_complete_papers(context, all).await?;
     all.extend(invitations::changes(&state, &memory));
 
     let tasks = Tasks::load(context).await?;
     let (all, unreachable): (Vec<News<'_>>, Vec<News<'_>>) =
         all.into_iter().partition(|one| tasks.can_reach(one.to));
-    tasks.settle(&state, unreachable.iter().map(|one| one.to)).await?;
+    let waiting = unreachable.iter().filter(|one| !one.is_undated());
+    tasks.settle(&state, waiting.map(|one| one.to)).await?;
 
     let mut messages = Vec::new();
     for ((id, sitting, _), mut group) in grouped(all) {
@@ -109,6 +115,8 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
         }
         let mut receipts: Vec<Receipt> = group.iter().map(Receipt::from).collect();
         receipts.extend(is_summary.then(|| Receipt { about: summary.clone(), offer: None }));
+        let mentions = group.iter().any(News::is_undated);
+        receipts.extend(mentions.then(|| Receipt { about: mention.clone(), offer: None }));
         receipts.sort_by(|one, other| one.about.cmp(&other.about));
         receipts.dedup_by(|one, other| one.about == other.about);
         let is_in = |reach: &&Reach| receipts.iter().any(|one| one.about == reach.about);
@@ -124,6 +132,7 @@ pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Messag
             invitation,
             text: written.text,
             to: to.clone(),
+            is_only_undated: group.iter().all(News::is_undated),
             reaches: reaches.iter().filter(is_in).cloned().collect(),
             receipts,
         });
@@ -162,7 +171,12 @@ fn digest(of: &str) -> String {
 }
 
 /// Gives the administrator the task to correct an address. Until then the person gets no messages.
+///
+/// The mention of a task without a date creates no further task, so it is given up.
 pub async fn refused(context: &CouncilContext, message: &Message) -> Result<(), ServiceError> {
+    if message.is_only_undated {
+        return accepted(context, message).await;
+    }
     Tasks::load(context).await?.refuse(context, &message.to).await
 }
 

@@ -1,10 +1,12 @@
 //! Computes the updates that are due to each person today, from notices and from the papers and minutes of sittings.
 
 use chrono::{Days, NaiveDate, NaiveTime};
+use permanence_core::Code;
 use permanence_core::calendar::london;
 use permanence_core::contract::code::{
     OTHER_ACTION, PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER, task,
 };
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::case_people::needs_naming;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
@@ -14,12 +16,15 @@ use permanence_store::of_cases::distinct;
 use super::invitations::Offer;
 use super::recipients::{Place, Recipient};
 use super::state::{Day, State};
+use super::undated;
+use crate::attendance::record::Attendance;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::terms;
+use crate::follow_ups::instruction::instruction;
 use crate::follow_ups::minutes_steps::{Progress, Step};
+use crate::follow_ups::of_council::is_of_council;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState, OVERDUE, REMINDER};
 use crate::minutes::record::{Minutes, MinutesStatus};
-use crate::posts::service::THE_CHAIR;
 
 /// A policy's notice that invites to a sitting.
 pub(super) const BOOKING_EMAIL: &str = "booking_email";
@@ -63,6 +68,8 @@ pub(super) enum Topic {
     Overdue(Task),
     Reminder(Task),
     Notice(String, FollowUpId),
+    /// A task without a date, by the day on which it arose and its label.
+    Undated(NaiveDate, String),
 }
 
 /// A task by its due date and its label.
@@ -88,6 +95,10 @@ impl<'a> News<'a> {
         let about = about.to_owned();
         Self { to, about, topic, day, completes: None, offer: None, if_papers_missing: None }
     }
+
+    pub(super) fn is_undated(&self) -> bool {
+        matches!(self.topic, Topic::Undated(..))
+    }
 }
 
 /// All that matters today, also what has been sent.
@@ -96,6 +107,7 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     for one in &state.to_send {
         all.extend(of_follow_up(state, one).unwrap_or_default());
     }
+    all.extend(state.undated.iter().flat_map(|task| of_undated(state, task)));
     for day in &state.days {
         match &day.minutes {
             Some((minutes, progress)) => all.extend(of_minutes(state, day, minutes, progress)),
@@ -140,11 +152,7 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
         let task = state.chased(id)?;
         // Assignment can change after the notice was created.
         let assignee = if one.code == *OVERDUE || one.code == *REMINDER { &**task } else { one };
-        // A holder of such a post whom the case does not name could not open the task.
-        if roles_of(one).iter().any(|role| needs_naming(role) && !state.names(place, role)) {
-            people.clear();
-        }
-        people = in_charge(state, assignee, place, people);
+        people = in_charge(state, assignee, place);
         (vec![about_task(state, one, task)?], None, Some(one))
     } else if one.booking_id.is_some() && one.decision_id.is_none() {
         let day = day.filter(|day| day.is_upcoming)?;
@@ -170,6 +178,15 @@ fn of_follow_up<'a>(state: &'a State<'_>, one: &'a FollowUp) -> Option<Vec<News<
     Some(all)
 }
 
+fn of_undated<'a>(state: &'a State<'_>, task: &FollowUp) -> Vec<News<'a>> {
+    let day = state.day(task.sitting_id);
+    let booking = day.and_then(|day| day.booking(task.booking_id));
+    let owners = in_charge(state, task, Place { case: task.case_id, day, booking });
+    let topic = Topic::Undated(local_day(task.created_at), name_of(state, task));
+    let about = undated::about(task);
+    owners.into_iter().map(|to| News::new(to, &about, topic.clone(), None)).collect()
+}
+
 /// The people in a role who may read a task.
 fn readers<'a>(
     state: &'a State<'_>,
@@ -181,30 +198,33 @@ fn readers<'a>(
 }
 
 /// The assignee, or else the people in the responsible role, or else the administrators.
-fn in_charge<'a>(
-    state: &'a State<'_>,
-    one: &FollowUp,
-    place: Place<'_>,
-    in_role: Vec<&'a Recipient>,
-) -> Vec<&'a Recipient> {
+fn in_charge<'a>(state: &'a State<'_>, one: &FollowUp, place: Place<'_>) -> Vec<&'a Recipient> {
     let is_assignee =
         |it: &&Recipient| it.id.is_some() && it.id == one.assignee_id && state.may_read(it, one);
-    match state.people.iter().find(is_assignee) {
-        Some(person) => vec![person],
-        None if in_role.is_empty() => readers(state, one, PANEL_ADMINISTRATOR, place),
-        None => in_role,
+    if let Some(person) = state.people.iter().find(is_assignee) {
+        return vec![person];
     }
+    // A holder of such a post whom the case does not name could not open the task.
+    let can_open =
+        |role: &&str| is_of_council(one) || !needs_naming(role) || state.names(place, role);
+    let role = one.responsible_role.as_ref().map(Code::as_str).filter(can_open);
+    let in_role = role.map(|role| readers(state, one, role, place)).unwrap_or_default();
+    if in_role.is_empty() { readers(state, one, PANEL_ADMINISTRATOR, place) } else { in_role }
 }
 
-fn about_task(state: &State<'_>, notice: &FollowUp, task: &FollowUp) -> Option<Topic> {
-    // A user can type the code of such an action.
-    let name = match task.details().set_by_panel {
+/// What a message calls a task. A user can type the code of an action that the panel sets.
+fn name_of(state: &State<'_>, task: &FollowUp) -> String {
+    match task.details().set_by_panel {
         Some(true) => "An action that the panel set".to_owned(),
         _ if task.code == *OTHER_ACTION => {
             "An action that is described in your task list".to_owned()
         }
-        _ => label(state.policy, task.code.as_str()),
-    };
+        _ => instruction(state.policy, task),
+    }
+}
+
+fn about_task(state: &State<'_>, notice: &FollowUp, task: &FollowUp) -> Option<Topic> {
+    let name = name_of(state, task);
     let is_late = task.due_on.is_some_and(|day| day < state.today);
     match notice.code.as_str() {
         _ if task.status != FollowUpState::Open => None,
@@ -345,16 +365,15 @@ fn of_minutes<'a>(
         minutes.content.items.is_empty().then(|| Place { day: Some(day), ..Place::default() });
     let mut people: Vec<&Recipient> = Vec::new();
     for place in items.chain(whole) {
+        let hears = |entry: &Attendance| place.booking.is_none_or(|it| day.hears(entry, it));
         for role in roles.iter().copied() {
             // Not all who hold another role have to do with these children.
             let is_of_case = place.case.is_some()
                 && ([SOCIAL_WORKER, TEAM_MANAGER].contains(&role) || state.names(place, role));
-            let found = match is_of_case || THE_CHAIR.contains(&role) {
+            let found = match is_of_case || means_the_chair(role) {
                 true => state.in_role(role, place),
-                false => state.attending(day, |entry| {
-                    (role == ATTENDEES || entry.role == *role)
-                        && place.booking.is_none_or(|booking| day.hears(entry, booking))
-                }),
+                false if role == ATTENDEES => state.attending(day, hears),
+                false => state.attending_in_post(day, role, hears),
             };
             people.extend(found.into_iter().filter(|to| state.may_know(to, place.case)));
         }

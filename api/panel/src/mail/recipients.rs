@@ -2,7 +2,9 @@
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
+use permanence_core::Code;
 use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::access::readers::{Access, Ways};
 use permanence_service::case_people::{self, CasePerson, needs_naming};
 use permanence_store::ids::{CaseId, PersonId};
@@ -16,7 +18,6 @@ use crate::panel_file::record::PanelFile;
 use crate::people::record::{Person, PersonKind};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Holders, Setting, holders};
-use crate::posts::service::THE_CHAIR;
 
 /// A person whom a record names, also if the council keeps no record of them.
 #[derive(Clone, Default)]
@@ -146,7 +147,7 @@ impl State<'_> {
     }
 
     fn holders(&self, role: &str, place: Place<'_>) -> Holders<'_> {
-        let day = place.day.filter(|_| THE_CHAIR.contains(&role));
+        let day = place.day.filter(|_| means_the_chair(role));
         let chair = match (day, place.booking) {
             (None, _) => Chair::general(),
             (Some(day), None) => Chair::of_sitting(self.policy, &day.sitting, &day.attendance),
@@ -164,7 +165,7 @@ impl State<'_> {
 
     /// A case can name people outside the council, who get no mail.
     fn named(&self, role: &str, found: &Holders<'_>) -> Vec<&Recipient> {
-        let is_any = role == SOCIAL_WORKER || THE_CHAIR.contains(&role);
+        let is_any = role == SOCIAL_WORKER || means_the_chair(role);
         let named = found.named.iter().unique().filter_map(|it| self.person(Some(it)));
         named.filter(|it| is_any || !it.is_outside).collect()
     }
@@ -187,6 +188,27 @@ impl State<'_> {
             appointed.filter_map(|term| self.person(Some(&key_of(term)))).collect();
         all.extend(self.attending(day, |entry| entry.booking_id.is_none()));
         all
+    }
+
+    /// Those who attend and hold a post, by their records or by their seat at this sitting.
+    pub(super) fn attending_in_post(
+        &self,
+        day: &Day,
+        post: &str,
+        is_wanted: impl Fn(&Attendance) -> bool,
+    ) -> Vec<&Recipient> {
+        let chair = Chair::general();
+        let on = day.sitting.held_on;
+        let at = Setting { policy: self.policy, on, case: None, claims: &[], chair: &chair };
+        let holds = |entry: &Attendance| {
+            let Some(person) = self.person(entry.person_ref.as_ref()) else { return false };
+            let mut seated = person.candidate.clone();
+            seated
+                .roles
+                .extend(entry.substitute_for.iter().chain([&entry.role]).map(Code::to_string));
+            holders(post, at, [&seated]).may_act()
+        };
+        self.attending(day, |entry| is_wanted(entry) && holds(entry))
     }
 
     pub(super) fn attending(

@@ -42,6 +42,8 @@ struct Run {
     offer: Option<Offer>,
     /// The digest of the address to which it went.
     address: Option<String>,
+    /// The day on which it went. Older versions did not note it.
+    on: Option<NaiveDate>,
 }
 
 fn digest(address: &str) -> String {
@@ -77,6 +79,11 @@ impl Memory {
 
     pub(super) fn has(&self, about: &str, person: PersonId) -> bool {
         self.runs(about).iter().any(|run| run.person == person)
+    }
+
+    /// The day on which the first person got this news.
+    pub(super) fn first_day(&self, about: &str) -> Option<NaiveDate> {
+        self.runs(about).iter().filter_map(|run| run.on).min()
     }
 
     pub(super) fn last_offer(&self, about: &str, person: PersonId) -> Option<&Offer> {
@@ -170,7 +177,12 @@ pub async fn accepted(context: &CouncilContext, message: &Message) -> Result<(),
                 as_of: today,
                 ran_at: unit.now,
                 outcome: "done",
-                details: json!(Run { person, offer, address: Some(address.clone()) }),
+                details: json!(Run {
+                    person,
+                    offer,
+                    address: Some(address.clone()),
+                    on: Some(today)
+                }),
             };
             job_run_claim_in_txn(unit.tx, unit.council, &run).await?;
         }

@@ -13,10 +13,11 @@ use permanence_store::{ALL_ROWS, CaseScope, Conn, StoreError};
 
 use super::news::INVITE_TO_PANEL;
 use super::recipients::Recipient;
+use super::undated;
 use crate::attendance::record::Attendance;
 use crate::bookings::record::Booking;
 use crate::follow_ups::minutes_steps::Progress;
-use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
+use crate::follow_ups::record::{FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, Task};
 use crate::follow_ups::store::{follow_up_get, follow_up_list};
 use crate::minutes::record::Minutes;
 use crate::minutes::store::minutes_get;
@@ -73,6 +74,8 @@ pub(super) struct State<'a> {
     pub(super) to_send: Vec<Task>,
     /// The tasks that those notices are about.
     pub(super) chased: Vec<Task>,
+    /// The tasks without a date that are to be mentioned.
+    pub(super) undated: Vec<FollowUp>,
     /// Without those who have left.
     pub(super) people: Vec<Recipient>,
 }
@@ -82,16 +85,20 @@ impl<'a> State<'a> {
         let work = context.work();
         let (now, today) = (work.now, london::local(work.now).date());
         let as_of = context.services.access_as_of();
+        let policy = context.policy(today)?;
+        let undated = undated::load(context, policy, today).await?;
+        let mut cases: Vec<CaseId> = undated.iter().filter_map(|it| it.case_id).collect();
         let read = work.list(async move |conn, caller| {
             let (to_send, chased) = notices(conn, &caller.council).await?;
             let (file, days) = days(conn, &caller.council, london::local(now)).await?;
-            let about = (days.as_slice(), to_send.as_slice());
+            cases.extend(to_send.iter().filter_map(|it| it.case_id));
+            let about = (days.as_slice(), cases);
             let file = with_cases(conn, &caller.council, file, about, (now, as_of)).await?;
             Ok::<_, StoreError>((file, days, to_send, chased))
         });
         let (file, days, to_send, chased) = read.await?;
-        let (people, policy) = (Recipient::all(&file, &days, today), context.policy(today)?);
-        Ok(Self { context, policy, today, file, days, to_send, chased, people })
+        let people = Recipient::all(&file, &days, today);
+        Ok(Self { context, policy, today, file, days, to_send, chased, undated, people })
     }
 
     pub(super) fn chased(&self, id: FollowUpId) -> Option<&Task> {
@@ -172,18 +179,18 @@ async fn days(
     Ok((file, days))
 }
 
-/// Adds the cases of these sittings and notices, and all people.
+/// Adds the cases of these sittings and of the tasks, and all people.
 async fn with_cases(
     conn: &mut Conn,
     council: &CouncilCode,
     file: PanelFile,
-    (days, to_send): (&[Day], &[Task]),
+    (days, of_tasks): (&[Day], Vec<CaseId>),
     (now, as_of): (DateTime<Utc>, AsOf),
 ) -> Result<PanelFile, StoreError> {
     let cases_of = |day: &Day| day.bookings.iter().map(|it| it.case_id).collect::<Vec<CaseId>>();
     let file = file.for_cases(days.iter().filter(|day| day.is_upcoming).flat_map(cases_of));
     let file = file.load(conn, council, [Part::Tasks]).await?;
-    let all = days.iter().flat_map(cases_of).chain(to_send.iter().filter_map(|it| it.case_id));
+    let all = days.iter().flat_map(cases_of).chain(of_tasks);
     let parts = [Part::Cases, Part::Guards(now), Part::Terms, Part::People];
     let file = file.for_cases(all).load(conn, council, parts).await?;
     let naming = file.cases.values().filter(|it| case_people::search_key(it).is_some());

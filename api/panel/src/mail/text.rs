@@ -150,7 +150,7 @@ fn heading(topic: &Topic) -> (&'static str, &'static str) {
         Topic::MinutesReady => ("minutes_ready", "Minutes"),
         Topic::Escalated(_) => ("escalated", "A panel task needs your attention"),
         Topic::Overdue(_) => ("overdue", "Overdue panel tasks"),
-        Topic::Reminder(_) => ("task_reminder", "Reminder of panel tasks"),
+        Topic::Reminder(_) | Topic::Undated(..) => ("task_reminder", "Reminder of panel tasks"),
         Topic::Notice(..) => ("notice", "Notice from the panel"),
     }
 }
@@ -198,6 +198,9 @@ fn sentence(topic: &Topic, today: NaiveDate) -> String {
         Topic::Escalated(it) => return task("Escalated to you", it, today),
         Topic::Overdue(it) => return task("Overdue", it, today),
         Topic::Reminder(it) => return task("Reminder", it, today),
+        Topic::Undated(since, name) => {
+            return format!("Still to do: {name}. It has been open since {}.", day_text(*since));
+        }
         Topic::Notice(name, _) => return format!("There is a notice for you: {name}."),
     };
     fixed.to_owned()

@@ -1,5 +1,6 @@
 //! Minutes as a page to print and to send.
 
+use permanence_core::contract::code::OTHER_ACTION;
 use permanence_core::rulebook::Policy;
 use permanence_pages::{Document, Text};
 use permanence_service::codes::label;
@@ -221,6 +222,7 @@ fn decision(document: &mut Document, policy: &Policy, made: &MinutesDecision, wh
     let rows = made.actions.iter().map(|action| {
         let what = label(policy, action.action.as_str());
         let what = match &action.description {
+            Some(text) if action.action == *OTHER_ACTION => text.clone(),
             Some(text) => format!("{what}\n{text}"),
             None => what,
         };

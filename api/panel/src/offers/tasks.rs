@@ -15,6 +15,7 @@ use crate::follow_ups::approval::approvable;
 use crate::follow_ups::for_post::{may_change, may_close, signing_post};
 use crate::follow_ups::judgement::{forbidden, refuse_forbidden};
 use crate::follow_ups::minutes_steps::Step;
+use crate::follow_ups::of_council::is_of_council;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::panel_file::record::{PanelFile, Part};
@@ -166,7 +167,12 @@ impl TaskOffers {
         if task.case_id.is_none() && !context.caller.scope.all {
             let reason =
                 "This task is about no child, and your permission covers only some children.";
-            for (_, check) in checks.iter_mut().filter(|it| !is_own || it.0 != COMPLETE) {
+            let is_allowed = |operation: &str| {
+                is_own
+                    && (operation == COMPLETE
+                        || (operation == completed_by(task.kind) && is_of_council(task)))
+            };
+            for (_, check) in checks.iter_mut().filter(|it| !is_allowed(it.0)) {
                 *check = Err(ServiceError::Conflict(reason.into()));
             }
         }

@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_cases::posts::{THE_CHAIR, chairs_of, held_by_others, roles_in_post};
+use permanence_cases::posts::{chairs_of, held_by_others, roles_in_post};
 use permanence_cases::record::Case;
 use permanence_core::Code;
 use permanence_core::rulebook::Policy;
 use permanence_service::Caller;
+use permanence_service::access::chairs::{ChairPosts, THE_CHAIR, means_the_chair};
 use permanence_service::access::claims::Claim;
 use permanence_service::case_people::staff_in_role;
 use permanence_service::rights::Role;
@@ -87,7 +88,7 @@ pub(crate) fn holders<'a>(
         let fits = ways.iter().filter_map(|way| Some((fit(person, way, at)?, way.rank)));
         fits.min().map(|(fit, rank)| Holder { person, fit, rank })
     };
-    let named = match THE_CHAIR.contains(&post) && !at.chair.named.is_empty() {
+    let named = match means_the_chair(post) && !at.chair.named.is_empty() {
         true => at.chair.named.clone(),
         false => ways.iter().flat_map(|way| way.named.clone()).collect(),
     };
@@ -96,7 +97,7 @@ pub(crate) fn holders<'a>(
 
 fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
     let chairing = at.chair.post.as_ref().map(Code::as_str);
-    let is_chair = THE_CHAIR.contains(&post);
+    let is_chair = means_the_chair(post);
     let mut posts: Vec<&str> = match chairing {
         _ if !is_chair => vec![post],
         Some(own) => vec![own],
@@ -235,7 +236,7 @@ impl Candidate {
         panel: Option<&'a Code>,
     ) -> impl Iterator<Item = &'a str> {
         let counts = move |term: &&PanelMember| {
-            let is_chair = term.role.as_str().split('_').any(|word| word == "chair");
+            let is_chair = ChairPosts::is_general(term.role.as_str());
             term.includes(on) && !(is_chair && panel.is_some_and(|it| *it != term.panel))
         };
         let appointed = self.terms.iter().filter(|_| !self.is_system()).filter(counts);

@@ -10,6 +10,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
+use permanence_service::access::chairs::{ChairPosts, means_the_chair};
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
@@ -20,8 +21,6 @@ use super::record::OnBehalf;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
 use crate::panel_file::record::{PanelFile, Part};
-
-pub(crate) use permanence_cases::posts::THE_CHAIR;
 
 /// The posts of a caller on one day.
 #[derive(Debug, Clone)]
@@ -149,10 +148,14 @@ impl<'a> Posts<'a> {
     /// Whether the caller may undo or override the act of a post: as the head of service, or as its holder. For an item, the post of
     /// its chair is held only by the person who chairs it.
     pub(crate) fn may_overrule(&self, post: &str, case: Option<&Case>) -> bool {
-        let (chair, chairs) = (&self.chair, || chairs_of(self.policy, self.chair.panel.as_ref()));
-        let is_chair =
-            THE_CHAIR.contains(&post) || (chair.post.is_some() && chairs().any(|it| *it == *post));
-        let own: Vec<&Code> = chairs().filter(|it| self.is_own(it.as_str())).collect();
+        let chair = &self.chair;
+        let can_chair = || match &chair.panel {
+            Some(panel) => ChairPosts::of(self.policy).has(panel.as_str(), post),
+            None => ChairPosts::of(self.policy).has_for_any(post),
+        };
+        let is_chair = means_the_chair(post) || (chair.post.is_some() && can_chair());
+        let chairs = chairs_of(self.policy, chair.panel.as_ref());
+        let own: Vec<&Code> = chairs.filter(|it| self.is_own(it.as_str())).collect();
         self.is_head()
             || match &chair.post {
                 _ if !is_chair => self.holds(post, case),

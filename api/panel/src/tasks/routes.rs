@@ -14,6 +14,7 @@ use uuid::Uuid;
 use super::service;
 use super::service::Task;
 use super::views::TaskView;
+use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUpFilter, FollowUpKind, FollowUpStanding};
 use crate::follow_ups::routes::names;
@@ -73,7 +74,8 @@ pub struct ListTasks {
 /// Returns the open tasks within the caller's scope, earliest due date first: actions, letters, records, distributions and
 /// notices. Each names its child and the operation that completes it. The server adds a task for each record that waits for a
 /// next step, such as a booking that the panel did not reach, and clears it when that step is taken. Callers with `access.manage`
-/// also get the tasks about access to a case that is hidden from them, with only the case's reference.
+/// also get the tasks about access to a case that is hidden from them, with only the case's reference. The holder of a post
+/// also gets its tasks that are about no child and no sitting, such as a monthly report.
 ///
 /// For completed or cancelled tasks, send `status`. So that no work is listed twice, two kinds of task are left out unless you
 /// filter by `kind`, `code` or `status`: an open action that a listed letter completes, and the tasks on each child's minutes
@@ -119,9 +121,14 @@ async fn list_tasks(
     };
     let manager = who.if_permitted::<scope::AccessManage>().await?;
     let grants_access = manager.is_some();
+    let holder = match &owner {
+        _ if context.caller.scope.all || filter.is_of_one_child() => None,
+        Some(owner) => Some(owner.as_holder(&context)?),
+        None => Some(PostHolder::load(&context).await?),
+    };
     let (found, next) = service::list_of(
         &context,
-        owner.as_ref().filter(|_| query.mine),
+        (owner.as_ref().filter(|_| query.mine), holder),
         manager.map(|it| it.scope_of(Right::AccessManage)),
         &query.kind,
         filter,

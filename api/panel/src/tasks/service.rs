@@ -6,8 +6,6 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::Code;
-use permanence_core::contract::record::RecordKind;
-use permanence_core::rulebook::Recorded;
 use permanence_service::access::chairs::Chairing;
 use permanence_service::pages::{one_more, whole_page};
 use permanence_service::rights::Role;
@@ -16,18 +14,19 @@ use permanence_store::ALL_ROWS;
 use permanence_store::CaseScope;
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, FollowUpId};
-use serde_json::Value;
 
 use crate::due_work::catch_up_within;
+use crate::duties;
+use crate::follow_ups::of_council::PostHolder;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{
     ABOUT_ACCESS, FollowUp, FollowUpFilter, FollowUpKind, FollowUpStanding, TASKS,
 };
 use crate::follow_ups::siblings::once;
-use crate::follow_ups::stand_ins::{MinutesOf, minutes_once, reviews_once};
-use crate::follow_ups::store::{
-    follow_up_list, follow_up_list_of_decision, follow_up_list_of_kinds, follow_up_list_within,
+use crate::follow_ups::stand_ins::{
+    LetterActions, MinutesOf, letters_once, minutes_once, reviews_once,
 };
+use crate::follow_ups::store::{follow_up_list, follow_up_list_of_kinds, follow_up_list_within};
 
 /// Number of follow-ups read at a time, at least.
 const MIN_READ: u16 = 200;
@@ -65,11 +64,11 @@ pub async fn list_as_stored(
     selected(context, None, &Selection::new(None, &[], filter), after, limit).await
 }
 
-/// As [`list`]; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
+/// As [`list`], with the council's tasks of the `holder`; with an owner, only their tasks. `managed` are the cases to which the caller can give access. No kinds
 /// means all kinds, and no status means open.
 pub(super) async fn list_of(
     context: &CouncilContext,
-    owner: Option<&Owner<'_>>,
+    (owner, holder): (Option<&Owner<'_>>, Option<PostHolder>),
     managed: Option<CaseScope>,
     kinds: &[FollowUpKind],
     filter: FollowUpFilter,
@@ -77,8 +76,14 @@ pub(super) async fn list_of(
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
     let scopes = managed.iter().chain([&context.caller.scope]).cloned().collect();
+    let today = context.services.today();
+    let mut all = context.policy(today)?.rulebook.duties.iter();
+    if holder.as_ref().is_some_and(|me| all.any(|it| me.holds(&it.responsible))) {
+        Box::pin(duties::actions::settle(context, today)).await?;
+    }
     catch_up_within(context, &filter, scopes).await?;
-    selected(context, owner, &Selection::new(managed, kinds, filter), after, limit).await
+    let selection = Selection { holder, ..Selection::new(managed, kinds, filter) };
+    selected(context, owner, &selection, after, limit).await
 }
 
 /// An open task about the access to a case that is hidden from the caller, as their list has it.
@@ -130,6 +135,8 @@ struct Selection {
     managed: Option<(CaseScope, FollowUpFilter)>,
     /// Whether a task is left out if another stands for it.
     merges: bool,
+    /// The caller, if they get the council's tasks only by their posts.
+    holder: Option<PostHolder>,
 }
 
 impl Selection {
@@ -143,7 +150,7 @@ impl Selection {
         let kinds: Vec<_> = all.filter(|kind| kinds.is_empty() || kinds.contains(kind)).collect();
         let managed =
             managed.filter(|_| kinds.contains(&FollowUpKind::Action)).zip(giving_access(&filter));
-        Self { kinds, filter, managed, merges }
+        Self { kinds, filter, managed, merges, holder: None }
     }
 }
 
@@ -165,13 +172,12 @@ fn giving_access(filter: &FollowUpFilter) -> Option<FollowUpFilter> {
 /// The next follow-ups. Each piece of work is there once.
 async fn next_batch(
     context: &CouncilContext,
-    Selection { kinds, filter, managed, merges }: Selection,
+    Selection { kinds, filter, managed, merges, holder }: Selection,
     after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<Task>, Option<TaskCursor>), ServiceError> {
-    let entries = &context.policy(context.services.today())?.rulebook.recorded;
-    let twins: Vec<(Code, Value)> =
-        entries.iter().filter(|_| merges).flat_map(completed_by_letter).collect();
+    let policy = context.policy(context.services.today())?;
+    let letters = if merges { LetterActions::of(policy) } else { LetterActions::default() };
     let (work, chairing) =
         (context.work(), Chairing::of_request().filter(|_| !context.caller.scope.all));
     work.shown(async move |conn, caller, seal| {
@@ -180,11 +186,18 @@ async fn next_batch(
         let mut all = Vec::new();
         for kinds in filter.read_together(&kinds) {
             all.extend(follow_up_list_of_kinds(conn, council, scope, kinds, &filter, rows).await?);
-            if let Some(own) = &chairing {
+            // The council's tasks are actions, and notices about them.
+            let holder = holder.as_ref().filter(|_| {
+                kinds.iter().any(|it| matches!(it, FollowUpKind::Action | FollowUpKind::Notice))
+            });
+            if chairing.is_some() || holder.is_some() {
                 let later = (after.as_ref(), ALL_ROWS);
                 let without_case =
                     follow_up_list_within(conn, council, None, kinds, &filter, later).await?;
-                all.extend(without_case.into_iter().filter(|it| own.has(it.sitting_id)));
+                all.extend(without_case.into_iter().filter(|it| {
+                    chairing.as_ref().is_some_and(|own| own.has(it.sitting_id))
+                        || holder.is_some_and(|me| me.has(it))
+                }));
             }
         }
         if let Some((managed, filter)) = &managed {
@@ -201,24 +214,8 @@ async fn next_batch(
         let shown = if merges && !is_by_child { MinutesOf::Sitting } else { MinutesOf::Children };
         let all = minutes_once(conn, (caller, chairing.as_deref()), all, shown).await?;
         let all = if merges { reviews_once(conn, caller, all).await? } else { all };
-        let mut found = Vec::new();
-        for one in if filter.is_of_one_child() { all } else { once(conn, caller, all).await? } {
-            let twin = twins.iter().find(|(action, _)| *action == one.code).zip(one.decision_id);
-            let Some(((_, letter), id)) = twin else {
-                found.push(one);
-                continue;
-            };
-            let stands_for = |it: &FollowUp| {
-                (it.kind, it.status, it.due_key <= one.due_key)
-                    == (FollowUpKind::Letter, one.status, true)
-                    && (&it.responsible_role, it.assignee_id)
-                        == (&one.responsible_role, one.assignee_id)
-                    && *letter == it.code.as_str()
-            };
-            let is_listed =
-                follow_up_list_of_decision(conn, council, id).await?.iter().any(stands_for);
-            found.extend((!is_listed).then_some(one));
-        }
+        let all = if filter.is_of_one_child() { all } else { once(conn, caller, all).await? };
+        let found = letters_once(conn, caller, all, &letters).await?;
         let ids: Vec<CaseId> = found.iter().filter_map(|one| one.case_id).collect();
         let cases = case_list_by_ids(conn, council, &ids).await?;
         let cases: BTreeMap<CaseId, Case> = cases.into_iter().map(|case| (case.id, case)).collect();
@@ -229,10 +226,4 @@ async fn next_batch(
         Ok::<_, StoreError>((found.into_iter().map(task).collect::<Vec<_>>(), next))
     })
     .await
-}
-
-/// The actions that another follow-up completes, each with the code of that one. An open letter stands for such an action.
-fn completed_by_letter(entry: &Recorded) -> Vec<(Code, Value)> {
-    let code = entry.only.get("code").filter(|_| entry.from == RecordKind::FollowUp);
-    entry.completes.iter().filter_map(|action| Some((action.clone(), code?.clone()))).collect()
 }

@@ -10,18 +10,18 @@ use permanence_core::rulebook::Policy;
 use permanence_http::auth::Right;
 use permanence_http::{Operations, Reply};
 use permanence_service::CouncilContext;
-use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
 use permanence_store::ids::FollowUpId;
 use serde_json::Value;
 use uuid::Uuid;
 
 use super::service::Task;
+use super::titles::Titles;
 use super::views_schema::schema;
 use crate::decisions::ratification::steps_to_ratify;
 use crate::follow_ups::for_post::right_for_work;
 use crate::follow_ups::owner::Owner;
-use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpKind, FollowUpState};
+use crate::follow_ups::record::{CHECK_ACCESS, FollowUp, FollowUpState};
 use crate::follow_ups::stand_ins::without_minutes;
 use crate::follow_ups::views::FollowUpView;
 use crate::mail::CASE_HIDDEN;
@@ -65,9 +65,10 @@ pub struct TaskView {
     #[rule(len(1, 80))]
     #[schema(example = "completeTask")]
     pub next_operation: String,
-    /// What is to be done: the words of the person who set the task, or else the label of its code.
+    /// What is to be done: the words of the person who set the task, or else an instruction with the request, sitting or recipient
+    /// that it is about. It is for people to read, so let a program use `followUp.code`.
     #[rule(len(0, 4000))]
-    #[schema(example = "Send the decision letter")]
+    #[schema(example = "Write the minutes of 25 February")]
     pub title: String,
 }
 
@@ -91,8 +92,9 @@ impl TaskView {
             TaskOffers::with_owner(context, &follow_ups, |id| names.case(id), owner).await?;
         let (to_book, waiting) = steps_to_ratify(context, &follow_ups).await?;
         let to_draft = without_minutes(context, &follow_ups).await?;
+        let titles = Box::pin(Titles::load(context, &follow_ups)).await?;
         let view = |task: &Task| {
-            let mut view = Self::new(policy, task, today, &names, &offers);
+            let mut view = Self::new(policy, task, today, &names, &offers, &titles);
             if to_book.contains(&task.follow_up.id) {
                 // A ratification outlasts the time in care, and a closed case cannot be booked.
                 let is_closed =
@@ -137,6 +139,7 @@ impl TaskView {
         today: NaiveDate,
         names: &Names,
         offers: &TaskOffers,
+        titles: &Titles<'_>,
     ) -> Self {
         let case = case.as_ref();
         let ratifies = || (follow_up.code == *RATIFY).then(|| "recordDecision".to_owned());
@@ -151,7 +154,7 @@ impl TaskView {
         Self {
             id: view.id,
             etag: view.etag.clone(),
-            title: title(policy, follow_up),
+            title: titles.of(follow_up),
             follow_up: view,
             operation: step.clone().unwrap_or_else(|| completed_by(follow_up.kind).to_owned()),
             next_operation: step.or(books).unwrap_or_else(|| COMPLETE.to_owned()),
@@ -163,20 +166,5 @@ impl TaskView {
                 .ok()
                 .filter(|_| follow_up.status == FollowUpState::Open),
         }
-    }
-}
-
-fn title(policy: &Policy, task: &FollowUp) -> String {
-    let (details, own) = (task.details(), label(policy, task.code.as_str()));
-    // The description of a task that the server keeps is a longer instruction, which can name operations.
-    let description = details.description.flatten().filter(|_| details.occasion_on.is_none());
-    match (description, details.code, task.kind) {
-        (_, Some(about), FollowUpKind::Notice) => {
-            format!("{own}: {}", label(policy, about.as_str()))
-        }
-        (Some(words), ..) => words,
-        (.., FollowUpKind::Record) => format!("Record: {own}"),
-        (.., FollowUpKind::Letter | FollowUpKind::Distribution) => format!("Send: {own}"),
-        _ => own,
     }
 }

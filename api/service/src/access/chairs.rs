@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
+use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{CaseId, SittingId};
@@ -18,7 +19,16 @@ tokio::task_local! {
     static OF_REQUEST: RefCell<Option<Arc<Chairing>>>;
 }
 
-/// The posts that can chair each panel.
+/// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
+pub const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
+
+/// Whether a task, a rule or a decision with this code is that of the person in the chair, whatever their post.
+#[must_use]
+pub fn means_the_chair(code: &str) -> bool {
+    THE_CHAIR.contains(&code)
+}
+
+/// The posts that can chair each panel. Every check of whether a post is a chair asks here.
 #[derive(Debug, Clone, Default)]
 pub struct ChairPosts(BTreeMap<String, BTreeSet<String>>);
 
@@ -34,11 +44,22 @@ impl ChairPosts {
         Self(panels.collect())
     }
 
-    /// Also for a general post such as `panel_chair` or `vice_chair`.
+    /// Whether a post can chair a panel.
     #[must_use]
     pub fn has(&self, panel: &str, post: &str) -> bool {
-        post.split('_').any(|word| word == "chair")
-            || self.0.get(panel).is_some_and(|posts| posts.contains(post))
+        Self::is_general(post) || self.0.get(panel).is_some_and(|posts| posts.contains(post))
+    }
+
+    /// Whether a post can chair some panel.
+    #[must_use]
+    pub fn has_for_any(&self, post: &str) -> bool {
+        Self::is_general(post) || self.0.values().any(|posts| posts.contains(post))
+    }
+
+    /// Whether a post exists only to chair, such as `vice_chair`. An appointment to it counts only on its own panel.
+    #[must_use]
+    pub fn is_general(post: &str) -> bool {
+        post.rsplit('_').next() == Some("chair")
     }
 }
 
@@ -187,4 +208,17 @@ impl Chairing {
 pub fn not_in_the_chair(pointer: &str) -> ServiceError {
     let message = "You can change only the panels that you are appointed to chair, and the sittings that you chaired. Ask the panel administrator to appoint you, or to put you on the attendance list.";
     ServiceError::invalid(pointer, "post_not_held", message)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_post_is_a_chair_by_its_last_word_or_by_the_rulebook() {
+        let posts = ChairPosts([("fostering".to_owned(), ["manager".to_owned()].into())].into());
+        assert!(posts.has("adoption", "vice_chair") && posts.has("adoption", "chair"));
+        assert!(posts.has("fostering", "manager") && posts.has_for_any("manager"));
+        assert!(!posts.has("adoption", "manager") && !posts.has_for_any("chair_support"));
+    }
 }

@@ -66,6 +66,13 @@ rights! {
 }
 
 impl Right {
+    /// The refusal of a caller who lacks it.
+    #[must_use]
+    pub fn refusal(self) -> String {
+        let about = self.about().split(';').next().unwrap_or_default();
+        format!("None of your roles has the permission {}, which lets you {about}.", self.as_str())
+    }
+
     /// Whether it gives access to the records of single children, so that restricted cases are hidden from it.
     pub fn is_about_children(self) -> bool {
         !matches!(

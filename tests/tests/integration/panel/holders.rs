@@ -106,3 +106,49 @@ async fn the_minutes_name_the_deputy_who_chaired_and_the_deputy_approves_them() 
     assert!(approves(deputy(&day)).await);
     assert!(!approves(day.by(Role::PanelChair)).await, "another chair has the deputy's task");
 }
+
+#[tokio::test]
+async fn a_member_gets_and_completes_the_duties_of_their_post_and_no_case() {
+    const DUTIES: &str = "/tasks?mine=true&code=check_weekly_admissions";
+    let database = TestDatabase::sqlite();
+    let before = Day::at(&database, "dudley", "2026-03-04T09:30:00Z").await;
+    let child = case(&before, "CH-1").await;
+    let clerk = before.by(Role::PanelAdministrator);
+    for (user, post) in [("kit", "permanency_coordinator"), ("lee", "court_progression_manager")] {
+        clerk.person(user, "Kit Invented").create().await;
+        let term = json!({ "role": post, "name": "Kit Invented", "personRef": user });
+        clerk.post("/members", term).created().await;
+    }
+    let of_child = json!({ "caseId": child, "description": "Ring.", "responsibleRole": "permanency_coordinator" });
+    let of_child = clerk.post("/actions", of_child).created().await;
+    drop(before);
+
+    let day = Day::at(&database, "dudley", "2026-03-06T09:30:00Z").await;
+    let [kit, lee] =
+        ["kit", "lee"].map(|it| day.app.user("dudley", it, Role::PanelMember, &[]).any_version());
+    let own = kit.get("/tasks?mine=true").items().await;
+    let [task] = &own[..] else { panic!("{own:#?}") };
+    assert_eq!(task["followUp"]["code"], "check_weekly_admissions");
+    assert_eq!(task["followUp"]["operations"], json!(["completeTask"]));
+    assert_eq!(kit.get("/tasks").items().await, own);
+    let with_clerk = day.get(Role::PanelAdministrator, DUTIES).items().await;
+    assert_eq!(with_clerk.len(), 1, "no one knows yet that Kit can sign in");
+    kit.get(&format!("/tasks/{}", id(&of_child))).await.expect(404);
+    kit.get(&format!("/cases/{child}")).await.expect(404);
+
+    let path = format!("/tasks/{}", id(task));
+    let completion = format!("/follow-ups/{}/completion", id(task));
+    assert!(lee.get("/tasks").items().await.is_empty());
+    lee.get(&path).await.expect(404);
+    lee.post(&completion, json!({})).await.expect(404);
+    assert_eq!(kit.get(&path).ok().await["title"], task["title"]);
+    let done = kit.post(&completion, json!({})).ok().await;
+    assert_eq!(done["status"], "completed_on_time");
+    assert_eq!(done["onBehalf"], json!([]));
+    drop(day);
+
+    let day = Day::at(&database, "dudley", "2026-03-12T09:30:00Z").await;
+    let next = day.app.user("dudley", "kit", Role::PanelMember, &[]).get(DUTIES).items().await;
+    assert!(next.len() == 1 && next[0]["id"] != task["id"], "{next:#?}");
+    assert!(day.get(Role::PanelAdministrator, DUTIES).items().await.is_empty());
+}

@@ -26,6 +26,7 @@ mod next_steps;
 mod notices;
 mod papers;
 mod people;
+mod plain_requests;
 mod printed_names;
 mod races;
 mod random_calls;

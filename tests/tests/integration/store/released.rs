@@ -121,6 +121,7 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
         // Form libraries could not read this keyword. A sitting now gives the reason of the operation itself.
         _ if at.ends_with("/schema/$schema")
             || (then == "The sitting is held." && now.is_string()) => {}
+        _ if is_reworded(then, now, at) => {}
         // A decided booking now takes papers.
         (Value::Array(then), Value::Array(now)) if at.ends_with("/notOffered") => {
             let others = |all: &[Value]| {
@@ -157,6 +158,17 @@ fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
         _ if then == now => {}
         _ => found.push(format!("{at}: {then} is now {now}")),
     }
+}
+
+/// Whether it is a text for people that is worded differently now, or the form of an action, which needs no code any more.
+fn is_reworded(then: &Value, now: &Value, at: &str) -> bool {
+    let (Some(then), Some(now)) = (then.as_str(), now.as_str()) else { return false };
+    let ratify = "Bring the urgent decision to the panel for ratification";
+    (at.starts_with("/tasks") && at.ends_with("/title") && !now.is_empty())
+        || (then == "The booking is no longer on its sitting." && now.starts_with("The booking is"))
+        || then.replace("Ratify urgent decision", ratify) == now
+        || (at.ends_with("/properties/actions/items/required/0") && now == "description")
+        || at.ends_with("/properties/actions/items/properties/action/description")
 }
 
 /// A history without what its undone merge had of the other child.

@@ -5,7 +5,6 @@ use permanence_cases::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::facts::stated::Stated;
 use permanence_cases::merged::entered_at;
-use permanence_cases::posts::THE_CHAIR;
 use permanence_core::care::Timeline;
 use permanence_core::contract::Papers;
 use permanence_core::contract::fact;
@@ -17,6 +16,7 @@ use permanence_core::rulebook::{Creates, Policy, Rule, Step};
 use permanence_core::tasks::Returns;
 use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
 use permanence_core::{Capability, Code, Effect};
+use permanence_service::access::chairs::means_the_chair;
 use permanence_service::case_people::is_same_post;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::fact_sheet::local_day;
@@ -285,5 +285,5 @@ fn decider(
         .day(fact::DECIDED_ON, Some(on));
     let question = context.council.ask(on, sheet.into_facts()).question;
     let granting = allowed(context.policy(on)?, &question).into_iter().filter(|it| it.favourable);
-    Ok(granting.flat_map(|it| it.decided_by).next().filter(|it| !THE_CHAIR.contains(&it.as_str())))
+    Ok(granting.flat_map(|it| it.decided_by).next().filter(|it| !means_the_chair(it.as_str())))
 }

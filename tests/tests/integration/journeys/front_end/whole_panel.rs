@@ -109,8 +109,10 @@ async fn a_task_has_a_title_and_an_address_of_its_own() {
     desk.decide(&booking, &outcome, &decision).await;
     let tasks = desk.all("/tasks").await;
     let with = |code: &str| tasks.iter().find(|it| it["followUp"]["code"] == code).expect("a task");
-    assert_eq!(with("visit_child")["title"], "Visit the child and explain the decision");
-    assert_eq!(with("decision_letter")["title"], "Send: Decision letter");
+    let about = "(permanent fostering match, panel of 7 April)";
+    let visit = format!("Visit the child and explain the decision {about}");
+    assert_eq!(with("visit_child")["title"], visit);
+    assert_eq!(with("decision_letter")["title"], format!("Send the decision letter {about}"));
     assert_eq!(with("call_school")["title"], "Ring the school.");
     for listed in &tasks {
         let mut own = desk.get(SocialWorker, &format!("/tasks/{}", id(listed))).await;

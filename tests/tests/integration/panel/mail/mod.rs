@@ -2,7 +2,9 @@
 
 mod month;
 mod people;
+mod posts;
 mod relay;
+mod undated;
 
 use std::sync::atomic::{AtomicI64, Ordering};
 
@@ -12,6 +14,7 @@ use permanence_api::clock::Clock;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::support::plain_words::code_in;
 use crate::support::smtp::{MailServer, Received};
 use crate::support::{Client, TestApp, councils};
 
@@ -50,7 +53,11 @@ impl Office {
     }
 
     fn on(&self, day: u32) {
-        let now = DateTime::parse_from_rfc3339(&format!("2026-03-{day:02}T08:00:00Z")).unwrap();
+        self.on_date(&format!("2026-03-{day:02}"));
+    }
+
+    fn on_date(&self, date: &str) {
+        let now = DateTime::parse_from_rfc3339(&format!("{date}T08:00:00Z")).unwrap();
         self.time.store(now.timestamp(), Ordering::SeqCst);
     }
 
@@ -144,6 +151,7 @@ impl Office {
         for message in &new {
             let all = format!("{} {} {:?}", message.subject, message.body, message.calendar);
             assert!(["Wren", "Finch", "CH-"].iter().all(|word| !all.contains(word)), "{all}");
+            assert_eq!(code_in(&format!("{} {}", message.subject, message.body)), None, "{all}");
         }
         new
     }

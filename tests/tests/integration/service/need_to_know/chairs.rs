@@ -152,7 +152,7 @@ on_both_databases!(
         let clerk = day.app.client("somerset", Role::PanelAdministrator);
         clerk.sitting("2026-03-26").create().await;
         assert!(
-            tasks(&clerk, "appoint_chair").await[0].to_string().contains("such as `panel_chair`")
+            tasks(&clerk, "appoint_chair").await[0].to_string().contains("such as panel chair")
         );
         clerk
             .post(

@@ -21,7 +21,7 @@ fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<Wanted> {
 
 fn task(file: &ChildFile<'_>, person: &CasePerson, moved_on: NaiveDate) -> Option<Wanted> {
     let text = format!(
-        "The {} lost access to this case when the child moved on {}, but is still among its people. If they work with the new carers, set their `fromOn` to that day. If not, complete this task.",
+        "The {} lost access to this case when the child moved on {}, but is still among its people. If they work with the new carers, set their first day on the case to that day. If not, complete this task.",
         label(file.policy, person.role.as_str()).to_lowercase(),
         long_date(moved_on)
     );

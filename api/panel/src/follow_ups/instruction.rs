@@ -1,0 +1,96 @@
+//! What a task asks for, in the words of the server or the rulebook. These name no child, so mail can use them too.
+
+use permanence_core::contract::code::{MINUTES, REMOVED_FROM_LIST};
+use permanence_core::rulebook::Policy;
+use permanence_core::tasks::duties::PERIOD_FROM;
+use permanence_service::codes::label;
+
+use super::minutes_steps::revision_of;
+use super::record::{FollowUp, FollowUpKind};
+
+/// A name that begins with one of these words is already an instruction.
+const VERBS: [&str; 22] = [
+    "add",
+    "circulate",
+    "complete",
+    "copy",
+    "distribute",
+    "email",
+    "enter",
+    "file",
+    "give",
+    "inform",
+    "issue",
+    "log",
+    "notify",
+    "prepare",
+    "put",
+    "record",
+    "send",
+    "share",
+    "tell",
+    "update",
+    "upload",
+    "write",
+];
+
+/// These codes also name a status, a paper or an assessment, so their label cannot be an instruction.
+const OF_SHARED_CODES: [(&str, &str); 6] = [
+    (REMOVED_FROM_LIST, "Say that the case is off the agenda, because its papers are late"),
+    ("connected_carer_viability", "Assess whether a relative or friend could care for the child"),
+    ("family_group_conference_referral", "Refer the family for a family group conference"),
+    ("parenting_assessment", "Complete the parenting assessment"),
+    ("risk_assessment", "Complete the risk assessment"),
+    ("sibling_assessment", "Complete the sibling assessment"),
+];
+
+/// The instruction, without a full stop, such as "Send the decision letter".
+pub(crate) fn instruction(policy: &Policy, task: &FollowUp) -> String {
+    if let Some(text) = of_duty(task) {
+        return text.trim_end_matches('.').to_owned();
+    }
+    let shared = OF_SHARED_CODES.iter().find(|(code, _)| task.code == **code);
+    if let Some((_, text)) = shared.filter(|_| !has_label(policy, task)) {
+        return (*text).to_owned();
+    }
+    let verb = match task.kind {
+        FollowUpKind::Action | FollowUpKind::Notice => return label(policy, task.code.as_str()),
+        FollowUpKind::Record => "Write",
+        FollowUpKind::Letter | FollowUpKind::Distribution => "Send",
+    };
+    // Writing and sending the minutes have one code, and so one label.
+    if task.code == *MINUTES {
+        let which = if revision_of(task) > 1 { "corrected minutes" } else { "minutes" };
+        return format!("{verb} the {which}");
+    }
+    let name = label(policy, task.code.as_str());
+    let first = name.split(' ').next().unwrap_or_default().to_lowercase();
+    // The label of a letter is the heading of its page.
+    let is_labelled = task.kind != FollowUpKind::Letter && has_label(policy, task);
+    match first.as_str() {
+        word if is_labelled || VERBS.contains(&word) => name,
+        "the" | "a" => format!("{verb} {}", in_sentence(&name)),
+        _ => format!("{verb} the {}", in_sentence(&name)),
+    }
+}
+
+/// A label as a sentence has it after its first word. An abbreviation and a proper name keep their capitals.
+pub(crate) fn in_sentence(label: &str) -> String {
+    let is_name = label.split(' ').take(2).flat_map(str::chars).skip(1).any(char::is_uppercase);
+    let mut letters = label.chars();
+    match letters.next().filter(|_| !is_name) {
+        Some(first) => first.to_lowercase().chain(letters).collect(),
+        None => label.to_owned(),
+    }
+}
+
+/// The next step that the rulebook gives a repeating duty.
+fn of_duty(task: &FollowUp) -> Option<String> {
+    task.details.get(PERIOD_FROM).filter(|_| task.case_id.is_none())?;
+    task.details().description.flatten()
+}
+
+fn has_label(policy: &Policy, task: &FollowUp) -> bool {
+    let actions = policy.dictionary().vocabulary().lists().get("actions");
+    actions.and_then(|it| it.codes.get(&task.code)).is_some_and(|it| !it.label.is_empty())
+}

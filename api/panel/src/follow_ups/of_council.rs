@@ -1,0 +1,60 @@
+//! The tasks that are about no child and no sitting, such as a monthly report. No scope covers them, so they follow the post.
+
+use std::collections::BTreeSet;
+
+use permanence_core::Code;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::PersonId;
+
+use super::owner::posts_of;
+use super::record::{CHECK_RESTORED, FollowUp};
+use crate::panel_file::record::{PanelFile, Part};
+use crate::posts::chair::Chair;
+use crate::posts::holders::{Candidate, Setting};
+
+/// The caller's record and posts, by which they get such tasks.
+#[derive(Debug, Clone)]
+pub(crate) struct PostHolder {
+    person: Option<PersonId>,
+    posts: BTreeSet<String>,
+}
+
+impl PostHolder {
+    pub(crate) async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
+        let file = PanelFile::default().fetch(context, Part::of_caller(&context.caller)).await?;
+        Self::new(context, Candidate::calling(&file, &context.caller))
+    }
+
+    pub(super) fn new(context: &CouncilContext, mut me: Candidate) -> Result<Self, ServiceError> {
+        // What this role of a token covers is the business of a chair.
+        me.roles.remove(PANEL_CHAIR);
+        let on = context.services.today();
+        let chair = Chair::general();
+        let at =
+            Setting { policy: context.policy(on)?, on, case: None, claims: &[], chair: &chair };
+        Ok(Self { person: me.record.as_ref().map(|it| it.id), posts: me.posts(at) })
+    }
+
+    pub(crate) fn holds(&self, post: &Code) -> bool {
+        self.posts.contains(post.as_str())
+    }
+
+    /// Whether it is such a task, and is assigned to the caller, or is unassigned and for one of their posts.
+    pub(crate) fn has(&self, task: &FollowUp) -> bool {
+        is_of_council(task)
+            && match task.assignee_id {
+                Some(id) => self.person == Some(id),
+                None => posts_of(task).any(|it| self.holds(&it)),
+            }
+    }
+}
+
+/// The task about restored protections has the ids of restricted cases, so it is not one of these.
+pub(crate) fn is_of_council(task: &FollowUp) -> bool {
+    let is_about = |code: &Code| *code == *CHECK_RESTORED;
+    task.case_id.is_none()
+        && task.sitting_id.is_none()
+        && !is_about(&task.code)
+        && !task.details().code.as_ref().is_some_and(is_about)
+}
