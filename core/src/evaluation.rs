@@ -252,7 +252,7 @@ pub struct Finding {
     /// The day the clock ran out: the first day on which the finding holds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ran_out_on: Option<NaiveDate>,
-    /// Who is to act.
+    /// The role that the rule names. For a stored child, `step.responsibleRole` in `listExceptions` is the role that can act.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, max_length = 80, example = "team_manager"))]
     pub responsible_role: Option<Code>,
@@ -273,7 +273,8 @@ pub struct Finding {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, max_length = 80, example = "permanence_plan"))]
     pub matter: Option<Code>,
-    /// What to do about it, in one sentence.
+    /// What to do about it. In `listExceptions` and `getCaseOverview` it is `step.text`, which follows the work that is under way.
+    /// Elsewhere it is the rule's own sentence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(
         feature = "openapi",

@@ -90,7 +90,8 @@ fn add_names(lists: &mut BTreeMap<String, Labels>, policy: &Policy) {
     for rule in &policy.rulebook.rules {
         rule.facts(&mut read);
         results.extend(rule.returns());
-        results.extend(rule.states.keys().chain(rule.otherwise.keys()).cloned());
+        let fixed = rule.fixed_results().map(|(name, _)| name);
+        results.extend(fixed.chain(rule.otherwise.keys()).cloned());
     }
     let facts = dictionary.iter().map(|(name, _)| (FACTS, name, read.contains(name)));
     for (list, name, used) in facts.chain(results.iter().map(|name| (RESULTS, name, true))) {

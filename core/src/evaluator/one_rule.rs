@@ -68,7 +68,7 @@ pub(super) fn answer(
         }
         None => work(context, rule, &mut answer),
     }
-    for (name, value) in &rule.states {
+    for (name, value) in rule.fixed_results() {
         answer.set(name, value.clone());
     }
     for unmet in &rule.unmet {

@@ -16,6 +16,7 @@ mod panel;
 mod policy;
 mod reads;
 mod recorded;
+mod recorded_in;
 mod records;
 mod released;
 mod unheard;
@@ -41,6 +42,8 @@ pub use panel::{Panel, PapersDue, Session};
 pub(crate) use policy::OLDER_NAMES_OF_DUE_ON;
 pub use policy::{CouncilPolicy, Policy};
 pub use recorded::{Hearings, Recorded, Take, current_facts};
+#[doc(hidden)]
+pub use recorded_in::RecordedIn;
 pub use records::{About, Form, Held, Part, Post, Recommends, Report, Tracker, TrackerSection};
 pub use released::recorded_facts;
 pub use unmet::Unmet;
@@ -286,7 +289,8 @@ pub struct Rule {
     /// Condition that makes a raised flag certain although such a fact is missing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub certain_when: Option<Condition>,
-    /// Fixed results, returned whenever the rule applies.
+    /// Fixed results, returned whenever the rule applies. The entry `recorded_in` is not a result: it says where staff record the
+    /// next step, such as `{ form: care_plan }`.
     #[serde(default)]
     pub states: BTreeMap<FactName, Value>,
     /// Results that repeat a fact, usually a derived one, whenever the rule applies, such as

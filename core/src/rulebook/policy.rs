@@ -311,7 +311,8 @@ impl Policy {
     pub fn returns_of(&self, clause: &ClauseId) -> Vec<FactName> {
         let mut names = Vec::new();
         for rule in self.rules_of(clause) {
-            add_new(&mut names, rule.returns().into_iter().chain(rule.states.keys().cloned()));
+            let fixed = rule.fixed_results().map(|(name, _)| name.clone());
+            add_new(&mut names, rule.returns().into_iter().chain(fixed));
         }
         let is_due = |name: &FactName| OLDER_NAMES_OF_DUE_ON.contains(&name.as_str());
         if names.iter().any(is_due) {

@@ -242,8 +242,6 @@ fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course
     let message = match finding.code.as_str() {
         "long_without_permanent_home" => &whole_wait(finding, progress, wait),
         "placement_order_without_plan" if child.is_plan_contested() => {
-            let step = "Apply to revoke the placement order and record that adoption was given up, or correct the plan.";
-            finding.next_step = Some(step.to_owned());
             "The records disagree: the plan is not adoption, but a placement order, made {legal_status_since} ago, is in force."
         }
         "long_wait_for_adopters" if child.facts.is_absent(fact::MATCHED_ON) => {
@@ -254,8 +252,7 @@ fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course
         }
         "long_wait_after_match" if !child.is_for_adoption() => {
             finding.matter = Code::new("long_term_match").ok();
-            finding.next_step =
-                Some("Record the placement as long-term, or that the match has ended.".to_owned());
+            finding.next_step = Some("Make the placement long-term, or end the match.".to_owned());
             "Matched with long-term carers {stage_since} ago, but the placement is not recorded as long-term."
         }
         "long_wait_for_family"
@@ -284,7 +281,7 @@ fn whole_wait(finding: &mut Finding, progress: &Progress, wait: &Wait) -> String
     );
     let (step, role, message) = match (progress.unreviewed_loss_on, wait.home_counts_from) {
         (Some(on), _) => (
-            "Hold a statutory review of the plan, and record it.".to_owned(),
+            "Hold a statutory review of the plan.".to_owned(),
             "social_worker",
             format!("Lost a permanent home on {}.", long_date(on)),
         ),

@@ -133,11 +133,11 @@ impl Stage {
     const fn next_step(self) -> (&'static str, &'static str) {
         const WORKER: &str = "social_worker";
         match self {
-            Self::NoPlan => ("Agree the plan for permanence by the second review.", WORKER),
-            Self::PlanNotKnown => ("Record the plan for permanence.", WORKER),
+            Self::NoPlan => ("Agree the plan for permanence.", WORKER),
+            Self::PlanNotKnown => ("Find out the plan for permanence.", WORKER),
             Self::WaitingForCourt => ("Keep to the timetable for the court.", "team_manager"),
             Self::LookingForFamily => ("Find and match a permanent home.", WORKER),
-            Self::Matched => ("Begin the permanent placement, and record it.", WORKER),
+            Self::Matched => ("Begin the permanent placement.", WORKER),
             Self::WaitingForOrder => ("Agree when the carers apply for the order.", WORKER),
             Self::GoingHome => ("Agree the steps and the day for the end of care.", WORKER),
             Self::PreparingForIndependence => ("Keep the pathway plan up to date.", WORKER),

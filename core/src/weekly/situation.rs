@@ -67,7 +67,7 @@ impl Situation {
                 "time_in_care",
                 IN_CARE,
                 "The records do not show whether the child is in care, so time limits cannot be checked.",
-                "Record or import the child's current episode of care.",
+                "If the child is not in care, answer no under \"Looked after\" on the case. Otherwise record the current episode of care.",
             ),
             Some(true) if self.date_of_birth.is_none() => self.gap(
                 "date_of_birth",

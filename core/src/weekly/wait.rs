@@ -51,7 +51,8 @@ pub struct Wait {
     /// `due_on`, or the earlier day on which a finished step of this wait passed its own limit. After the loss of a home, the day before it.
     pub(super) late_after: Option<NaiveDate>,
     /// The day from which a new home counts, for a child who is past the limit and has lost one before.
-    pub(super) home_counts_from: Option<NaiveDate>,
+    #[doc(hidden)]
+    pub home_counts_from: Option<NaiveDate>,
 }
 
 impl Wait {

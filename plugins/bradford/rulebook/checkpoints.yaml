@@ -82,7 +82,7 @@ clauses:
     message: An assessment was unfinished at the second review, or a new option has come up since.
     matter: further_review
     next_step: Call a further review once the outcome is known, so that it can ratify the plan.
-    long: {if_unknown: ignore, step: once}
+    long: {if_unknown: ignore, step: once, states: {recorded_in: {care_event: review}}}
   - id: BRA-CHECKPOINT-05
     at: App. 1 s4b
     topic: checkpoint
@@ -263,7 +263,8 @@ rules:
         - {fact: legal_status, is: remand}
     message: The child had no permanence plan at the second statutory review.
     matter: permanence_plan
-    next_step: Agree a permanence plan and record it.
+    next_step: Agree a permanence plan.
+    states: {recorded_in: {care_event: permanence_plan}}
     rule:
       lookup:
         rows:
@@ -336,7 +337,8 @@ rules:
     drift_ends_when: *no_plan_is_awaited
     message: The child had no permanence plan at the second statutory review.
     matter: permanence_plan
-    next_step: Agree a permanence plan and record it.
+    next_step: Agree a permanence plan.
+    states: {recorded_in: {care_event: permanence_plan}}
     rule:
       must_be_recorded:
         requires: {fact: permanence_plan_on, on_or_before: review_on}
@@ -367,7 +369,8 @@ rules:
     drift_ends_when: *no_plan_is_awaited
     message: The child had no permanence plan at the second statutory review.
     matter: permanence_plan
-    next_step: Agree a permanence plan and record it.
+    next_step: Agree a permanence plan.
+    states: {recorded_in: {care_event: permanence_plan}}
     rule:
       coded:
         name: plan_at_review
@@ -390,7 +393,8 @@ rules:
     responsible: social_worker
     message: The child has been in care for over {time_to_plan} and has no permanence plan.
     matter: permanence_plan
-    next_step: Agree a permanence plan and record it.
+    next_step: Agree a permanence plan.
+    states: {recorded_in: {care_event: permanence_plan}}
     rule:
       threshold:
         anchor: became_looked_after_on
@@ -514,6 +518,7 @@ rules:
     message: A permanent placement broke down, and no disruption meeting has been held.
     matter: disruption_meeting
     next_step: Hold a disruption meeting.
+    states: {recorded_in: {fact: disruption_meeting_on}}
     rule:
       must_be_recorded:
         requires:
@@ -571,7 +576,7 @@ rules:
     step: once
     message: No permanence planning meeting was held within {first_meeting_limit} of the decision on the threshold for the PLO.
     matter: planning_meeting
-    next_step: Hold the first permanence planning meeting and record it.
+    next_step: Hold the first permanence planning meeting.
     when: {all: [*child, *may_start_the_clock]}
     rule:
       due_date:
@@ -633,7 +638,8 @@ rules:
     step: once
     message: The child has been in residential care for over {time_in_residential_care}, and permanence there has not been discussed.
     matter: residential_permanence
-    next_step: Discuss whether the placement should be permanent. The day goes in the fact `permanenceDiscussion`.
+    next_step: Discuss whether the placement should be permanent, and note the day.
+    states: {recorded_in: {fact: permanence_discussion}}
     when:
       all:
         - &in_residential_care
@@ -648,12 +654,14 @@ rules:
 
   - <<: *residential_step
     message: The child has been in residential care for over {time_in_residential_care}, and the Challenge Panel has not reviewed it.
-    next_step: Take the placement to the Challenge Panel. The day goes in the fact `challengePanelReview`.
+    next_step: Take the placement to the Challenge Panel, and note the day.
+    states: {recorded_in: {fact: challenge_panel_review}}
     when: {all: [*in_residential_care, *discussed, {not: &challenged {fact: residential_is_challenged, is: true}}]}
 
   - <<: *residential_step
     message: The Challenge Panel has reviewed the residential placement, and the Permanence Panel has not.
-    next_step: Book the placement on the Permanence Panel, or set the fact `permanencePanelAppropriate` to false.
+    next_step: Book the placement on the Permanence Panel, or answer no under "Permanence panel appropriate" on the case.
+    states: {recorded_in: {fact: permanence_panel_appropriate}}
     book_as: [residential_match]
     when: {all: [*in_residential_care, *discussed, *challenged, {not: {fact: permanence_panel_appropriate, is: false}}]}
 
@@ -666,6 +674,7 @@ rules:
     message: A permanent placement broke down, and no disruption meeting has been held.
     matter: disruption_meeting
     next_step: Hold a disruption meeting.
+    states: {recorded_in: {fact: disruption_meeting_on}}
     when: {all: [*child, *tracked, {fact: permanent_placement_broke_on, known: true}, {not: {fact: disrupted_on, on_or_after: permanent_placement_broke_on}}]}
     rule:
       must_be_recorded:

@@ -80,8 +80,8 @@ clauses:
     responsible: social_worker
     message: The child lives with carers who may adopt, and the fostering agency's decision maker has not endorsed it.
     matter: early_permanence
-    next_step: Ask the fostering agency's decision maker to endorse the placement, and record the decision.
-    long: {if_unknown: ignore, step: once}
+    next_step: Ask the fostering agency's decision maker to endorse the placement.
+    long: {if_unknown: ignore, step: once, states: {recorded_in: {decision: early_permanence_consideration}}}
   - id: BRA-DECISION-06
     at: '6.3.9'
     topic: decision
@@ -240,7 +240,8 @@ rules:
     when: *approved_for_one_child
     responsible: fostering_agency_decision_maker
     matter: temporary_approval
-    next_step: Record the approval again when the carers and the arrangement have been assessed.
+    next_step: Give the approval again when the carers and the arrangement have been assessed.
+    states: {recorded_in: {decision: early_permanence_consideration}}
     rule:
       checklist:
         given: [temporary_approval_requirements]
@@ -272,6 +273,7 @@ rules:
     message: A plan changes or a decision of the panel is not followed, and a required step is missing.
     matter: departure_from_decision
     next_step: Talk to the Head of Service who chaired, inform the panel administrator, and record both and any exceptional reason.
+    states: {recorded_in: {form: departure_from_decision}}
     when: {all: [*child, {fact: open_departure_on, known: true}]}
     rule:
       threshold: {anchor: open_departure_on, limit: 0 calendar_days, comparison: at_least, flag: variation_incomplete}

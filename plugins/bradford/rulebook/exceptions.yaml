@@ -252,8 +252,7 @@ rules:
     responsible: social_worker
     message: The child has lived with adopters for over {time_to_apply}, and no adoption application has been lodged.
     matter: adoption_application
-    next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record the fact
-      `adoptionApplicationLodgedOn`.
+    next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record "Adoption application lodged on" on the case.
     book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]
@@ -275,7 +274,7 @@ rules:
         comparison: more_than
         flag: adoptive_placement_over_26_weeks
         returns: {due: due, due_from: due_from}
-    states: {code: adoptive_placement_over_26_weeks}
+    states: {code: adoptive_placement_over_26_weeks, recorded_in: {fact: adoption_application_lodged_on}}
     otherwise: {code: adoptive_placement_over_26_weeks}
 
   - clauses: [BRA-EXCEPTION-05]
@@ -283,8 +282,7 @@ rules:
     severity: escalated
     message: The child has lived with adopters for over {time_to_apply_escalated}, and no adoption application has been lodged.
     matter: adoption_application
-    next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record the fact
-      `adoptionApplicationLodgedOn`.
+    next_step: Write an exception report for the panel on the adoption application. If it has been lodged, record "Adoption application lodged on" on the case.
     book_as: [exception_report]
     concerns: {fact: placement_type, absent: false}
     settled_by: [placement_type, adoption_application_lodged_on]
@@ -302,7 +300,7 @@ rules:
         comparison: more_than
         flag: tor_adoptive_placement_over_40_weeks
         returns: {due: due, due_from: due_from}
-    states: {code: tor_adoptive_placement_over_40_weeks}
+    states: {code: tor_adoptive_placement_over_40_weeks, recorded_in: {fact: adoption_application_lodged_on}}
     otherwise: {code: tor_adoptive_placement_over_40_weeks}
 
   - clauses: [BRA-EXCEPTION-06]

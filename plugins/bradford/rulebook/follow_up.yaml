@@ -289,7 +289,8 @@ rules:
     responsible: team_manager
     message: A decision of the panel was not carried out by the day on the tracking sheet.
     matter: panel_decision
-    next_step: Carry the decision out, and enter the day on the tracking sheet.
+    next_step: Carry the decision out, and note the day.
+    states: {recorded_in: {tracker_entry: panel_decision_tracker}}
     # An entry that is being checked has its own day, and the rule above answers for it.
     when: {all: [*child, {fact: tracked_target_on, known: true}, {fact: target_date, absent: true}]}
     rule:
@@ -303,6 +304,7 @@ rules:
     message: A decision of the panel was not carried out within its timescale.
     matter: panel_decision
     next_step: Carry the decision out, and enter the day on the tracking sheet.
+    states: {recorded_in: {tracker: panel_decision_tracker}}
     when:
       all:
         - *child
@@ -319,7 +321,8 @@ rules:
     responsible: team_manager
     message: A decision of the panel, or an action that it set, is overdue.
     matter: panel_decision
-    next_step: Carry it out, and complete its task.
+    next_step: Carry it out.
+    states: {recorded_in: {tasks: []}}
     when: {all: [*child, {fact: open_action_due_on, known: true}, {not: {fact: tracked_target_on, known: true}}]}
     rule:
       due_date:

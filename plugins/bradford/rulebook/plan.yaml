@@ -84,7 +84,7 @@ clauses:
     responsible: social_worker
     message: A planning meeting identified the most likely option, and the permanence plan or the Care Plan does not show it yet.
     matter: plan_update
-    next_step: Bring the permanence plan and the Care Plan up to date.
+    next_step: Bring the permanence plan and the Care Plan up to date, and note the day for the Care Plan.
     long: {if_unknown: ignore, step: once}
   - id: BRA-MEETING-12
     at: App. 2, Clearly communicating the plan
@@ -107,6 +107,7 @@ forms:
       required: [option]
       properties:
         permanencePlanOn: {type: string, format: date, description: Day of the plan}
+        carePlanUpdatedOn: {type: string, format: date, description: Day on which the Care Plan was brought up to date}
         lookedAfter: {type: boolean, description: Whether the child is looked after}
         option: &option
           description: The permanence option

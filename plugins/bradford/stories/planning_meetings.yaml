@@ -70,8 +70,7 @@ steps:
 - team_manager listExceptions:
   clears: [BRA-MEETING-02]
   finds: { BRA-MEETING-11: { code: plans_not_updated, since: 2026-04-14 } }
-- social_worker createCareEvent: { kind: permanence_plan, startedOn: 2026-04-14, details: { option: return_home } }
-- social_worker putCaseFact: { fact: carePlanUpdatedOn, value: 2026-04-14 }
+- social_worker submitForm: { form: permanence_plan, content: { option: return_home, carePlanUpdatedOn: 2026-04-14 } }
 - day: 2026-05-27
 - team_manager listExceptions:
   clears: [BRA-MEETING-11]

@@ -28,7 +28,7 @@ clauses:
   responsible: social_worker
   message: It was decided that the child cannot live with the family, and there is no permanence plan.
   matter: permanence_plan
-  next_step: Agree a permanence plan and record it.
+  next_step: Agree a permanence plan.
   long:
     if_unknown: ignore
     settled_by: [permanence_plan_on]
@@ -73,7 +73,8 @@ clauses:
       message: The child has lived with the same foster carers for over {time_before_exploration}, and Special Guardianship
         has not been explored.
       matter: special_guardianship_exploration
-      next_step: Explore Special Guardianship with the carers and record the day.
+      next_step: Explore Special Guardianship with the carers, and note the day.
+      states: { recorded_in: { fact: special_guardianship_explored_on } }
       rule:
         threshold:
           anchor: placement_started_on
@@ -98,7 +99,8 @@ clauses:
       responsible: independent_reviewing_officer
       message: Special Guardianship was explored, but no review has discussed it since.
       matter: special_guardianship_exploration
-      next_step: Discuss Special Guardianship at the next review and record it.
+      next_step: Discuss Special Guardianship at the next review.
+      states: { recorded_in: { fact: statutory_reviews_where_discussed } }
       rule:
         must_be_recorded:
           requires:
@@ -172,7 +174,8 @@ clauses:
         The child has lived with a connected person for over {time_for_the_order} without a Special Guardianship or Child
         Arrangements Order.
       matter: connected_person_order
-      next_step: Agree with the carers which order they will apply for, and by when.
+      next_step: Agree with the carers which order they will apply for, and by when. Accept the delay until then.
+      states: { recorded_in: accepted_delay }
       rule:
         due_date:
           from: [{ fact: placement_started_on, offset: time_for_the_order }]
@@ -263,7 +266,8 @@ clauses:
       step: once
       message: The Special Guardianship assessment is not finished, over {time_for_the_assessment} after the request.
       matter: special_guardianship_assessment
-      next_step: Make sure that the assessment is completed, and record the reason for the delay.
+      next_step: Make sure that the assessment is completed, and note the day and the reason for the delay.
+      states: { recorded_in: { form: supervision_record } }
       rule:
         due_date: &assessed
           ends_when: *withdrawn
@@ -364,6 +368,7 @@ clauses:
       step: once
       matter: special_guardianship_assessment
       next_step: Record the reason for the delay in supervision.
+      states: { recorded_in: { form: supervision_record } }
       rule: { coded: { <<: *slipped, name: stored_delay_reason } }
 
 - id: DER-MEETING-01

@@ -110,7 +110,7 @@ clauses:
   responsible: social_worker
   message: The child had no permanence plan before the second statutory review.
   matter: permanence_plan
-  next_step: Agree a permanence plan and record it.
+  next_step: Agree a permanence plan.
   long:
     if_unknown: ignore
     settled_by: [permanence_plan_on]
@@ -132,7 +132,7 @@ clauses:
       responsible: social_worker
       message: The child has been in care for over {time_for_the_plan} and has no permanence plan.
       matter: permanence_plan
-      next_step: Agree a permanence plan and record it.
+      next_step: Agree a permanence plan.
       rule:
         threshold:
           anchor: became_looked_after_on

@@ -88,7 +88,7 @@ clauses:
         concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
         when: *meeting_set
         settled_by: []
-        next_step: Hold the first permanence planning meeting, and record it.
+        next_step: Hold the first permanence planning meeting.
         rule:
           due_date:
             from: [{fact: early_permanence_panel_on, offset: first_meeting_limit}, {fact: panel_date, offset: first_meeting_limit}]
@@ -104,7 +104,8 @@ clauses:
         step: once
         message: The early permanence panel has heard the child, and the first planning meeting has no date.
         matter: planning_meeting
-        next_step: Set a date for the first permanence planning meeting, and enter it in the form `early_permanence_record`.
+        next_step: Set a date for the first permanence planning meeting.
+        states: { recorded_in: { form: early_permanence_record } }
         rule:
           must_be_recorded:
             requires: {fact: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on], none: false}
@@ -183,6 +184,7 @@ clauses:
         message: Special guardianship is the plan, but the second review did not recommend it.
         matter: special_guardianship_recommendation
         next_step: Ask the next review for a recommendation on special guardianship.
+        states: { recorded_in: { tasks: [recommend_at_second_review] } }
         rule:
           coded:
             name: sgo_recommendation

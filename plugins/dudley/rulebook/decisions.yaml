@@ -282,6 +282,7 @@ clauses:
         responsible: social_worker
         matter: external_search
         next_step: Pause the external search until no in-house carer is available and a Service Manager has given written permission.
+        states: { recorded_in: { form: family_finding_record } }
         rule:
           requirements: {effect: flag, all: *before_a_search}
 

@@ -119,6 +119,7 @@ clauses:
         message: Special guardianship, and for agency carers a transfer to the council, was not explored as required before the match.
         matter: carer_talk
         next_step: Talk with the carer, and record who took part and what was discussed.
+        states: { recorded_in: { form: carer_talk } }
         unmet: [{result: exploration_complete, flag: carer_talk_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
         concerns: &about_the_talk
           any:
@@ -320,6 +321,7 @@ clauses:
         message: The pen picture was not made by both workers, or not sent to each of the council's own carers.
         matter: pen_picture
         next_step: Make the pen picture together, and send it to each of the council's own carers.
+        states: { recorded_in: { form: family_finding_record } }
         unmet: [{result: pen_picture_complete, flag: pen_picture_incomplete, when: *stored}]
         concerns: {fact: [pen_picture_by, pen_picture_sent_to, active_internal_carers], absent: false}
         responsible: social_worker

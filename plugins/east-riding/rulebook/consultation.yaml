@@ -32,7 +32,7 @@ clauses:
           - { fact: reunification_clearly_achievable, absent: false }
       drift_ends_when: &no_plan_on_record { not: *plan_on_record }
       matter: consultation
-      next_step: Consult everyone who is missing, and record it.
+      next_step: Consult everyone who is missing.
       step: once
       repeats: &since_plan { since: plan_chosen_on }
       settled_by: [consulted, reunification_clearly_achievable]
@@ -82,6 +82,7 @@ clauses:
       drift_ends_when: *no_plan_on_record
       matter: consultation
       next_step: Explain the options to each parent, and record their view.
+      states: { recorded_in: { form: plan_consultation } }
       step: once
       repeats: *since_plan
       concerns:
@@ -110,6 +111,7 @@ clauses:
       drift_ends_when: *no_plan_on_record
       matter: consultation
       next_step: Ask the child, and record the child's wishes and feelings.
+      states: { recorded_in: { form: plan_consultation } }
       step: once
       repeats: *since_plan
       concerns:
@@ -150,6 +152,7 @@ clauses:
       drift_ends_when: { any: [ *no_plan_on_record, { fact: latest_plan_on, recorded: false } ] }
       matter: proposed_plan
       next_step: Inform everyone who was consulted of the plan, and ask for comments.
+      states: { recorded_in: { tasks: [proposed_plan] } }
       step: once
       repeats: *since_plan
       responsible: social_worker

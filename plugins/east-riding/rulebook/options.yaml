@@ -77,7 +77,8 @@ clauses:
       responsible: social_worker
       message: The permanence plan names none of the policy's six options.
       matter: permanence_plan
-      next_step: Record a plan with one of the six options, and name a carer's order among its orders.
+      next_step: Agree a plan with one of the six options, and name a carer's order among its orders.
+      states: { recorded_in: { care_event: permanence_plan } }
       step: once
       rule:
         must_be_recorded:
@@ -116,7 +117,7 @@ clauses:
     Adoption is not appropriate for this child, and there is no record of whether the council would support the carer's
     application for Special Guardianship or Child Arrangements.
   matter: carers_order
-  next_step: Consider whether to support an application by the carer. Use the form `carers_order_consideration`.
+  next_step: Consider whether to support an application by the carer.
   since: plan_chosen_on
   earlier: counted
   long:

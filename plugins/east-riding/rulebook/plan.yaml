@@ -63,7 +63,7 @@ clauses:
   responsible: social_worker
   message: The child had no permanence plan at the second statutory review.
   matter: permanence_plan
-  next_step: Agree a permanence plan and record it.
+  next_step: Agree a permanence plan.
   since: second_statutory_review_on
   long:
     if_unknown: ignore
@@ -88,7 +88,7 @@ clauses:
       responsible: social_worker
       message: The child had no permanence plan at the second statutory review.
       matter: permanence_plan
-      next_step: Agree a permanence plan and record it.
+      next_step: Agree a permanence plan.
       rule:
         must_be_recorded:
           requires: { fact: permanence_plan_on, on_or_before: review_on }
@@ -109,7 +109,7 @@ clauses:
       responsible: social_worker
       message: The child had no permanence plan at the second statutory review.
       matter: permanence_plan
-      next_step: Agree a permanence plan and record it.
+      next_step: Agree a permanence plan.
       rule:
         must_be_recorded:
           requires: { fact: permanence_plan_on, on_or_before: review_on }
@@ -129,7 +129,7 @@ clauses:
       responsible: social_worker
       message: The child has been in care for over {second_review_limit} and has no permanence plan.
       matter: permanence_plan
-      next_step: Agree a permanence plan and record it.
+      next_step: Agree a permanence plan.
       rule:
         threshold:
           anchor: became_looked_after_on
@@ -182,6 +182,7 @@ clauses:
       drift_ends_when: &no_plan_on_record { not: &plan_on_record { fact: has_recorded_plan, is: true } }
       matter: care_plan
       next_step: Complete the plan for permanence in the Care Plan.
+      states: { recorded_in: { form: care_plan } }
       concerns: &care_plan_is_asked_about
         any:
           - { fact: [how_achieved, timescale, responsible_people_and_roles, care_plan], absent: false }
@@ -216,6 +217,7 @@ clauses:
       drift_ends_when: *no_plan_on_record
       matter: care_plan
       next_step: Complete the plan for permanence in the Care Plan.
+      states: { recorded_in: { form: care_plan } }
       concerns:
         any:
           - { fact: [contingency_plan, parallel_options, contact_arrangements, detailed_plan], absent: false }
@@ -285,9 +287,10 @@ clauses:
   responsible: social_worker
   message: The parents were found unlikely to make and sustain the changes needed, and there is no contingency plan.
   matter: contingency_plan
-  next_step: Make a contingency plan and record it.
+  next_step: Make a contingency plan.
   since: parents_unlikely_to_change_on
   long:
+    states: { recorded_in: { form: care_plan } }
     if_unknown: ignore
     settled_by: [contingency_plan_on]
     certain_when: { any: [ { fact: contingency_plan, is: false }, *stored ] }
@@ -306,6 +309,7 @@ clauses:
       drift_ends_when: { any: [ { not: *stored }, { fact: has_recorded_plan, is: false } ] }
       matter: parallel_plan
       next_step: Complete both plans, and inform the birth parents of them.
+      states: { recorded_in: { form: parallel_plan } }
       when: { fact: twin_track, is: true }
       responsible: social_worker
       rule:

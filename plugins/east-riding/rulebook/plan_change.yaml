@@ -80,6 +80,7 @@ clauses:
       drift_ends_when: { not: { fact: has_recorded_plan, is: true } }
       matter: plan_change
       next_step: Bring the changed plan to a statutory review.
+      states: { recorded_in: { form: review_record } }
       concerns: &a_change { fact: [proposed_option, previous_option, change_on, option_endorsed], none: false }
       settled_by: [endorsing_review_on]
       certain_when: { fact: plan_endorsed, is: false }

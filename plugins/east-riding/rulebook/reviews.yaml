@@ -183,6 +183,7 @@ clauses:
   long:
     if_unknown: ignore
     step: once
+    states: { recorded_in: { form: review_record } }
     drift_ends_when: { any: [ *no_plan_on_record, { fact: first_endorsed_on, none: false } ] }
     settled_by: [plan_discussed, plan_endorsed]
     certain_when:
@@ -202,7 +203,8 @@ clauses:
       responsible: social_worker
       message: The second statutory review endorsed a plan that differs from the one on record.
       matter: plan_endorsement
-      next_step: Record the plan that the review endorsed.
+      next_step: Change the plan to the one that the review endorsed.
+      states: { recorded_in: { care_event: permanence_plan } }
       rule:
         must_be_recorded:
           requires:

@@ -92,6 +92,7 @@ clauses:
       message: The last statutory review was over {review_interval} ago.
       matter: statutory_review
       next_step: Hold the statutory review.
+      states: { recorded_in: { care_event: review } }
       settled_by: [review_on]
       # It is certain if the question covers later reviews, without a gap after the last one that counts.
       certain_when:
@@ -205,6 +206,7 @@ clauses:
   next_step: Hold an early review to set new objectives.
   since: plan_not_achievable_on
   long:
+    states: { recorded_in: { care_event: review } }
     if_unknown: ignore
     settled_by: [review_on]
     certain_when: { fact: [last_review_on, previous_review_on, early_review_on, reviews], absent: false }
@@ -247,6 +249,7 @@ clauses:
       message: The reviewing officer has not been informed of a significant event or setback.
       matter: reviewing_officer_informed
       next_step: Inform the reviewing officer of what has happened.
+      states: { recorded_in: { form: plan_event } }
       rule:
         coded:
           name: reviewing_officer_told

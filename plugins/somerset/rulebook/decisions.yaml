@@ -163,6 +163,7 @@ clauses:
       message: The first panel after this emergency decision has passed without hearing it.
       matter: emergency_decision
       next_step: Put the emergency decision on the agenda of the next panel.
+      states: { recorded_in: { tasks: [ratify_urgent_decision] } }
       rule:
         target_sitting: { earliest: { after: decided_on }, flag: retrospective_item_missing, flag_after_target: true }
 
@@ -178,6 +179,7 @@ clauses:
       message: The first panel after this emergency decision has passed without hearing it.
       matter: emergency_decision
       next_step: Put the emergency decision on the agenda of the next panel.
+      states: { recorded_in: { tasks: [ratify_urgent_decision] } }
       rule:
         target_sitting: { earliest: { after: emergency_decided_on }, flag: retrospective_item_missing, flag_after_target: true }
 

@@ -50,7 +50,8 @@ clauses:
       concerns: *match_reviewed
       when: *match_reviewed
       otherwise: { status: null }
-      next_step: Take the further steps that the panel set. Record the match, or the end of the placement order.
+      message: The panel has reviewed the delay, and the child has still not been matched with adopters.
+      next_step: Take the further steps that the panel set. Unless the placement order ends, note the day of the match.
       book_as: []
 
     # The proposed item and its sitting.
@@ -91,9 +92,8 @@ clauses:
       responsible: social_worker
       message: The child has been with the adopters for more than {application_limit} and no application has been made.
       matter: adoption_application
-      next_step: >-
-        Bring the case to the next panel, with the reasons why the adopters have not applied. If they have, record the fact
-        `adoptionApplicationLodgedOn`.
+      next_step: Bring the case to the next panel, with the reasons why the adopters have not applied. If they have, record "Adoption application lodged on" on the case.
+      states: { recorded_in: { fact: adoption_application_lodged_on } }
       book_as: [adoption_review]
       rule:
         due_date:
@@ -108,7 +108,8 @@ clauses:
       concerns: *application_reviewed
       when: *application_reviewed
       otherwise: { status: null }
-      next_step: Take the further steps that the panel set, and record the application.
+      message: The panel has reviewed the delay, and the adopters have still made no application.
+      next_step: Take the further steps that the panel set, and note the day of the application.
       book_as: []
 
     - when:

@@ -23,7 +23,7 @@ clauses:
   responsible: social_worker
   message: The child has had the second statutory review and has no permanence plan.
   matter: permanence_plan
-  next_step: Agree a permanence plan and record it.
+  next_step: Agree a permanence plan.
   long:
     if_unknown: ignore
     settled_by: [permanence_plan_on]
@@ -46,7 +46,7 @@ clauses:
       responsible: social_worker
       message: The child has been in care for over {plan_limit_without_review} and has no permanence plan.
       matter: permanence_plan
-      next_step: Agree a permanence plan and record it.
+      next_step: Agree a permanence plan.
       rule:
         threshold:
           { anchor: became_looked_after_on, limit: plan_limit_without_review, comparison: more_than, flag: permanence_plan_missing }

@@ -16,6 +16,7 @@ use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::listing::exceptions_of_child;
 use permanence_drift::exceptions::routes::{ExceptionView, view as exception_view};
 use permanence_drift::exceptions::service::{ExceptionFilter, ExceptionQuestion};
+use permanence_drift::steps::sight::Sight;
 use permanence_drift::trackers::lists as trackers;
 use permanence_drift::trackers::record::EntryFilter;
 use permanence_drift::trackers::views::TrackerEntryView;
@@ -85,7 +86,7 @@ pub(super) async fn overview(
         Box::pin(case_part(context, case)),
         list_events(services, caller, case.id, Vec::new(), None, MAX_ENTRIES),
         Box::pin(panel_part(readers.panel.as_ref(), case, today)),
-        Box::pin(drift_part(readers.drift.as_ref(), sheet)),
+        Box::pin(drift_part(readers, sheet)),
         form_part(readers.forms.as_ref(), case),
     )?;
     if drift.has_nothing_to_report {
@@ -166,11 +167,9 @@ async fn panel_part(
     Ok(PanelPart { bookings, decisions, tasks })
 }
 
-async fn drift_part(
-    reader: Option<&CouncilContext>,
-    sheet: &Sheet<'_>,
-) -> Result<DriftPart, ServiceError> {
-    let Some(context) = reader else { return Ok(DriftPart::default()) };
+async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, ServiceError> {
+    let Some(context) = &readers.drift else { return Ok(DriftPart::default()) };
+    let sight = Sight::of_request(readers.panel.as_ref().map(|it| &it.caller));
     let (case, today) = (&sheet.child.case, sheet.as_of);
     let filter = ExceptionFilter { case_id: Some(case.id), ..ExceptionFilter::default() };
     let question = ExceptionQuestion::first(usize::from(MAX_ENTRIES), filter, today);
@@ -178,18 +177,19 @@ async fn drift_part(
     let entries = EntryFilter { case_id: Some(case.id), left: true, ..EntryFilter::default() };
     let capabilities = [Capability::Routing, Capability::PlanCheck, Capability::Tracking];
     let (found, (reports, _), (entries, _), answers) = try_join!(
-        Box::pin(exceptions_of_child(context, sheet.child.clone(), &question)),
+        Box::pin(exceptions_of_child(context, sheet.child.clone(), &question, &sight)),
         exception_reports::list(context, reports, None, MAX_ENTRIES),
         trackers::list(context, entries, None, MAX_ENTRIES),
         context.ask_several(capabilities, today, sheet.facts()),
     )?;
     let names = Names::default().with_case(case);
+    let policy = context.policy(today)?;
     Ok(DriftPart {
         has_nothing_to_report: !found.is_reportable,
         progress: found.progress,
         assessments: answers.map(|answer| Some(Assessment::of(&[&answer]))),
         exceptions: Some(
-            found.exceptions.into_iter().map(|one| exception_view(one, today)).collect(),
+            found.exceptions.into_iter().map(|one| exception_view(one, today, policy)).collect(),
         ),
         reports: Some(ExceptionReportView::list(context, &reports, &names).await?),
         entries: Some(entries.iter().map(|one| TrackerEntryView::new(one, &names)).collect()),

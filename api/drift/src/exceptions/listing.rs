@@ -13,6 +13,8 @@ use permanence_panel::people::names::Names;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 
 use super::service::{DriftException, ExceptionCursor, ExceptionQuestion, ExceptionSort, select};
+use crate::steps::Step;
+use crate::steps::sight::Sight;
 use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{ByTimeLimit, Group, merged};
 use crate::weekly::caseload::{BATCH_SIZE, Selection};
@@ -22,6 +24,12 @@ pub use crate::released::exceptions;
 /// Maximum number of cases searched for one page. The page is then returned as it is, even if short or empty, with a
 /// cursor.
 const MAX_SEARCHED: usize = 2_000;
+
+/// A finding with its step; without one if it asks for nothing.
+pub struct Found {
+    pub exception: DriftException,
+    pub step: Option<Step>,
+}
 
 /// Lists findings of drift, with cases that have no `details`. Also returns the cursor of the next page, if there is one.
 ///
@@ -33,16 +41,27 @@ pub async fn exception_page(
     caller: &Caller,
     question: ExceptionQuestion,
 ) -> Result<(Vec<DriftException>, Option<ExceptionCursor>), ServiceError> {
-    let about = question.filter.case_id.map_or(About::Council, About::Case);
     let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
     let context = CouncilContext { services, caller, council };
-    catch_up(&context, about, Extent::Status).await?;
-    page_of(&context, &select(&context, question.as_of, &question.filter).await?, &question).await
+    let (page, next) = page_with_steps(&context, &question, &Sight::of_request(None)).await?;
+    Ok((page.into_iter().map(|it| it.exception).collect(), next))
+}
+
+/// The same with the step of each finding, as a reader may see it.
+pub(super) async fn page_with_steps(
+    context: &CouncilContext,
+    question: &ExceptionQuestion,
+    sight: &Sight,
+) -> Result<FoundPage, ServiceError> {
+    let about = question.filter.case_id.map_or(About::Council, About::Case);
+    catch_up(context, about, Extent::Status).await?;
+    let cases = select(context, question.as_of, &question.filter).await?;
+    page_of(context, &cases, question, sight).await
 }
 
 /// What the lists of drift say about one child.
 pub struct ChildDrift {
-    pub exceptions: Vec<DriftException>,
+    pub exceptions: Vec<Found>,
     /// Whether an exception report can be made on the child.
     pub is_reportable: bool,
     /// `None` unless the child is in care.
@@ -54,12 +73,13 @@ pub async fn exceptions_of_child(
     context: &CouncilContext,
     child: Child,
     question: &ExceptionQuestion,
+    sight: &Sight,
 ) -> Result<ChildDrift, ServiceError> {
     let cases = Selection::of_children(context, vec![child], question.as_of).await?;
     let is_reportable = cases.groups.iter().flat_map(|it| it.entries()).any(|it| it.is_reportable);
     let progress =
         cases.groups.iter().flat_map(|it| it.entries()).find_map(|it| it.tracked.progress.clone());
-    let (exceptions, _) = page_of(context, &cases, question).await?;
+    let (exceptions, _) = page_of(context, &cases, question, sight).await?;
     Ok(ChildDrift { exceptions, is_reportable, progress })
 }
 
@@ -67,15 +87,17 @@ async fn page_of(
     context: &CouncilContext,
     cases: &Selection<'_>,
     question: &ExceptionQuestion,
+    sight: &Sight,
 ) -> Result<FoundPage, ServiceError> {
     let (mut page, next) = match question.sort {
-        ExceptionSort::Created => by_case(cases, question).await?,
-        _ => by_time_limit(cases, question).await?,
+        ExceptionSort::Created => by_case(cases, question, sight).await?,
+        _ => by_time_limit(cases, question, sight).await?,
     };
-    let workers: Vec<String> = page.iter().filter_map(|it| it.case.social_worker.clone()).collect();
+    let workers: Vec<String> =
+        page.iter().filter_map(|it| it.exception.case.social_worker.clone()).collect();
     let names = Names::load(context, [], [], workers).await?;
     let policy = context.policy(question.as_of)?;
-    for row in &mut page {
+    for Found { exception: row, .. } in &mut page {
         let worker = row.case.social_worker.as_deref();
         row.worker_name = worker.and_then(|it| names.by_reference(it)).map(str::to_owned);
         let (clauses, matter) = (&row.finding.clauses, row.finding.matter.as_ref());
@@ -84,31 +106,33 @@ async fn page_of(
     Ok((page, next))
 }
 
-pub(crate) type FoundPage = (Vec<DriftException>, Option<ExceptionCursor>);
+type FoundPage = (Vec<Found>, Option<ExceptionCursor>);
 
 async fn by_case(
     cases: &Selection<'_>,
     question: &ExceptionQuestion,
+    sight: &Sight,
 ) -> Result<FoundPage, ServiceError> {
     let (from, named) = match &question.after {
         Some(ExceptionCursor::OfCase(id, named)) => (Bound::Included(id), *named),
         _ => (Bound::Unbounded, 0),
     };
     let mut places = merged(cases.groups.iter().map(|group| &group.places), from).peekable();
-    let mut found: Vec<DriftException> = Vec::new();
+    let mut found: Vec<Found> = Vec::new();
     let mut searched = 0;
     loop {
         let some: Vec<_> = places.by_ref().take(BATCH_SIZE).collect();
         cases.evaluate(&some).await?;
         for entry in some.iter().filter_map(|(_, place)| place.entry()) {
             let skip = if from == Bound::Included(&entry.case.id) { named } else { 0 };
-            let admitted = entry.judged.findings.iter().filter_map(|it| admit(entry, it, question));
+            let admitted =
+                entry.judged.findings.iter().filter_map(|it| admit(entry, it, question, sight));
             for (index, exception) in admitted.enumerate().skip(skip) {
                 if found.len() == question.limit {
                     let next = found.last().map(|last| {
-                        let is_same = last.case.id == exception.case.id;
+                        let is_same = last.exception.case.id == entry.case.id;
                         let named = if is_same { index } else { usize::MAX };
-                        ExceptionCursor::OfCase(last.case.id, named)
+                        ExceptionCursor::OfCase(last.exception.case.id, named)
                     });
                     return Ok((found, next));
                 }
@@ -131,6 +155,7 @@ async fn by_case(
 async fn by_time_limit(
     cases: &Selection<'_>,
     question: &ExceptionQuestion,
+    sight: &Sight,
 ) -> Result<FoundPage, ServiceError> {
     let latest_first = question.sort == ExceptionSort::LatestOverdue;
     let order = |day: Option<NaiveDate>| {
@@ -158,13 +183,14 @@ async fn by_time_limit(
     };
     let mut rest = merged(sorted.iter().map(Arc::as_ref), after.as_ref()).filter_map(
         |((.., place), entry)| {
-            Some((*place, admit(entry, entry.judged.findings.get(*place)?, question)?))
+            Some((*place, admit(entry, entry.judged.findings.get(*place)?, question, sight)?))
         },
     );
     let page: Vec<_> = rest.by_ref().take(question.limit).collect();
     let last = page.last().filter(|_| rest.next().is_some());
-    let next =
-        last.map(|(place, it)| ExceptionCursor::RanOut(it.finding.ran_out_on, it.case.id, *place));
+    let next = last.map(|(place, Found { exception: it, .. })| {
+        ExceptionCursor::RanOut(it.finding.ran_out_on, it.case.id, *place)
+    });
     Ok((page.into_iter().map(|(_, exception)| exception).collect(), next))
 }
 
@@ -178,7 +204,12 @@ fn succeeds(other: &Finding, finding: &Finding, reported_on: NaiveDate) -> bool 
 }
 
 /// A finding on a child with the report on it, if the filter admits it.
-fn admit(entry: &Entry, finding: &Finding, question: &ExceptionQuestion) -> Option<DriftException> {
+fn admit(
+    entry: &Entry,
+    finding: &Finding,
+    question: &ExceptionQuestion,
+    sight: &Sight,
+) -> Option<Found> {
     if !question.filter.admits(finding) {
         return None;
     }
@@ -190,12 +221,13 @@ fn admit(entry: &Entry, finding: &Finding, question: &ExceptionQuestion) -> Opti
             && !entry.judged.findings.iter().any(|other| succeeds(other, finding, report.dates.on))
     });
     let is_wanted = question.filter.reported.is_none_or(|wanted| wanted == report.is_some());
-    is_wanted.then(|| DriftException {
+    let exception = is_wanted.then(|| DriftException {
         case: entry.case.clone(),
         edition: Arc::clone(&entry.judged.edition),
         finding: finding.clone(),
         report_id: report.map(|report| report.id),
         worker_name: None,
         request_types: Vec::new(),
-    })
+    })?;
+    Some(Found { exception, step: entry.step_on(finding, sight).cloned() })
 }

@@ -8,6 +8,7 @@ use permanence_api_macros::{dto, op};
 use permanence_cases::routes::CasePath;
 use permanence_core::evaluation::Severity;
 use permanence_core::identifier::spellings;
+use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Certainty, Finding};
 use permanence_http::auth::{Authz, Right, scope};
 use permanence_http::filters::Filters;
@@ -17,10 +18,10 @@ use permanence_service::CouncilContext;
 use permanence_service::small_numbers::coarse;
 use uuid::Uuid;
 
-use super::service::{
-    DriftException, ExceptionCounts, ExceptionFilter, ExceptionQuestion, ExceptionSort,
-};
-use super::{listing, service};
+use super::listing::{self, Found};
+use super::service;
+use super::service::{ExceptionCounts, ExceptionFilter, ExceptionQuestion, ExceptionSort};
+use crate::steps::views::{NextStep, sight_of};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::service::{WeeklyQuestion, weekly};
 use crate::weekly::views_summary::OverdueSummary;
@@ -51,7 +52,7 @@ pub struct ListExceptions {
     /// Only findings with this severity. Repeat the parameter for several.
     #[rule(items(0, 3))]
     pub severity: Vec<Severity>,
-    /// Only findings for which this role is responsible. Repeat the parameter for several.
+    /// Only findings whose rule names this role (`finding.responsibleRole`, not `step.responsibleRole`). Repeat the parameter for several.
     #[rule(items(0, 50))]
     #[schema(example = json!(["social_worker"]))]
     pub responsible_role: Vec<String>,
@@ -123,7 +124,8 @@ pub struct ExceptionView {
     pub as_of: NaiveDate,
     /// The finding: clauses, start and end of the time limit, responsible role and certainty.
     pub finding: Finding,
-    /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
+    /// If the case is to come to a panel and is not booked yet: the types of request to choose from. An exception report may have
+    /// to be written and signed first, so use `step` to offer `createBooking`.
     #[rule(items(0, 50))]
     #[schema(example = json!(["exception_report"]))]
     pub request_types: Vec<String>,
@@ -131,6 +133,9 @@ pub struct ExceptionView {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["createExceptionReport"]))]
     pub operations: Operations,
+    /// What to do, who does it, and with which operation: the same step as in `listOverdueChildren`. Null if the finding only
+    /// informs, or the case is closed.
+    pub step: Option<NextStep>,
 }
 
 /// Number of findings for each clause; identifies no child.
@@ -208,11 +213,11 @@ async fn list_exceptions(
     query: Query<ListExceptions>,
     listing: Listing,
 ) -> Reply<Page<ExceptionView>> {
-    let CouncilContext { services, caller, council } = &who.context()?;
-    let as_of = query.as_of.unwrap_or_else(|| services.today());
+    let context = who.context()?;
+    let as_of = query.as_of.unwrap_or_else(|| context.services.today());
     let question = ExceptionQuestion {
         as_of,
-        filter: filter(&query, Filters::as_of(council, as_of))?,
+        filter: filter(&query, Filters::as_of(&context.council, as_of))?,
         sort: match query.sort.as_deref() {
             Some("ranOutOn") => ExceptionSort::LongestOverdue,
             Some("-ranOutOn") => ExceptionSort::LatestOverdue,
@@ -221,10 +226,10 @@ async fn list_exceptions(
         after: listing.after(&query.0)?,
         limit: usize::from(query.limit),
     };
-    let (found, next) = listing::exception_page(services, council, caller, question).await?;
-    listing
-        .complete(who.sees_all())
-        .page(found.into_iter().map(|exception| view(exception, as_of)), next)
+    let (found, next) =
+        listing::page_with_steps(&context, &question, &sight_of(&who).await?).await?;
+    let policy = context.policy(as_of)?;
+    listing.complete(who.sees_all()).page(found.into_iter().map(|it| view(it, as_of, policy)), next)
 }
 
 /// Count overdue children
@@ -300,7 +305,15 @@ fn filter(query: &ListExceptions, mut named: Filters<'_>) -> Reply<ExceptionFilt
     Ok(filter)
 }
 
-pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
+pub fn view(
+    Found { mut exception, step }: Found,
+    as_of: NaiveDate,
+    policy: &Policy,
+) -> ExceptionView {
+    if let Some(step) = &step {
+        exception.finding.next_step = Some(step.text.clone());
+        exception.request_types.clone_from(&step.to_book);
+    }
     let case = exception.case;
     let operations = Operations::of([(
         "createExceptionReport",
@@ -322,6 +335,7 @@ pub fn view(exception: DriftException, as_of: NaiveDate) -> ExceptionView {
         operations,
         finding: exception.finding,
         request_types: texts(&exception.request_types),
+        step: step.map(|it| NextStep::new(&it, policy)),
     }
 }
 

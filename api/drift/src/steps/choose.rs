@@ -1,12 +1,14 @@
 //! Chooses the action of a step. Work that is under way comes first: write the report, sign it, book it, wait for the sitting,
 //! act on the decision.
 
+use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::Code;
 use permanence_core::contract::record::Record;
 use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 
-use super::work::{Booked, REPORT, is_among};
-use super::{Action, Given, Part, WhyBook, places};
+use super::of_rule::Source;
+use super::work::{Booked, REPORT, Work, Written, is_among};
+use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
 
 const MATCH: &str = "permanent_fostering_match";
 const DISCHARGE: &str = "care_order_discharge";
@@ -14,63 +16,85 @@ const DISCHARGE: &str = "care_order_discharge";
 /// The warnings that end when a family is found.
 const SEARCHES: [&str; 2] = ["long_wait_for_family", "long_without_permanent_home"];
 
-/// It reads only its arguments, and no sentence.
-pub(super) fn choose(reason: &Reason, part: Part, given: &Given<'_>) -> Action {
+/// It reads only its arguments, and no sentence. `source` is the finding and the rule behind a duty.
+pub(super) fn choose(
+    reason: &Reason,
+    part: Part,
+    source: Option<Source<'_>>,
+    work: Work<'_>,
+) -> Action {
+    let given = work.given;
+    let by_rule = || source?.action(given);
     let action = match part {
         _ if reason.accepted_until.is_some() => reason.accepted_until.map(Action::LookAgain),
-        Part::Duty => under_way(reason, given)
-            .or_else(|| places::of(reason, given.policy, given.as_of).map(Action::Record)),
-        Part::Unknown if reason.basis == Basis::Records => None,
+        Part::Duty => under_way(reason, source, work).or_else(by_rule),
+        Part::DueSoon => match under_way(reason, source, work).or_else(by_rule) {
+            // A report needs a finding.
+            Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, given),
+            action => action,
+        },
+        Part::Unknown if reason.basis == Basis::Records => Some(of_server::of_gap(reason, given)),
+        Part::Unknown if reason.code == UNLISTED_PLACEMENT => by_rule(),
         Part::Unknown => given.remedies.of_reason(reason).map(Action::Supply),
-        Part::Warning if SEARCHES.contains(&reason.code.as_str()) => {
-            of_search(given).or_else(|| for_panel(reason, given))
+        Part::Warning => {
+            let search = SEARCHES.contains(&reason.code.as_str()).then(|| of_search(work));
+            let at_panel = search.flatten().or_else(|| for_panel(reason, work));
+            at_panel.or_else(|| of_server::of_warning(reason, given))
         }
-        Part::Warning => for_panel(reason, given),
-        Part::Stage => of_search(given),
+        Part::Stage => of_search(work).or_else(|| of_server::of_stage(given)),
     };
     action.unwrap_or(Action::AsTheRuleSays)
 }
 
-fn under_way(reason: &Reason, given: &Given<'_>) -> Option<Action> {
-    let reports = given.child.current_reports(given.as_of);
-    let report = reports.iter().find(|it| reason.code == *it.code);
-    if let Some(report) = report.filter(|it| it.awaits.is_some()) {
-        return Some(Action::SignReport(report.into(), report.awaits.clone()));
+fn under_way(reason: &Reason, source: Option<Source<'_>>, work: Work<'_>) -> Option<Action> {
+    let report = work.report_on(&reason.code);
+    let written = report.as_ref().and_then(Written::of);
+    if let Some((written, post)) = written.zip(report.as_ref().and_then(|it| it.awaits.clone())) {
+        return Some(Action::SignReport(written, post));
     }
-    let requests = given.policy.requests_to_book(&reason.clauses, Some(&reason.matter));
+    let requests = work.given.policy.requests_to_book(&reason.clauses, Some(&reason.matter));
     let needs_report = requests.iter().any(|it| *it == *REPORT);
-    let booked = given.booked(|it| is_among(it, requests));
+    let booked = work.booked(|it| is_among(it, requests));
     if let Some(booked) = booked.filter(|_| report.is_some() || !needs_report) {
-        return Some(at_panel(booked, given));
+        return Some(at_panel(booked, work));
     }
-    let Some(report) = report.filter(|it| it.is_signed_off && needs_report) else {
-        return after_refusal(requests, given);
+    let is_signed = report.is_some_and(|it| it.is_signed_off);
+    let Some(written) = written.filter(|_| is_signed && needs_report) else {
+        // Another booking would not end a row whose own rule asks for something else.
+        return after_refusal(&source?.rule?.book_as, work).filter(|_| !needs_report);
     };
-    Some(match given.heard_on(report) {
-        Some(on) => {
-            let next = given.booked(|it| it.date >= on);
-            next.map_or(Action::AcceptDelay(on), |it| at_panel(it, given))
+    Some(match work.hearing_of(written) {
+        Some(heard) => {
+            let next = work.booked(|it| it.date >= heard.on);
+            next.map_or(Action::AcceptDelay(Some(heard)), |it| at_panel(it, work))
         }
-        None => Action::Book(requests.to_vec(), WhyBook::Report(report.into())),
+        None => Action::Book(requests.to_vec(), WhyBook::Report(written)),
     })
 }
 
-fn at_panel(booked: Booked, given: &Given<'_>) -> Action {
-    match booked.held_on >= given.as_of {
-        _ if given.is_recommended(booked) => Action::WaitForDecision(booked),
+fn before_finding(reason: &Reason, given: &Given<'_>) -> Option<Action> {
+    match reason.due_on?.succ_opt()? {
+        from if from > given.as_of => Some(Action::WaitToReport(from)),
+        _ => given.remedies.of_reason(reason).map(Action::Supply),
+    }
+}
+
+fn at_panel(booked: Booked, work: Work<'_>) -> Action {
+    match booked.held_on >= work.given.as_of {
+        _ if work.is_recommended(booked) => Action::WaitForDecision(booked),
         true => Action::WaitForPanel(booked),
         false => Action::RecordDecision(booked),
     }
 }
 
-fn after_refusal(requests: &[Code], given: &Given<'_>) -> Option<Action> {
-    let on = given.last_decided(requests, "unfavourable")?;
-    Some(Action::Book(requests.to_vec(), WhyBook::Refused(on)))
+fn after_refusal(requests: &[Code], work: Work<'_>) -> Option<Action> {
+    let refusal = work.last_decided(requests, "unfavourable")?;
+    Some(Action::Book(requests.to_vec(), WhyBook::Refused(refusal)))
 }
 
 /// For a warning of drift whose step needs the panel's agreement under this policy.
-fn for_panel(warning: &Reason, given: &Given<'_>) -> Option<Action> {
-    let option = given.progress.and_then(|it| it.option.as_ref());
+fn for_panel(warning: &Reason, work: Work<'_>) -> Option<Action> {
+    let option = work.given.progress.and_then(|it| it.option.as_ref());
     let (request, why) = match warning.code.as_str() {
         "long_with_same_carer" => (MATCH, WhyBook::SameCarers),
         "long_wait_for_family" if *option? == *"permanent_fostering" => {
@@ -79,24 +103,26 @@ fn for_panel(warning: &Reason, given: &Given<'_>) -> Option<Action> {
         "long_at_home_under_care_order" => (DISCHARGE, WhyBook::AtHome),
         _ => return None,
     };
-    let mut heard = given.policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
+    let mut heard = work.given.policy.rulebook.panels.iter().flat_map(|it| &it.request_types);
     let requests = std::slice::from_ref(heard.find(|it| **it == *request)?);
-    let is_agreed = given.last_decided(requests, "favourable").is_some();
-    let booked = given.booked(|it| is_among(it, requests));
+    let is_agreed = work.last_decided(requests, "favourable").is_some();
+    let booked = work.booked(|it| is_among(it, requests));
     booked
-        .map(|it| at_panel(it, given))
-        .or_else(|| after_refusal(requests, given))
+        .map(|it| at_panel(it, work))
+        .or_else(|| after_refusal(requests, work))
         .or_else(|| (!is_agreed).then(|| Action::Book(requests.to_vec(), why)))
 }
 
 /// For a child who waits for a family, if their plan is unknown to the council or their match is before the panel.
-fn of_search(given: &Given<'_>) -> Option<Action> {
+fn of_search(work: Work<'_>) -> Option<Action> {
+    let given = work.given;
     let is_looking =
         |it: &&Progress| it.stage == Stage::LookingForFamily && it.unreviewed_loss_on.is_none();
     let option = given.progress.filter(is_looking)?.option.as_ref();
     if option.is_some_and(|it| given.code_entry("options", it).is_none()) {
-        return Some(Action::CorrectOption);
+        let place = given.remedies.place_of(CareEventKind::PermanencePlan);
+        return Some(Action::CorrectOption(place));
     }
     let is_match = |it: &Record| it.text("requestType").is_some_and(|it| it.ends_with("_match"));
-    given.booked(is_match).map(|it| at_panel(it, given))
+    work.booked(is_match).map(|it| at_panel(it, work))
 }

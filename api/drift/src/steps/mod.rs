@@ -1,57 +1,87 @@
-//! The next step on a reason of the weekly list. [`choose`](choose::choose) gives its [`Action`]; the sentence and the owner follow from that.
+//! The next step on a reason of the weekly list. [`choose`](choose::choose) gives its [`Action`]; the sentence and the owner
+//! follow from that.
 
 mod choose;
+mod of_rule;
+mod of_server;
 mod owner;
-mod places;
+mod place;
 pub(crate) mod remedy;
 mod sentence;
+pub mod sight;
+pub mod views;
 mod work;
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
-use permanence_core::Code;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Progress, Reason};
+use permanence_core::weekly::{Basis, Progress, Reason, Wait};
+use permanence_core::{Code, FactName, Finding};
 
-use places::Place;
+use place::Place;
 use remedy::{Remedies, Supply};
-use work::{Booked, Written};
+use work::{Booked, Decided, Seen, Written};
+
+/// The finding on a placement that may be unlawful. No file can settle it, and it is too grave to count as usual missing data.
+pub(crate) const UNLISTED_PLACEMENT: &str = "unlisted_placement_under_16";
 
 /// What to do next, and who does it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Step {
-    pub(crate) action: Action,
+    action: Action,
     pub text: String,
     /// The role that takes the step.
     pub owner: String,
+    /// The code of the finding. A stage takes it over with the step.
+    code: Code,
+    /// Whether a manager can accept the delay.
+    can_be_accepted: bool,
+    /// A fact that ends the row too, without the action.
+    or_fact: Option<FactName>,
+    /// The types of request with which the policy wants the child before the panel, unless the child is already booked.
+    pub(crate) to_book: Vec<Code>,
+    /// The records that the action follows from, and the step for a reader who may not see them.
+    otherwise: Option<(Seen, Box<Self>)>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Action {
-    /// The reason's own sentence is all that is known.
+enum Action {
+    /// The reason's own sentence is all that is known. No record here ends it.
     AsTheRuleSays,
     /// Do what that sentence says, and record it in this place.
     Record(Place),
+    /// Make the correction that the sentence names, in this place.
+    Correct(Place),
     /// Supply the data that is missing.
     Supply(Supply),
     /// Give the plan an option that the council has.
-    CorrectOption,
-    SignReport(Written, Option<Code>),
+    CorrectOption(Place),
+    /// Correct unusual records, or confirm that they are right.
+    Confirm,
+    ReopenCase,
+    CloseCase,
+    WriteReport,
+    /// With the post that signs next.
+    SignReport(Written, Code),
     Book(Vec<Code>, WhyBook),
     WaitForPanel(Booked),
     /// The panel has made a recommendation, on which another person decides.
     WaitForDecision(Booked),
     /// The sitting is past, and the item has no decision.
     RecordDecision(Booked),
-    /// The panel heard the exception report on this day.
-    AcceptDelay(NaiveDate),
+    /// After the panel's hearing of an exception report, or else as the reason's own sentence says.
+    AcceptDelay(Option<Decided>),
+    /// An exception report will be needed, and can be written from this day.
+    WaitToReport(NaiveDate),
     /// The delay is accepted until this day.
     LookAgain(NaiveDate),
 }
 
 /// Why a child is to be booked.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum WhyBook {
+enum WhyBook {
+    /// The rule asks for it.
+    Rule,
     /// The child has lived with the same carers for years.
     SameCarers,
     /// The child waits for permanent foster carers.
@@ -60,15 +90,16 @@ pub(crate) enum WhyBook {
     AtHome,
     /// An exception report is signed.
     Report(Written),
-    /// The panel did not agree on this day.
-    Refused(NaiveDate),
+    /// The panel did not agree last time.
+    Refused(Decided),
 }
 
 /// The part of a child's assessment that a reason is in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Part {
-    /// A duty that is overdue, due soon or accepted.
+    /// A duty that is overdue, or whose delay is accepted.
     Duty,
+    DueSoon,
     /// Missing data, or a question about the records.
     Unknown,
     /// A warning of drift.
@@ -81,29 +112,74 @@ pub(crate) struct Given<'a> {
     pub child: &'a Child,
     pub policy: &'a Policy,
     pub as_of: NaiveDate,
+    /// The findings of the day, and those at the end of the list's window.
+    pub findings: [&'a [Finding]; 2],
     pub progress: Option<&'a Progress>,
+    pub wait: Option<&'a Wait>,
     pub remedies: Remedies,
 }
 
 impl Step {
     pub(crate) fn of(reason: &Reason, part: Part, given: &Given<'_>) -> Self {
-        let action = choose::choose(reason, part, given);
-        let owner = owner::of(&action, reason, part, given);
-        let text = sentence::of(&action, reason, &owner, given.policy);
-        Self { action, text, owner: owner.role }
-    }
-
-    /// The types of request to choose from, if the step is a booking.
-    pub(crate) fn requests(&self) -> Option<&[Code]> {
-        match &self.action {
-            Action::Book(requests, _) => Some(requests),
-            _ => None,
+        let has_rule = part != Part::Warning && reason.basis != Basis::Records;
+        let source = has_rule.then(|| of_rule::source(reason, given)).flatten();
+        let choose = |seen| choose::choose(reason, part, source, given.work(seen));
+        let new = |action| Self::new(action, (reason, part, source), given);
+        let mut step = new(choose(Seen::Care));
+        for seen in [Seen::Reports, Seen::Panels].into_iter().filter(|it| given.has(*it)) {
+            let action = choose(seen);
+            if action != step.action {
+                step = Self { otherwise: Some((seen, Box::new(step))), ..new(action) };
+            }
         }
+        step
     }
 
     /// The step of a child's stage: that of their most pressing matter, unless their search for a family has a step of its own.
     pub(crate) fn of_stage(stage: &Reason, pressing: Option<&Self>, given: &Given<'_>) -> Self {
         let own = Self::of(stage, Part::Stage, given);
-        pressing.filter(|_| own.action == Action::AsTheRuleSays).cloned().unwrap_or(own)
+        match (pressing.cloned(), &own.otherwise) {
+            (Some(pressing), Some((seen, _))) => {
+                Self { otherwise: Some((*seen, Box::new(pressing))), ..own }
+            }
+            (Some(pressing), None) if !matches!(own.action, Action::CorrectOption(_)) => pressing,
+            _ => own,
+        }
+    }
+
+    fn new(
+        action: Action,
+        (reason, part, source): (&Reason, Part, Option<of_rule::Source<'_>>),
+        given: &Given<'_>,
+    ) -> Self {
+        let owner = owner::of(&action, reason, given);
+        // On the list of missing data, a reason has lost the sentence of its rule.
+        let of_rule = source.and_then(|it| it.finding.next_step.as_deref());
+        let own = of_rule.filter(|_| matches!(action, Action::Record(_)));
+        let text = sentence::of(&action, own.unwrap_or(&reason.next_step), &owner, given.policy);
+        let to_book = match &action {
+            Action::Book(requests, _) => requests,
+            Action::WaitToReport(_) | Action::WriteReport | Action::SignReport(..) => {
+                given.policy.requests_to_book(&reason.clauses, Some(&reason.matter))
+            }
+            _ => &[],
+        };
+        let or_fact = match action {
+            Action::WriteReport | Action::Book(_, WhyBook::Rule) => {
+                source.and_then(of_rule::Source::stated_fact)
+            }
+            _ => of_server::second_way(reason, given),
+        };
+        let is_late = matches!(part, Part::Duty | Part::Warning);
+        Self {
+            to_book: to_book.to_vec(),
+            action,
+            text,
+            owner: owner.role,
+            code: reason.code.clone(),
+            can_be_accepted: is_late && reason.accepted_until.is_none(),
+            or_fact,
+            otherwise: None,
+        }
     }
 }

@@ -1,12 +1,14 @@
-//! A step belongs to a post that can read it and take it. If the rule names another, the child's social worker has it.
+//! A step belongs to a post that can read its row and take it. If the rule names another post, a role that may has the step.
 
+use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::posts::roles_in_post;
 use permanence_core::Code;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::weekly::Reason;
 use permanence_service::rights::{Right, Role, reach};
 
-use super::{Action, Given, Part};
+use super::place::Place;
+use super::{Action, Given};
 
 pub(super) struct Owner {
     pub role: String,
@@ -16,36 +18,78 @@ pub(super) struct Owner {
     pub may_be_hidden: bool,
 }
 
-pub(super) fn of(action: &Action, reason: &Reason, part: Part, given: &Given<'_>) -> Owner {
+pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
     let named = match action {
-        Action::SignReport(_, post) => post.as_ref().map(Code::as_str),
-        Action::RecordDecision(_) => Some(PANEL_ADMINISTRATOR),
-        Action::AcceptDelay(_) => Some(TEAM_MANAGER),
-        _ => reason.owner.as_ref().map(Code::as_str),
+        Action::SignReport(_, post) => post.as_str(),
+        Action::RecordDecision(_) => PANEL_ADMINISTRATOR,
+        // The administrator also has the task when a sync stops.
+        _ if action.place() == Some(&Place::Feed) => PANEL_ADMINISTRATOR,
+        Action::Confirm | Action::AcceptDelay(Some(_)) => TEAM_MANAGER,
+        _ => reason.owner.as_ref().map_or(SOCIAL_WORKER, Code::as_str),
     };
-    let named = named.unwrap_or(SOCIAL_WORKER);
-    let lacks = |right: Right| {
-        let mut roles = roles_in_post(given.policy, named).filter_map(Role::parse);
-        roles.all(|role| reach(role, right).is_none())
+    let can = |post: &&str| {
+        let mut roles = roles_in_post(given.policy, post).filter_map(Role::parse);
+        roles.any(|role| has(role, Right::ExceptionsRead) && may_take(role, action))
     };
-    let is_waiting = matches!(
-        action,
-        Action::WaitForPanel(_) | Action::WaitForDecision(_) | Action::LookAgain(_)
-    );
-    let worker = |has_partner: bool, may_be_hidden: bool| Owner {
-        role: SOCIAL_WORKER.to_owned(),
-        with: (has_partner && !is_waiting).then(|| named.to_owned()),
-        may_be_hidden,
-    };
-    let is_accepted = matches!(action, Action::LookAgain(_));
-    match part {
-        Part::Duty if lacks(Right::ExceptionsRead) => worker(true, false),
-        // Missing data is entered on the case.
-        Part::Unknown if lacks(Right::CasesWrite) => worker(false, false),
-        // A restriction hides the child from every post that the case does not name.
-        _ if given.child.case.restricted && named != SOCIAL_WORKER && !is_accepted => {
-            worker(true, true)
+    let others = match action {
+        // Only the administrator may record what another post has done.
+        Action::SignReport(..) | Action::Record(Place::Tracker(_) | Place::Decision(_)) => {
+            &[PANEL_ADMINISTRATOR][..]
         }
-        _ => Owner { role: named.to_owned(), with: None, may_be_hidden: false },
+        _ => &[SOCIAL_WORKER, TEAM_MANAGER, PANEL_ADMINISTRATOR],
+    };
+    let able = [named].into_iter().chain(others.iter().copied()).find(can).unwrap_or(named);
+    // A restriction hides the child from every post that the case does not name.
+    let is_hidden = given.child.case.restricted && able != SOCIAL_WORKER;
+    let (role, partner) = if is_hidden { (SOCIAL_WORKER, able) } else { (able, named) };
+    // The others ask for no one's work, or only for data.
+    let is_shared = match action {
+        Action::WaitForPanel(_)
+        | Action::WaitForDecision(_)
+        | Action::WaitToReport(_)
+        | Action::LookAgain(_) => false,
+        Action::Supply(_) => is_hidden,
+        _ => true,
+    };
+    Owner {
+        role: role.to_owned(),
+        with: (is_shared && partner != role).then(|| partner.to_owned()),
+        may_be_hidden: is_hidden,
+    }
+}
+
+fn has(role: Role, right: Right) -> bool {
+    !reach(role, right).is_none()
+}
+
+fn may_take(role: Role, action: &Action) -> bool {
+    let right = match (action, action.place()) {
+        (_, Some(Place::CareEvent(CareEventKind::Review)))
+            if role == Role::IndependentReviewingOfficer =>
+        {
+            return true;
+        }
+        (Action::ReopenCase | Action::CloseCase, _)
+        | (_, Some(Place::CareEvent(_) | Place::Case | Place::Facts(_))) => Right::CasesWrite,
+        (_, Some(Place::Forms(_))) => Right::FormsWrite,
+        (_, Some(Place::Tasks(_))) => Right::ActionsWrite,
+        (_, Some(Place::Tracker(_) | Place::TrackerEntry(_))) => Right::TrackersWrite,
+        (Action::RecordDecision(_), _) | (_, Some(Place::Decision(_))) => Right::PanelRecord,
+        (Action::WriteReport | Action::SignReport(..), _) => Right::ExceptionsWrite,
+        (Action::AcceptDelay(_) | Action::Confirm, _) => Right::ExceptionsAccept,
+        (Action::Book(..), _) => Right::PanelBook,
+        _ => return true,
+    };
+    has(role, right)
+}
+
+impl Action {
+    /// Where the step is recorded, if it is a record.
+    pub(super) fn place(&self) -> Option<&Place> {
+        match self {
+            Self::Record(place) | Self::Correct(place) | Self::CorrectOption(place) => Some(place),
+            Self::Supply(supply) => Some(&supply.place),
+            _ => None,
+        }
     }
 }

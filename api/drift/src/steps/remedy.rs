@@ -1,18 +1,28 @@
-//! Says what to send or record for a child under missing data. That depends on the source of the child's records.
+//! Says what to send or record for a child under missing data, and where. That depends on the source of the child's records.
 
 use chrono::NaiveDate;
-use itertools::Itertools as _;
+use permanence_cases::care_events::kinds::CareEventKind::{self, Episode, PermanencePlan, Review};
 use permanence_cases::facts::complete::{Completeness, Current, Source};
 use permanence_cases::facts::sheet::Sheet;
-use permanence_core::Finding;
 use permanence_core::care::{CareState, Doubt, Teller};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Step;
 use permanence_core::weekly::Reason;
+use permanence_core::{FactName, Finding};
 
-const SYNC_PLANS: &str = "Send every plan in the sync and name `permanence_plan` in `completeKinds`, or record the plan here.";
-const SYNC_REVIEWS: &str = "Send every review in the sync and name `review` in `completeKinds`, or record the review here.";
+use super::place::Place;
+
+type Remedy = (&'static str, Place);
+
+const SYNC_PLANS: Remedy = (
+    "Record the plan in the child's care history, or have the sync send every plan and declare the plans complete.",
+    Place::CareEvent(PermanencePlan),
+);
+const SYNC_REVIEWS: Remedy = (
+    "Record the review in the child's care history, or have the sync send every review and declare the reviews complete.",
+    Place::CareEvent(Review),
+);
 
 /// How a child's records arrive.
 #[derive(Clone, Copy)]
@@ -27,20 +37,14 @@ pub(crate) struct Remedies {
 }
 
 /// What settles a finding that cannot be known.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Supply {
-    remedies: Vec<&'static str>,
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Supply {
+    /// Where to begin.
+    pub place: Place,
+    /// What to do about the facts that come from records.
+    pub sentences: Vec<&'static str>,
     /// The facts that staff set by name.
-    facts: Vec<String>,
-}
-
-impl Supply {
-    pub(super) fn sentence(&self) -> String {
-        let names = self.facts.iter().map(|it| format!("`{it}`")).join(" or ");
-        let by_name = (!names.is_empty())
-            .then(|| format!("Record {names} on the case, or record that there is none."));
-        self.remedies.iter().copied().unique().chain(by_name.as_deref()).join(" ")
-    }
+    pub facts: Vec<FactName>,
 }
 
 impl Remedies {
@@ -53,83 +57,131 @@ impl Remedies {
         Self { complete: sheet.complete, lacks_start, ends_in_doubt, is_in_ssd }
     }
 
+    /// An event belongs in the case system if files or a sync bring all events of its kind.
+    pub(super) fn place_of(self, kind: CareEventKind) -> Place {
+        let current = match kind {
+            Episode | CareEventKind::PlacedForAdoption => Some(self.complete.episodes),
+            Review => self.complete.reviews,
+            PermanencePlan => self.complete.plans,
+            _ => None,
+        };
+        match current.map(|it| it.source) {
+            Some(Source::Sync | Source::Files) => Place::CaseSystem(Some(kind)),
+            Some(Source::Staff) | None => Place::CareEvent(kind),
+        }
+    }
+
     /// `None` if the reason names no missing fact.
     pub(super) fn of_reason(self, reason: &Reason) -> Option<Supply> {
-        let mut supply = Supply::default();
+        let mut first = None;
+        let mut sentences = Vec::new();
+        let mut facts = Vec::new();
         // That is a setting of the server, and no fact of the case.
         for name in reason.missing.iter().filter(|it| snake(it) != Step::TRACKED_FROM) {
             match self.remedy(name, reason.known_to) {
-                Some(remedy) => supply.remedies.push(remedy),
-                None => supply.facts.push(name.clone()),
+                Some((sentence, place)) => {
+                    first.get_or_insert(place);
+                    sentences.extend((!sentences.contains(&sentence)).then_some(sentence));
+                }
+                None => facts.extend(FactName::new(snake(name)).ok()),
             }
         }
-        (supply != Supply::default()).then_some(supply)
+        let by_name = (!facts.is_empty()).then(|| Place::Facts(facts.clone()));
+        Some(Supply { place: first.or(by_name)?, sentences, facts })
     }
 
     /// `None` for a fact that staff set by name.
-    fn remedy(self, name: &str, known_to: Option<NaiveDate>) -> Option<&'static str> {
-        let Completeness { episodes, reviews, plans, .. } = self.complete;
-        let is_synced = |kind: Option<Current>| kind.is_some_and(|it| it.source == Source::Sync);
-        let name = if name == Finding::NEWER_DATA {
-            fact::RECORDS_KNOWN_TO.to_owned()
-        } else {
-            snake(name)
+    fn remedy(self, name: &str, known_to: Option<NaiveDate>) -> Option<Remedy> {
+        if name == Finding::NEWER_DATA {
+            return Some(self.for_newer_data(known_to));
+        }
+        let in_episode = |here, there| match self.place_of(Episode) {
+            place @ Place::CareEvent(_) => (here, place),
+            place => (there, place),
         };
-        Some(match (name.as_str(), episodes.source) {
-            (fact::RECORDS_KNOWN_TO, Source::Sync) if known_to >= episodes.to => {
-                "Run the sync, and send this child."
+        Some(match snake(name).as_str() {
+            fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => {
+                self.for_reviews()
             }
-            (fact::RECORDS_KNOWN_TO, Source::Sync) => {
-                let ends_with_plans = !is_synced(plans) && plans.and_then(|it| it.to) == known_to;
-                if ends_with_plans || is_synced(reviews) { SYNC_PLANS } else { SYNC_REVIEWS }
-            }
-            (fact::RECORDS_KNOWN_TO, _) if self.ends_in_doubt => {
-                "Correct the end of the last episode in the case system, and import the files again."
-            }
-            (fact::RECORDS_KNOWN_TO, _) => "Import newer files.",
-            (
-                fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON,
-                source,
-            ) => match source {
-                Source::Files if self.lacks_start => {
-                    "Import Annex A list 8 or the return that has the start of care (`RNE` is `S`), or record the review."
-                }
-                Source::Files => {
-                    "Import Annex A list 8 or the reviews of earlier returns, or record the review."
-                }
-                _ if self.lacks_start => {
-                    "Give the episode with which care began the `start` code `S`, and add it if it is missing. Or record the review."
-                }
-                Source::Sync if !is_synced(reviews) => SYNC_REVIEWS,
-                _ => "Record the earlier reviews of this time in care.",
-            },
-            ("option_chosen_on", _) => "Record the plan with its day and its option.",
-            (fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION, source) => {
-                match source {
-                    Source::Files if plans.is_none() && self.is_in_ssd => {
-                        "Import a complete SSD extract with this child's permanence plan in `ssd_cla_care_plan`, and check its report. Or record the plan."
-                    }
-                    Source::Files if plans.is_none() => {
-                        "Import Annex A list 8 with this child's permanence plan, or record the plan."
-                    }
-                    Source::Sync if !is_synced(plans) => SYNC_PLANS,
-                    _ => "Record the plan with its day and its option.",
-                }
-            }
-            (other, _) => remedy_of_episode(other)?,
+            fact::OPTION_CHOSEN_ON => RECORD_PLAN,
+            fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => self.for_plan(),
+            fact::DATE_OF_BIRTH => ("Record the date of birth on the case.", Place::Case),
+            "legal_status" => in_episode(
+                "Give the present episode its legal status in the child's care history.",
+                "Give the present episode its legal status in the case system.",
+            ),
+            fact::PLACEMENT_TYPE => in_episode(
+                "Give the present episode its placement in the child's care history.",
+                "Give the present episode its placement in the case system.",
+            ),
+            _ => return None,
         })
     }
+
+    fn for_newer_data(self, known_to: Option<NaiveDate>) -> Remedy {
+        let Completeness { episodes, reviews, plans, .. } = self.complete;
+        let ends_with_plans = !is_synced(plans) && plans.and_then(|it| it.to) == known_to;
+        match episodes.source {
+            Source::Sync if known_to >= episodes.to => {
+                ("Have the case system send this child in its sync.", Place::Feed)
+            }
+            Source::Sync if ends_with_plans || is_synced(reviews) => SYNC_PLANS,
+            Source::Sync => SYNC_REVIEWS,
+            _ if self.ends_in_doubt => (
+                "Correct the end of the last episode in the case system, and have the files imported again.",
+                Place::CaseSystem(Some(Episode)),
+            ),
+            _ => ("Have newer files imported.", Place::Feed),
+        }
+    }
+
+    fn for_reviews(self) -> Remedy {
+        let sentence = match self.complete.episodes.source {
+            Source::Files if self.lacks_start => {
+                "Record the review in the child's care history, or import Annex A list 8 or the return that has the start of care."
+            }
+            Source::Files => {
+                "Record the review in the child's care history, or import Annex A list 8 or the reviews of earlier returns."
+            }
+            _ if self.lacks_start => {
+                "Record the review in the child's care history. Or mark the episode with which care began as the start of care, and add it if it is missing."
+            }
+            Source::Sync if !is_synced(self.complete.reviews) => return SYNC_REVIEWS,
+            _ => "Record the earlier reviews of this time in care in the child's care history.",
+        };
+        (sentence, Place::CareEvent(Review))
+    }
+
+    fn for_plan(self) -> Remedy {
+        let plans = self.complete.plans;
+        let sentence = match self.complete.episodes.source {
+            Source::Files if plans.is_none() && self.is_in_ssd => {
+                "Record the plan in the child's care history. Or import a complete SSD extract whose table of care plans has this child's permanence plan, and check its report."
+            }
+            Source::Files if plans.is_none() => {
+                "Record the plan in the child's care history, or import Annex A list 8 with this child's permanence plan."
+            }
+            Source::Sync if !is_synced(plans) => return SYNC_PLANS,
+            _ => return RECORD_PLAN,
+        };
+        (sentence, Place::CareEvent(PermanencePlan))
+    }
+}
+
+const RECORD_PLAN: Remedy = (
+    "Record the plan with its day and its option in the child's care history.",
+    Place::CareEvent(PermanencePlan),
+);
+
+fn is_synced(kind: Option<Current>) -> bool {
+    kind.is_some_and(|it| it.source == Source::Sync)
 }
 
 /// What settles a fact that every episode should have.
 pub(crate) fn remedy_of_episode(name: &str) -> Option<&'static str> {
     match name {
-        "legal_status" => {
-            Some("Give the present episode its legal status: `legalStatus`, or `LS` in a return.")
-        }
-        fact::PLACEMENT_TYPE => {
-            Some("Give the present episode its placement: `placement`, or `PLACE` in a return.")
-        }
+        "legal_status" => Some("Give the present episode its legal status."),
+        fact::PLACEMENT_TYPE => Some("Give the present episode its placement."),
         _ => None,
     }
 }

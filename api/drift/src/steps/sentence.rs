@@ -1,14 +1,19 @@
-//! The sentence of a step.
+//! The sentence of a step. It names facts, forms and posts by their labels.
 
+use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
-use permanence_core::weekly::{Reason, long_date};
+use permanence_core::weekly::long_date;
+use permanence_core::{Code, FactName};
 use permanence_service::codes::label;
 
 use super::owner::Owner;
+use super::place::Place;
+use super::remedy::Supply;
 use super::{Action, WhyBook};
 
-pub(super) fn of(action: &Action, reason: &Reason, owner: &Owner, policy: &Policy) -> String {
-    let mut text = of_action(action, reason);
+/// `own` is the sentence of the rule.
+pub(super) fn of(action: &Action, own: &str, owner: &Owner, policy: &Policy) -> String {
+    let mut text = of_action(action, own, policy);
     if let Some(post) = &owner.with {
         text = format!("{text} Do this with: {}.", label(policy, post));
         if owner.may_be_hidden {
@@ -19,18 +24,30 @@ pub(super) fn of(action: &Action, reason: &Reason, owner: &Owner, policy: &Polic
     text
 }
 
-fn of_action(action: &Action, reason: &Reason) -> String {
+fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
+    let at = |sentence: &str, verb: &str, place: &Place| {
+        let place = of_place(verb, place, policy).map(|it| format!(" {it}"));
+        format!("{sentence}{}", place.unwrap_or_default())
+    };
     match action {
-        Action::AsTheRuleSays => reason.next_step.clone(),
-        Action::Record(place) => format!("{} {}", reason.next_step, place.sentence()),
-        Action::Supply(supply) => supply.sentence(),
-        Action::CorrectOption => {
-            "Correct the option of the plan: its code is not in the list `options`.".to_owned()
-        }
+        Action::AsTheRuleSays
+        | Action::ReopenCase
+        | Action::CloseCase
+        | Action::WriteReport
+        | Action::AcceptDelay(None) => own.to_owned(),
+        Action::Record(place) => at(own, "Record it", place),
+        Action::Correct(place) => at(own, "Do this", place),
+        Action::Supply(supply) => of_supply(supply, policy),
+        Action::CorrectOption(place) => at(
+            "Correct the option of the plan: it is not one that the council has.",
+            "Do this",
+            place,
+        ),
+        Action::Confirm => format!("{own} If the records are right, confirm them."),
         Action::SignReport(report, _) => {
             format!("Sign the exception report of {}.", long_date(report.on))
         }
-        Action::Book(_, why) => of_booking(why),
+        Action::Book(_, why) => of_booking(why, own),
         Action::WaitForPanel(booked) => {
             format!("Wait for the panel on {}: the child is booked.", long_date(booked.held_on))
         }
@@ -42,16 +59,49 @@ fn of_action(action: &Action, reason: &Reason) -> String {
             "Record the decision of the panel on {}, or move the item to another sitting.",
             long_date(booked.held_on)
         ),
-        Action::AcceptDelay(on) => format!(
+        Action::AcceptDelay(Some(heard)) => format!(
             "The panel heard the exception report on {}. See that its plan is followed, and accept the delay until the next report.",
-            long_date(*on)
+            long_date(heard.on)
         ),
+        Action::WaitToReport(from) => {
+            format!("{own} The report can be written from {}.", long_date(*from))
+        }
         Action::LookAgain(on) => format!("Look at this delay again on {}.", long_date(*on)),
     }
 }
 
-fn of_booking(why: &WhyBook) -> String {
+/// `None` if the step's own sentence names the place.
+fn of_place(verb: &str, place: &Place, policy: &Policy) -> Option<String> {
+    let tracker = |code: &Code| quoted(&tracker_title(code, policy));
+    Some(match place {
+        Place::Forms(codes) => {
+            let titles = codes.iter().map(|it| quoted(&form_title(it, policy))).join(" or ");
+            format!("Use the form {titles}.")
+        }
+        Place::Tasks(_) => "This is one of the child's open tasks.".to_owned(),
+        Place::Tracker(code) => format!("Use the tracker {}.", tracker(code)),
+        Place::TrackerEntry(code) => format!("{verb} in the child's entry on {}.", tracker(code)),
+        Place::CareEvent(_) => format!("{verb} in the child's care history."),
+        Place::CaseSystem(_) => format!("{verb} in the case system."),
+        Place::Decision(_) => format!("{verb} as a decision outside panel."),
+        Place::Case => format!("{verb} on the case."),
+        Place::Facts(names) => {
+            format!("{verb} on the case, under {}.", labels(names, " and ", policy))
+        }
+        Place::Feed => return None,
+    })
+}
+
+fn of_supply(supply: &Supply, policy: &Policy) -> String {
+    let names = labels(&supply.facts, " or ", policy);
+    let by_name = (!names.is_empty())
+        .then(|| format!("Record {names} on the case, or record that there is none."));
+    supply.sentences.iter().copied().chain(by_name.as_deref()).join(" ")
+}
+
+fn of_booking(why: &WhyBook, own: &str) -> String {
     match why {
+        WhyBook::Rule => own.to_owned(),
         WhyBook::SameCarers => {
             "Book the match with these carers on the panel, or find a permanent home.".to_owned()
         }
@@ -64,9 +114,27 @@ fn of_booking(why: &WhyBook) -> String {
         WhyBook::Report(report) => {
             format!("Book the exception report of {} on the panel.", long_date(report.on))
         }
-        WhyBook::Refused(on) => format!(
-            "The panel did not agree on {}. Record the new plan or placement, or book the child again once its reasons are met.",
-            long_date(*on)
+        WhyBook::Refused(refusal) => format!(
+            "The panel did not agree on {}. Book the child again once its reasons are met, unless the plan or the placement changes.",
+            long_date(refusal.on)
         ),
     }
+}
+
+fn labels(names: &[FactName], between: &str, policy: &Policy) -> String {
+    names.iter().map(|it| quoted(&policy.dictionary().label(it))).join(between)
+}
+
+fn quoted(text: &str) -> String {
+    format!("\"{text}\"")
+}
+
+pub(super) fn form_title(code: &Code, policy: &Policy) -> String {
+    let form = policy.rulebook.forms.iter().find(|it| it.code == *code);
+    form.map_or_else(|| code.label(), |it| it.title.clone())
+}
+
+fn tracker_title(code: &Code, policy: &Policy) -> String {
+    let tracker = policy.rulebook.trackers.iter().find(|it| it.code == *code);
+    tracker.map_or_else(|| code.label(), |it| it.title.clone())
 }

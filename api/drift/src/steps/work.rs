@@ -1,12 +1,13 @@
-//! The work that is under way for a child: bookings, decisions and exception reports.
+//! The work that is under way for a child: exception reports, bookings and decisions.
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::reports::CurrentReport;
+use permanence_cases::facts::stated::Named;
 use permanence_core::Code;
 use permanence_core::contract::code::postpones;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::vocabulary::CodeEntry;
-use permanence_store::ids::BookingId;
+use permanence_store::ids::{BookingId, ExceptionReportId};
 
 use super::Given;
 
@@ -16,23 +17,55 @@ pub(super) const REPORT: &str = "exception_report";
 /// An older decision says nothing about today's step.
 const DECISION_COUNTS_FOR: Months = Months::new(6);
 
+/// The records of a child that a reader sees. Each includes those before it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Seen {
+    /// The findings and the care history.
+    Care,
+    /// Exception reports.
+    Reports,
+    /// Bookings and decisions.
+    Panels,
+}
+
+/// A child's records as far as one reader sees them.
+#[derive(Clone, Copy)]
+pub(super) struct Work<'a> {
+    pub given: &'a Given<'a>,
+    seen: Seen,
+}
+
 /// A booking that is on the list of a sitting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Booked {
+pub(super) struct Booked {
     pub id: BookingId,
     pub held_on: NaiveDate,
 }
 
-/// An exception report.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Written {
-    pub id: String,
+/// A decision.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Decided {
+    /// `None` outside panel.
+    pub booking: Option<BookingId>,
     pub on: NaiveDate,
 }
 
-impl From<&CurrentReport> for Written {
-    fn from(report: &CurrentReport) -> Self {
-        Self { id: report.id.clone(), on: report.written_on }
+/// An exception report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Written {
+    pub id: ExceptionReportId,
+    pub on: NaiveDate,
+}
+
+impl Written {
+    pub(super) fn of(report: &CurrentReport) -> Option<Self> {
+        Some(Self { id: report.id.parse().ok()?, on: report.written_on })
+    }
+}
+
+impl From<&Named> for Decided {
+    fn from(decision: &Named) -> Self {
+        Self { booking: decision.booking_id, on: decision.record.date }
     }
 }
 
@@ -42,49 +75,72 @@ pub(super) fn is_among(record: &Record, requests: &[Code]) -> bool {
 }
 
 impl<'a> Given<'a> {
+    pub(super) const fn work(&'a self, seen: Seen) -> Work<'a> {
+        Work { given: self, seen }
+    }
+
+    /// Whether the child has records that only such a reader sees.
+    pub(super) fn has(&self, seen: Seen) -> bool {
+        let has = |kind| self.child.records_of(kind).next().is_some();
+        match seen {
+            Seen::Care => true,
+            Seen::Reports => has(RecordKind::ExceptionReport),
+            Seen::Panels => has(RecordKind::Booking) || has(RecordKind::Decision),
+        }
+    }
+
     pub(super) fn code_entry(&self, list: &str, code: &Code) -> Option<&'a CodeEntry> {
         self.policy.dictionary().vocabulary().list(&Code::new(list).ok()?)?.codes.get(code)
     }
+}
+
+impl<'a> Work<'a> {
+    /// The latest report on the findings with this code.
+    pub(super) fn report_on(self, code: &Code) -> Option<CurrentReport> {
+        let Given { child, as_of, .. } = self.given;
+        let all = (self.seen >= Seen::Reports).then(|| child.current_reports(*as_of))?;
+        all.into_iter().find(|it| *code == *it.code)
+    }
 
     /// A booking that is still to come counts before one that had no decision.
-    pub(super) fn booked(&self, is_wanted: impl Fn(&Record) -> bool) -> Option<Booked> {
-        let as_of = self.as_of;
-        let is_listed =
-            |it: &Record| it.date <= as_of && it.text("status") == Some("listed") && is_wanted(it);
-        let listed = self.child.records_of(RecordKind::Booking).filter(|it| is_listed(&it.record));
+    pub(super) fn booked(self, is_wanted: impl Fn(&Record) -> bool) -> Option<Booked> {
+        let as_of = self.given.as_of;
+        let is_listed = |it: &Record| it.text("status") == Some("listed") && is_wanted(it);
+        let listed = self.of_panels(RecordKind::Booking).filter(|it| is_listed(&it.record));
         let all = listed.filter_map(|it| {
             Some(Booked { id: it.booking_id?, held_on: day(it.record.members.get("panelDate")?)? })
         });
         all.min_by_key(|it| (it.held_on < as_of, (it.held_on - as_of).abs()))
     }
 
-    pub(super) fn is_recommended(&self, booking: Booked) -> bool {
-        let mut all = self.child.records_of(RecordKind::Recommendation);
-        all.any(|it| it.booking_id == Some(booking.id))
+    pub(super) fn is_recommended(self, booking: Booked) -> bool {
+        self.of_panels(RecordKind::Recommendation).any(|it| it.booking_id == Some(booking.id))
     }
 
-    /// The day of the last decision on one of these requests, if it is recent and its outcome is in this group.
-    pub(super) fn last_decided(&self, requests: &[Code], group: &str) -> Option<NaiveDate> {
-        let all = self.decisions().filter(|it| is_among(it, requests));
-        let last = all.max_by_key(|it| it.date)?;
-        let outcome = self.code_entry("outcomes", &Code::new(last.text("outcome")?).ok()?)?;
-        let is_recent = last.date.checked_add_months(DECISION_COUNTS_FOR) > Some(self.as_of);
-        (is_recent && *outcome.group.as_ref()? == *group).then_some(last.date)
+    /// The last decision on one of these requests, if it is recent and its outcome is in this group.
+    pub(super) fn last_decided(self, requests: &[Code], group: &str) -> Option<Decided> {
+        let all = self.of_panels(RecordKind::Decision).filter(|it| is_among(&it.record, requests));
+        let last = all.max_by_key(|it| it.record.date)?;
+        let outcome = Code::new(last.record.text("outcome")?).ok()?;
+        let is_in_group = *self.given.code_entry("outcomes", &outcome)?.group.as_ref()? == *group;
+        let counts_to = last.record.date.checked_add_months(DECISION_COUNTS_FOR);
+        (is_in_group && counts_to > Some(self.given.as_of)).then(|| last.into())
     }
 
-    /// The last day on which a panel heard an exception report since this one was written.
-    pub(super) fn heard_on(&self, report: &CurrentReport) -> Option<NaiveDate> {
-        let settles = |it: &&Record| {
+    /// The panel's last hearing of an exception report since this one was written.
+    pub(super) fn hearing_of(self, report: Written) -> Option<Decided> {
+        let settles = |it: &Record| {
             let outcome = it.text("outcome").and_then(|code| Code::new(code).ok());
             it.text("requestType") == Some(REPORT)
-                && it.date >= report.written_on
-                && outcome.is_some_and(|it| !postpones(self.policy.dictionary(), &it))
+                && it.date >= report.on
+                && outcome.is_some_and(|it| !postpones(self.given.policy.dictionary(), &it))
         };
-        self.decisions().filter(settles).map(|it| it.date).max()
+        let all = self.of_panels(RecordKind::Decision).filter(|it| settles(&it.record));
+        all.max_by_key(|it| it.record.date).map(Decided::from)
     }
 
-    fn decisions(&self) -> impl Iterator<Item = &'a Record> {
-        let all = self.child.records_of(RecordKind::Decision).map(|it| &it.record);
-        all.filter(|it| it.date <= self.as_of)
+    fn of_panels(self, kind: RecordKind) -> impl Iterator<Item = &'a Named> {
+        let all = self.given.child.records_of(kind);
+        all.filter(move |it| self.seen == Seen::Panels && it.record.date <= self.given.as_of)
     }
 }

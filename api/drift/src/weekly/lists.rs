@@ -18,6 +18,8 @@ use super::families::Families;
 pub use super::missing::MissingFact;
 use super::missing::{Counts, EARLIER_STEPS, missing_facts};
 use super::snapshot::{Listed, Snapshot};
+use crate::steps::Step;
+use crate::steps::sight::Sight;
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
 
@@ -57,6 +59,8 @@ pub struct Weekly {
     pub is_complete: bool,
     /// Number of rows that the newest files and syncs could not use. Their children may be on no list.
     pub refused_rows: usize,
+    /// What the reader sees of the work that the steps follow.
+    pub(super) sight: Sight,
     pub(super) families: Families,
     /// The names of the social workers. Only a server's page has them.
     pub(super) names: Names,
@@ -123,12 +127,19 @@ impl Weekly {
             since,
             is_complete: true,
             refused_rows: 0,
+            sight: Sight::of_request(None),
             families: Families::default(),
             names: Names::default(),
             merged: HashSet::new(),
             missing,
             parts,
         }
+    }
+
+    /// The step of one of a child's reasons, as the reader may see it; `None` for a reason of an earlier day.
+    #[must_use]
+    pub fn step<'a>(&self, child: &'a Entry, reason: &Reason) -> Option<&'a Step> {
+        child.step(reason, &self.sight)
     }
 
     /// The rows of a list, in its order.

@@ -115,15 +115,15 @@ impl MissingFact {
             ),
             fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => (
                 means,
-                "Import Annex A list 8 or the reviews of earlier returns, or record the review. In a sync, send every review, and the `start` of the first episode.",
+                "Import Annex A list 8 or the reviews of earlier returns, or record the review. In a sync, send every review, and mark the first episode as the start of care.",
             ),
             fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => (
                 means,
-                "Import Annex A list 8 or a complete SSD extract with the permanence plans, or record the plan. In a sync, send every plan, and name `permanence_plan` in `completeKinds`.",
+                "Import Annex A list 8 or a complete SSD extract with the permanence plans, or record the plan. In a sync, send every plan, and declare the plans complete.",
             ),
             fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => (
                 means,
-                "Import Annex A list 10 or an SSD extract, or record the day on the case. In a sync, send the event `placed_for_adoption` with its `matchedOn`.",
+                "Import Annex A list 10 or an SSD extract, or record the day on the case. In a sync, send the decision for adoption with the day of the match.",
             ),
             Step::TRACKED_FROM => (
                 Some("The council's own steps that were due before it began to record them here."),

@@ -14,6 +14,7 @@ use super::page::NameStyle;
 use super::service::{WeeklyQuestion, add_for_page, has_open, weekly};
 use super::views::OverdueChild;
 use super::views_answer::WeeklyAnswer;
+use crate::steps::views::sight_of;
 use crate::weekly::caseload::A_WEEK;
 
 pub fn configure(routes: &mut Routes) {
@@ -80,8 +81,8 @@ pub struct ListOverdueChildren {
 ///
 /// `due_soon` also has due dates of the past four weeks if the data is too old to show whether they were met.
 ///
-/// `nextStep` changes as staff report a delay, sign the report and book the child. The social worker owns the row of a
-/// restricted case. Siblings are linked by the fact `siblingGroupId`, a joint booking or a care event `sibling`.
+/// A reason's `step` names the operation that ends it, and changes as staff report a delay, sign the report and book the child.
+/// Without `panel.read` for a case, you get the step that would apply without its bookings and decisions. Siblings are linked by the fact `siblingGroupId`, a joint booking or a care event `sibling`.
 ///
 /// A child who was in earlier imports, but is not in the newest files, moves to the list `not_in_files`, except in these
 /// situations:
@@ -126,6 +127,7 @@ async fn list_overdue_children(
         team: spellings(&query.team),
     };
     let mut lists = weekly(&context, question).await?;
+    lists.sight = sight_of(&who).await?;
     lists.is_complete = !has_open(&context, who.limits().omitted.clone()).await?;
     if let Some(fact) = &query.fact
         && lists.missing.iter().all(|missing| missing.name != *fact)

@@ -20,6 +20,7 @@ use super::notes::{Carried, Note};
 use super::refused::refused_rows;
 use super::snapshot::Snapshot;
 use super::store::{ReportOn, case_ids, merged_since};
+use crate::steps::sight::Sight;
 
 /// Request for the weekly list; an empty filter does not restrict it.
 #[derive(Debug, Clone)]
@@ -82,6 +83,7 @@ pub async fn weekly_after(
     }
     cases.carried = Carried { notes, earlier: earlier.as_deref() };
     let mut lists = lists(context, &cases, &question).await?;
+    lists.sight = Sight::whole();
     lists.families = Families::load(context, &lists).await?;
     Ok(lists)
 }

@@ -8,6 +8,7 @@ use permanence_core::care::Doubt;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::weekly::{Reason, Situation, long_date};
+use permanence_service::codes::words;
 
 use crate::steps::remedy::remedy_of_episode;
 
@@ -48,7 +49,7 @@ pub(super) fn not_in_sync(unsent: &Unsent, situation: &Situation) -> Option<Reas
         "not_in_sync",
         "lookedAfter",
         &format!("The child's records end on {since}, although the case system still syncs other children."),
-        "Send the child in the sync, also if they have left care. Or record the end of care here, and close the case.",
+        "Have the sync send the child, also if they have left care. Or record the end of care here, and close the case.",
     )
 }
 
@@ -67,23 +68,16 @@ pub(super) fn gap_in_episode(name: &str, situation: &Situation) -> Option<Reason
 /// A doubt about the child's records as a question.
 pub(crate) fn question(doubt: Doubt, situation: &Situation) -> Option<Reason> {
     let fact = if doubt.is_about_care() { "lookedAfter" } else { CONSISTENT_RECORDS };
-    let step = match Doubt::CONFIRMABLE.contains(&doubt) {
-        true => {
-            format!("{} If the records are right, a manager can confirm them.", doubt.next_step())
-        }
-        false => doubt.next_step().to_owned(),
-    };
-    situation.gap(doubt.code(), fact, doubt.message(), &step)
+    situation.gap(doubt.code(), fact, doubt.message(), doubt.next_step())
 }
 
 /// That the last sync sent values which could not be used.
 pub(crate) fn not_used(child: &Child, situation: &Situation) -> Option<Reason> {
     let imported = details_of(&child.case).ok()?.imported;
     let unread = imported.running_syncs().flat_map(|(_, sent)| &sent.unread);
-    let members: Vec<&str> = unread.map(String::as_str).collect();
+    let members: Vec<String> = unread.map(|it| words(it).to_lowercase()).collect();
     let message =
         format!("The case system sent values that cannot be used: {}.", members.join(", "));
-    let gap =
-        situation.gap("value_not_used", VALID_DATA, &message, "Correct them in the case system.");
+    let gap = situation.gap("value_not_used", VALID_DATA, &message, "Correct them.");
     gap.filter(|_| !members.is_empty())
 }

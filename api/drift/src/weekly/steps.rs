@@ -1,7 +1,8 @@
 //! The step of each reason of a child. The released type of a reason cannot hold it, so the steps are kept beside the reasons.
 
-use permanence_core::Certainty;
-use permanence_core::weekly::{Assessment, Practice, Reason};
+use permanence_core::evaluation::Severity;
+use permanence_core::weekly::{Assessment, Basis, Practice, Reason};
+use permanence_core::{Certainty, Effect, Finding};
 
 use super::tracked::Tracked;
 use crate::steps::{Given, Part, Step};
@@ -36,10 +37,21 @@ impl<'a> Reasons<'a> {
         steps.get(self.all().position(|(own, _)| own == reason)?)
     }
 
+    /// The reason that has a finding of the law or the policy; `None` if it asks for nothing.
+    pub(super) fn of_finding(self, finding: &Finding) -> Option<&'a Reason> {
+        let Assessment { overdue, accepted, unknown, .. } = self.now;
+        let is_unknown = finding.certainty == Certainty::CannotBeKnown;
+        let unknown = unknown.iter().filter(|it| is_unknown && it.basis != Basis::Records);
+        let matter = finding.matter.as_ref().unwrap_or(&finding.code);
+        let own = unknown.chain(overdue).chain(accepted).find(|it| it.matter == *matter);
+        let asks = finding.severity != Severity::Information && finding.effect != Effect::Reason;
+        own.or(self.not_in_files.first()).filter(|_| asks)
+    }
+
     /// The stage is last, because its step can be that of another reason.
     fn all(self) -> impl Iterator<Item = (&'a Reason, Part)> {
         let Self { now, tracked, not_in_files } = self;
-        let duties = now.overdue.iter().chain(&now.accepted).chain(&now.due_soon);
+        let duties = now.overdue.iter().chain(&now.accepted);
         let unknown = now.unknown.iter().chain(not_in_files);
         let warnings = tracked.waiting.iter().chain(&tracked.accepted);
         let of_question = |it: &Reason| match it.certainty {
@@ -49,6 +61,7 @@ impl<'a> Reasons<'a> {
         };
         duties
             .map(|it| (it, Part::Duty))
+            .chain(now.due_soon.iter().map(|it| (it, Part::DueSoon)))
             .chain(unknown.map(|it| (it, Part::Unknown)))
             .chain(warnings.map(|it| (it, Part::Warning)))
             .chain(tracked.questions.iter().map(move |it| (it, of_question(it))))

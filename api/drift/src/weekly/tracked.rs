@@ -12,11 +12,10 @@ use super::picture::picture;
 use super::service::latest_report;
 use super::snapshot::Topic;
 use super::sources::GAPS_IN_EPISODE;
+use crate::steps::UNLISTED_PLACEMENT;
 use crate::weekly::store::ReportOn;
 
 const PLAN: &str = "permanence_plan";
-/// The finding on a placement that may be unlawful. No file can settle it, and it is too grave to stay "not checked".
-pub(super) const UNLISTED_PLACEMENT: &str = "unlisted_placement_under_16";
 const MOVES: &str = "repeated_moves";
 
 #[derive(Default)]
@@ -157,7 +156,6 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
         now.overdue.iter().filter(|it| is_settled && it.matter == PLAN).map(|it| Reason {
             message: "No plan is recorded, although the placement is long-term. Was one agreed?"
                 .to_owned(),
-            next_step: "Record the plan, or agree one at the next review.".to_owned(),
             ..it.clone()
         });
     let gaps = now
@@ -167,7 +165,6 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
         .cloned();
     let unlisted = now.unknown.iter().filter(|it| it.code == UNLISTED_PLACEMENT).map(|it| Reason {
         message: "The child is under 16, in a type of placement that the law does not list. Is it lawful?".to_owned(),
-        next_step: "Check that the placement is lawful and record that, or move the child.".to_owned(),
         ..it.clone()
     });
     unlisted.chain(gaps).chain(no_plan).collect()

@@ -16,6 +16,7 @@ use uuid::Uuid;
 use super::lists::{ListKind, Row, Weekly};
 use super::words::Basis;
 use crate::steps::Step;
+use crate::steps::views::NextStep;
 
 /// A child on the weekly list.
 #[dto]
@@ -117,20 +118,21 @@ pub struct OverdueReason {
     pub certainty: Option<Certainty>,
     /// The last day of the imported data behind it. What happened later is not known.
     pub known_to: Option<NaiveDate>,
-    /// What to do; null on the list `resolved`.
+    /// The same as `step.text`.
     #[rule(len(1, 4000))]
     #[schema(example = "Agree a permanence plan and record it.")]
     #[value(step.map(|it| it.text.clone()))]
     pub next_step: Option<String>,
-    /// The role that owns the next step: the one that the rule names if it can read this list, otherwise the social worker.
+    /// The same as `step.responsibleRole`; on the list `resolved`, the role that the rule names.
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
     #[value(step.map(|it| &*it.owner).or(reason.owner.as_ref().map(Code::as_str)).unwrap_or(SOCIAL_WORKER).to_owned())]
     pub responsible_role: String,
-    /// If the next step is to bring the case to a panel: the types of request for `createBooking` to choose from.
+    /// If the case is to come to a panel and is not booked yet: the types of request to choose from. An exception report may have
+    /// to be written and signed first, so use `step` to offer `createBooking`.
     #[rule(items(0, 50))]
     #[schema(example = json!(["exception_report"]))]
-    #[value(texts(step.and_then(Step::requests).unwrap_or(policy.requests_to_book(&reason.clauses, Some(&reason.matter)))))]
+    #[value(step.map(|it| texts(&it.to_book)).unwrap_or_default())]
     pub request_types: Vec<String>,
     /// The facts that would settle it.
     #[rule(items(0, 200))]
@@ -138,6 +140,9 @@ pub struct OverdueReason {
     pub missing: Vec<String>,
     /// The review date of an accepted delay.
     pub accepted_until: Option<NaiveDate>,
+    /// What to do, who does it, and with which operation; null on the list `resolved`.
+    #[value(step.map(|it| NextStep::new(it, policy)))]
+    pub step: Option<NextStep>,
 }
 
 impl OverdueChild {
@@ -159,7 +164,7 @@ impl OverdueChild {
         let worker_name = case.social_worker.as_deref().and_then(|it| names.by_reference(it));
         let progress = row.child.tracked.progress.as_ref();
         let view = |reason: &Reason| {
-            let step = row.child.step(reason).filter(|_| list != ListKind::Resolved);
+            let step = lists.step(row.child, reason).filter(|_| list != ListKind::Resolved);
             OverdueReason::new(reason, step, list, as_of, policy)
         };
         Self {

@@ -9,15 +9,15 @@ use crate::table::has_type;
 const FIELDS: &[(&str, &str)] = &[
     (
         "actions",
-        "ActionSet.action FollowUpView.code MinutesActionView.action NewFollowUp.code",
+        "ActionSet.action FollowUpView.code MinutesActionView.action NewFollowUp.code NextStep.taskCodes",
     ),
     ("attendance_modes", "AttendanceView.mode PresentInput.mode"),
     ("documents", "document AgendaEntry.papers BookingCreate.papers"),
-    ("facts", "CaseFactView.name FactDescription.name Finding.missing OverdueReason.missing"),
+    ("facts", "CaseFactView.name FactDescription.name Finding.missing OverdueReason.missing StepFact.name"),
     (
         "findings",
         "ClauseCount.code CodeComparison.code ExceptionReportCreate.code ExceptionReportView.code Finding.code
-        FindingDifference.code OverdueReason.code RecordsConfirm.code",
+        FindingDifference.code NextStep.findingCode OverdueReason.code RecordsConfirm.code",
     ),
     ("legal_advice", "LegalAdviceRecord.kind LegalAdviceView.kind"),
     ("legal_statuses", "OverdueChild.legalStatus"),

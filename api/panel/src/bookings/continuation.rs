@@ -44,8 +44,7 @@ pub(super) async fn carried_over(
     let was_postponed = before.status == BookingStatus::Decided
         && matches!(outcome, Some(Ok(outcome)) if postpones(policy, &outcome));
     if !was_postponed {
-        let message =
-            "The panel has not postponed this booking. Use moveBooking for one without a decision.";
+        let message = "The panel has not postponed this booking. Move a booking that has no decision instead.";
         return Err(ServiceError::conflict_at(pointer, "not_postponed", message));
     }
     if let Some(about) = before.facts.get(ABOUT) {

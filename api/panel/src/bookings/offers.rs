@@ -18,7 +18,7 @@ pub(super) fn withdrawn(booking: &Booking) -> Result<BookingStatus, ServiceError
 }
 
 pub(super) fn has_begun(held_on: NaiveDate, today: NaiveDate) -> Check {
-    refuse_if(held_on > today, "The sitting has not taken place yet. Use deferBooking.")
+    refuse_if(held_on > today, "The sitting has not taken place yet. Defer the booking instead.")
 }
 
 pub(crate) fn takes_advice(booking: &Booking) -> Check {

@@ -245,11 +245,11 @@ impl Request<'_> {
         }
         let (role, step) = match self.booking.status {
             BookingStatus::Decided => {
-                (SOCIAL_WORKER, "Book the case again, or cancel that task with a reason.")
+                (SOCIAL_WORKER, "Book the case again, unless the request has ended.")
             }
             BookingStatus::Deferred => (
                 PANEL_ADMINISTRATOR,
-                "Move the booking to a sitting, or cancel that task with a reason.",
+                "Move the booking to a sitting, unless the request has ended.",
             ),
             _ => (PANEL_ADMINISTRATOR, "Record the decision, or move or withdraw the booking."),
         };

@@ -55,11 +55,6 @@ type Named = (&'static str, &'static str);
 
 const LISTS: &[List] = &[
     List {
-        name: "actions",
-        title: "Tasks",
-        codes: "case_hidden_from_recipient check_restored_protections correct_email_address restore_mail restore_sync",
-    },
-    List {
         name: "findings",
         title: "Findings",
         codes: "adoption_not_decided adoption_plan_without_order awaits_panel care_denied_by_fact care_starts_in_future
@@ -119,6 +114,13 @@ const LISTS: &[List] = &[
             succeeded superseded table_not_kept tables team text time_in_care timeout tls tracker tracker_entry
             tracker_feedback tracker_move tracking uasc unchanged urgent urgent_decision value_not_used values
             vanishes warning webhook weekly_list withdrawn withheld write writing wrong_child",
+    },
+    List {
+        name: SERVER.0,
+        title: SERVER.1,
+        codes: "accept_delay as_the_rule_says book close_case complete_task confirm_records correct_case_system look_again
+            record_decision record_event record_fact record_tracker_entry record_urgent_decision reopen_case send_data
+            sign_report submit_form update_case update_tracker_entry wait_for_panel write_report",
     },
     List {
         name: "problems",

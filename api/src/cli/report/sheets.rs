@@ -44,9 +44,10 @@ const DAYS: Column =
 const CERTAINTY: Column = ("Certainty", |_, row| {
     text(if row.main.certainty == Certainty::AtLeast { "At least this long" } else { "Certain" })
 });
-const STEP: Column = ("Next step", |_, row| row.child.step(row.main).map(|it| &it.text).into());
+const STEP: Column =
+    ("Next step", |report, row| report.lists.step(row.child, row.main).map(|it| &it.text).into());
 const OWNER: Column = ("Owner", |report, row| {
-    text(&report.label(row.child.step(row.main).map(|it| it.owner.as_str())))
+    text(&report.label(report.lists.step(row.child, row.main).map(|it| it.owner.as_str())))
 });
 const FURTHER: Column = ("Further reasons", |_, row| text(&further(row).join(" ")));
 const KNOWN_TO: Column =

@@ -111,8 +111,8 @@ impl Doubt {
             ),
             Self::DeniedByFact => (
                 "care_denied_by_fact",
-                "The records show the child in care, but the fact `lookedAfter` overrides them.",
-                "Record the end of care, or withdraw the fact.",
+                "The records show the child in care, but an answer on the case says otherwise.",
+                "If the child has left care, record the end of care. Otherwise correct or withdraw the answer.",
             ),
             Self::NeverEnded => (
                 "episode_never_ended",
@@ -126,7 +126,7 @@ impl Doubt {
             ),
             Self::NextEpisodeMissing => (
                 "next_episode_missing",
-                "The last episode ends with a change (`X1`), but no episode follows.",
+                "The last episode ends with a change, but no episode follows.",
                 "Record the next episode, or the reason for leaving care.",
             ),
             Self::EndDoesNotFit => (
@@ -147,7 +147,7 @@ impl Doubt {
             Self::TakenBack => (
                 "care_taken_back",
                 "The case system no longer sends the child's latest time in care. Its extract may be old.",
-                "Sync with `extractedOn` or `confirm`, or withdraw the episodes.",
+                "Have the sync give the day of its extract or confirm it, or withdraw the episodes.",
             ),
             Self::InCareElsewhere => (
                 "reopened_without_care",

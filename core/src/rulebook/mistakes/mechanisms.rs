@@ -21,6 +21,7 @@ pub(super) fn check<'a>(rule: &'a Rule, found: &mut Checker<'a>) {
     found.parties(rule.creates.iter().flat_map(|creates| &creates.responsible));
     results(&rule.states, found);
     results(&rule.otherwise, found);
+    rule.check_recorded_in(found);
     if let Some(each) = &rule.for_each {
         found.conditions_on(each.of.as_slice(), &each.only);
         found.each = each.of.as_slice();

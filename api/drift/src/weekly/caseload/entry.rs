@@ -16,6 +16,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
+use crate::steps::sight::Sight;
 use crate::steps::{Given, Step};
 use crate::weekly::families::Kin;
 use crate::weekly::notes::Carried;
@@ -69,11 +70,17 @@ impl Entry {
     }
 
     /// The step of one of the child's reasons; `None` for a reason of an earlier day.
-    #[must_use]
-    pub fn step(&self, reason: &Reason) -> Option<&Step> {
-        let reasons =
-            Reasons { now: &self.now, tracked: &self.tracked, not_in_files: &self.not_in_files };
-        reasons.find(reason, &self.steps)
+    pub(crate) fn step(&self, reason: &Reason, sight: &Sight) -> Option<&Step> {
+        Some(sight.shown(self.reasons().find(reason, &self.steps)?, &self.case))
+    }
+
+    /// The step of the reason that has this finding.
+    pub(crate) fn step_on(&self, finding: &Finding, sight: &Sight) -> Option<&Step> {
+        self.step(self.reasons().of_finding(finding)?, sight)
+    }
+
+    fn reasons(&self) -> Reasons<'_> {
+        Reasons { now: &self.now, tracked: &self.tracked, not_in_files: &self.not_in_files }
     }
 
     /// Whether the records leave open if a matter still applies.
@@ -138,7 +145,9 @@ pub(super) async fn entries(
                 child: &child,
                 policy,
                 as_of: window.as_of,
+                findings: [&seen.outlook.findings, &seen.outlook.ahead],
                 progress,
+                wait: seen.wait.as_ref(),
                 remedies: seen.remedies,
             };
             let steps =

@@ -4,8 +4,8 @@ use permanence_core::Code;
 use permanence_core::weekly::{Difference, Reason, WaitState, long_date};
 
 use super::{Cause, Change, Comparison};
+use crate::steps::UNLISTED_PLACEMENT;
 use crate::weekly::snapshot::{Matter, Topic};
-use crate::weekly::tracked::UNLISTED_PLACEMENT;
 
 /// The age from which the law allows supported accommodation.
 const BAN_ENDS_AT: u32 = 16;

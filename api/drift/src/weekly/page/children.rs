@@ -85,7 +85,7 @@ impl PageOne<'_> {
     }
 
     pub(super) fn step(&self, child: &Entry, reason: &Reason) -> String {
-        let Some(step) = child.step(reason) else { return String::new() };
+        let Some(step) = self.lists.step(child, reason) else { return String::new() };
         let role = match step.owner.as_str() {
             "independent_reviewing_officer" => "Reviewing officer".to_owned(),
             role => Code::new(role).map(|it| self.label(&it)).unwrap_or_default(),

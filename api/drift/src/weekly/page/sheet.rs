@@ -6,10 +6,10 @@ use permanence_pages::{Block, Document, Run, Text, fits_one_sheet};
 
 use super::teams::Team;
 use super::{PageOne, bold, joined, link, plain};
+use crate::steps::UNLISTED_PLACEMENT;
 use crate::weekly::changes::Cause;
 use crate::weekly::lists::{Entry, ListKind, Row};
 use crate::weekly::snapshot::FIGURES;
-use crate::weekly::tracked::UNLISTED_PLACEMENT;
 use crate::weekly::words::{ORDER_OF_WAITING, children};
 
 const MAX_WAITING: usize = 20;

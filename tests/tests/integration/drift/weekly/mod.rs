@@ -11,6 +11,7 @@ mod other_tools;
 mod report;
 mod second_week;
 mod sheet;
+mod steps;
 mod tracker;
 mod well_run;
 

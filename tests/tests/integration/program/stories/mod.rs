@@ -1,6 +1,7 @@
 //! Every council's stories pass on both databases and in both modes, and prove what its officers' page says.
 
 mod command;
+mod plain_words;
 mod wrong;
 
 use std::any::Any;

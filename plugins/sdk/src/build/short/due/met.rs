@@ -97,13 +97,10 @@ impl Expansion<'_> {
                 .refuse(source, "met_by names nothing, so the deadline could never be met.");
         };
         let next_step = next_step.or_else(|| match due.met_by.first()? {
-            Either::Word(fact) if *fact == *"planning_meetings" => Some(
-                "Hold a planning meeting, and record it as a care event `planning_meeting`."
-                    .to_owned(),
-            ),
-            Either::Word(fact) if *fact == *"reviews" => {
-                Some("Hold the review, and record it.".to_owned())
+            Either::Word(fact) if *fact == *"planning_meetings" => {
+                Some("Hold a planning meeting.".to_owned())
             }
+            Either::Word(fact) if *fact == *"reviews" => Some("Hold the review.".to_owned()),
             _ => None,
         });
         let flag = Code::new(flag.chars().take(MAX_NAME).collect::<String>()).ok()?;

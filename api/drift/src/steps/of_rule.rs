@@ -1,0 +1,175 @@
+//! The action that a rule of the law or the policy asks for. The rule states where it is recorded, or that follows from the
+//! facts that meet it.
+
+use permanence_cases::care_events::kinds::CareEventKind;
+use permanence_core::condition::Condition;
+use permanence_core::contract::code::REQUEST_OVERDUE;
+use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING, NOT_REACHED};
+use permanence_core::contract::record::RecordKind;
+use permanence_core::mechanism::Mechanism;
+use permanence_core::rulebook::{Policy, RecordedIn, Rule, Step};
+use permanence_core::weekly::Reason;
+use permanence_core::{Certainty, Code, FactName, Finding, statute};
+
+use super::place::{Place, is_set_by_name};
+use super::work::REPORT;
+use super::{Action, Given, WhyBook};
+
+/// The finding that gave a reason its sentence.
+#[derive(Clone, Copy)]
+pub(super) struct Source<'a> {
+    pub finding: &'a Finding,
+    /// `None` for a finding of the server itself.
+    pub rule: Option<&'a Rule>,
+}
+
+/// `None` for a reason without a finding of the law or the policy.
+pub(super) fn source<'a>(reason: &Reason, given: &Given<'a>) -> Option<Source<'a>> {
+    let is_unknown = |certainty| certainty == Certainty::CannotBeKnown;
+    let all = given.findings.into_iter().flatten();
+    let of_matter = all.filter(|it| *it.matter.as_ref().unwrap_or(&it.code) == reason.matter);
+    let finding = of_matter.min_by_key(|it| {
+        [
+            it.next_step.is_none(),
+            it.code != reason.code,
+            it.clauses.first() != reason.clauses.first(),
+            is_unknown(it.certainty) != is_unknown(reason.certainty),
+            it.message != reason.message,
+            it.due_on != reason.due_on,
+        ]
+    })?;
+    // A finding does not name its rule. Of the rules of one clause, each has its own matter, code or message.
+    let clause = finding.clauses.first();
+    let books = statute::on(given.as_of).into_iter().chain([given.policy]);
+    let rules = books.flat_map(|book| clause.into_iter().flat_map(|id| book.rules_of(id)));
+    let rule = rules.min_by_key(|it| {
+        [
+            it.next_step.is_some() != finding.next_step.is_some(),
+            it.matter != finding.matter,
+            flag_of(it).is_some_and(|code| *code != finding.code),
+            it.message.as_ref() != Some(&finding.message),
+        ]
+    });
+    Some(Source { finding, rule })
+}
+
+impl Source<'_> {
+    /// `None` if nothing says what ends the finding.
+    pub(super) fn action(self, given: &Given<'_>) -> Option<Action> {
+        if self.finding.code == REQUEST_OVERDUE {
+            let codes = [BOOK_AGAIN, FIND_SITTING, NOT_REACHED].into_iter();
+            let codes = codes.filter_map(|it| Code::new(it).ok());
+            return Some(Action::Record(Place::Tasks(codes.collect())));
+        }
+        let rule = self.rule?;
+        match &rule.book_as {
+            requests if requests.iter().any(|it| *it == *REPORT) => Some(Action::WriteReport),
+            requests if !requests.is_empty() => Some(Action::Book(requests.clone(), WhyBook::Rule)),
+            _ => rule.recorded_in().map_or_else(|| derived(rule, given), |it| stated(it, given)),
+        }
+    }
+
+    /// The fact that the rule states as its place.
+    pub(super) fn stated_fact(self) -> Option<FactName> {
+        match self.rule?.recorded_in()? {
+            RecordedIn::Fact(name) => Some(name),
+            _ => None,
+        }
+    }
+}
+
+fn stated(place: RecordedIn, given: &Given<'_>) -> Option<Action> {
+    Some(Action::Record(match place {
+        RecordedIn::Fact(name) => Place::Facts(vec![name]),
+        RecordedIn::Form(code) => Place::Forms(vec![code]),
+        RecordedIn::CareEvent(kind) => {
+            given.remedies.place_of(CareEventKind::parse(kind.as_str())?)
+        }
+        RecordedIn::Tasks(codes) => Place::Tasks(codes),
+        RecordedIn::Tracker(code) => Place::Tracker(code),
+        RecordedIn::TrackerEntry(code) => Place::TrackerEntry(code),
+        RecordedIn::Decision(request) => Place::Decision(request),
+        RecordedIn::ExceptionReport => return Some(Action::WriteReport),
+        RecordedIn::AcceptedDelay => return Some(Action::AcceptDelay(None)),
+        _ => return None,
+    }))
+}
+
+/// The first record that gives one of the facts that meet the rule; otherwise those of them that are set by name.
+fn derived(rule: &Rule, given: &Given<'_>) -> Option<Action> {
+    let policy = given.policy;
+    let ways = ways_to_meet(rule, policy);
+    let mut all = ways.iter().flatten();
+    if all.clone().any(|name| is_from_reports(name, policy)) {
+        return Some(Action::WriteReport);
+    }
+    let by_name = || {
+        let mut ways = ways.iter().filter(|it| !it.is_empty());
+        let way = ways.find(|way| way.iter().all(|it| is_set_by_name(it, policy)))?;
+        Some(Place::Facts(way.iter().copied().cloned().collect()))
+    };
+    all.find_map(|name| Place::of_record(name, given)).or_else(by_name).map(Action::Record)
+}
+
+fn is_from_reports(name: &FactName, policy: &Policy) -> bool {
+    let mut entries = policy.rulebook.recorded.iter();
+    entries.any(|it| it.from == RecordKind::ExceptionReport && it.fact.as_ref() == Some(name))
+}
+
+/// Each way to meet a rule, as the facts that it needs. A derived fact is replaced by each of its sources.
+fn ways_to_meet<'a>(rule: &'a Rule, policy: &'a Policy) -> Vec<Vec<&'a FactName>> {
+    let mut starts: Vec<&FactName> = Vec::new();
+    let mut ways: Vec<Vec<&FactName>> = match &rule.rule {
+        Mechanism::DueDate(due) => {
+            starts.extend(due.from.iter().map(|it| &it.fact));
+            let days = due.met_by.iter().chain(due.met_in.iter().map(|it| &it.list));
+            days.map(|it| vec![it]).chain(due.met_when.iter().flat_map(ways_of)).collect()
+        }
+        Mechanism::MustBeRecorded(it) => ways_of(&it.requires),
+        Mechanism::Checklist(it) => it.given.iter().map(|it| vec![it]).collect(),
+        _ => Vec::new(),
+    };
+    // A step that comes again and again is met by starting its time anew.
+    if ways.is_empty() && rule.step != Some(Step::Once) {
+        ways.extend(starts.drain(..).map(|it| vec![it]));
+    }
+    let dictionary = policy.dictionary();
+    let sources = |name: &'a FactName| {
+        dictionary.derived_from(name.as_str()).unwrap_or(std::slice::from_ref(name))
+    };
+    let starts: Vec<&FactName> = starts.into_iter().flat_map(sources).collect();
+    let expand = |way: Vec<&'a FactName>| match way.as_slice() {
+        [name] if dictionary.derived_from(name.as_str()).is_some() => {
+            let own = sources(name).iter().filter(|it| !starts.contains(it));
+            own.map(|it| vec![it]).collect()
+        }
+        _ => vec![way],
+    };
+    ways.into_iter().flat_map(expand).collect()
+}
+
+fn ways_of(condition: &Condition) -> Vec<Vec<&FactName>> {
+    match condition {
+        Condition::Any(any) => any.iter().flat_map(ways_of).collect(),
+        Condition::All(all) => {
+            let mut needed: Vec<&FactName> = Vec::new();
+            for name in all.iter().filter_map(|it| ways_of(it).into_iter().next()).flatten() {
+                needed.extend((!needed.contains(&name)).then_some(name));
+            }
+            vec![needed]
+        }
+        Condition::Not(inner) => ways_of(inner),
+        Condition::Fact(name, _) | Condition::Member(name, _) => vec![vec![name]],
+    }
+}
+
+fn flag_of(rule: &Rule) -> Option<&Code> {
+    match &rule.rule {
+        Mechanism::DueDate(it) => it.flag.as_ref(),
+        Mechanism::Threshold(it) => it.flag.as_ref(),
+        Mechanism::MustBeRecorded(it) => it.flag.as_ref(),
+        Mechanism::Checklist(it) => it.flag.as_ref(),
+        Mechanism::TargetSitting(it) => it.flag.as_ref(),
+        _ => None,
+    }
+}

@@ -1,0 +1,121 @@
+//! Where staff record something, and which place gives a fact.
+
+use permanence_cases::care_events::kinds::CareEventKind;
+use permanence_core::contract::fact;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::{About, Form, Policy, Recorded};
+use permanence_core::vocabulary::Supplier;
+use permanence_core::{Code, FactName};
+use serde_json::Value;
+
+use super::Given;
+
+/// In the order of preference, if several places give a fact: the policy's own form comes before a general record.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Place {
+    /// Any one of these forms.
+    Forms(Vec<Code>),
+    /// The child's open task with one of these codes; with no code, any action that the panel set.
+    Tasks(Vec<Code>),
+    /// A new entry on this tracker.
+    Tracker(Code),
+    /// The child's present entry on this tracker.
+    TrackerEntry(Code),
+    /// The care history that staff keep here.
+    CareEvent(CareEventKind),
+    /// The case system, from which files or a sync bring this kind of event.
+    CaseSystem(Option<CareEventKind>),
+    /// The files or the sync themselves.
+    Feed,
+    /// A decision outside panel on this type of request.
+    Decision(Code),
+    /// The case's own fields.
+    Case,
+    /// These facts, which staff set by name.
+    Facts(Vec<FactName>),
+}
+
+impl Place {
+    /// The record from which a fact is read; `None` if there is none that staff could simply add, as for an order of the court.
+    pub(super) fn of_record(name: &FactName, given: &Given<'_>) -> Option<Self> {
+        let policy = given.policy;
+        let entries = |kind: RecordKind| {
+            let all = policy.rulebook.recorded.iter();
+            all.filter(move |it| it.from == kind && it.fact.as_ref() == Some(name))
+        };
+        let some = |codes: Vec<Code>| (!codes.is_empty()).then_some(codes);
+        let named = |kind, member| some(entries(kind).flat_map(|it| codes(it, member)).collect());
+        let forms = |gives: &dyn Fn(&Form) -> bool| {
+            let all =
+                policy.rulebook.forms.iter().filter(|it| it.about == About::Case && gives(it));
+            some(all.map(|it| it.code.clone()).collect()).map(Self::Forms)
+        };
+        let event = || {
+            let stated = named(RecordKind::CareEvent, "kind");
+            let stated = stated.and_then(|it| CareEventKind::parse(it.first()?.as_str()));
+            stated.or_else(|| event_giving(name, policy)).map(|it| given.remedies.place_of(it))
+        };
+        forms(&|form| entries(RecordKind::Form).any(|entry| is_read_by(form, entry, name)))
+            .or_else(|| named(RecordKind::FollowUp, "code").map(Self::Tasks))
+            .or_else(|| entries(RecordKind::TrackerEntry).find_map(|it| tracker(it, policy)))
+            .or_else(event)
+            .or_else(|| forms(&|form| is_of_child(name) && has_field(form, name)))
+    }
+}
+
+/// Whether nothing gives a fact unless staff set it by name.
+pub(super) fn is_set_by_name(name: &FactName, policy: &Policy) -> bool {
+    let dictionary = policy.dictionary();
+    let supplier = dictionary.vocabulary().supplier(name.as_str());
+    is_of_child(name)
+        && dictionary.get(name.as_str()).is_some()
+        && supplier.is_none_or(|it| it == Supplier::AdoptionList)
+        && policy.rulebook.recorded.iter().all(|it| it.fact.as_ref() != Some(name))
+}
+
+/// The other facts are about a request, a sitting or the case's own fields.
+fn is_of_child(name: &FactName) -> bool {
+    !fact::OF_THE_OCCASION.contains(&name.as_str()) && !fact::OF_CASE.contains(&name.as_str())
+}
+
+/// The codes that an entry's `where` has for a member.
+fn codes(entry: &Recorded, member: &str) -> Vec<Code> {
+    let all = match entry.only.get(member) {
+        Some(Value::Array(all)) => all.as_slice(),
+        one => one.map_or(&[][..], std::slice::from_ref),
+    };
+    all.iter().filter_map(|it| Code::new(it.as_str()?).ok()).collect()
+}
+
+fn has_field(form: &Form, name: &FactName) -> bool {
+    form.fields().any(|(field, _)| name.is_camel(field))
+}
+
+fn is_read_by(form: &Form, entry: &Recorded, name: &FactName) -> bool {
+    let named = codes(entry, "form");
+    let field = entry.dated_by.as_ref().or(entry.member.as_ref()).unwrap_or(name);
+    if named.is_empty() { has_field(form, field) } else { named.contains(&form.code) }
+}
+
+/// Only for a fact that the child has by being on the tracker.
+fn tracker(entry: &Recorded, policy: &Policy) -> Option<Place> {
+    let first = || policy.rulebook.trackers.first().map(|it| it.code.clone());
+    let code = codes(entry, "tracker").into_iter().next().or_else(first)?;
+    entry.member.as_ref().is_none_or(|it| *it == "date").then_some(Place::Tracker(code))
+}
+
+/// The kind of event from which the server itself takes a fact.
+fn event_giving(name: &FactName, policy: &Policy) -> Option<CareEventKind> {
+    let name = name.as_str();
+    match policy.dictionary().vocabulary().supplier(name) {
+        _ if name.ends_with("assessment_completed_on") => Some(CareEventKind::Assessment),
+        Some(Supplier::CareEvents) if name.contains("planning_meeting") => {
+            Some(CareEventKind::PlanningMeeting)
+        }
+        Some(Supplier::CareEvents | Supplier::Plans) => Some(CareEventKind::PermanencePlan),
+        Some(Supplier::CareHistory) if name == fact::REVIEWS || name.ends_with("_review_on") => {
+            Some(CareEventKind::Review)
+        }
+        _ => None,
+    }
+}

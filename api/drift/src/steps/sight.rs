@@ -1,0 +1,68 @@
+//! A step never shows a booking, a decision or a report that its reader may not see. Such a reader gets the step that would apply
+//! without those records.
+
+use chrono::NaiveDate;
+use permanence_cases::record::Case;
+use permanence_service::Caller;
+use permanence_service::access::covers;
+use permanence_service::access::sealed::Seal;
+use permanence_store::CaseScope;
+use permanence_store::ids::{AnyId, BookingId};
+
+use super::work::Seen;
+use super::{Action, Step, WhyBook};
+
+/// What one reader of findings sees of the work on them.
+#[derive(Debug, Clone)]
+pub struct Sight {
+    /// The cases whose bookings and decisions the reader sees.
+    panels: CaseScope,
+    seal: Seal,
+}
+
+impl Sight {
+    /// For a command, whose user has all records.
+    #[must_use]
+    pub fn whole() -> Self {
+        Self { panels: CaseScope::all(), seal: Seal::without_caller() }
+    }
+
+    /// For the running request. `of_panels` is its caller with the permission `panel.read`, if they have it.
+    #[must_use]
+    pub fn of_request(of_panels: Option<&Caller>) -> Self {
+        let panels = of_panels.map(|it| it.scope.clone()).unwrap_or_default();
+        Self { panels, seal: Seal::of_request() }
+    }
+
+    /// The step on this case as the reader may see it.
+    #[must_use]
+    pub fn shown<'a>(&self, mut step: &'a Step, case: &Case) -> &'a Step {
+        let has_panels =
+            covers(&self.panels, case.id, case.social_worker.as_ref(), case.team.as_ref());
+        while let Some((seen, otherwise)) = &step.otherwise
+            && ((*seen == Seen::Panels && !has_panels) || self.is_sealed(&step.action, case))
+        {
+            step = otherwise;
+        }
+        step
+    }
+
+    fn is_sealed(&self, action: &Action, case: &Case) -> bool {
+        let Some(adopted_on) = self.seal.up_to(case.id) else { return false };
+        let hides = |id: Option<AnyId>, on: NaiveDate| {
+            on <= adopted_on || id.is_some_and(|it| self.seal.hides(it))
+        };
+        match action {
+            Action::SignReport(report, _) | Action::Book(_, WhyBook::Report(report)) => {
+                hides(Some(report.id.untyped()), report.on)
+            }
+            Action::WaitForPanel(booked)
+            | Action::WaitForDecision(booked)
+            | Action::RecordDecision(booked) => hides(Some(booked.id.untyped()), booked.held_on),
+            Action::AcceptDelay(Some(decided)) | Action::Book(_, WhyBook::Refused(decided)) => {
+                hides(decided.booking.map(BookingId::untyped), decided.on)
+            }
+            _ => false,
+        }
+    }
+}
