@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 
 use permanence_api::demo::Turn;
 use permanence_tests::databases::TestDatabase;
+use permanence_tests::support::Spec;
 
 use crate::councils::{COUNCILS, Council};
 use crate::driver::Driver;
+use crate::driver::server::{items, text};
 use crate::fitting;
 use crate::model::generate;
 use crate::model::staff::Person;
@@ -41,12 +43,25 @@ fn assert_seed_passes(simulation: &Simulation, seed: u64) {
 }
 
 #[test]
-fn a_short_pilot_in_bradford_finds_nothing() {
-    let report = crate::pilot::run(Council::named("bradford").unwrap(), 1, 3, false);
-    assert!(report.is_clean(), "{report}");
-    for step in ["signOffExceptionReport", "createBooking exception_report", "recordDecision"] {
-        assert!(report.used.contains(step), "no one called {step}: {report}");
+fn short_pilots_take_every_kind_of_step_and_find_nothing() {
+    let reports = std::thread::scope(|scope| {
+        let run = |(council, weeks)| {
+            scope
+                .spawn(move || crate::pilot::run(Council::named(council).unwrap(), 1, weeks, false))
+        };
+        [("bradford", 5), ("dudley", 4), ("somerset", 4)].map(run).map(|it| it.join().unwrap())
+    });
+    for report in &reports {
+        assert!(report.is_clean(), "{report}");
     }
+    for step in ["signOffExceptionReport", "createBooking exception_report", "recordDecision"] {
+        assert!(reports[0].used.contains(step), "no one called {step}: {}", reports[0]);
+    }
+    let spec = Spec::of_this_build();
+    let kinds = &spec.document()["components"]["schemas"]["NextStep"]["properties"]["kind"];
+    let kinds: BTreeSet<&str> = items(&kinds["x-extensible-enum"]).iter().map(text).collect();
+    let taken = reports.iter().flat_map(|it| &it.kinds).map(String::as_str);
+    assert_eq!(taken.collect::<BTreeSet<_>>(), kinds);
 }
 
 #[test]

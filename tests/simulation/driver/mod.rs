@@ -2,7 +2,7 @@
 
 mod backups;
 mod casework;
-mod mailbox;
+pub mod mailbox;
 mod offers;
 mod panel;
 pub mod routes;

@@ -106,10 +106,12 @@ impl Server {
         self.request(person, Method::PUT, path).with(|asked| asked.json(&body))
     }
 
+    pub fn merge(&self, person: Person, path: &str, body: Value) -> Request<'_> {
+        self.request(person, Method::PATCH, path).with(|asked| asked.merge_patch(&body))
+    }
+
     pub async fn patch(&self, person: Person, path: &str, body: Value) -> Outcome<Value> {
-        let request =
-            self.request(person, Method::PATCH, path).with(|asked| asked.merge_patch(&body));
-        request.changing(path).await?.send().await
+        self.merge(person, path, body).changing(path).await?.send().await
     }
 
     /// The items of all pages.

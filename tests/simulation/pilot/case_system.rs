@@ -46,6 +46,8 @@ pub struct Child {
     /// The id of the case, from the first sync on.
     pub case_id: String,
     pub worker: u8,
+    /// Whether the sync fails to send the child.
+    pub is_left_out: bool,
     born: NaiveDate,
     invented: InventedChild,
     reviews: Vec<NaiveDate>,
@@ -74,6 +76,7 @@ impl Child {
             invented: InventedChild::new(reference.clone(), born, number as u64),
             worker: random.below(WORKERS.into()) as u8,
             case_id: String::new(),
+            is_left_out: false,
             reviews: Vec::new(),
             plans: Vec::new(),
             oddity: None,
@@ -131,6 +134,10 @@ impl Child {
 
     fn lives_with_relatives(&self) -> bool {
         self.invented.episodes().last().is_some_and(|it| it.placement == Some(Placement::Relative))
+    }
+
+    pub fn option(&self) -> Option<&'static str> {
+        self.plans.last().map(|(_, plan)| option(*plan))
     }
 
     pub fn has_plan(&self, plan: Plan) -> bool {
@@ -198,27 +205,39 @@ impl CaseSystem {
     pub fn live_on(&mut self, today: NaiveDate, random: &mut Random) -> Vec<String> {
         let (child, yesterday) = (&mut self.children[random.below(CHILDREN)], today - Days::new(1));
         let turn = *random.one_of(Turn::ALL);
-        let has_changed = today > FIRST_DAY && child.is_in_care() && child.take(turn, yesterday);
+        let has_changed = today > FIRST_DAY
+            && child.is_in_care()
+            && !child.is_left_out
+            && child.take(turn, yesterday);
         Vec::from_iter(has_changed.then(|| child.case_id.clone()))
     }
 
-    /// Imports the returns of four years, and Annex A.
+    /// Imports the returns of four years, and Annex A. An earlier import had one more child, whom the case system has lost.
     pub async fn import(&self, server: &Server) -> Outcome {
-        let children = self.children.iter().take(IMPORTED).map(|it| it.invented.clone()).collect();
-        let files: Vec<Value> = InventedChild::files(children, FIRST_DAY, 4)
-            .iter()
-            .map(|file| json!({ "name": format!("{FIRST_DAY}/{}", file.name), "content": file.text }))
-            .collect();
-        let body = json!({ "kind": "ssda903", "files": files });
-        let import = server.post(System, "/imports", body).send().await?;
-        finish(server, &format!("/imports/{}", text(&import["id"])), "").await
+        let mut lost = InventedChild::new("7099".to_owned(), FIRST_DAY - Months::new(150), 99);
+        lost.allocate(Worker(0).team().expect("a team").to_owned(), Worker(0).subject());
+        lost.take(Turn::Enters, FIRST_DAY - Days::new(70));
+        import(server, vec![lost], FIRST_DAY - Days::new(60)).await?;
+        let children = self.children.iter().take(IMPORTED).map(|it| it.invented.clone());
+        import(server, children.collect(), FIRST_DAY).await
     }
 
     pub async fn sync(&mut self, server: &Server) -> Outcome {
-        let results = sync(server, self.children.iter().map(Child::record).collect()).await?;
-        for (child, result) in self.children.iter_mut().zip(items(&results)) {
+        let sent: Vec<&mut Child> = self.children.iter_mut().filter(|it| !it.is_left_out).collect();
+        let results = sync(server, sent.iter().map(|it| it.record()).collect()).await?;
+        for (child, result) in sent.into_iter().zip(items(&results)) {
             text(&result["caseId"]).clone_into(&mut child.case_id);
         }
         Ok(())
     }
+}
+
+async fn import(server: &Server, children: Vec<InventedChild>, as_of: NaiveDate) -> Outcome {
+    let files: Vec<Value> = InventedChild::files(children, as_of, 4)
+        .iter()
+        .map(|file| json!({ "name": format!("{as_of}/{}", file.name), "content": file.text }))
+        .collect();
+    let body = json!({ "kind": "ssda903", "files": files });
+    let import = server.post(System, "/imports", body).send().await?;
+    finish(server, &format!("/imports/{}", text(&import["id"])), "").await
 }

@@ -27,6 +27,12 @@ impl Pilot {
         }
     }
 
+    /// Signs for the post that the report awaits.
+    pub(super) async fn sign_next(&mut self, person: Person, report: &str) -> Outcome<Attempt> {
+        let view = self.server.get(person, &format!("/exception-reports/{report}")).send().await?;
+        self.sign(person, report, text(&view["signOff"]["missing"][0])).await
+    }
+
     /// Signs for a post. The administrator gives the name of its holder.
     pub(super) async fn sign(
         &mut self,

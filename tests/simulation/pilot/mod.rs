@@ -3,13 +3,16 @@
 //! Every row and task needs an owner who can read it, and a step that this owner can take. After that step, it is gone or names
 //! the following one.
 
+mod answers;
 mod bookings;
 mod case_system;
 mod exception_reports;
+mod mishaps;
 mod office;
 mod report;
 mod rows;
 mod sittings;
+mod steps;
 mod tasks;
 
 use std::collections::BTreeSet;
@@ -69,11 +72,13 @@ pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) 
     runtime.block_on(async {
         let database = if on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
         let mut random = Random::of(seed);
+        let office = Office::of(council);
+        let mail = office.mailbox.settings();
         let mut pilot = Pilot {
-            server: Server::start(council, database, new_clock(), true, &[]).await,
+            server: Server::start(council, database, new_clock(), true, &mail).await,
             today: FIRST_DAY,
             system: CaseSystem::invent(&mut random),
-            office: Office::of(council),
+            office,
             random,
             report: Report::default(),
             taken: BTreeSet::new(),
@@ -111,6 +116,7 @@ impl Pilot {
                 self.do_tasks().await?;
             }
             if day.weekday() == Weekday::Mon {
+                self.make_mistakes().await?;
                 self.do_rows().await?;
                 self.make_requests().await?;
             }
@@ -137,6 +143,7 @@ impl Pilot {
     ) -> Outcome<Attempt> {
         let request = match method {
             Method::PUT => self.server.put(person, path, body),
+            Method::PATCH => self.server.merge(person, path, body),
             _ => self.server.post(person, path, body),
         };
         let response = request.version("*").allowing(&[403, 404, 409, 412, 422]).await?;

@@ -1,13 +1,15 @@
 //! The staff of a pilot, each with one role, and the calendar of its panels.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::{Months, NaiveDate, TimeDelta};
+use permanence_core::Code;
 use permanence_core::calendar::Pattern;
 use permanence_core::rulebook::Panel;
 use serde_json::{Value, json};
 
 use crate::councils::Council;
+use crate::driver::mailbox::Mailbox;
 use crate::driver::server::{Server, day, items};
 use crate::fault::Outcome;
 use crate::model::staff::Person::{
@@ -20,6 +22,9 @@ pub const WORKERS: u8 = 4;
 pub struct Office {
     pub panels: Vec<Panel>,
     pub staff: Vec<Person>,
+    pub mailbox: Mailbox,
+    /// For a post that is held through other roles, those roles.
+    holders: BTreeMap<Code, Vec<Code>>,
     days: BTreeSet<NaiveDate>,
 }
 
@@ -39,7 +44,8 @@ impl Office {
                 }
             }
         }
-        Self { panels, staff, days: BTreeSet::new() }
+        let holders = policy.rulebook.holders.clone();
+        Self { panels, staff, mailbox: Mailbox::open(), holders, days: BTreeSet::new() }
     }
 
     pub fn sits_on(&self, day: NaiveDate) -> bool {
@@ -54,6 +60,12 @@ impl Office {
             _ if self.posts_of(Head).iter().any(|it| it == post) => Some(Head),
             _ => self.staff.iter().copied().find(|it| it.post() == post),
         }
+    }
+
+    /// Whether a person has a post, or a role that holds it.
+    pub fn holds(&self, person: Person, post: &str) -> bool {
+        let mut roles = self.holders.get(post).into_iter().flatten();
+        person.post() == post || roles.any(|it| *it == *person.post())
     }
 
     /// The head of service also decides where a panel only recommends.
@@ -75,7 +87,7 @@ impl Office {
         for person in &self.staff {
             let body = json!({
                 "reference": person.subject(), "name": name(*person), "kind": "staff", "team": person.team(),
-                "roles": self.posts_of(*person), "email": format!("{}@anytown.example", person.subject()),
+                "roles": self.posts_of(*person), "email": address(*person),
             });
             server.post(Administrator, "/people", body).send().await?;
         }
@@ -99,6 +111,10 @@ impl Office {
 
 pub fn name(person: Person) -> String {
     format!("Example {}", person.subject())
+}
+
+pub fn address(person: Person) -> String {
+    format!("{}@anytown.example", person.subject())
 }
 
 /// A panel that names no chair has its first member in the chair.

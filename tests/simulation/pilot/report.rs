@@ -3,6 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+/// The rows and tasks whose step the pilot cannot take, each with the reason.
+const EXCUSED: [(&str, &str); 1] =
+    [("ratify_urgent_decision", "The sitting that hears the item ends this task.")];
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Problem {
     /// A child in care is not in the list by stage.
@@ -20,6 +24,8 @@ pub enum Problem {
     Stays,
     /// The task has been open for so long that the list would grow without end.
     Lingers,
+    /// The pilot cannot take the step, and [`EXCUSED`] does not say why.
+    NotTried,
     /// A request of the set-up failed, which ends the pilot.
     Failed,
 }
@@ -30,8 +36,10 @@ pub struct Report {
     seen: BTreeSet<String>,
     /// For each problem and code: the rows or tasks that have it, and an example.
     found: BTreeMap<(Problem, String), (BTreeSet<String>, String)>,
-    /// The codes whose step names neither an operation nor a record that the pilot's case system has. Their delays are accepted.
+    /// The codes of [`EXCUSED`] that the pilot has met.
     not_tried: BTreeSet<String>,
+    /// The kinds of step that were taken.
+    pub kinds: BTreeSet<String>,
     /// The operations that have succeeded.
     pub used: BTreeSet<String>,
     /// The number of open tasks on each day that they were read.
@@ -52,8 +60,12 @@ impl Report {
         self.see(key);
     }
 
-    pub fn skip(&mut self, code: &str) {
-        self.not_tried.insert(code.to_owned());
+    /// For a row or a task whose step the pilot cannot take.
+    pub fn skip(&mut self, code: &str, key: &str) {
+        match EXCUSED.iter().any(|(excused, _)| *excused == code) {
+            true => _ = self.not_tried.insert(code.to_owned()),
+            false => self.add(Problem::NotTried, code, key, "the pilot cannot take its step"),
+        }
     }
 
     pub fn is_clean(&self) -> bool {
@@ -71,6 +83,7 @@ impl fmt::Display for Report {
         writeln!(out, "  open tasks: {:?}", self.open_tasks)?;
         writeln!(out, "  rows: {:?}", self.rows)?;
         writeln!(out, "  used: {:?}", self.used)?;
+        writeln!(out, "  steps: {:?}", self.kinds)?;
         write!(out, "  not tried: {:?}", self.not_tried)
     }
 }

@@ -33,6 +33,10 @@ impl Pilot {
             self.expect("recordAttendance", attended);
             let listed = format!("/bookings?sittingId={}&status=listed", text(&sitting["id"]));
             for booking in self.server.list(Administrator, &listed).await? {
+                // Now and then no one records the decision on the day.
+                if self.random.below(8) == 0 {
+                    continue;
+                }
                 let session = items(&sitting["sessions"])
                     .iter()
                     .find(|it| it["session"] == booking["session"]);

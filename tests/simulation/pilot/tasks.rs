@@ -1,10 +1,11 @@
 //! The owner of each open task takes the step that it names.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use permanence_tests::support::plain_words::code_in;
 use serde_json::{Value, json};
 
-use super::office::name;
+use super::office::{address, name};
 use super::{Attempt, Pilot, Problem};
 use crate::driver::server::{items, text};
 use crate::fault::Outcome;
@@ -13,10 +14,14 @@ use crate::model::staff::Person::{self, Administrator, Head};
 /// Staff look at their tasks twice a week, and put off one in four.
 const MAX_OPEN_DAYS: u64 = 56;
 
+/// The posts that one person holds for each child.
+const OF_ONE_CHILD: [&str; 3] = ["social_worker", "team_manager", "panel_chair"];
+
 impl Pilot {
     pub(super) async fn do_tasks(&mut self) -> Outcome {
         let open = self.server.list(Head, "/tasks").await?;
         self.report.open_tasks.push(open.len());
+        self.check_titles(&open);
         let mut owners: BTreeMap<String, Vec<(Person, Value)>> = BTreeMap::new();
         for person in self.office.staff.clone() {
             for row in self.server.list(person, "/tasks?mine=true").await? {
@@ -32,6 +37,7 @@ impl Pilot {
             self.report.see(id);
             let listed = owners.remove(id).unwrap_or_default();
             let people: Vec<Person> = listed.iter().map(|(person, _)| *person).collect();
+            self.check_holders(task, &people);
             let Some((owner, row)) = listed.first() else {
                 if !self.waits_for_sitting(task).await? {
                     self.report.add(Problem::NoOwner, code, id, &task["responsibleRole"]);
@@ -49,8 +55,7 @@ impl Pilot {
             };
             // Where a case names no one, the holders of a post share its tasks.
             let is_shared = !holders.contains(&Administrator)
-                && !["social_worker", "team_manager", "panel_chair"]
-                    .contains(&text(&task["responsibleRole"]));
+                && !OF_ONE_CHILD.contains(&text(&task["responsibleRole"]));
             if task["openDays"].as_u64() > Some(MAX_OPEN_DAYS) {
                 self.report.add(Problem::Lingers, code, id, &row["nextOperation"]);
             }
@@ -68,9 +73,10 @@ impl Pilot {
             match self.do_task(*owner, row).await? {
                 Some(Ok(_)) => done.push((*owner, row.clone())),
                 Some(Err(refusal)) => self.report.add(Problem::Impossible, code, id, refusal.why),
-                None => self.report.skip(code),
+                None => self.report.skip(code, id),
             }
         }
+        self.check_mail(&done).await?;
         let open = self.server.list(Head, "/tasks").await?;
         for (owner, row) in done {
             self.have_worked.insert(owner);
@@ -92,6 +98,71 @@ impl Pilot {
         }
         self.check_signatures(&open).await?;
         self.check_approvals(&open).await
+    }
+
+    /// A title is plain English, and no other open task of the child has it.
+    fn check_titles(&mut self, open: &[Value]) {
+        let mut seen = BTreeSet::new();
+        for row in open {
+            let task = &row["followUp"];
+            let title = text(&row["title"]);
+            if code_in(title).is_some() || !seen.insert((text(&task["caseId"]), title)) {
+                self.report.add(Problem::WrongStep, text(&task["code"]), text(&task["id"]), title);
+            }
+        }
+    }
+
+    /// A task of the council is on the list of each holder of its post, whatever their role.
+    fn check_holders(&mut self, task: &Value, owners: &[Person]) {
+        if task["caseId"].is_string() || task["sittingId"].is_string() {
+            return;
+        }
+        let post = text(&task["responsibleRole"]);
+        let mut holders = self.office.staff.iter().filter(|it| self.office.holds(**it, post));
+        if let Some(holder) = holders.find(|it| !owners.contains(it)) {
+            let example = format!("{holder:?} holds {post}");
+            self.report.add(Problem::NoOneIsAsked, text(&task["code"]), text(&task["id"]), example);
+        }
+    }
+
+    /// Once the minutes of a sitting are sent to a post, each member who holds it gets a message.
+    async fn check_mail(&mut self, done: &[(Person, Value)]) -> Outcome {
+        let all = done.iter().map(|(_, row)| &row["followUp"]);
+        let is_of_minutes = |it: &&Value| it["kind"] == "distribution" && it["caseId"].is_null();
+        let sent: Vec<&Value> = all.filter(is_of_minutes).collect();
+        if sent.is_empty() {
+            return Ok(());
+        }
+        self.server.app.send_mail(self.server.council.code).await;
+        let messages = self.office.mailbox.take();
+        for task in sent {
+            let path = format!("/sittings/{}", text(&task["sittingId"]));
+            let sitting = self.server.get(Administrator, &path).send().await?;
+            let panel = self
+                .office
+                .panels
+                .iter()
+                .find(|it| sitting["sitting"]["panel"] == it.code.as_str());
+            let members = self.office.members(panel.expect("a panel of the policy"));
+            let posts = items(&task["details"]["missingRecipients"]).iter().map(text);
+            for post in posts.filter(|it| !OF_ONE_CHILD.contains(it)) {
+                for (_, member) in members.iter().filter(|it| self.office.holds(it.1, post)) {
+                    let is_theirs = |it: &String| {
+                        it.contains(&address(*member)) && it.contains(&format!("{path}/minutes"))
+                    };
+                    if !messages.iter().any(is_theirs) {
+                        let example = format!("{member:?} got no minutes as {post}");
+                        self.report.add(
+                            Problem::NoOneIsAsked,
+                            "minutes",
+                            text(&task["id"]),
+                            example,
+                        );
+                    }
+                }
+            }
+        }
+        Ok(())
     }
 
     /// A ratification whose request is booked waits for its sitting. If the item was removed, another task asks for a new one.
@@ -130,13 +201,12 @@ impl Pilot {
                 self.attempt(owner, &format!("{booking}/legal-advice"), advice).await?
             }
             "appointMember" => {
-                let role = text(&details["description"]).split('`').nth(3);
                 let mut panels =
                     self.office.panels.iter().filter(|it| details["subject"] == it.code.as_str());
                 // A panel without members is chaired by the head of service.
                 let first = panels.next().and_then(|it| self.office.members(it).into_iter().next());
                 let chair = first.map_or(Head, |it| it.1);
-                let term = json!({ "panel": details["subject"], "role": role, "name": name(chair), "personRef": chair.subject() });
+                let term = json!({ "panel": details["subject"], "role": details["role"], "name": name(chair), "personRef": chair.subject() });
                 self.attempt(owner, "/members", term).await?
             }
             "moveBooking" => self.move_booking(owner, &booking).await?,
