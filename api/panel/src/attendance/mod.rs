@@ -2,6 +2,7 @@
 
 mod chair;
 mod correction;
+pub(crate) mod earlier;
 pub mod quorum;
 pub mod record;
 pub mod routes;

@@ -46,6 +46,11 @@ impl Visible {
         self.0.get(&booking).copied()
     }
 
+    /// Each booking with its case.
+    pub(super) fn all(&self) -> impl Iterator<Item = (BookingId, CaseId)> + '_ {
+        self.0.iter().map(|(booking, case)| (*booking, *case))
+    }
+
     pub(crate) fn has(&self, booking: BookingId) -> bool {
         self.0.contains_key(&booking)
     }
@@ -65,7 +70,13 @@ impl Visible {
             let mut interests = old.interests();
             interests.retain(|interest| !self.has(interest.booking_id));
             match place.and_then(|place| list.get_mut(place)) {
-                Some(new) => new.edit_details(|details| details.interests.extend(interests))?,
+                Some(new) => {
+                    // Leaving out their id must not undo that a person stood down.
+                    if new.person_ref.is_none() && interests.iter().any(|it| it.stands_down) {
+                        new.person_ref = old.person();
+                    }
+                    new.edit_details(|details| details.interests.extend(interests))?;
+                }
                 None => {
                     for interest in interests {
                         kept.push(absent(old, interest)?);

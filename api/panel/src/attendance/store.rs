@@ -5,8 +5,8 @@
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_service::access::store::AttendanceRow;
-use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
-use permanence_store::schema::{attendance, bookings};
+use permanence_store::ids::SittingId;
+use permanence_store::schema::attendance;
 use permanence_store::{Conn, Row as _, StoreError, Tx, load, on};
 
 use super::record::Attendance;
@@ -46,34 +46,6 @@ pub(crate) async fn attendance_whole_sittings(
             .filter(attendance::booking_id.is_null())
             .select(attendance::sitting_id)
     )
-}
-
-/// The cases from whose items a person stood down for an interest.
-pub(crate) async fn attendance_cases_stood_down(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    person: &str,
-) -> Result<Vec<CaseId>, StoreError> {
-    let rows: Vec<AttendanceRow> = load!(
-        conn,
-        attendance::table
-            .filter(attendance::council.eq(council.as_str()))
-            .filter(attendance::person_ref.eq(person))
-            .select(AttendanceRow::as_select())
-    )?;
-    let list = AttendanceRow::records(rows);
-    let details = list.iter().map(Attendance::read_details).collect::<Result<Vec<_>, _>>()?;
-    let interests = details.into_iter().flat_map(|it| it.interests);
-    let ids: Vec<BookingId> =
-        interests.filter(|one| one.stands_down).map(|one| one.booking_id).collect();
-    if ids.is_empty() {
-        return Ok(Vec::new());
-    }
-    let of_council = || bookings::table.filter(bookings::council.eq(council.as_str()));
-    let items = of_council().filter(bookings::id.eq_any(&ids)).select(bookings::item_id);
-    let items: Vec<Option<AnyId>> = load!(conn, items)?;
-    let with_siblings = bookings::id.eq_any(&ids).or(bookings::item_id.eq_any(&items));
-    load!(conn, of_council().filter(with_siblings).select(bookings::case_id))
 }
 
 /// Replaces the attendance list of a sitting. The caller must hold the lock on the sitting.

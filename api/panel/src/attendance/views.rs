@@ -3,6 +3,7 @@
 use permanence_api_macros::dto;
 use uuid::Uuid;
 
+use super::earlier::StoodDownBefore;
 use super::record as stored;
 use super::record::Capacity;
 
@@ -32,7 +33,8 @@ pub struct InterestRecord {
     #[rule(len(1, 2000))]
     #[schema(example = "Knows the carers.")]
     pub interest: String,
-    /// Whether the person stands down for this booking. They then do not count for its quorum.
+    /// Whether the person stands down for this booking. They then do not count for its quorum. In strict mode their seats and their
+    /// chairing no longer open the child at any sitting.
     pub stands_down: bool,
 }
 
@@ -88,4 +90,32 @@ pub struct AttendanceView {
     /// True if the person was taken off the list by someone who could not see this interest. The entry only keeps the interest.
     #[value(entry.is_absent().then_some(true))]
     pub absent: Option<bool>,
+}
+
+/// A person who stood down for a booked child at another sitting.
+#[dto]
+pub struct StoodDownView {
+    /// Id of the child's booking on this sitting.
+    pub booking_id: Uuid,
+    /// The council's id for the person.
+    #[rule(len(1, 200))]
+    #[schema(example = "p-311")]
+    pub person_ref: String,
+    /// Name of the person, if the council has a record of them.
+    #[rule(len(1, 200))]
+    #[schema(example = "Rowan Ashdown")]
+    pub name: Option<String>,
+    /// Id of the sitting at which they stood down.
+    pub sitting_id: Uuid,
+}
+
+impl StoodDownView {
+    pub(crate) fn new(one: &StoodDownBefore) -> Self {
+        Self {
+            booking_id: one.booking_id.into(),
+            person_ref: one.person.clone(),
+            name: one.name.clone(),
+            sitting_id: one.sitting_id.into(),
+        }
+    }
 }

@@ -131,6 +131,7 @@ async fn record_urgent_decision(
     let mut context = who.context()?;
     // The post is the authority, and its holder has no sitting yet that would give them the case.
     context.caller.scope.all |= who.chairing().is_some() && !who.limits().has_left;
+    context.caller.scope.hidden.extend(who.chairing().iter().flat_map(|it| &it.stood_down));
     let names_role = body.0.decided_by.is_some();
     let new = body.0.read(&context)?;
     let new = if names_role { new } else { urgent::in_own_post(&context, new).await? };

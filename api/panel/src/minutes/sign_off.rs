@@ -64,11 +64,14 @@ pub(crate) async fn approve_for_caller(
         }
     };
     (minutes.approved_on, minutes.approved_by) = (Some(on), Some(by));
-    let records = of_sitting(context, minutes.sitting_id, FollowUpKind::Record).await?;
+    // Minutes are approved once, so an item for which the chair stood down must not wait. A restricted child's still does.
+    let mut whole = context.clone();
+    whole.caller.scope.all = true;
+    let records = of_sitting(&whole, minutes.sitting_id, FollowUpKind::Record).await?;
     let open = |one: &FollowUp| one.status != FollowUpState::Cancelled && !is_approved(one);
     let mut approvals = Vec::new();
     for record in records.into_iter().filter(open) {
-        approvals.push(Approval::of(context, record, on).await?);
+        approvals.push(Approval::of(&whole, record, on).await?);
     }
     let write = context.work().write(async move |unit| {
         let earlier = minutes_list_of_sitting(unit.tx, unit.council, minutes.sitting_id).await?;
@@ -240,7 +243,7 @@ pub(crate) async fn of_sitting(
 ) -> Result<Vec<FollowUp>, ServiceError> {
     let (work, status) =
         (context.work(), vec![FollowUpStanding::Open, FollowUpStanding::Completed]);
-    // No one approves or sends an item that they cannot read.
+    // No one approves or sends an item that is hidden from them.
     work.list(async move |conn, caller| minutes_follow_ups(conn, caller, id, kind, status).await)
         .await
 }

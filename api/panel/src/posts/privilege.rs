@@ -2,12 +2,12 @@
 
 use permanence_core::contract::{Output, Reading, fact};
 use permanence_core::{Capability, ClauseId, Code, Facts};
+use permanence_service::access::store_stood_down::stood_down;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{CaseScope, Conn};
 
 use super::service::Posts;
-use crate::attendance::store::attendance_cases_stood_down;
 
 /// What a caller may read of privileged text.
 #[derive(Debug, Clone, Default)]
@@ -28,8 +28,9 @@ impl Privilege {
         let mut privilege = Self::by_post(context, permitted, readable).await?;
         if let Some(scope) = &mut privilege.scope {
             let (council, me) = (&context.caller.council, &context.caller.actor.id);
-            let read = async |conn: &mut Conn| attendance_cases_stood_down(conn, council, me).await;
-            scope.hidden.extend(context.services.store.read(read).await?);
+            let read = async |conn: &mut Conn| stood_down(conn, council, Some(me)).await;
+            let lost = context.services.store.read(read).await?;
+            scope.hidden.extend(lost.into_iter().map(|it| it.case_id));
         }
         Ok(privilege)
     }

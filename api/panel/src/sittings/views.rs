@@ -17,10 +17,11 @@ use super::record::{Sitting, SittingStatus};
 use super::reinstatement::{can_return, reinstatable};
 use super::views_forms::of_sitting;
 use super::views_sessions::SessionView;
+use crate::attendance::earlier::stood_down_before;
 use crate::attendance::quorum::ItemQuorum;
 use crate::attendance::record::Attendance;
 use crate::attendance::service as attendance;
-use crate::attendance::views::{ApologyRecord, AttendanceView};
+use crate::attendance::views::{ApologyRecord, AttendanceView, StoodDownView};
 use crate::minutes::service::{has_taken_place, refuse_second_draft, with_draft};
 use crate::offers::views::OperationForm;
 use crate::views::{NamedDayView, QuorumView};
@@ -136,6 +137,11 @@ pub struct SittingDetail {
     /// The forms for a booking and for the attendance list, if the sitting offers them.
     #[rule(items(0, 50))]
     pub forms: Vec<OperationForm>,
+    /// Who stood down for one of its children at another sitting; empty without the permission `panel.manage`. If they attend,
+    /// record their interest again, or they count for the child's quorum.
+    #[rule(items(0, 1000))]
+    #[schema(example = json!([]))]
+    pub stood_down_before: Vec<StoodDownView>,
 }
 
 /// The quorum for one booking.
@@ -196,12 +202,15 @@ impl SittingDetail {
             attended.attendance.iter().filter_map(|entry| entry.limited_to(|id| visible.has(id)));
         let items = attended.items.iter().filter(|item| visible.has(item.booking_id));
         let named = attended.attendance.iter().flat_map(Attendance::bookings);
+        let earlier = Box::pin(stood_down_before(context, attended)).await?;
+        let named = named.chain(earlier.iter().map(|it| it.booking_id));
         let bookings = named.chain(attended.items.iter().map(|item| item.booking_id));
         let sitting = SittingView::checked(context, &attended.sitting).await?;
         let mut detail = Self {
             id: sitting.id,
             etag: sitting.etag.clone(),
             forms: Vec::new(),
+            stood_down_before: earlier.iter().map(StoodDownView::new).collect(),
             not_offered: sitting.operations.not_offered(),
             sitting,
             attendance: entries

@@ -11,6 +11,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
 use permanence_store::ids::{CaseId, SittingId};
 
+use super::store_stood_down::StoodDown;
 use crate::rights::{Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
 
@@ -89,6 +90,8 @@ pub struct Chairs {
     pub sittings: Vec<Business<SittingId>>,
     /// Each with the sitting that hears it, unless the reason is a decision outside panel.
     pub cases: Vec<Business<(CaseId, Option<SittingId>)>>,
+    /// These people do not have a case that everyone else with the role has.
+    pub(super) stood_down: Vec<StoodDown>,
 }
 
 /// The business of one chair.
@@ -99,6 +102,8 @@ pub struct Chairing {
     pub(super) cases: BTreeSet<CaseId>,
     /// Those of a panel without an appointed chair. The role gives their papers and minutes, but not the case itself.
     pub(super) by_role: BTreeSet<CaseId>,
+    /// The children for whom they stood down.
+    pub stood_down: Vec<CaseId>,
 }
 
 impl Chairs {
@@ -112,14 +117,21 @@ impl Chairs {
         }
         let cases = |is_named: bool| {
             let all = own(&self.cases, person).filter(|it| it.person.is_some() == is_named);
-            all.map(|it| it.of.0).collect()
+            all.map(|it| it.of.0).filter(|id| !self.has_stood_down(person, *id)).collect()
         };
+        let stood_down = self.stood_down.iter().filter(|it| it.person == person);
         Chairing {
             panels: own(&self.panels, person).map(|it| it.of.clone()).collect(),
             sittings: own(&self.sittings, person).map(|it| it.of).collect(),
             cases: cases(true),
             by_role: cases(false),
+            stood_down: stood_down.map(|it| it.case_id).collect(),
         }
+    }
+
+    #[must_use]
+    pub fn has_stood_down(&self, person: &str, case_id: CaseId) -> bool {
+        self.stood_down.iter().any(|it| it.is_of(person, case_id))
     }
 
     /// Whether a record of a case, or else of a sitting or the council, is this person's business; without a person, any chair's.
@@ -133,6 +145,7 @@ impl Chairs {
         let is_own =
             |of: &Option<String>| of.as_deref().zip(person).is_none_or(|(of, it)| of == it);
         match (case, sitting) {
+            (Some(id), _) if person.is_some_and(|it| self.has_stood_down(it, id)) => false,
             (Some(id), _) => self.cases.iter().any(|it| it.of.0 == id && is_own(&it.person)),
             (None, Some(id)) => self.sittings.iter().any(|it| it.of == id && is_own(&it.person)),
             (None, None) => self.panels.iter().any(|it| is_own(&it.person)),

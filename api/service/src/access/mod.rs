@@ -11,6 +11,7 @@ pub mod store_chairs;
 pub mod store_claims;
 mod store_cover;
 pub mod store_readers;
+pub mod store_stood_down;
 pub mod teams;
 
 use std::sync::Arc;
@@ -42,6 +43,8 @@ pub struct Limits {
     claims: Vec<Claim>,
     /// The cases that the caller heard at the sitting which the request is about. They keep its papers and minutes.
     heard: Vec<CaseId>,
+    /// The children whom a chair's weekly list lacks, because they stood down and have no other way to the case.
+    stood_down: Vec<CaseId>,
     /// A person who has left has no case in their scope.
     pub has_left: bool,
     pub sealed: Vec<Sealed>,
@@ -129,6 +132,7 @@ impl Limits {
                         (there.iter().map(|it| it.case_id).collect(), sitting_id);
                     limits.claims.retain(|it| it.holds_on(as_of.today));
                 }
+                Box::pin(limits.stand_down(conn, council, principal, right)).await?;
                 let scope = limits.scope(principal, limits.reach(principal, right), right);
                 if !scope.all {
                     limits.narrow(conn, council, scope).await?;
@@ -143,8 +147,7 @@ impl Limits {
     #[must_use]
     pub fn reach(&self, principal: &Principal, right: Right) -> Reach {
         let Some(chairing) = &self.chairing else { return principal.reach(right) };
-        let others = principal.roles.iter().filter(|it| **it != Role::PanelChair);
-        others.fold(chairing.reach(right), |all, role| all.and(reach(*role, right)))
+        chairing.reach(right).and(of_other_roles(principal, right))
     }
 
     /// The same for every permission.
@@ -165,7 +168,8 @@ impl Limits {
     /// The cases that this reach covers, for the records of a permission.
     #[must_use]
     pub fn scope(&self, principal: &Principal, reach: Reach, right: Right) -> CaseScope {
-        let hidden = self.hidden.clone();
+        let mut hidden = self.hidden.clone();
+        hidden.extend(self.stood_down.iter().filter(|_| right == Right::ExceptionsRead));
         if self.has_left {
             return CaseScope { hidden, ..CaseScope::default() };
         }
@@ -207,6 +211,27 @@ impl Limits {
         self.omitted.extend(ids);
     }
 
+    /// Takes the children for whom a chair stood down from the weekly list, which otherwise has the whole council.
+    async fn stand_down(
+        &mut self,
+        conn: &mut Conn,
+        council: &CouncilCode,
+        principal: &Principal,
+        right: Right,
+    ) -> Result<(), StoreError> {
+        let mut ids = self.chairing.as_ref().map(|it| it.stood_down.clone()).unwrap_or_default();
+        if ids.is_empty() {
+            return Ok(());
+        }
+        let others = of_other_roles(principal, Right::ExceptionsRead).and(Reach::SITTINGS);
+        let scope = self.scope(principal, others, Right::ExceptionsRead);
+        let kept = case_ids_within(conn, council, &scope, &ids).await?;
+        ids.retain(|id| !kept.contains(id));
+        self.omitted.extend(ids.iter().filter(|_| right == Right::ExceptionsRead));
+        self.stood_down = ids;
+        Ok(())
+    }
+
     /// A duplicate keeps the people of the day of its merge, so it is hidden unless the scope has the remaining case.
     async fn narrow(
         &mut self,
@@ -224,6 +249,12 @@ impl Limits {
         }
         Ok(())
     }
+}
+
+/// What the roles of a chair cover apart from that one.
+fn of_other_roles(principal: &Principal, right: Right) -> Reach {
+    let others = principal.roles.iter().filter(|it| **it != Role::PanelChair);
+    others.fold(Reach::NONE, |all, role| all.and(reach(*role, right)))
 }
 
 /// The business of a caller who is a chair, if strict mode limits them to it. A head of service has every permission of a chair.

@@ -21,6 +21,7 @@ use permanence_store::{Conn, Document, Moment, Row as _, StoreError, load, load_
 use super::chairs::{Business, ChairPosts, Chairs};
 use super::claims::SEAT_LASTS;
 use super::store::AttendanceRow;
+use super::store_stood_down::stood_down;
 use crate::fact_sheet::local_day;
 use crate::records::Attendance;
 
@@ -37,6 +38,15 @@ type MinutedRow = (Option<SittingId>, Option<NaiveDate>);
 pub enum Wanted<'a> {
     Person(&'a str),
     Cases(&'a [CaseId]),
+}
+
+impl<'a> Wanted<'a> {
+    const fn person(self) -> Option<&'a str> {
+        match self {
+            Self::Person(person) => Some(person),
+            Self::Cases(_) => None,
+        }
+    }
 }
 
 /// The appointments of chairs that have begun. One without a user id could give no one access, so it does not count.
@@ -77,22 +87,23 @@ pub fn chairs<'a>(
         if terms.is_empty() {
             return Ok(None);
         }
-        let (council, recent) = (council.as_str(), now - TimeDelta::days(44));
+        let code = council.as_str();
+        let recent = now - TimeDelta::days(44);
         load_together! { conn;
             held: SittingRow = sittings::table
-                .filter(sittings::council.eq(council))
+                .filter(sittings::council.eq(code))
                 .select((sittings::id, sittings::panel, sittings::held_on));
             revisions: MinutedRow = minutes::table
-                .filter(minutes::council.eq(council))
+                .filter(minutes::council.eq(code))
                 .select((minutes::sitting_id.nullable(), minutes::approved_on));
             tasks: MinutedRow = follow_ups::table
-                .filter(follow_ups::council.eq(council))
+                .filter(follow_ups::council.eq(code))
                 .filter(follow_ups::kind.eq(FollowUpKind::Record.as_str()))
                 .filter(follow_ups::code.eq(MINUTES))
                 .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
                 .select((follow_ups::sitting_id, follow_ups::completed_on));
             recorded: (CaseId, Moment, Document) = decisions::table
-                .filter(decisions::council.eq(council))
+                .filter(decisions::council.eq(code))
                 .filter(decisions::created_at.ge(Moment::new(recent)))
                 .select((decisions::case_id, decisions::created_at, decisions::details));
         }
@@ -112,7 +123,7 @@ pub fn chairs<'a>(
         let has_chair = |it: &SittingRow| all.panels.iter().any(|panel| panel.of == it.1);
         let held: Vec<&SittingRow> =
             held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
-        let (booked, lists) = items(conn, council, &held, is_live, wanted).await?;
+        let (booked, lists) = items(conn, code, &held, is_live, wanted).await?;
         for row @ (id, panel, on) in held {
             let (list, agenda) = (part(&lists, id), part(&booked, id));
             let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
@@ -130,18 +141,16 @@ pub fn chairs<'a>(
                     list.iter().filter(|it| person.is_some() && it.person() == person).collect();
                 // Minutes must be approved whole, so a case stays for that after it is closed.
                 let counts = |it: &&BookedRow| is_live(row) || it.4 != CaseStatus::Closed.as_str();
-                let is_left_out = |one: &BookedRow| {
+                let is_for_others = |one: &BookedRow| {
                     let item = agenda
                         .iter()
                         .filter(|it| it.0 == one.0 || (it.1.is_some() && it.1 == one.1));
                     let item: Vec<BookingId> = item.map(|it| it.0).collect();
-                    let is_for_others =
+                    let is_elsewhere =
                         |it: &&Attendance| it.booking_id.is_some_and(|id| !item.contains(&id));
-                    // Details that cannot be read may say that the person stood down.
-                    own.iter().any(|it| it.read_details().is_err() || it.stands_down_for(&item))
-                        || (place >= appointed && !own.is_empty() && own.iter().all(is_for_others))
+                    place >= appointed && !own.is_empty() && own.iter().all(is_elsewhere)
                 };
-                let cases = agenda.iter().filter(counts).filter(|it| !is_left_out(it));
+                let cases = agenda.iter().filter(counts).filter(|it| !is_for_others(it));
                 all.cases.extend(cases.map(|it| Business {
                     person: person.clone(),
                     of: (it.3, Some(*id)),
@@ -161,6 +170,13 @@ pub fn chairs<'a>(
                 all.cases.push(Business { person, of: (case_id, None), to });
             }
         }
+        if !all.cases.is_empty() || !all.panels.is_empty() {
+            all.stood_down = stood_down(conn, council, wanted.person()).await?;
+        }
+        all.cases.retain(|it| {
+            let Some(person) = &it.person else { return true };
+            !all.stood_down.iter().any(|one| one.is_of(person, it.of.0))
+        });
         Ok(Some(all))
     })
 }
@@ -217,7 +233,7 @@ fn part<'a, T>(all: &'a HashMap<SittingId, Vec<T>>, id: &SittingId) -> &'a [T] {
     all.get(id).map_or(&[], Vec::as_slice)
 }
 
-/// The agendas and the attendance lists. Of a sitting whose work is over, only what concerns the wanted person or cases is read.
+/// The agendas, and the attendance lists of the sittings whose work is not over.
 async fn items(
     conn: &mut Conn,
     council: &str,
@@ -244,26 +260,14 @@ async fn items(
                 cases::status,
             ));
         let mut rows: Vec<BookedRow> = load!(conn, agendas)?;
-        let mut whole: Vec<SittingId> =
-            held.iter().filter(|it| is_live(it)).map(|it| it.0).collect();
-        let person = match wanted {
-            Wanted::Person(person) => Some(person),
-            Wanted::Cases(cases) => {
-                let hearing =
-                    distinct(rows.iter().filter(|it| cases.contains(&it.3)).map(|it| it.2));
-                rows.retain(|it| hearing.contains(&it.2));
-                whole.extend(hearing);
-                None
-            }
-        };
+        if let Wanted::Cases(cases) = wanted {
+            let hearing = distinct(rows.iter().filter(|it| cases.contains(&it.3)).map(|it| it.2));
+            rows.retain(|it| hearing.contains(&it.2));
+        }
+        let live: Vec<SittingId> = held.iter().filter(|it| is_live(it)).map(|it| it.0).collect();
         let entries = attendance::table
             .filter(attendance::council.eq(council))
-            .filter(attendance::sitting_id.eq_any(&ids))
-            .filter(
-                attendance::person_ref
-                    .eq(person)
-                    .or(attendance::sitting_id.eq_any(&whole).nullable()),
-            )
+            .filter(attendance::sitting_id.eq_any(&live))
             .select(<AttendanceRow as Selectable<Pg>>::construct_selection());
         let entries: Vec<AttendanceRow> = load!(conn, entries)?;
         lists.extend(AttendanceRow::records(entries));

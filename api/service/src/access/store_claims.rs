@@ -24,6 +24,7 @@ use serde_json::Value;
 use super::claims::{Claim, SEAT_LASTS, of_named};
 use super::store::AttendanceRow;
 use super::store_cover::{Covered, of_cover};
+use super::store_stood_down::stood_down;
 use crate::audit::kinds::CASE;
 use crate::case_people;
 use crate::fact_sheet::local_day;
@@ -133,7 +134,7 @@ pub(super) async fn claims_of_person(
         people::reference.eq(person).or(people::covered_by.eq(person))
     );
     let covers = posts && rows.has_cover(as_of.today);
-    let mut claims = rows.claims(conn, council, as_of, |it| it == person).await?;
+    let mut claims = rows.claims(conn, council, as_of, Some(person)).await?;
     if covers {
         claims.extend(Box::pin(of_cover(conn, council, Covered::By(person), as_of.today)).await?);
     }
@@ -167,7 +168,7 @@ pub fn claims_on_cases<'a>(
                     Box::pin(of_cover(conn, council, Covered::Cases(ids), as_of.today)).await?,
                 );
             }
-            let claims = rows.claims(conn, council, as_of, |_| true).await?;
+            let claims = rows.claims(conn, council, as_of, None).await?;
             all.extend(claims.into_iter().filter(|it| ids.contains(&it.case_id)));
         }
         Ok(all)
@@ -268,14 +269,20 @@ impl Rows {
         self.people.iter().any(|it| it.3 >= Some(today))
     }
 
+    /// The claims of one person, or of all. With strict access no seat gives a child for whom its holder stood down.
     async fn claims(
         self,
         conn: &mut Conn,
         council: &CouncilCode,
         as_of: AsOf,
-        is_wanted: impl Fn(&str) -> bool,
+        person: Option<&str>,
     ) -> Result<Vec<Claim>, StoreError> {
+        let is_wanted = |it: &str| person.is_none_or(|own| own == it);
         let mut claims = self.seats(as_of);
+        if as_of.is_strict && claims.iter().any(|it| is_wanted(&it.person)) {
+            let lost = stood_down(conn, council, person).await?;
+            claims.retain(|it| !lost.iter().any(|one| one.is_of(&it.person, it.case_id)));
+        }
         claims.extend(of_posts(conn, council, &self.naming, as_of.today, is_wanted).await?);
         for (reference, kind, left_on, _) in &self.people {
             let is_own = |it: &Claim| Some(&it.person) == reference.as_ref();
@@ -288,7 +295,7 @@ impl Rows {
     }
 
     /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held. With strict access
-    /// a seat covers only open cases whose booking is not withdrawn, and only the items that the person hears.
+    /// a seat covers only open cases whose booking is not withdrawn, and only the items that the person attends for.
     fn seats(&self, AsOf { today, is_strict }: AsOf) -> Vec<Claim> {
         let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
         let items =
@@ -318,11 +325,8 @@ impl Rows {
             let list = lists.get(sitting_id).map(Vec::as_slice).unwrap_or_default();
             let item = item_id.and_then(|item| items.get(&(*sitting_id, item)));
             let item = item.map_or(std::slice::from_ref(id), Vec::as_slice);
-            // Details that cannot be read may say that the person stood down.
             let hears = |entry: &Attendance| {
-                !is_strict
-                    || (entry.read_details().is_ok()
-                        && !Attendance::of_item(std::slice::from_ref(entry), item).is_empty())
+                !is_strict || entry.booking_id.is_none_or(|it| item.contains(&it))
             };
             for entry in list.iter().filter(|it| it.person_ref.is_some() && hears(it)) {
                 let is_for_other_child = entry.booking_id.is_some_and(|it| it != *id);

@@ -122,6 +122,7 @@ fn of_chairs(chairs: Option<&Chairs>, id: CaseId) -> Vec<Reader> {
     let in_office = chairs
         .panels
         .iter()
+        .filter(|it| !it.person.as_ref().is_some_and(|person| chairs.has_stood_down(person, id)))
         .map(|it| Reader { to_on: it.to, ..reader(ReadingBasis::WeeklyList, &it.person) });
     of_case.chain(in_office).collect()
 }

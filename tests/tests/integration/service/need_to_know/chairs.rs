@@ -3,29 +3,9 @@
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
 
-use super::{CHAIR, Derby, MATCH, tasks};
-use crate::databases::TestDatabase;
+use super::{CHAIR, Derby, MATCH, appoint, heard, tasks};
 use crate::on_both_databases;
 use crate::support::{TestApp, councils, id, text};
-
-async fn appoint(day: &Derby, person: &str, from: &str, to: Option<&str>) {
-    let term = json!({ "role": CHAIR, "name": "Rowan Ashdown", "personRef": person, "fromOn": from, "toOn": to });
-    day.clerk.post("/members", term).created().await;
-}
-
-/// Books a child on 2 March, and has the person `chair` approve the match on 25 March. Returns the case, the sitting, the booking
-/// and the decision.
-async fn heard(database: &TestDatabase) -> [String; 4] {
-    let day = Derby::on(database, "2026-03-02").await;
-    let (case, sitting) =
-        (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
-    let booking = day.book(&case, &sitting, json!({})).await;
-    day.report_on_carers(&case, "Robin Heath").await;
-    let day = Derby::on(database, "2026-03-25").await;
-    day.attend(&sitting, &[]).await;
-    let decision = id(&day.approve(&booking, "She is settled.").await);
-    [case, sitting, booking, decision]
-}
 
 on_both_databases!(
     async fn the_role_covers_every_child_until_a_chair_is_appointed(database: &TestDatabase) {

@@ -8,6 +8,7 @@ mod posts;
 mod removals;
 mod restricted;
 mod shared_texts;
+mod standing_down;
 
 use permanence_api::auth::Role;
 use serde_json::{Value, json};
@@ -115,6 +116,25 @@ impl Derby {
         let body = json!({ "restricted": true, "reason": "Known to staff." });
         self.head.put(&format!("/cases/{case}/restriction"), body).ok().await;
     }
+}
+
+async fn appoint(day: &Derby, person: &str, from: &str, to: Option<&str>) {
+    let term = json!({ "role": CHAIR, "name": "Rowan Ashdown", "personRef": person, "fromOn": from, "toOn": to });
+    day.clerk.post("/members", term).created().await;
+}
+
+/// Books a child on 2 March, and has the person `chair` approve the match on 25 March. Returns the case, the sitting, the booking
+/// and the decision.
+async fn heard(database: &TestDatabase) -> [String; 4] {
+    let day = Derby::on(database, "2026-03-02").await;
+    let (case, sitting) =
+        (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);
+    let booking = day.book(&case, &sitting, json!({})).await;
+    day.report_on_carers(&case, "Robin Heath").await;
+    let day = Derby::on(database, "2026-03-25").await;
+    day.attend(&sitting, &[]).await;
+    let decision = id(&day.approve(&booking, "She is settled.").await);
+    [case, sitting, booking, decision]
 }
 
 fn extract(name: &str, fields: &Value) -> Value {
