@@ -15,7 +15,7 @@ use super::judgement::{Known, insert, is_approved, known, load};
 use super::minutes_steps::{Progress, Step};
 use super::record::{FollowUp, FollowUpKind, FollowUpState};
 use super::service::{Draft, Origin};
-use crate::posts::service::for_chair;
+use crate::posts::approver::Approving;
 
 /// Records the chair's approval of minutes, and creates the follow-ups that the policy requires after it.
 ///
@@ -33,7 +33,7 @@ pub async fn approve(
     let on = on.unwrap_or_else(|| context.services.today());
     let approval = Approval::of(context, minutes, on).await?;
     if context.services.is_strict() {
-        for_chair(context, approval.minutes.sitting_id, on, false).await?;
+        Approving::of_task(&approval.minutes, on).check(context).await?;
     }
     let mut of_children = Vec::new();
     if let Some(id) = approval.minutes.sitting_id.filter(|_| approval.minutes.case_id.is_none()) {

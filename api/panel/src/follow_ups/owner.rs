@@ -16,6 +16,7 @@ use permanence_store::ids::SittingId;
 use permanence_store::of_cases::distinct;
 
 use super::for_post::right_to_change;
+use super::minutes_steps::Step;
 use super::of_council::{PostHolder, is_of_council};
 use super::own::is_own;
 use super::record::{ABOUT_TASKS, FollowUp, FollowUpKind};
@@ -126,7 +127,9 @@ impl<'a> Owner<'a> {
         let file = self.file.for_sittings(sittings);
         let file = file.read(context, [Part::Sittings, Part::Attendance, Part::Agendas]).await?;
         let mut chairs = Vec::new();
-        for id in file.sittings.keys().copied() {
+        for (id, sitting) in &file.sittings {
+            let id = *id;
+            chairs.extend(Chair::approving(self.policy, &file, sitting, self.today).successors);
             for item in file.agenda(id).iter().map(|it| Some(it.id)).chain([None]) {
                 chairs.extend(Chair::in_file(self.policy, &file, Some(id), item).named);
             }
@@ -199,7 +202,13 @@ impl List<'_> {
                 self.staff.today,
             )
         });
-        if is_named || named.iter().any(can) {
+        // No one but the administrator can approve minutes for the chair, so that task does not pass to other holders.
+        let approves = Step::of(task) == Some(Step::Approve) && means_the_chair(post.as_str());
+        let is_head = self.me.roles.contains(Role::HeadOfService.as_str());
+        if approves && !is_head && self.staff.lacks_closed_case(task) {
+            return false;
+        }
+        if is_named || (approves && !named.is_empty()) || named.iter().any(can) {
             return is_named;
         }
         // A closed case gets no new social worker.
@@ -276,12 +285,14 @@ impl List<'_> {
         case: Option<&Case>,
         people: impl IntoIterator<Item = &'p Candidate>,
     ) -> Holders<'p> {
-        let (file, id) = (self.staff.file, task.sitting_id);
-        let chair = match means_the_chair(post.as_str())
-            && id.is_some_and(|id| file.sittings.contains_key(&id))
-        {
-            true => Chair::in_file(self.policy, file, id, task.booking_id),
-            false => Chair::general(),
+        let file = self.staff.file;
+        let sitting = task.sitting_id.and_then(|id| file.sittings.get(&id));
+        let chair = match sitting.filter(|_| means_the_chair(post.as_str())) {
+            Some(sitting) if Step::of(task) == Some(Step::Approve) => {
+                Chair::approving(self.policy, file, sitting, self.staff.today)
+            }
+            Some(sitting) => Chair::in_file(self.policy, file, Some(sitting.id), task.booking_id),
+            None => Chair::general(),
         };
         holders(post.as_str(), self.setting(case, &chair), people)
     }

@@ -10,6 +10,7 @@ use permanence_service::case_people::needs_naming;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_store::ids::PersonId;
 
+use super::minutes_steps::Step;
 use super::record::FollowUp;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::PersonKind;
@@ -96,10 +97,16 @@ impl Staff<'_> {
 
     /// Whether the role `panel_chair` shows a task to this person; without one, to anyone.
     pub(super) fn is_business(&self, person: Option<&str>, task: &FollowUp) -> bool {
-        self.accounts
-            .business
-            .as_ref()
-            .is_none_or(|it| it.has(person, task.case_id, task.sitting_id))
+        let business = self.accounts.business.as_ref();
+        business.is_none_or(|it| it.has(person, task.case_id, task.sitting_id))
+            && !self.lacks_closed_case(task)
+    }
+
+    /// Whether a task is to approve minutes with a closed case that the role `panel_chair` no longer shows.
+    pub(super) fn lacks_closed_case(&self, task: &FollowUp) -> bool {
+        let sitting = task.sitting_id.filter(|_| Step::of(task) == Some(Step::Approve));
+        let business = self.accounts.business.as_ref();
+        business.zip(sitting).is_some_and(|(all, id)| all.incomplete.contains(&id))
     }
 
     /// Whether a person has signed in, or their record gives them a role with which they can.

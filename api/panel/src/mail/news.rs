@@ -378,6 +378,10 @@ fn of_minutes<'a>(
             people.extend(found.into_iter().filter(|to| state.may_know(to, place.case)));
         }
     }
+    if topic == Topic::MinutesToApprove {
+        let successors = state.approving(day).successors;
+        people.extend(successors.iter().filter_map(|it| state.person(Some(it))));
+    }
     let about = format!("{name}:{}", minutes.id);
     people
         .into_iter()

@@ -150,6 +150,7 @@ impl State<'_> {
         let day = place.day.filter(|_| means_the_chair(role));
         let chair = match (day, place.booking) {
             (None, _) => Chair::general(),
+            (Some(day), None) if day.minutes.is_some() => self.approving(day),
             (Some(day), None) => Chair::of_sitting(self.policy, &day.sitting, &day.attendance),
             (Some(day), Some(it)) => Chair::of_item(self.policy, &day.sitting, it, &day.at(it)),
         };
@@ -161,6 +162,10 @@ impl State<'_> {
             chair: &chair,
         };
         holders(role, at, self.people.iter().map(|it| &it.candidate))
+    }
+
+    pub(super) fn approving(&self, day: &Day) -> Chair {
+        Chair::approving(self.policy, &self.file, &day.sitting, self.today)
     }
 
     /// A case can name people outside the council, who get no mail.

@@ -140,6 +140,7 @@ pub(super) async fn drafted(
         opening: before.and_then(|before| before.opening.clone()),
         items,
         closing: before.and_then(|before| before.closing.clone()),
+        is_approved_by_successor: false,
     })
 }
 

@@ -34,6 +34,11 @@ pub(crate) fn minutes(
         document.paragraph(note.sentence(policy));
     }
     let content = &shown.minutes.content;
+    if content.is_approved_by_successor {
+        document.paragraph(
+            "The panel's present chair approved these minutes in place of the chair of this sitting.",
+        );
+    }
     if let Some(item) = content.items.first().filter(|_| is_extract) {
         document.paragraph(format!("Extract for {} ({})", item.child_name, item.reference));
     }

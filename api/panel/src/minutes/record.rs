@@ -98,6 +98,9 @@ pub struct MinutesContent {
     pub items: Vec<MinutesItem>,
     /// What was said after the last case.
     pub closing: Option<String>,
+    /// Whether the panel's present chair approved them in place of the person who chaired.
+    #[serde(rename = "approvedBySuccessor", skip_serializing_if = "std::ops::Not::not")]
+    pub is_approved_by_successor: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

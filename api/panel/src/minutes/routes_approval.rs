@@ -50,6 +50,9 @@ pub struct MinutesDistribution {
 ///
 /// Their text cannot be changed afterwards; `draftMinutes` begins a corrected revision. This also approves the records with
 /// the code `minutes` that the decisions of the sitting require, and creates what the policy requires after that.
+///
+/// The person who chaired the sitting approves. Once they have left, or after twelve weeks, the panel's present chair does. After
+/// twelve weeks a chair no longer sees a closed case, so in strict mode the administrator records the approval of such minutes.
 #[op(post "/v1/councils/{council}/minutes/{minutesId}/approval", tag = "Panel", also(409, 503))]
 async fn approve_sitting_minutes(
     who: Authz<scope::PanelRecord>,

@@ -28,7 +28,7 @@ use crate::follow_ups::record::{
     Disclosure, FollowUp, FollowUpKind, FollowUpStanding, FollowUpState,
 };
 use crate::people::names::Names;
-use crate::posts::service::for_chair;
+use crate::posts::approver::Approving;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
 
@@ -50,8 +50,10 @@ pub(crate) async fn approve_for_caller(
     let on = dated(context, &minutes, on, "/approvedOn").await?;
     let me = context.caller.actor.id.clone();
     let named = on_behalf_of.filter(|name| !name.trim().is_empty());
-    minutes.details.on_behalf =
-        for_chair(context, Some(minutes.sitting_id), on, named.is_some()).await?;
+    let approver =
+        Approving::of_sitting(minutes.sitting_id, on, named.is_some()).check(context).await?;
+    minutes.details.on_behalf = approver.note;
+    minutes.content.is_approved_by_successor = approver.is_successor;
     let by = match named {
         Some(name) => name,
         None if context.caller.rights.has(Right::PanelDecide) => {

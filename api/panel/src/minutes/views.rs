@@ -77,6 +77,9 @@ pub struct MinutesSummary {
     #[schema(example = "\"v1\"")]
     #[value(ETag::version(minutes.version).into())]
     pub etag: String,
+    /// Whether the panel's present chair approved them in place of the person who chaired the sitting.
+    #[value(minutes.content.is_approved_by_successor)]
+    pub approved_by_successor: bool,
 }
 
 /// The minutes of a sitting, with the cases that the caller may see.

@@ -8,8 +8,8 @@ use super::{Check, Checks};
 use crate::follow_ups::record::{FollowUpKind, FollowUpState};
 use crate::minutes::record::{Minutes, MinutesStatus};
 use crate::minutes::sign_off::{of_sitting, refuse_early_sending};
+use crate::posts::approver::Approving;
 use crate::posts::service::Posts;
-use crate::posts::service::for_chair;
 
 /// A sitting has at most one draft and one revision in force, so this also serves the list of its revisions.
 pub(crate) async fn checks(context: &CouncilContext, minutes: &Minutes) -> Checks {
@@ -27,7 +27,7 @@ pub(crate) async fn of_draft(context: &CouncilContext, id: SittingId) -> Checks 
     if !Posts::are_required(context) {
         return Vec::new();
     }
-    let chairs = for_chair(context, Some(id), context.services.today(), false).await;
+    let chairs = Approving::of_sitting(id, context.services.today(), false).check(context).await;
     vec![("approveSittingMinutes", chairs.map(drop))]
 }
 

@@ -19,7 +19,8 @@ use crate::follow_ups::of_council::is_of_council;
 use crate::follow_ups::owner::Owner;
 use crate::follow_ups::record::{FollowUp, FollowUpKind, FollowUpState};
 use crate::panel_file::record::{PanelFile, Part};
-use crate::posts::service::{Posts, may_approve};
+use crate::posts::approver::Approving;
+use crate::posts::service::Posts;
 
 pub(crate) const COMPLETE: &str = "completeTask";
 
@@ -91,8 +92,7 @@ impl TaskOffers {
         if wanted.is_empty() || !Posts::are_required(context) {
             return Ok(Self::unread(context));
         }
-        let parts =
-            Part::of_caller(&context.caller).into_iter().chain([Part::Sittings, Part::Attendance]);
+        let parts = Part::of_approver(&context.caller);
         let file =
             PanelFile::of_sittings(wanted.into_iter().flatten()).read(context, parts).await?;
         Ok(Self { file, ..Self::unread(context) })
@@ -147,8 +147,8 @@ impl TaskOffers {
         let (context, is_own) = (&self.context, self.is_own(task));
         let changes = may_change(context, task, case, is_own);
         let closes = self.closes(task, case, is_own);
-        let place = (task.sitting_id, context.services.today());
-        let chairs = || may_approve(context, &self.file, place, false).map(drop);
+        let approving = Approving::of_task(task, context.services.today());
+        let chairs = || approving.check_in(context, &self.file).map(drop);
         let completes = match (Step::of(task), task.kind) {
             (Some(Step::Approve), _) => chairs(),
             (Some(Step::Distribute), _) => self.allowed(task),

@@ -46,6 +46,8 @@ pub(crate) enum Part {
     Minutes,
     /// The assignees of the loaded tasks, and the social workers of the loaded cases.
     Assignees,
+    /// Adds the records of those on the loaded attendance lists.
+    Attendees,
     /// All people but carers.
     Staff,
     People,
@@ -89,6 +91,12 @@ impl Part {
     /// The parts that give a caller their posts.
     pub(crate) fn of_caller(caller: &Caller) -> [Self; 2] {
         [Self::Person(caller.actor.id.clone()), Self::TermsOf(caller.actor.id.clone())]
+    }
+
+    /// The same with those that say who approves the minutes of the sittings.
+    pub(crate) fn of_approver(caller: &Caller) -> [Self; 5] {
+        let me = Self::Person(caller.actor.id.clone());
+        [me, Self::Terms, Self::Sittings, Self::Attendance, Self::Attendees]
     }
 }
 

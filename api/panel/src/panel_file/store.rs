@@ -137,6 +137,12 @@ impl PanelFile {
                 let own = cases.iter().filter_map(|id| self.cases.get(id)?.social_worker.clone());
                 self.people = person_list_known(conn, council, &ids, &distinct(own)).await?;
             }
+            Part::Attendees => {
+                let all = self.attendance.values().flatten();
+                let mut named = distinct(all.filter_map(|it| it.person_ref.clone()));
+                named.retain(|it| self.person(it).is_none());
+                self.people.extend(person_list_known(conn, council, &[], &named).await?);
+            }
             Part::Staff | Part::People => {
                 let mut filter = PersonFilter::default();
                 if matches!(part, Part::Staff) {

@@ -2,10 +2,13 @@
 
 use std::collections::HashMap;
 
+use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
+use permanence_service::access::chairs::{CHAIRING_LASTS, ChairPosts};
 use permanence_store::ids::{AttendanceId, BookingId, SittingId};
+use permanence_store::of_cases::distinct;
 
 use crate::attendance::record::{Attendance, Capacity};
 use crate::bookings::record::Booking;
@@ -18,8 +21,10 @@ pub(crate) struct Chair {
     pub(crate) panel: Option<Code>,
     /// The post that chairs.
     pub(crate) post: Option<Code>,
-    /// The references of those whom the attendance list has in the chair.
+    /// The references of those whom the attendance list has in the chair, and of their successors.
     pub(crate) named: Vec<String>,
+    /// The panel's present chairs, if they approve the minutes in place of those who chaired.
+    pub(crate) successors: Vec<String>,
     /// Whether the list names every chair, so that no one else can be one.
     is_known: bool,
 }
@@ -45,7 +50,7 @@ impl Chair {
         let session = booking.session.as_ref();
         let named = references(&in_chair(policy, sitting, session, there));
         let (panel, post) = (Some(sitting.panel.clone()), chair_role(sitting, session));
-        Self { panel, post, is_known: !named.is_empty(), named }
+        Self { panel, post, is_known: !named.is_empty(), named, successors: Vec::new() }
     }
 
     /// For a sitting as a whole, for which the chair of any session speaks.
@@ -61,7 +66,42 @@ impl Chair {
             post: sitting.chaired_by(None).filter(|_| sitting.sessions.len() <= 1),
             is_known: !references(&all).is_empty(),
             named: all.iter().filter_map(|it| it.person_ref.clone()).collect(),
+            successors: Vec::new(),
         }
+    }
+
+    /// For the approval of a sitting's minutes today. The approval, its task and its mail all ask here. The file needs the terms,
+    /// and the records of those who attended.
+    pub(crate) fn approving(
+        policy: &Policy,
+        file: &PanelFile,
+        sitting: &Sitting,
+        today: NaiveDate,
+    ) -> Self {
+        let mut chair = Self::of_sitting(policy, sitting, file.attendance(sitting.id));
+        let posts = ChairPosts::of(policy);
+        let appointed = |on: NaiveDate| {
+            let own = file.terms.iter().filter(|it| it.panel == sitting.panel && it.includes(on));
+            let chairs = own.filter(|it| posts.has(it.panel.as_str(), it.role.as_str()));
+            distinct(chairs.filter_map(|it| it.person_ref.clone()))
+        };
+        let has_left = |person: &String| file.person(person).is_some_and(|it| it.has_left(today));
+        let then = appointed(sitting.held_on);
+        let mut present = appointed(today);
+        present.retain(|it| !has_left(it));
+        let chaired = if chair.named.is_empty() { &then } else { &chair.named };
+        if chaired.iter().any(|it| present.contains(it)) {
+            return chair;
+        }
+        let is_over = Some(today) > sitting.held_on.checked_add_days(CHAIRING_LASTS);
+        // Here, a person who was appointed on that day is no longer in office.
+        if chaired.iter().any(|it| is_over || has_left(it) || then.contains(it)) {
+            if !chair.named.is_empty() {
+                chair.named.extend(present.iter().cloned());
+            }
+            chair.successors = present;
+        }
+        chair
     }
 
     /// For a booking on a sitting of the file, or without one for the sitting.

@@ -13,7 +13,6 @@ use permanence_core::rulebook::Policy;
 use permanence_service::access::chairs::{ChairPosts, means_the_chair};
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::ids::SittingId;
 
 use super::chair::Chair;
 use super::holders::{Candidate, Setting, holders};
@@ -192,6 +191,11 @@ impl<'a> Posts<'a> {
         self.me.roles_on(self.on, self.chair.panel.as_ref()).any(|it| it == post)
     }
 
+    /// Whether the caller is the panel's present chair, and approves minutes in place of the person who chaired.
+    pub(super) fn is_successor(&self) -> bool {
+        self.chair.successors.contains(&self.me.reference)
+    }
+
     fn setting<'b>(&'b self, case: Option<&'b Case>) -> Setting<'b> {
         Setting { policy: self.policy, on: self.on, case, claims: &[], chair: &self.chair }
     }
@@ -204,36 +208,6 @@ impl<'a> Posts<'a> {
             names_worker: false,
         }
     }
-}
-
-/// Checks that the caller may approve the minutes of a sitting, as [`may_approve`] does.
-pub(crate) async fn for_chair(
-    context: &CouncilContext,
-    sitting: Option<SittingId>,
-    on: NaiveDate,
-    is_declared: bool,
-) -> Result<Option<OnBehalf>, ServiceError> {
-    let parts =
-        Part::of_caller(&context.caller).into_iter().chain([Part::Sittings, Part::Attendance]);
-    let file = PanelFile::of_sittings(sitting).fetch(context, parts).await?;
-    may_approve(context, &file, (sitting, on), is_declared)
-}
-
-/// The note on an approval that the chair did not record themselves. Strict mode refuses one that would have a warning.
-pub(crate) fn may_approve(
-    context: &CouncilContext,
-    file: &PanelFile,
-    (sitting, on): (Option<SittingId>, NaiveDate),
-    is_declared: bool,
-) -> Result<Option<OnBehalf>, ServiceError> {
-    let posts = Posts::in_file(context, file, on)?;
-    let posts = posts.with_chair(|policy| Chair::in_file(policy, file, sitting, None));
-    let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match is_declared {
-        true => Some(posts.declared(&post)),
-        false => posts.on_behalf(&post, None),
-    });
-    OnBehalf::check(context, note.as_slice(), "")?;
-    Ok(note)
 }
 
 /// The role that decided: the one that was sent, or else the caller's only role that can decide.

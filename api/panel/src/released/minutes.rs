@@ -123,6 +123,7 @@ pub async fn minutes_update_in_txn(
 ) -> Result<Option<Minutes>, StoreError> {
     let Some(stored) = store::minutes_get(tx, council, record.id).await? else { return Ok(None) };
     let mut changed = live::Minutes::from(record);
+    changed.content.is_approved_by_successor = stored.content.is_approved_by_successor;
     for old in stored.content.items {
         if let Some(new) =
             changed.content.items.iter_mut().find(|it| it.booking_id == old.booking_id)

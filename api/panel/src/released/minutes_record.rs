@@ -137,6 +137,7 @@ impl From<MinutesContent> for live::MinutesContent {
             opening: released.opening,
             items: released.items.into_iter().map(Into::into).collect(),
             closing: released.closing,
+            is_approved_by_successor: false,
         }
     }
 }

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use chrono::NaiveDate;
+use chrono::{Days, NaiveDate};
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Code, CouncilCode};
@@ -19,6 +19,9 @@ tokio::task_local! {
     /// That of the caller of the running request. The released type of a scope has no sittings.
     static OF_REQUEST: RefCell<Option<Arc<Chairing>>>;
 }
+
+/// How long after a sitting its chair keeps it, whether or not its minutes are approved.
+pub const CHAIRING_LASTS: Days = Days::new(84);
 
 /// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
 pub const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
@@ -92,6 +95,8 @@ pub struct Chairs {
     pub cases: Vec<Business<(CaseId, Option<SittingId>)>>,
     /// These people do not have a case that everyone else with the role has.
     pub(super) stood_down: Vec<StoodDown>,
+    /// The sittings with a closed case that their chairs no longer see. No chair can approve those minutes.
+    pub incomplete: BTreeSet<SittingId>,
 }
 
 /// The business of one chair.
@@ -104,6 +109,8 @@ pub struct Chairing {
     pub(super) by_role: BTreeSet<CaseId>,
     /// The children for whom they stood down.
     pub stood_down: Vec<CaseId>,
+    /// As in [`Chairs`].
+    pub incomplete: BTreeSet<SittingId>,
 }
 
 impl Chairs {
@@ -126,6 +133,7 @@ impl Chairs {
             cases: cases(true),
             by_role: cases(false),
             stood_down: stood_down.map(|it| it.case_id).collect(),
+            incomplete: self.incomplete.clone(),
         }
     }
 

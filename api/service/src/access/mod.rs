@@ -111,6 +111,10 @@ impl Limits {
                     read_only,
                     lent,
                     list: Some(list),
+                    chairing: own
+                        .chairing
+                        .clone()
+                        .map(|it| if has_left { Arc::default() } else { it }),
                     ..own.clone()
                 };
                 if posts || seats {

@@ -1,4 +1,4 @@
-//! Works out the business of [`Chairs`] from appointments, attendance lists, minutes and recent decisions.
+//! Works out the business of [`Chairs`] from appointments, attendance lists and recent decisions.
 
 use std::collections::HashMap;
 
@@ -9,16 +9,13 @@ use futures_util::future::BoxFuture;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
-use permanence_core::contract::code::MINUTES;
-use permanence_core::panel::{BookingStatus, Capacity, FollowUpKind, FollowUpState};
+use permanence_core::panel::{BookingStatus, Capacity};
 use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::of_cases::{CASES, distinct};
-use permanence_store::schema::{
-    attendance, bookings, cases, decisions, follow_ups, minutes, panel_members, sittings,
-};
+use permanence_store::schema::{attendance, bookings, cases, decisions, panel_members, sittings};
 use permanence_store::{Conn, Document, Moment, Row as _, StoreError, load, load_together};
 
-use super::chairs::{Business, ChairPosts, Chairs};
+use super::chairs::{Business, CHAIRING_LASTS, ChairPosts, Chairs};
 use super::claims::SEAT_LASTS;
 use super::store::AttendanceRow;
 use super::store_stood_down::stood_down;
@@ -30,8 +27,6 @@ type TermRow = (String, String, String, NaiveDate, Option<NaiveDate>);
 type SittingRow = (SittingId, String, NaiveDate);
 /// A booking with its item, its sitting, its case and the status of that.
 type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
-/// The minutes of a sitting, or a task to write them, with the day of their approval.
-type MinutedRow = (Option<SittingId>, Option<NaiveDate>);
 
 /// The part of the business that is needed.
 #[derive(Debug, Clone, Copy)]
@@ -45,6 +40,13 @@ impl<'a> Wanted<'a> {
         match self {
             Self::Person(person) => Some(person),
             Self::Cases(_) => None,
+        }
+    }
+
+    fn is_on(self, agenda: &[BookedRow]) -> bool {
+        match self {
+            Self::Person(_) => true,
+            Self::Cases(ids) => agenda.iter().any(|it| ids.contains(&it.3)),
         }
     }
 }
@@ -93,26 +95,12 @@ pub fn chairs<'a>(
             held: SittingRow = sittings::table
                 .filter(sittings::council.eq(code))
                 .select((sittings::id, sittings::panel, sittings::held_on));
-            revisions: MinutedRow = minutes::table
-                .filter(minutes::council.eq(code))
-                .select((minutes::sitting_id.nullable(), minutes::approved_on));
-            tasks: MinutedRow = follow_ups::table
-                .filter(follow_ups::council.eq(code))
-                .filter(follow_ups::kind.eq(FollowUpKind::Record.as_str()))
-                .filter(follow_ups::code.eq(MINUTES))
-                .filter(follow_ups::status.ne(FollowUpState::Cancelled.as_str()))
-                .select((follow_ups::sitting_id, follow_ups::completed_on));
             recorded: (CaseId, Moment, Document) = decisions::table
                 .filter(decisions::council.eq(code))
                 .filter(decisions::created_at.ge(Moment::new(recent)))
                 .select((decisions::case_id, decisions::created_at, decisions::details));
         }
-        // A council can keep its minutes elsewhere, and only complete their tasks.
-        let approved: HashMap<_, _> =
-            last_approvals(tasks).chain(last_approvals(revisions)).collect();
-        let end_of = |(id, _, on): &SittingRow| {
-            approved.get(id)?.map(|it| it.max(*on))?.checked_add_days(SEAT_LASTS)
-        };
+        let end_of = |(.., on): &SittingRow| on.checked_add_days(CHAIRING_LASTS);
         let mut all = Chairs { panels: panels(&terms, &held, today), ..Chairs::default() };
         let is_wanted = |person: &Option<String>| match wanted {
             Wanted::Person(own) => person.as_ref().is_none_or(|it| it == own),
@@ -123,9 +111,14 @@ pub fn chairs<'a>(
         let has_chair = |it: &SittingRow| all.panels.iter().any(|panel| panel.of == it.1);
         let held: Vec<&SittingRow> =
             held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
-        let (booked, lists) = items(conn, code, &held, is_live, wanted).await?;
+        let (booked, lists) = items(conn, code, &held, is_live).await?;
+        let is_closed = |it: &BookedRow| it.4 == CaseStatus::Closed.as_str();
         for row @ (id, panel, on) in held {
             let (list, agenda) = (part(&lists, id), part(&booked, id));
+            if !is_live(row) && agenda.iter().any(is_closed) {
+                all.incomplete.insert(*id);
+            }
+            let agenda = if wanted.is_on(agenda) { agenda } else { &[] };
             let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
             let in_office = all.panels.iter().filter(|it| it.of == *panel);
             chairs.extend(in_office.map(|it| (it.person.clone(), it.to)));
@@ -139,8 +132,8 @@ pub fn chairs<'a>(
             {
                 let own: Vec<&Attendance> =
                     list.iter().filter(|it| person.is_some() && it.person() == person).collect();
-                // Minutes must be approved whole, so a case stays for that after it is closed.
-                let counts = |it: &&BookedRow| is_live(row) || it.4 != CaseStatus::Closed.as_str();
+                // A closed case stays only for the time in which the minutes are to be approved.
+                let counts = |it: &&BookedRow| is_live(row) || !is_closed(it);
                 let is_for_others = |one: &BookedRow| {
                     let item = agenda
                         .iter()
@@ -154,7 +147,7 @@ pub fn chairs<'a>(
                 all.cases.extend(cases.map(|it| Business {
                     person: person.clone(),
                     of: (it.3, Some(*id)),
-                    to,
+                    to: to.into_iter().chain(end_of(row).filter(|_| is_closed(it))).min(),
                 }));
                 all.sittings.push(Business { person, of: *id, to });
             }
@@ -178,14 +171,6 @@ pub fn chairs<'a>(
             !all.stood_down.iter().any(|one| one.is_of(person, it.of.0))
         });
         Ok(Some(all))
-    })
-}
-
-/// For each sitting, the day of the last approval; `None` while one is awaited.
-fn last_approvals(rows: Vec<MinutedRow>) -> impl Iterator<Item = (SittingId, Option<NaiveDate>)> {
-    let each = rows.into_iter().filter_map(|(id, on)| Some((id?, on))).into_group_map();
-    each.into_iter().map(|(id, days)| {
-        (id, days.iter().min().and_then(|it| it.and(days.iter().flatten().max().copied())))
     })
 }
 
@@ -233,13 +218,12 @@ fn part<'a, T>(all: &'a HashMap<SittingId, Vec<T>>, id: &SittingId) -> &'a [T] {
     all.get(id).map_or(&[], Vec::as_slice)
 }
 
-/// The agendas, and the attendance lists of the sittings whose work is not over.
+/// The agendas, and the attendance lists of the sittings that their chairs still have.
 async fn items(
     conn: &mut Conn,
     council: &str,
     held: &[&SittingRow],
     is_live: impl Fn(&SittingRow) -> bool,
-    wanted: Wanted<'_>,
 ) -> Result<(HashMap<SittingId, Vec<BookedRow>>, HashMap<SittingId, Vec<Attendance>>), StoreError> {
     let (mut booked, mut lists) = (Vec::new(), Vec::new());
     for held in held.chunks(CASES) {
@@ -259,11 +243,7 @@ async fn items(
                 cases::id,
                 cases::status,
             ));
-        let mut rows: Vec<BookedRow> = load!(conn, agendas)?;
-        if let Wanted::Cases(cases) = wanted {
-            let hearing = distinct(rows.iter().filter(|it| cases.contains(&it.3)).map(|it| it.2));
-            rows.retain(|it| hearing.contains(&it.2));
-        }
+        let rows: Vec<BookedRow> = load!(conn, agendas)?;
         let live: Vec<SittingId> = held.iter().filter(|it| is_live(it)).map(|it| it.0).collect();
         let entries = attendance::table
             .filter(attendance::council.eq(council))

@@ -45,9 +45,7 @@ on_both_databases!(
         );
     }
 
-    async fn a_chair_keeps_their_sitting_until_six_weeks_after_its_minutes(
-        database: &TestDatabase,
-    ) {
+    async fn a_chair_keeps_their_sitting_for_twelve_weeks(database: &TestDatabase) {
         appoint(
             &Derby::on(database, "2026-03-01").await,
             "chair",
@@ -74,7 +72,7 @@ on_both_databases!(
         assert_eq!(day.clerk.get(&minutes).ok().await["minutes"]["status"], "approved");
 
         for (on, status, reasons) in
-            [("2026-07-13", 200, &["papers", "chair"][..]), ("2026-07-14", 404, &["papers"])]
+            [("2026-06-17", 200, &["papers", "chair"][..]), ("2026-06-18", 404, &["papers"])]
         {
             let day = Derby::on(database, on).await;
             day.user("chair", Role::PanelChair).get(&format!("/cases/{case}")).await.expect(status);

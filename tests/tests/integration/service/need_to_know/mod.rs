@@ -3,6 +3,7 @@
 mod chairs;
 mod ends;
 mod households;
+mod late_minutes;
 mod loans;
 mod posts;
 mod removals;

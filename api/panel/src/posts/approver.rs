@@ -1,0 +1,81 @@
+//! Who may approve the minutes of a sitting: its chair, later the panel's present chair, or a user who records it for them.
+
+use chrono::NaiveDate;
+use permanence_cases::posts::records_for_others;
+use permanence_core::Code;
+use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_service::access::chairs::Chairing;
+use permanence_service::{CouncilContext, ServiceError};
+use permanence_store::ids::SittingId;
+
+use super::chair::Chair;
+use super::record::{NOT_HELD, OnBehalf};
+use super::service::Posts;
+use crate::follow_ups::record::FollowUp;
+use crate::panel_file::record::{PanelFile, Part};
+
+/// An approval that the caller is about to record.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Approving {
+    sitting: Option<SittingId>,
+    on: NaiveDate,
+    /// Whether it is for the whole sitting, and not for one child.
+    is_whole: bool,
+    /// Whether the request names the chair who approved.
+    is_declared: bool,
+}
+
+/// How the caller approves.
+#[derive(Debug, Clone)]
+pub(crate) struct Approver {
+    /// The note on an approval that the chair did not record themselves.
+    pub(crate) note: Option<OnBehalf>,
+    pub(crate) is_successor: bool,
+}
+
+impl Approving {
+    pub(crate) const fn of_sitting(id: SittingId, on: NaiveDate, is_declared: bool) -> Self {
+        Self { sitting: Some(id), on, is_whole: true, is_declared }
+    }
+
+    pub(crate) const fn of_task(task: &FollowUp, on: NaiveDate) -> Self {
+        Self { sitting: task.sitting_id, on, is_whole: task.case_id.is_none(), is_declared: false }
+    }
+
+    /// Loads the file for [`Self::check_in`].
+    pub(crate) async fn check(self, context: &CouncilContext) -> Result<Approver, ServiceError> {
+        let parts = Part::of_approver(&context.caller);
+        self.check_in(context, &PanelFile::of_sittings(self.sitting).fetch(context, parts).await?)
+    }
+
+    /// Strict mode refuses an approval that would have a warning.
+    pub(crate) fn check_in(
+        self,
+        context: &CouncilContext,
+        file: &PanelFile,
+    ) -> Result<Approver, ServiceError> {
+        if self.is_whole && self.lacks_closed_case() && !records_for_others(context.caller.rights) {
+            let message = "These minutes have a closed case that you can no longer read. Ask the panel administrator to record the approval.";
+            return Err(ServiceError::invalid("", NOT_HELD, message));
+        }
+        let sitting = self.sitting.and_then(|id| file.sittings.get(&id));
+        let today = context.services.today();
+        let posts = Posts::in_file(context, file, self.on)?.with_chair(|policy| {
+            sitting.map(|it| Chair::approving(policy, file, it, today)).unwrap_or_default()
+        });
+        if posts.is_successor() && !self.is_declared {
+            return Ok(Approver { note: None, is_successor: true });
+        }
+        let note = Code::new(PANEL_CHAIR).ok().and_then(|post| match self.is_declared {
+            true => Some(posts.declared(&post)),
+            false => posts.on_behalf(&post, None),
+        });
+        OnBehalf::check(context, note.as_slice(), "")?;
+        Ok(Approver { note, is_successor: false })
+    }
+
+    fn lacks_closed_case(self) -> bool {
+        let chairing = Chairing::of_request().zip(self.sitting);
+        chairing.is_some_and(|(own, id)| own.incomplete.contains(&id))
+    }
+}
