@@ -82,7 +82,8 @@ pub(crate) type People = Option<Vec<CasePerson>>;
 
 /// In strict mode, the posts that a request gives to its own sender, who has no such role and does not manage the panel.
 fn claimed_posts(services: &Services, caller: &Caller, people: &People) -> Vec<CasePerson> {
-    if !services.is_strict() || caller.rights.has(Right::PanelManage) {
+    let manages = caller.rights.has(Right::PanelManage) && !caller.rights.manages_only_as_chair();
+    if !services.is_strict() || manages {
         return Vec::new();
     }
     let has_role = |it: &CasePerson| {

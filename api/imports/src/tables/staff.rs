@@ -95,8 +95,7 @@ pub(crate) async fn plan(
             (ROLES, given.roles != roles),
         ] {
             if differs && row.has(column) {
-                let message =
-                    "To change this in your own record you need the permission panel.manage.";
+                let message = "To change this in your own record you need the permission panel.manage, and not only as a chair.";
                 row.warn(column, "permission_missing", message);
             }
         }

@@ -15,6 +15,7 @@ use permanence_http::{
     Patch, Path, Query, Reply, Routes, Tagged,
 };
 use permanence_service::ServiceError;
+use permanence_service::access::chairs::check_authority;
 use uuid::Uuid;
 
 use super::record::{MemberFilter, PanelMember};
@@ -219,7 +220,7 @@ async fn list_members(
 /// defines the posts; a post that the panel does not have returns 422.
 ///
 /// `independent` applies only to this panel. `qualifiedOn` applies to all the person's appointments, and experience counts up
-/// to the day of the sitting.
+/// to the day of the sitting. In strict mode a chair cannot appoint themselves, or a chair.
 #[op(post "/v1/councils/{council}/members", tag = "Panel", also(409, 503))]
 async fn appoint_member(
     who: Authz<scope::PanelManage>,
@@ -244,10 +245,12 @@ async fn appoint_member(
         independent: body.independent,
         qualified_on: body.qualified_on,
     };
+    let is_own = new.person_ref.as_ref() == Some(&context.caller.actor.id);
+    let warnings = check_authority(&context, is_own.then_some("/personRef").as_slice())?;
     // The response is stored with the appointment, so its findings are needed first. `appoint` reports what is invalid.
     let planned: Vec<PanelMember> =
         service::plan(&context, new.clone(), context.work().now).into_iter().collect();
-    let findings = on_members(&context, &planned).await?.concat();
+    let findings = [on_members(&context, &planned).await?.concat(), warnings].concat();
     let council = context.caller.council.clone();
     let answer = move |member: &PanelMember| {
         let location = format!("/v1/councils/{council}/members/{}", member.id);
@@ -301,9 +304,29 @@ async fn update_member(
         independent: body.independent,
         qualified_on: body.qualified_on.into_change(),
     };
+    let mut warnings = Vec::new();
+    if context.caller.rights.manages_only_as_chair() {
+        let member = service::get(&context, id).await?;
+        let field = own_appointment(&member, &change, &context.caller.actor.id);
+        warnings = check_authority(&context, field.as_slice())?;
+    }
     let member = service::update(&context, id, admits(version), change).await?;
-    let findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
+    let mut findings = on_members(&context, std::slice::from_ref(&member)).await?.concat();
+    findings.extend(warnings);
     Ok(Tagged::new(MemberView::new(&member, findings), member.version))
+}
+
+/// The field with which a change gives the caller an appointment, or makes theirs longer.
+fn own_appointment(member: &PanelMember, change: &MemberChange, me: &str) -> Option<&'static str> {
+    let person = change.person_ref.as_ref().unwrap_or(&member.person_ref);
+    let is_later =
+        |to: Option<NaiveDate>| member.to_on.is_some_and(|old| to.is_none_or(|it| it > old));
+    let fields = [
+        ("/personRef", *person != member.person_ref),
+        ("/fromOn", change.from_on.is_some_and(|it| it < member.from_on)),
+        ("/toOn", change.to_on.is_some_and(is_later)),
+    ];
+    fields.into_iter().find(|it| it.1 && person.as_deref() == Some(me)).map(|it| it.0)
 }
 
 /// A chair manages only the other members of their own panels, or they could widen their own access.

@@ -1,5 +1,6 @@
 //! People whom records refer to: members of staff, carers and others.
 
+mod authority;
 mod cover;
 pub mod external;
 pub mod names;

@@ -12,15 +12,16 @@ use permanence_http::{
     Changes, Clearable, Created, Idempotency, IfMatch, Json, Listing, Page, Patch, Path, Query,
     Reply, Routes, Tagged,
 };
+use permanence_service::access::chairs::check_authority;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
 use super::cover::CoverChanges;
 use super::record::{Person, PersonFilter, PersonKind};
 use super::routes_duplicate::naming_other;
-use super::service;
 use super::service::{NewPerson, PersonChanges};
 use super::views::{is_manager_of, is_own, manages_people, shown, view};
+use super::{authority, service};
 
 pub use super::views::PersonView;
 
@@ -229,7 +230,7 @@ async fn list_people(
 /// to them.
 ///
 /// An `integration_client` gets no post from a person's record, a case or an appointment, because it could write those records
-/// itself.
+/// itself. In strict mode a chair cannot set `reference`, `externalRefs`, `roles` or `leftOn`.
 #[op(post "/v1/councils/{council}/people", tag = "People", also(409))]
 async fn create_person(
     who: Authz<scope::PanelManage>,
@@ -238,12 +239,14 @@ async fn create_person(
 ) -> Reply<Created<PersonView>> {
     let context = who.context()?;
     let council = context.caller.council.clone();
-    let answer = move |person: &Person| {
-        let location = format!("/v1/councils/{council}/people/{}", person.id);
-        Ok(Created::new(PersonView::from(person), location, person.version))
-    };
     body.cleared()?;
     let new = new_person(body.0)?;
+    let findings = check_authority(&context, &authority::set_by(&new))?;
+    let answer = move |person: &Person| {
+        let location = format!("/v1/councils/{council}/people/{}", person.id);
+        let view = PersonView { findings: findings.clone(), ..PersonView::from(person) };
+        Ok(Created::new(view, location, person.version))
+    };
     let (reference, (once, created)) = (new.reference.clone(), once(&key, &context.caller, answer));
     created(naming_other(&context, reference, service::create(&context, new, once).await).await?)
 }
@@ -279,7 +282,8 @@ async fn get_person(
 /// Update a person
 ///
 /// Applies a JSON merge patch: absent fields keep their value, null clears a field. A person who has left keeps their
-/// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record.
+/// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record. In strict
+/// mode a chair cannot change `reference`, `externalRefs`, `roles`, `leftOn`, or the `team` of a manager.
 ///
 /// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts and tasks, for example
 /// during leave. The person, the manager of their team, the panel administrator and the head of service can set them. Cover lasts
@@ -326,10 +330,7 @@ async fn update_person(
                 "Only the person, the manager of their team, the panel administrator or the head of service can arrange cover.",
             ));
         }
-        // A chair's own record gives posts.
-        let is_limited = who.chairing().is_some()
-            && (is_own || changes.reference == Some(Some(context.caller.actor.id.clone())));
-        if !manages_people(&context) || is_limited {
+        if !manages_people(&context) {
             let detail = "Without the permission panel.manage you can change only dailySummary, in your own record.";
             let is_allowed = |own: &PersonChanges| {
                 is_own
@@ -339,7 +340,14 @@ async fn update_person(
                 changes.only_own(&person).filter(is_allowed).ok_or_else(|| forbidden(detail))?;
         }
     }
+    let mut findings = Vec::new();
+    if rights.manages_only_as_chair() {
+        let person = service::get(&context, id).await?;
+        let changed = authority::changed_by(&changes, &person, &context.caller);
+        findings = check_authority(&context, &changed)?;
+    }
     let reference = changes.reference.clone().flatten();
     let updated = service::update_with_cover(&context, id, admits(version), changes, cover).await;
-    Ok(shown(&context, &naming_other(&context, reference, updated).await?))
+    let person = naming_other(&context, reference, updated).await?;
+    Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))
 }

@@ -215,7 +215,7 @@ impl PersonChanges {
         (self.applied_to(person.clone()) == own.clone().applied_to(person.clone())).then_some(own)
     }
 
-    fn applied_to(self, person: Person) -> Person {
+    pub(super) fn applied_to(self, person: Person) -> Person {
         let refs = match (self.external_refs, self.external_key) {
             (sent, Some(key)) => with_others(person.external_refs, sent.unwrap_or_default(), key),
             (sent, None) => {

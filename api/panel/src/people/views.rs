@@ -2,6 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
+use permanence_core::Finding;
 use permanence_http::auth::{Right, Role};
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::CouncilContext;
@@ -73,6 +74,11 @@ pub struct PersonView {
     pub covered_by: Option<String>,
     /// Last day of the cover.
     pub covered_until: Option<NaiveDate>,
+    /// Warnings about a change; empty when the person is only read.
+    #[rule(items(0, 10))]
+    #[schema(example = json!([]))]
+    #[value(Vec::new())]
+    pub findings: Vec<Finding>,
 }
 
 pub(super) fn is_own(context: &CouncilContext, person: &Person) -> bool {

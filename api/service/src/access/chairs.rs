@@ -8,12 +8,12 @@ use std::sync::Arc;
 use chrono::{Days, NaiveDate};
 use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::rulebook::Policy;
-use permanence_core::{Code, CouncilCode};
+use permanence_core::{Code, CouncilCode, Effect, Finding};
 use permanence_store::ids::{CaseId, SittingId};
 
 use super::store_stood_down::StoodDown;
 use crate::rights::{Reach, Right, Role, reach};
-use crate::{ServiceError, Services};
+use crate::{CouncilContext, Fault, ServiceError, Services};
 
 tokio::task_local! {
     /// That of the caller of the running request. The released type of a scope has no sittings.
@@ -229,6 +229,25 @@ impl Chairing {
 pub fn not_in_the_chair(pointer: &str) -> ServiceError {
     let message = "You can change only the panels that you are appointed to chair, and the sittings that you chaired. Ask the panel administrator to appoint you, or to put you on the attendance list.";
     ServiceError::invalid(pointer, "post_not_held", message)
+}
+
+/// Checks a request that changes someone's authority with these fields. Strict mode refuses a caller who manages the panel only as
+/// its chair; without it, they get a warning.
+pub fn check_authority(
+    context: &CouncilContext,
+    pointers: &[&str],
+) -> Result<Vec<Finding>, ServiceError> {
+    if pointers.is_empty() || !context.caller.rights.manages_only_as_chair() {
+        return Ok(Vec::new());
+    }
+    let code = "post_not_held";
+    if context.services.is_strict() {
+        let message = "A chair cannot set a person's posts, user ids or last day, or appoint themselves. Ask the panel administrator.";
+        let faults = pointers.iter().map(|it| Fault::new(*it, code, message));
+        return Err(ServiceError::Invalid(faults.collect()));
+    }
+    let message = "A chair set a person's posts, user ids or last day, or appointed themselves. Strict mode leaves that to the panel administrator.";
+    Ok(Code::new(code).map(|code| Finding::new(code, Effect::Flag, message)).into_iter().collect())
 }
 
 #[cfg(test)]

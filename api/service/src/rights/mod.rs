@@ -35,6 +35,14 @@ impl Rights {
         self.permissions & bit(right) != 0
     }
 
+    /// Whether `panel.manage` comes only from the role of a chair, who may not give anyone a post.
+    #[must_use]
+    pub fn manages_only_as_chair(self) -> bool {
+        let manages =
+            |role: &&Role| self.has_role(**role) && !reach(**role, Right::PanelManage).is_none();
+        Role::ALL.iter().filter(manages).eq([&Role::PanelChair])
+    }
+
     #[must_use]
     pub fn has_role(self, role: Role) -> bool {
         self.roles & role_bit(role) != 0

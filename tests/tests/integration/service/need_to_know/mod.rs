@@ -1,5 +1,6 @@
 //! Access ends with its reason, a post decides what its holder may do, and nothing is shared or brought back on an assumption.
 
+mod authority;
 mod chairs;
 mod ends;
 mod households;

@@ -1,0 +1,41 @@
+//! The fields of a person's record that decide what a user may see and sign.
+
+use permanence_core::contract::code::TEAM_MANAGER;
+use permanence_service::Caller;
+
+use super::record::Person;
+use super::service::{NewPerson, PersonChanges};
+
+/// The pointers to those that a new record has.
+pub(super) fn set_by(new: &NewPerson) -> Vec<&'static str> {
+    pointers([
+        ("/reference", new.reference.is_some()),
+        ("/externalRefs", !new.external_refs.is_empty()),
+        ("/roles", !new.roles.is_empty()),
+        ("/leftOn", new.left_on.is_some()),
+    ])
+}
+
+/// The pointers to those that would change. A client may send back what it has read.
+pub(super) fn changed_by(
+    changes: &PersonChanges,
+    before: &Person,
+    caller: &Caller,
+) -> Vec<&'static str> {
+    let after = changes.clone().applied_to(before.clone());
+    // A team is part of a manager's post, and a manager arranges the cover of everyone in theirs.
+    let is_team_a_post = before.roles.iter().any(|it| *it == *TEAM_MANAGER)
+        || before.reference.as_ref() == Some(&caller.actor.id)
+        || after.team.as_ref().is_some_and(|it| caller.scope.teams.contains(it));
+    pointers([
+        ("/reference", after.reference != before.reference),
+        ("/externalRefs", after.external_refs != before.external_refs),
+        ("/roles", after.roles != before.roles),
+        ("/team", after.team != before.team && is_team_a_post),
+        ("/leftOn", after.left_on != before.left_on),
+    ])
+}
+
+fn pointers(all: impl IntoIterator<Item = (&'static str, bool)>) -> Vec<&'static str> {
+    all.into_iter().filter_map(|(pointer, is_set)| is_set.then_some(pointer)).collect()
+}
