@@ -5,7 +5,7 @@ use permanence_core::CouncilCode;
 use permanence_core::care::Teller;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::identifier::{self, is_same_reference, owned_id};
-use permanence_service::access::claims::refuse_only_named;
+use permanence_service::access::claims::{refuse_handover, refuse_only_named};
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::external::record::{ExternalRef, ReferredKind, read_refs, set_refs};
 use permanence_service::external::service::claim_in_txn;
@@ -294,6 +294,7 @@ pub(super) async fn change(
         }
         if closes_or_reallocates(&case, &before) {
             refuse_only_named(unit.caller, &before, today)?;
+            refuse_handover(unit.caller, &before, &case, today)?;
         }
         note_change(&mut case, &before, today)?;
         // Without imported records the former reference may be a typing error, and belong to another child.

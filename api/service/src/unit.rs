@@ -10,6 +10,7 @@ use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
 use crate::access::chairs::Chairing;
+use crate::access::cover::Covering;
 use crate::access::readers::{Ways, withheld};
 use crate::access::sealed::Seal;
 use crate::audit::changed::note_changed;
@@ -42,9 +43,13 @@ impl Work {
     ) -> Result<T, ServiceError> {
         let Self { store, caller, seal, now } = self;
         let chairing = Chairing::of_request();
+        let covering = Covering::of_request();
         let noting = async move |tx: &mut Tx| {
             let done = seal
-                .over(Chairing::over(chairing, Box::pin(work(&mut Unit::new(tx, &caller, now)))))
+                .over(Chairing::over(
+                    chairing,
+                    covering.over(Box::pin(work(&mut Unit::new(tx, &caller, now)))),
+                ))
                 .await?;
             let changed = audit_cases_changed_in_txn(tx, &caller.actor, caller.operation);
             Ok::<_, ServiceError>((done, caller, changed))

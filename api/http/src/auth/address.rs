@@ -2,7 +2,6 @@
 
 use actix_web::HttpRequest;
 use permanence_core::CouncilCode;
-use permanence_service::access::chairs::Chairing;
 use permanence_service::access::sealed::withhold;
 use permanence_store::ids::AnyId;
 
@@ -50,7 +49,7 @@ impl Address {
     ) -> Result<Limits, Problem> {
         let mut limits =
             Limits::of(services, council, principal, right, self.of_sitting, list).await?;
-        limits.chairing.iter().for_each(Chairing::apply);
+        limits.apply();
         let is_withheld = withhold(&limits.sealed);
         limits.hide_sealed(|sealed| !is_withheld || self.all.iter().any(|id| sealed.covers(*id)));
         Ok(limits)

@@ -32,12 +32,13 @@ impl Completion {
         let on = self.on.unwrap_or_else(|| context.services.today());
         let (case, file) = closing(context, task, on, task.responsible_role.is_some()).await?;
         let Some(post) = &task.responsible_role else { return Ok(self) };
-        let (me, posts) = (&context.caller.actor.id, Posts::in_file(context, &file, on)?);
+        let posts = Posts::in_file(context, &file, on)?;
+        let assignee = file.people.iter().find(|it| Some(it.id) == task.assignee_id);
+        let assignee = assignee.and_then(|it| it.reference.as_ref());
         let assigned_to = task.details().assigned_to.flatten();
         let is_assigned = assigned_to.is_some_and(|post| posts.holds(post.as_str(), case.as_ref()))
-            || (task.assignee_id.is_some()
-                && !is_signature(context, task)
-                && file.person(me).map(|it| it.id) == task.assignee_id);
+            || (!is_signature(context, task)
+                && assignee.is_some_and(|it| posts.acts_for(it, case.as_ref())));
         if !is_assigned {
             let note = posts.on_behalf(post, case.as_ref());
             self.details.extend(OnBehalf::as_members(note.as_slice()));

@@ -31,8 +31,14 @@ impl PostHolder {
         me.roles.remove(PANEL_CHAIR);
         let on = context.services.today();
         let chair = Chair::general();
-        let at =
-            Setting { policy: context.policy(on)?, on, case: None, claims: &[], chair: &chair };
+        let at = Setting {
+            policy: context.policy(on)?,
+            on,
+            case: None,
+            claims: &[],
+            covers: &[],
+            chair: &chair,
+        };
         Ok(Self { person: me.record.as_ref().map(|it| it.id), posts: me.posts(at) })
     }
 

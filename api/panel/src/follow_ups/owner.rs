@@ -25,7 +25,7 @@ use super::store::{cases_with_personal_tasks, sittings_with_tasks_for};
 use crate::panel_file::record::{PanelFile, Part};
 use crate::people::store_users::{people_without_account, roles_used};
 use crate::posts::chair::Chair;
-use crate::posts::holders::{Candidate, Fit, Holders, Setting, holders};
+use crate::posts::holders::{Candidate, Fit, Holders, Setting, cover_for, holders};
 
 /// The caller, with the records that decide on their tasks.
 pub(crate) struct Owner<'a> {
@@ -165,7 +165,8 @@ impl List<'_> {
     /// Whether a task is the person's by its assignment or its post.
     pub(crate) fn has_by_post(&self, task: &FollowUp, case: Option<&Case>) -> bool {
         let me = self.staff.file.person(&self.me.reference).map(|person| person.id);
-        if task.assignee_id.is_some() && task.assignee_id == me {
+        let covers = self.cover_of_assignee(task, case).is_some_and(|it| it == self.me.reference);
+        if covers || (task.assignee_id.is_some() && task.assignee_id == me) {
             return true;
         }
         // Anyone can be given an action on its own, and only their token says whether they see its case.
@@ -195,13 +196,7 @@ impl List<'_> {
             true => self.staff.can_chair(person, task, case),
             false => self.staff.can_work(person, case),
         };
-        let is_named = named.iter().any(|it| {
-            self.me.stands_for(
-                it,
-                case.filter(|_| !means_the_chair(post.as_str())),
-                self.staff.today,
-            )
-        });
+        let is_named = named.contains(&self.me.reference);
         // No one but the administrator can approve minutes for the chair, so that task does not pass to other holders.
         let approves = Step::of(task) == Some(Step::Approve) && means_the_chair(post.as_str());
         let is_head = self.me.roles.contains(Role::HeadOfService.as_str());
@@ -245,7 +240,8 @@ impl List<'_> {
         let can = |person: &String| staff.can_work(person, case) && can_read(person);
         if let Some(id) = task.assignee_id.filter(|_| !self.has_lost_assignee(task, case)) {
             let mut assignee = staff.file.people.iter().filter(|it| it.id == id);
-            return !assignee.any(|it| it.reference.as_ref().is_some_and(can));
+            return !assignee.any(|it| it.reference.as_ref().is_some_and(can))
+                && !self.cover_of_assignee(task, case).as_ref().is_some_and(can);
         }
         posts_of(task).all(|post| {
             let Holders { named, found } = self.holders(&post, task, case, &staff.accounts.people);
@@ -299,7 +295,16 @@ impl List<'_> {
 
     fn setting<'b>(&'b self, case: Option<&'b Case>, chair: &'b Chair) -> Setting<'b> {
         let claims = case.map_or(&[][..], |it| self.staff.file.claims(it.id));
-        Setting { policy: self.policy, on: self.staff.today, case, claims, chair }
+        let covers = &self.staff.file.covers;
+        Setting { policy: self.policy, on: self.staff.today, case, claims, covers, chair }
+    }
+
+    /// The user id of the colleague who covers for the assignee of a task.
+    fn cover_of_assignee(&self, task: &FollowUp, case: Option<&Case>) -> Option<String> {
+        let id = task.assignee_id?;
+        let assignee = self.staff.file.people.iter().find(|it| it.id == id)?;
+        let chair = Chair::default();
+        cover_for(assignee.reference.as_ref()?, self.setting(case, &chair)).map(str::to_owned)
     }
 }
 

@@ -197,12 +197,11 @@ fn readers<'a>(
     state.in_role(role, place).into_iter().filter(|it| state.may_read(it, one)).collect()
 }
 
-/// The assignee, or else the people in the responsible role, or else the administrators.
+/// The assignee and their cover, or else the people in the responsible role, or else the administrators.
 fn in_charge<'a>(state: &'a State<'_>, one: &FollowUp, place: Place<'_>) -> Vec<&'a Recipient> {
-    let is_assignee =
-        |it: &&Recipient| it.id.is_some() && it.id == one.assignee_id && state.may_read(it, one);
-    if let Some(person) = state.people.iter().find(is_assignee) {
-        return vec![person];
+    let assignees = state.assignees(one, place);
+    if !assignees.is_empty() {
+        return assignees;
     }
     // A holder of such a post whom the case does not name could not open the task.
     let can_open =

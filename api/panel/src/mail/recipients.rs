@@ -17,7 +17,7 @@ use crate::members::record::PanelMember;
 use crate::panel_file::record::PanelFile;
 use crate::people::record::{Person, PersonKind};
 use crate::posts::chair::Chair;
-use crate::posts::holders::{Candidate, Holders, Setting, holders};
+use crate::posts::holders::{Candidate, Holders, Setting, cover_for, holders};
 
 /// A person whom a record names, also if the council keeps no record of them.
 #[derive(Clone, Default)]
@@ -154,14 +154,29 @@ impl State<'_> {
             (Some(day), None) => Chair::of_sitting(self.policy, &day.sitting, &day.attendance),
             (Some(day), Some(it)) => Chair::of_item(self.policy, &day.sitting, it, &day.at(it)),
         };
-        let at = Setting {
+        let on = day.map_or(self.today, |day| day.sitting.held_on);
+        let at = Setting { on, ..self.setting(place, &chair) };
+        holders(role, at, self.people.iter().map(|it| &it.candidate))
+    }
+
+    fn setting<'b>(&'b self, place: Place<'_>, chair: &'b Chair) -> Setting<'b> {
+        Setting {
             policy: self.policy,
-            on: day.map_or(self.today, |day| day.sitting.held_on),
+            on: self.today,
             case: place.case.and_then(|id| self.file.cases.get(&id)),
             claims: place.case.map_or(&[], |id| self.file.claims(id)),
-            chair: &chair,
-        };
-        holders(role, at, self.people.iter().map(|it| &it.candidate))
+            covers: &self.file.covers,
+            chair,
+        }
+    }
+
+    /// The assignee of a task, and the colleague who covers for them, if they may read it.
+    pub(super) fn assignees(&self, task: &FollowUp, place: Place<'_>) -> Vec<&Recipient> {
+        let assignee = self.people.iter().find(|it| it.id.is_some() && it.id == task.assignee_id);
+        let chair = Chair::default();
+        let cover = assignee.and_then(|it| cover_for(&it.key, self.setting(place, &chair)));
+        let cover = self.people.iter().find(|it| Some(it.key.as_str()) == cover);
+        assignee.into_iter().chain(cover).filter(|it| self.may_read(it, task)).collect()
     }
 
     pub(super) fn approving(&self, day: &Day) -> Chair {
@@ -204,7 +219,7 @@ impl State<'_> {
     ) -> Vec<&Recipient> {
         let chair = Chair::general();
         let on = day.sitting.held_on;
-        let at = Setting { policy: self.policy, on, case: None, claims: &[], chair: &chair };
+        let at = Setting { on, ..self.setting(Place::default(), &chair) };
         let holds = |entry: &Attendance| {
             let Some(person) = self.person(entry.person_ref.as_ref()) else { return false };
             let mut seated = person.candidate.clone();

@@ -6,6 +6,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::record::Case;
 use permanence_service::Caller;
 use permanence_service::access::claims::Claim;
+use permanence_service::access::cover::Cover;
 use permanence_service::access::readers::Guards;
 use permanence_service::access::store_claims::AsOf;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId};
@@ -77,6 +78,8 @@ pub(crate) struct PanelFile {
     pub(super) revisions: HashMap<SittingId, Vec<Revision>>,
     pub(super) on_minutes: HashMap<SittingId, Vec<Task>>,
     pub(crate) people: Vec<Person>,
+    /// The cover for the leave of those people.
+    pub(crate) covers: Vec<Cover>,
     pub(crate) terms: Vec<PanelMember>,
 }
 

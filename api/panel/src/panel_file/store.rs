@@ -26,7 +26,7 @@ use crate::follow_ups::store::{follow_up_list_of_cases, follow_up_list_of_sittin
 use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_list, panel_member_list_of_person};
 use crate::minutes::store::revisions_of_sittings;
-use crate::people::record::{PersonFilter, PersonKind};
+use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::person_list_with_covered;
 use crate::people::store::{person_list, person_list_known};
 use crate::sittings::store::sitting_list_by_ids;
@@ -69,6 +69,7 @@ impl PanelFile {
         for part in parts {
             Box::pin(self.add(conn, council, part)).await?;
         }
+        self.covers = self.people.iter().filter_map(Person::cover).collect();
         Ok(self)
     }
 

@@ -1,12 +1,26 @@
 //! Cover for leave: a colleague has a person's unrestricted cases, posts and tasks until a day.
 
 use chrono::{Months, NaiveDate};
+use itertools::Itertools as _;
 use permanence_cases::users::{PERSON_UNKNOWN, user_id};
+use permanence_core::contract::code::SOCIAL_WORKER;
+use permanence_core::{Code, Effect, Finding};
+use permanence_service::access::chairs::ChairPosts;
+use permanence_service::case_people::{COLUMNS, is_same_post};
+use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
-use permanence_service::{ServiceError, Unit};
+use permanence_service::rights::Role;
+use permanence_service::{CouncilContext, ServiceError, Unit};
+use permanence_store::StoreError;
 
 use super::record::Person;
+use super::store_users::roles_used;
+use crate::members::store::panel_member_list_of_person;
 
+const WITHOUT_EFFECT: &str = "cover_without_effect";
+
+const FOR_CHAIR: &str = "Cover does not pass on the work of a chair. Appoint the colleague as a deputy chair for the time of the leave, or list them as chair in a sitting's attendance.";
+const FOR_MEMBER: &str = "Cover does not pass on a seat on a panel. Appoint the colleague as a substitute, or add them to a sitting's attendance.";
 const LONGEST: Months = Months::new(12);
 
 /// `None` keeps a field, and `Some(None)` clears it.
@@ -79,4 +93,45 @@ impl CoverChanges {
             }
         }
     }
+}
+
+/// A warning for each kind of a person's work that their cover does not pass on, with what to do instead.
+pub(super) async fn warnings(
+    context: &CouncilContext,
+    person: &Person,
+) -> Result<Vec<Finding>, ServiceError> {
+    let today = context.services.today();
+    let Some(cover) = person.cover().filter(|it| today <= it.until) else { return Ok(Vec::new()) };
+    let absent = cover.absent.clone();
+    let read = context.work().list(async move |conn, caller| {
+        let terms = panel_member_list_of_person(conn, &caller.council, &absent).await?;
+        Ok::<_, StoreError>((terms, roles_used(conn, &caller.council, &absent).await?))
+    });
+    let (mut terms, used) = read.await?;
+    terms.retain(|it| it.from_on <= cover.until && it.to_on.is_none_or(|to| today <= to));
+    let policy = context.policy(today)?;
+    let chairs = ChairPosts::of(policy);
+    let mut messages = Vec::new();
+    for term in &terms {
+        let is_chair = chairs.has(term.panel.as_str(), term.role.as_str());
+        messages.push(if is_chair { FOR_CHAIR } else { FOR_MEMBER }.to_owned());
+    }
+    let recorded = person.roles.iter().map(Code::as_str);
+    for post in recorded.chain(used.iter().map(|it| it.as_str())) {
+        let mut of_cases = COLUMNS.iter().map(|it| it.1).chain([SOCIAL_WORKER]);
+        if ChairPosts::is_general(post) {
+            messages.push(FOR_CHAIR.to_owned());
+        } else if post == Role::PanelMember.as_str() {
+            messages.push(FOR_MEMBER.to_owned());
+        } else if !of_cases.any(|it| is_same_post(it, post)) {
+            messages.push(format!(
+                "Cover passes on only the posts that a case or a team gives, and not this one: {}. Give the colleague that post or role for the time of the leave.",
+                label(policy, post)
+            ));
+        }
+    }
+    let finding = |message: String| {
+        Some(Finding::new(Code::new(WITHOUT_EFFECT).ok()?, Effect::Flag, message))
+    };
+    Ok(messages.into_iter().unique().filter_map(finding).collect())
 }

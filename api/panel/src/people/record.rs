@@ -3,6 +3,8 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
 use permanence_core::Code;
+use permanence_core::contract::code::TEAM_MANAGER;
+use permanence_service::access::cover::Cover;
 use permanence_service::external::record::ExternalRef;
 use permanence_store::ids::PersonId;
 use serde::{Deserialize, Serialize};
@@ -52,6 +54,17 @@ pub struct Person {
 }
 
 impl Person {
+    /// The cover for their leave, also if it has ended.
+    pub(crate) fn cover(&self) -> Option<Cover> {
+        let is_manager = self.roles.iter().any(|it| *it == *TEAM_MANAGER);
+        Some(Cover {
+            by: self.covered_by.clone()?,
+            until: self.covered_until?,
+            absent: self.reference.clone()?,
+            team: self.team.clone().filter(|_| is_manager),
+        })
+    }
+
     /// Whether the person's last day is over.
     pub(crate) fn has_left(&self, today: NaiveDate) -> bool {
         self.left_on.is_some_and(|last| last < today)

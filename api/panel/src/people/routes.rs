@@ -16,7 +16,7 @@ use permanence_service::access::chairs::check_authority;
 use permanence_service::external::record::ExternalRef;
 use uuid::Uuid;
 
-use super::cover::CoverChanges;
+use super::cover::{CoverChanges, warnings};
 use super::record::{Person, PersonFilter, PersonKind};
 use super::routes_duplicate::naming_other;
 use super::service::{NewPerson, PersonChanges};
@@ -285,9 +285,10 @@ async fn get_person(
 /// records. This needs the permission `panel.manage`, except that people can set `dailySummary` in their own record. In strict
 /// mode a chair cannot change `reference`, `externalRefs`, `roles`, `leftOn`, or the `team` of a manager.
 ///
-/// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts and tasks, for example
+/// `coveredBy` and `coveredUntil` give a colleague the person's unrestricted cases, with their posts, tasks and mail, for example
 /// during leave. The person, the manager of their team, the panel administrator and the head of service can set them. Cover lasts
-/// for up to a year. To end it early, clear `coveredBy`.
+/// for up to a year. To end it early, clear `coveredBy`. Work that cover does not pass on, such as a chair's, gets the
+/// warning `cover_without_effect`.
 ///
 /// With `dailySummary`, mail about a change to the person's calendar, or to one of their cases at a sitting, is still sent
 /// separately from the summary.
@@ -347,7 +348,11 @@ async fn update_person(
         findings = check_authority(&context, &changed)?;
     }
     let reference = changes.reference.clone().flatten();
+    let sends_cover = cover.by.is_some() || cover.until.is_some();
     let updated = service::update_with_cover(&context, id, admits(version), changes, cover).await;
     let person = naming_other(&context, reference, updated).await?;
+    if sends_cover {
+        findings.extend(warnings(&context, &person).await?);
+    }
     Ok(Tagged::new(PersonView { findings, ..view(&context, &person) }, person.version))
 }

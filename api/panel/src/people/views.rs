@@ -75,7 +75,7 @@ pub struct PersonView {
     /// Last day of the cover.
     pub covered_until: Option<NaiveDate>,
     /// Warnings about a change; empty when the person is only read.
-    #[rule(items(0, 10))]
+    #[rule(items(0, 50))]
     #[schema(example = json!([]))]
     #[value(Vec::new())]
     pub findings: Vec<Finding>,

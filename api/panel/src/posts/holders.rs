@@ -6,11 +6,13 @@ use chrono::NaiveDate;
 use permanence_cases::posts::{chairs_of, held_by_others, roles_in_post};
 use permanence_cases::record::Case;
 use permanence_core::Code;
+use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_core::rulebook::Policy;
 use permanence_service::Caller;
 use permanence_service::access::chairs::{ChairPosts, THE_CHAIR, means_the_chair};
 use permanence_service::access::claims::Claim;
-use permanence_service::case_people::staff_in_role;
+use permanence_service::access::cover::Cover;
+use permanence_service::case_people::{self, staff_in_role};
 use permanence_service::rights::Role;
 
 use super::chair::Chair;
@@ -24,8 +26,6 @@ pub(crate) struct Candidate {
     pub(crate) reference: String,
     pub(crate) record: Option<Person>,
     pub(crate) terms: Vec<PanelMember>,
-    /// Those whose record has them as cover, also if that has ended.
-    pub(crate) covers: Vec<Person>,
     /// The roles and the teams of their token. The server knows these only for the caller.
     pub(crate) roles: BTreeSet<String>,
     pub(crate) teams: Vec<String>,
@@ -39,12 +39,14 @@ pub(crate) struct Setting<'a> {
     pub(crate) case: Option<&'a Case>,
     /// The claims on that case, if they were loaded. A post whose claim has ended names no one.
     pub(crate) claims: &'a [Claim],
+    pub(crate) covers: &'a [Cover],
     pub(crate) chair: &'a Chair,
 }
 
 /// The answer for one post.
 pub(crate) struct Holders<'a> {
-    /// Those whom the attendance list has in the chair, or whom the case names in the post. Its work goes to them first.
+    /// Those whom the attendance list has in the chair, or whom the case names in the post, with their cover. Its work goes to
+    /// them first.
     pub(crate) named: Vec<String>,
     /// The candidates who have the post in any way.
     pub(crate) found: Vec<Holder<'a>>,
@@ -70,11 +72,14 @@ pub(crate) enum Fit {
     WithoutTeam,
 }
 
-/// A role by which the post is held, with those whom the case names in it.
+/// A role by which the post is held.
 struct Way<'a> {
     role: &'a str,
     rank: usize,
+    /// Those whom the case names in it, and their cover.
     named: Vec<String>,
+    /// All who cover it, also for a manager whom only the case's team gives.
+    covering: Vec<&'a str>,
     is_of_chair: bool,
 }
 
@@ -107,37 +112,54 @@ fn ways<'a>(post: &'a str, at: Setting<'a>) -> Vec<Way<'a>> {
     if is_chair || chairing == Some(post) {
         posts.extend(THE_CHAIR);
     }
-    let named = |role: &str| {
-        let mut all = at.case.map(|it| staff_in_role(it, role, at.on)).unwrap_or_default();
-        all.retain(|person| {
-            let own = at.claims.iter().filter(|it| it.person == *person && it.sitting_id.is_none());
-            own.map(|it| it.holds_on(at.on)).max() != Some(false)
-        });
-        all
-    };
     let mut ways = Vec::new();
     for (rank, post) in posts.into_iter().enumerate() {
         let is_of_chair = is_chair || rank > 0;
-        let way = |role| Way { role, rank, named: named(role), is_of_chair };
+        let way = |role| Way { rank, is_of_chair, ..Way::of(role, at) };
         ways.extend(roles_in_post(at.policy, post).map(way));
     }
     ways
 }
 
+impl<'a> Way<'a> {
+    fn of(role: &'a str, at: Setting<'a>) -> Self {
+        let mut way =
+            Self { role, rank: 0, named: Vec::new(), covering: Vec::new(), is_of_chair: false };
+        let Some(case) = at.case else { return way };
+        let mut holding = staff_in_role(case, role, at.on);
+        way.named.extend(holding.iter().filter(|it| !has_ended(it, at)).cloned());
+        // The cover of a social worker who has left lasts until the case is reallocated.
+        holding.retain(|it| role == SOCIAL_WORKER || way.named.contains(it));
+        for cover in at.covers.iter().filter(|it| it.gives(role, &holding, case.into(), at.on)) {
+            way.covering.push(&cover.by);
+            way.named.extend(holding.contains(&cover.absent).then(|| cover.by.clone()));
+        }
+        way
+    }
+}
+
+/// Whether all posts that a case gives a person have ended.
+fn has_ended(person: &str, at: Setting<'_>) -> bool {
+    let own = at.claims.iter().filter(|it| it.person == person && it.sitting_id.is_none());
+    own.map(|it| it.holds_on(at.on)).max() == Some(false)
+}
+
+/// The colleague who covers a post of this person on the case, and so also has the tasks that are assigned to them.
+pub(crate) fn cover_for<'a>(person: &str, at: Setting<'a>) -> Option<&'a str> {
+    let cover = at.covers.iter().find(|it| it.absent == person)?;
+    let people = case_people::of(at.case?);
+    let own = people.iter().filter(|it| it.person.as_deref() == Some(person));
+    let mut roles = own.map(|it| it.role.as_str()).chain([TEAM_MANAGER]);
+    let at = Setting { covers: std::slice::from_ref(cover), ..at };
+    roles.any(|role| !Way::of(role, at).covering.is_empty()).then_some(cover.by.as_str())
+}
+
 fn fit(person: &Candidate, way: &Way<'_>, at: Setting<'_>) -> Option<Fit> {
     let (me, role) = (&person.reference, Role::parse(way.role));
-    let stands_for = |other: &String| person.stands_for(other, at.case, at.on);
-    let is_named = match role {
-        Some(Role::SocialWorker) => {
-            at.case.and_then(|it| it.social_worker.as_ref()).is_some_and(stands_for)
-        }
-        Some(Role::TeamManager) => person.covered(at.case, at.on).any(|it| {
-            it.roles.iter().any(|own| *own == *way.role)
-                && it.team.is_some()
-                && it.team.as_ref() == at.case.and_then(|it| it.team.as_ref())
-        }),
-        _ => false,
-    } || (way.named.iter().any(stands_for) && !person.is_system());
+    let is_worker = role == Some(Role::SocialWorker)
+        && at.case.is_some_and(|it| it.social_worker.as_ref() == Some(me));
+    let is_named = is_worker
+        || ((way.named.contains(me) || way.covering.contains(&me.as_str())) && !person.is_system());
     let fit = match (role, at.case) {
         _ if is_named => Fit::Holds,
         _ if !person.roles_on(at.on, at.chair.panel.as_ref()).any(|it| it == way.role) => {
@@ -178,12 +200,6 @@ impl Candidate {
             reference: reference.to_owned(),
             record: file.person(reference).cloned(),
             terms: terms.cloned().collect(),
-            covers: file
-                .people
-                .iter()
-                .filter(|it| it.covered_by.as_deref() == Some(reference))
-                .cloned()
-                .collect(),
             ..Self::default()
         }
     }
@@ -205,19 +221,6 @@ impl Candidate {
         let own: BTreeSet<&str> = self.roles_on(at.on, at.chair.panel.as_ref()).collect();
         let holds = |post: &&str| roles_in_post(at.policy, post).any(|it| own.contains(it));
         held_by_others(at.policy).filter(holds).chain(own.clone()).map(str::to_owned).collect()
-    }
-
-    /// Whether they are this person, or cover for them on a case.
-    pub(crate) fn stands_for(&self, person: &String, case: Option<&Case>, on: NaiveDate) -> bool {
-        self.reference == *person
-            || self.covered(case, on).any(|it| it.reference.as_ref() == Some(person))
-    }
-
-    /// Cover gives no post on a restricted case, and no second post to the child's own worker.
-    fn covered(&self, case: Option<&Case>, on: NaiveDate) -> impl Iterator<Item = &Person> {
-        let counts = case
-            .is_some_and(|it| !it.restricted && it.social_worker.as_ref() != Some(&self.reference));
-        self.covers.iter().filter(move |it| counts && it.covered_until >= Some(on))
     }
 
     /// A system writes the records of people, so it could give itself any post.

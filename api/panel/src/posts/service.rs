@@ -11,11 +11,12 @@ use permanence_core::contract::code::PANEL_CHAIR;
 use permanence_core::panel::Recorder;
 use permanence_core::rulebook::Policy;
 use permanence_service::access::chairs::{ChairPosts, means_the_chair};
+use permanence_service::access::cover::Cover;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::chair::Chair;
-use super::holders::{Candidate, Setting, holders};
+use super::holders::{Candidate, Setting, cover_for, holders};
 use super::record::OnBehalf;
 use crate::attendance::record::Attendance;
 use crate::bookings::item::Item;
@@ -26,6 +27,7 @@ use crate::panel_file::record::{PanelFile, Part};
 pub struct Posts<'a> {
     policy: &'a Policy,
     me: Candidate,
+    covers: Vec<Cover>,
     chair: Chair,
     recorder: Recorder,
     records_for_others: bool,
@@ -33,9 +35,9 @@ pub struct Posts<'a> {
     on: NaiveDate,
 }
 
-/// The caller with their own record and their terms on panels, from which their posts on any day follow.
+/// The caller with their own record, their terms on panels and those for whom they cover, from which their posts on any day follow.
 #[derive(Debug, Clone)]
-pub struct Appointments(Candidate);
+pub struct Appointments(Candidate, Vec<Cover>);
 
 impl Appointments {
     pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
@@ -44,7 +46,7 @@ impl Appointments {
     }
 
     fn in_file(context: &CouncilContext, file: &PanelFile) -> Self {
-        Self(Candidate::calling(file, &context.caller))
+        Self(Candidate::calling(file, &context.caller), file.covers.clone())
     }
 }
 
@@ -70,7 +72,7 @@ impl<'a> Posts<'a> {
 
     pub fn new(
         context: &'a CouncilContext,
-        Appointments(me): &Appointments,
+        Appointments(me, covers): &Appointments,
         on: NaiveDate,
     ) -> Result<Self, ServiceError> {
         let actor = &context.caller.actor;
@@ -83,6 +85,7 @@ impl<'a> Posts<'a> {
                 name: name.cloned(),
             },
             me: me.clone(),
+            covers: covers.clone(),
             chair: Chair::default(),
             is_strict: context.services.is_strict(),
             on,
@@ -126,6 +129,12 @@ impl<'a> Posts<'a> {
     #[must_use]
     pub fn holds(&self, post: &str, case: Option<&Case>) -> bool {
         holders(post, self.setting(case), [&self.me]).may_act()
+    }
+
+    /// Whether the caller is this person, or covers for them on the case.
+    pub(crate) fn acts_for(&self, person: &str, case: Option<&Case>) -> bool {
+        let me = self.me.reference.as_str();
+        me == person || cover_for(person, self.setting(case)) == Some(me)
     }
 
     /// The note for a record that names a post; `None` if the caller holds it.
@@ -197,7 +206,14 @@ impl<'a> Posts<'a> {
     }
 
     fn setting<'b>(&'b self, case: Option<&'b Case>) -> Setting<'b> {
-        Setting { policy: self.policy, on: self.on, case, claims: &[], chair: &self.chair }
+        Setting {
+            policy: self.policy,
+            on: self.on,
+            case,
+            claims: &[],
+            covers: &self.covers,
+            chair: &self.chair,
+        }
     }
 
     fn note(&self, post: &Code, permitted: bool) -> OnBehalf {

@@ -58,8 +58,9 @@ const LISTS: &[List] = &[
         name: "findings",
         title: "Findings",
         codes: "adoption_not_decided adoption_plan_without_order awaits_panel care_denied_by_fact care_starts_in_future
-            care_taken_back chair_not_present closed_while_in_care decided_for_other_carers decided_outside_panel
-            end_before_change end_does_not_fit episode_never_ended episodes_overlap fact_not_accepted
+            care_taken_back chair_not_present closed_while_in_care cover_without_effect decided_for_other_carers
+            decided_outside_panel end_before_change end_does_not_fit episode_never_ended episodes_overlap
+            fact_not_accepted
             left_in_newer_source legal_status_unknown long_at_home_under_care_order long_in_proceedings
             long_under_section_20 long_wait_after_match long_wait_for_adopters long_wait_for_family
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home

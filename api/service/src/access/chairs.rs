@@ -169,7 +169,7 @@ impl Chairing {
     }
 
     /// Makes it that of the running request.
-    pub fn apply(self: &Arc<Self>) {
+    pub(super) fn apply(self: &Arc<Self>) {
         // Outside a request it is not known, and gives nothing.
         _ = OF_REQUEST.try_with(|it| it.replace(Some(Arc::clone(self))));
     }

@@ -8,6 +8,7 @@ use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
 use permanence_store::ids::{CaseId, SittingId};
 use serde_json::Value;
 
+use super::cover::Covering;
 use crate::case_people::{self, CasePerson};
 use crate::records::Case;
 use crate::signs::moves::Moves;
@@ -72,14 +73,39 @@ pub(super) fn of_named(
     worker.map(|it| claim(it, SOCIAL_WORKER)).into_iter().chain(others).collect()
 }
 
-/// Whether a caller has a case in their scope only through a seat, a loan, cover, or a post other than its worker's or manager's.
+/// Whether a caller has a case in their scope only through a seat, a loan, or a post other than its worker's or manager's.
 #[must_use]
 pub fn is_only_named(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
-    let (scope, me) = (&caller.scope, &caller.actor.id);
-    !scope.all
-        && (scope.worker.is_none() || scope.worker != case.social_worker)
-        && case.team.as_ref().is_none_or(|team| !scope.teams.contains(team))
-        && !case_people::staff_in_role(case, TEAM_MANAGER, today).contains(me)
+    !allocates(caller, case, today) && !Covering::request_has(case.id, SOCIAL_WORKER)
+}
+
+/// Whether a caller's role covers a case, or they manage it.
+fn allocates(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
+    let scope = &caller.scope;
+    scope.all
+        || (scope.worker.is_some() && scope.worker == case.social_worker)
+        || case.team.as_ref().is_some_and(|team| scope.teams.contains(team))
+        || case_people::staff_in_role(case, TEAM_MANAGER, today).contains(&caller.actor.id)
+        || Covering::request_has(case.id, TEAM_MANAGER)
+}
+
+/// Rejects a change with which a worker's cover would pass a case on, or keep it after the cover has ended.
+pub fn refuse_handover(
+    caller: &Caller,
+    before: &Case,
+    after: &Case,
+    today: NaiveDate,
+) -> Result<(), ServiceError> {
+    let names_caller =
+        |case: &Case| case_people::of(case).iter().any(|it| it.staff() == Some(&caller.actor.id));
+    let passes_on = before.social_worker != after.social_worker
+        || before.team != after.team
+        || (names_caller(after) && !names_caller(before));
+    if !passes_on || allocates(caller, before, today) {
+        return Ok(());
+    }
+    let message = "You cover this case only for a time, so you cannot reallocate it. Ask the manager of its team.";
+    Err(ServiceError::invalid("", "post_not_held", message))
 }
 
 /// Rejects a change that decides whether the child is in care, or who works with them, from a caller who is only named.

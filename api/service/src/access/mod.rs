@@ -3,6 +3,7 @@
 
 pub mod chairs;
 pub mod claims;
+pub mod cover;
 pub mod readers;
 pub mod record;
 pub mod sealed;
@@ -24,6 +25,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 
 use self::chairs::Chairing;
 use self::claims::Claim;
+use self::cover::Covering;
 use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
 use self::record::Loan;
 use self::sealed::Sealed;
@@ -145,6 +147,12 @@ impl Limits {
             };
             services.store.read(read).await
         })
+    }
+
+    /// Notes for the running request what a scope cannot say: the caller's business as a chair, and whom they cover for.
+    pub fn apply(&self) {
+        self.chairing.iter().for_each(Chairing::apply);
+        Covering::apply(&self.claims);
     }
 
     /// What the caller's roles cover for a permission.

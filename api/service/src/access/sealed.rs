@@ -17,6 +17,7 @@ use permanence_store::ids::{AnyId, CaseId};
 use serde_json::Value;
 
 use super::chairs::Chairing;
+use super::cover::Covering;
 use super::readers::Access;
 use crate::Audited;
 use crate::audit::kinds::{CARE_EVENT, CASE, CASE_FACT};
@@ -116,7 +117,7 @@ impl From<Vec<Sealed>> for Seal {
 
 /// Runs a request, for which [`withhold`] can then name sealed records.
 pub async fn withholding<T>(request: impl Future<Output = T>) -> T {
-    Seal::without_caller().over(Chairing::over(None, request)).await
+    Seal::without_caller().over(Chairing::over(None, Covering::default().over(request))).await
 }
 
 /// Keeps these records from the rest of the running request. Returns false outside a request.

@@ -23,7 +23,7 @@ use serde_json::Value;
 
 use super::claims::{Claim, SEAT_LASTS, of_named};
 use super::store::AttendanceRow;
-use super::store_cover::{Covered, of_cover};
+use super::store_cover::{Covered, cover_claims};
 use super::store_stood_down::stood_down;
 use crate::audit::kinds::CASE;
 use crate::case_people;
@@ -136,7 +136,7 @@ pub(super) async fn claims_of_person(
     let covers = posts && rows.has_cover(as_of.today);
     let mut claims = rows.claims(conn, council, as_of, Some(person)).await?;
     if covers {
-        claims.extend(Box::pin(of_cover(conn, council, Covered::By(person), as_of.today)).await?);
+        claims.extend(Box::pin(cover_claims(conn, council, Covered::By(person), as_of)).await?);
     }
     claims.retain(|it| it.person == person);
     Ok(claims)
@@ -165,7 +165,7 @@ pub fn claims_on_cases<'a>(
             );
             if rows.has_cover(as_of.today) {
                 all.extend(
-                    Box::pin(of_cover(conn, council, Covered::Cases(ids), as_of.today)).await?,
+                    Box::pin(cover_claims(conn, council, Covered::Cases(ids), as_of)).await?,
                 );
             }
             let claims = rows.claims(conn, council, as_of, None).await?;
@@ -247,7 +247,7 @@ pub(super) async fn of_posts(
     conn: &mut Conn,
     council: &CouncilCode,
     naming: &[Naming],
-    today: NaiveDate,
+    as_of: AsOf,
     is_wanted: impl Fn(&str) -> bool,
 ) -> Result<Vec<Claim>, StoreError> {
     let mut staff: Vec<_> =
@@ -255,7 +255,7 @@ pub(super) async fn of_posts(
     for (_, people) in &mut staff {
         people.retain(|it| it.staff().is_some_and(|it| is_wanted(it)));
     }
-    let moves = moves_of_cases(conn, council, &staff, today).await?;
+    let moves = moves_of_cases(conn, council, &staff, as_of.today).await?;
     let each = naming.iter().zip(&moves);
     Ok(each
         .flat_map(|((id, worker, details), moves)| {
@@ -283,7 +283,7 @@ impl Rows {
             let lost = stood_down(conn, council, person).await?;
             claims.retain(|it| !lost.iter().any(|one| one.is_of(&it.person, it.case_id)));
         }
-        claims.extend(of_posts(conn, council, &self.naming, as_of.today, is_wanted).await?);
+        claims.extend(of_posts(conn, council, &self.naming, as_of, is_wanted).await?);
         for (reference, kind, left_on, _) in &self.people {
             let is_own = |it: &Claim| Some(&it.person) == reference.as_ref();
             // An independent member and an agency's social worker need not be staff.

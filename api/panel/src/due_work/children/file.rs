@@ -80,7 +80,14 @@ impl ChildFile<'_> {
 
     pub(super) fn setting<'a>(&'a self, chair: &'a Chair) -> Setting<'a> {
         let (case, claims) = (Some(self.case), self.panel.claims(self.case.id));
-        Setting { policy: self.policy, on: self.today, case, claims, chair }
+        Setting {
+            policy: self.policy,
+            on: self.today,
+            case,
+            claims,
+            covers: &self.panel.covers,
+            chair,
+        }
     }
 
     pub(super) fn request<'a>(&'a self, booking: &'a Booking, tasks: &'a [Task]) -> Request<'a> {

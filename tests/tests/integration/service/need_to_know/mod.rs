@@ -2,6 +2,7 @@
 
 mod authority;
 mod chairs;
+mod cover;
 mod ends;
 mod households;
 mod late_minutes;

@@ -1,0 +1,75 @@
+//! Cover for leave brings the work with the access.
+
+use permanence_api::auth::Role;
+use serde_json::{Value, json};
+
+use super::{Derby, appoint, tasks};
+use crate::on_both_databases;
+use crate::support::{id, text};
+
+/// Lets `locum` cover for a person until 20 March, and returns the warnings.
+async fn cover(day: &Derby, person: &str) -> Value {
+    let body = json!({ "coveredBy": "locum", "coveredUntil": "2026-03-20" });
+    day.clerk.patch(&format!("/people/{person}"), body).ok().await["findings"].take()
+}
+
+on_both_databases!(
+    async fn a_workers_cover_takes_their_steps_but_does_not_keep_the_case(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let absent = day.clerk.person("sw-1", "Sam Example").set("roles", ["social_worker"]);
+        let absent = absent.id().await;
+        day.clerk.person("locum", "Kit Harrow").create().await;
+        let case = day.clerk.case("CH-1").set("socialWorker", "sw-1").id().await;
+        let action = json!({ "caseId": case, "description": "Visit the school.", "responsibleRole": "team_manager", "assigneeRef": "sw-1" });
+        let code = text(&day.clerk.post("/actions", action).created().await["code"]);
+        assert_eq!(cover(&day, &absent).await, json!([]));
+
+        let day = Derby::on(database, "2026-03-20").await;
+        let locum = day.worker("locum");
+        let path = format!("/cases/{case}");
+        let details =
+            json!({ "start": "S", "legalStatus": "C2", "placement": "U6", "provider": "PR1" });
+        let episode = json!({ "kind": "episode", "startedOn": "2026-03-19", "details": details });
+        locum.post(&format!("{path}/care-events"), episode).created().await;
+        assert!(locum.get(&path).ok().await["operations"].to_string().contains("closeCase"));
+        let refused = locum.patch(&path, json!({ "socialWorker": "locum" })).await;
+        assert_eq!(refused.faults(), [("".into(), "post_not_held".into())]);
+        assert_eq!(tasks(&day.worker("sw-1"), &code).await.len(), 1);
+        let task = tasks(&locum, &code).await.remove(0);
+        let done =
+            locum.post(&format!("/follow-ups/{}/completion", id(&task)), json!({})).ok().await;
+        assert_eq!(done["onBehalf"], json!([]));
+
+        Derby::on(database, "2026-03-21").await.worker("locum").get(&path).await.expect(404);
+    }
+
+    async fn a_managers_cover_gets_their_tasks_and_allocates_a_case(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let absent = day.clerk.person("north", "Sam Example").set("roles", ["team_manager"]);
+        let absent = absent.set("team", "north").id().await;
+        day.clerk.person("locum", "Kit Harrow").create().await;
+        let case = day.child("Wren", json!({ "team": "north" })).await;
+        let action = json!({ "caseId": case, "description": "Agree the plan.", "responsibleRole": "team_manager" });
+        let code = text(&day.clerk.post("/actions", action).created().await["code"]);
+        assert_eq!(cover(&day, &absent).await, json!([]));
+        let locum = day.app.user("derby", "locum", Role::TeamManager, &["south"]).any_version();
+        assert_eq!(tasks(&locum, &code).await.len(), 1);
+        locum.patch(&format!("/cases/{case}"), json!({ "socialWorker": "sw-2" })).ok().await;
+        day.restrict(&case).await;
+        assert!(tasks(&locum, &code).await.is_empty());
+    }
+
+    async fn cover_that_passes_on_no_work_says_what_to_do_instead(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-02").await;
+        appoint(&day, "chair", "2026-01-01", None).await;
+        day.clerk.person("locum", "Kit Harrow").create().await;
+        let chair = day.clerk.person("chair", "Rowan Ashdown").id().await;
+        let head =
+            day.clerk.person("head", "Jo Marsh").set("roles", ["head_of_service"]).id().await;
+        for (person, advice) in [(chair, "as a deputy chair"), (head, "that post or role")] {
+            let findings = cover(&day, &person).await;
+            assert_eq!(findings[0]["code"], "cover_without_effect");
+            assert!(text(&findings[0]["message"]).contains(advice), "{findings}");
+        }
+    }
+);
