@@ -104,6 +104,11 @@ impl Guard {
         })
     }
 
+    /// All access that was taken in an emergency, also if it has ended.
+    pub fn emergencies(&self) -> impl Iterator<Item = &CaseAccess> {
+        self.grants.iter().filter(|it| it.emergency)
+    }
+
     /// Those with lasting access by a post or a grant.
     #[must_use]
     pub fn readers(&self) -> BTreeSet<&String> {

@@ -51,9 +51,11 @@ const FORMAT_16: Release = Release {
     councils: &["derby", "somerset"],
     corrected_last_days: 1,
     later_work: &[
+        ("actions check_case_access", 1),
         ("actions submit_missing_papers", 1),
         ("history runJobs", 1),
         ("records minutes", 1),
+        ("tasks check_case_access", 1),
         ("tasks minutes", 1),
         ("tasks submit_missing_papers", 1),
     ],
@@ -63,10 +65,12 @@ const FORMAT_19: Release = Release {
     commit: "9dffcb37",
     format: 19,
     later_work: &[
+        ("actions check_case_access", 1),
         ("actions give_case_access", 2),
         ("actions submit_missing_papers", 3),
-        ("history runJobs", 2),
+        ("history runJobs", 3),
         ("records minutes", 1),
+        ("tasks check_case_access", 1),
         ("tasks give_case_access", 2),
         ("tasks minutes", 1),
         ("tasks submit_missing_papers", 3),
@@ -80,8 +84,10 @@ const FORMAT_23: Release = Release {
     commit: "82cf19d6",
     format: 23,
     later_work: &[
+        ("actions check_case_access", 1),
         ("actions give_case_access", 1),
-        ("history runJobs", 1),
+        ("history runJobs", 2),
+        ("tasks check_case_access", 1),
         ("tasks give_case_access", 1),
     ],
     corrected_last_days: 6,
@@ -93,7 +99,11 @@ const FORMAT_24: Release = Release {
     commit: "01142f7a",
     format: 24,
     time: "2026-04-09T09:00:00Z",
-    later_work: &[],
+    later_work: &[
+        ("actions check_case_access", 1),
+        ("history runJobs", 1),
+        ("tasks check_case_access", 1),
+    ],
     corrected_last_days: 0,
     ..FORMAT_16
 };

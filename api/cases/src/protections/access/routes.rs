@@ -161,6 +161,7 @@ async fn set_case_restriction(
 ///
 /// - `give_case_access` ends when the posts in its `details.posts` have access, or the work passes to someone else.
 /// - `check_case_access` ends when it is completed, or the person who was newly named on the case gets a grant or an exclusion.
+///   For an emergency access it ends only when it is completed.
 /// - `oversee_restricted_child` ends when its cause is put right, or when the child's manager, a reviewing officer or a head of
 ///   service has access.
 ///

@@ -3,6 +3,7 @@
 mod authority;
 mod chairs;
 mod cover;
+mod emergencies;
 mod ends;
 mod households;
 mod late_minutes;

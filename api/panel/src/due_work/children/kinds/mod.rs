@@ -5,6 +5,7 @@ mod access;
 mod allocation;
 mod carers_staff;
 mod decided_outside;
+mod emergency;
 mod next_step;
 mod occasions;
 mod oversight;

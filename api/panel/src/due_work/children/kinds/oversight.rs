@@ -1,4 +1,4 @@
-//! The tasks by which those who manage access learn that a restricted case has a new reader, or that its child is overdue.
+//! The tasks by which those who manage access learn that a case has a new reader, or that a restricted child is overdue.
 
 use itertools::Itertools as _;
 use permanence_core::tasks::{Closer, Returns};
@@ -7,7 +7,7 @@ use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::Role;
 use serde_json::json;
 
-use super::{ChildFile, Kind};
+use super::{ChildFile, Kind, emergency};
 use crate::follow_ups::record::{CHECK_ACCESS, OVERSEE_CHILD, Task, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::posts::chair::Chair;
@@ -24,15 +24,15 @@ const READERS: &str = "readers";
 
 fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
     let case = file.case;
+    let mut wanted = emergency::wanted(file);
     let Some(guard) = file.panel.guards.get(&case.id).filter(|_| case.restricted) else {
-        return Vec::new();
+        return wanted;
     };
     let task = |code: &str, operation: &str, text: String, returns: Returns| {
         let draft = Draft::own(code, Role::HeadOfService.as_str(), file.today)?;
         let draft = draft.saying(text).done_by(operation);
         Some(draft.since(local_day(case.created_at), Origin::from(case), returns))
     };
-    let mut wanted = Vec::new();
     let new: Vec<&String> = guard.unchecked().filter(|it| !was_checked(tasks, it)).collect();
     if !new.is_empty() {
         let text = format!(

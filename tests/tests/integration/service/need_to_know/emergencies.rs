@@ -1,0 +1,50 @@
+//! The head of service learns of every emergency access.
+
+use permanence_api::auth::Role;
+use serde_json::json;
+
+use super::{Derby, admission, tasks};
+use crate::on_both_databases;
+use crate::support::{TestApp, councils, id};
+
+const CHECK: &str = "check_case_access";
+
+on_both_databases!(
+    async fn each_emergency_access_to_a_sealed_case_gives_the_head_one_task(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let adopted = json!({ "careEvents": [admission(Some(("2026-02-27", "E11")))] });
+        day.restrict(&day.child("Wren", adopted).await).await;
+        day.clerk.person("analyst", "Kit Harrow").create().await;
+        assert!(tasks(&day.head, CHECK).await.is_empty());
+        let asking = json!({ "reference": "Wren", "reason": "The police ask." });
+        day.user("analyst", Role::DataAnalyst).post("/emergency-access", &asking).created().await;
+        let first = tasks(&day.head, CHECK).await.remove(0);
+        assert!(first.to_string().contains("Kit Harrow took emergency access"), "{first}");
+        assert!(!first.to_string().contains("police"));
+
+        let day = Derby::on(database, "2026-06-01").await;
+        day.user("analyst", Role::DataAnalyst).post("/emergency-access", &asking).created().await;
+        assert_eq!(tasks(&day.head, CHECK).await.len(), 2);
+        for task in tasks(&day.head, CHECK).await {
+            day.head.post(&format!("/follow-ups/{}/completion", id(&task)), json!({})).ok().await;
+        }
+        assert!(tasks(&Derby::on(database, "2026-06-15").await.head, CHECK).await.is_empty());
+    }
+
+    async fn emergency_access_to_another_teams_case_gives_the_head_the_task(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = day.child("Wren", json!({})).await;
+        let settings = [("PERMANENCE__COUNCILS__DERBY__EMERGENCY_OUTSIDE_SCOPE", "true")];
+        let app =
+            TestApp::with(database.clone(), councils(), "2026-03-02T22:00:00Z", &settings).await;
+        let asking = json!({ "reference": "Wren", "reason": "Missing tonight." });
+        let duty = app.user("derby", "duty", Role::SocialWorker, &[]);
+        duty.post("/emergency-access", asking).created().await;
+        let day = Derby::on(database, "2026-03-09").await;
+        assert_eq!(tasks(&day.head, CHECK).await[0]["caseId"], case);
+    }
+);
