@@ -141,7 +141,7 @@ impl<'a> Owner<'a> {
             let mut accounts = Accounts::default();
             if let Some(posts) = &posts {
                 accounts.business =
-                    business(conn, &caller.council, posts, Wanted::Cases(&cases), now).await?;
+                    Some(business(conn, &caller.council, posts, Wanted::Cases(&cases), now).await?);
             }
             for person in distinct(chairs) {
                 let roles = roles_used(conn, &caller.council, &person).await?;

@@ -143,7 +143,8 @@ pub async fn list(
     let about = match case_id {
         Some(case_id) => FormsAbout::Case(case_id),
         None => FormsAbout::Council(
-            (!asking.scope.all && !Chairing::request_has(None)).then(|| asking.actor.id.clone()),
+            (!asking.scope.all && !Chairing::request_is_appointed())
+                .then(|| asking.actor.id.clone()),
         ),
     };
     let key = |submission: &FormSubmission| submission.id;
@@ -210,7 +211,7 @@ async fn find(
         let found = form_submission_get(conn, council, id).await?.ok_or(ServiceError::NotFound)?;
         let seen = match found.case_id {
             Some(case_id) => case_get(conn, council, scope, case_id).await?.is_some(),
-            None => scope.all || Chairing::request_has(None) || found.submitted_by == actor.id,
+            None => scope.all || Chairing::request_is_appointed() || found.submitted_by == actor.id,
         };
         if seen { Ok(found) } else { Err(ServiceError::NotFound) }
     };

@@ -136,7 +136,7 @@ async fn calculated(
     let forms = who
         .if_permitted::<scope::FormsRead>()
         .await?
-        .is_some_and(|it| it.chairing().map_or(it.reach().council, |it| it.is_in_office()));
+        .is_some_and(|it| it.chairing().map_or(it.reach().council, |it| it.is_appointed));
     let Some(reading) = who.if_permitted::<scope::CasesRead>().await? else {
         return Ok((report, Reader { rounded, forms, ..Reader::default() }));
     };

@@ -1,5 +1,5 @@
 //! The business of the role `panel_chair` in strict mode: the panels that a person is appointed to chair, and the sittings that
-//! they chaired. For a panel that has never had an appointed chair, it is that of everyone with the role.
+//! they chaired. The sittings of a panel that has never had an appointed chair are those of everyone with the role.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -54,6 +54,10 @@ impl ChairPosts {
         Self::is_general(post) || self.0.get(panel).is_some_and(|posts| posts.contains(post))
     }
 
+    pub(super) fn panels(&self) -> impl Iterator<Item = &String> {
+        self.0.keys()
+    }
+
     /// Whether a post can chair some panel.
     #[must_use]
     pub fn has_for_any(&self, post: &str) -> bool {
@@ -89,6 +93,7 @@ pub struct Business<T> {
 /// The business of a council's chairs today.
 #[derive(Debug, Clone, Default)]
 pub struct Chairs {
+    /// Without a person, a panel that the role may run because it has no chair. That opens no child.
     pub panels: Vec<Business<String>>,
     pub sittings: Vec<Business<SittingId>>,
     /// Each with the sitting that hears it, unless the reason is a decision outside panel.
@@ -103,6 +108,8 @@ pub struct Chairs {
 #[derive(Debug, Clone, Default)]
 pub struct Chairing {
     panels: BTreeSet<String>,
+    /// Whether they are appointed to one of those panels.
+    pub is_appointed: bool,
     pub sittings: BTreeSet<SittingId>,
     pub(super) cases: BTreeSet<CaseId>,
     /// Those of a panel without an appointed chair. The role gives their papers and minutes, but not the case itself.
@@ -129,6 +136,7 @@ impl Chairs {
         let stood_down = self.stood_down.iter().filter(|it| it.person == person);
         Chairing {
             panels: own(&self.panels, person).map(|it| it.of.clone()).collect(),
+            is_appointed: own(&self.panels, person).any(|it| it.person.is_some()),
             sittings: own(&self.sittings, person).map(|it| it.of).collect(),
             cases: cases(true),
             by_role: cases(false),
@@ -188,6 +196,12 @@ impl Chairing {
         Self::of_request().is_some_and(|it| it.has(sitting))
     }
 
+    /// Whether the caller of the running request is an appointed chair.
+    #[must_use]
+    pub fn request_is_appointed() -> bool {
+        Self::of_request().is_some_and(|it| it.is_appointed)
+    }
+
     #[must_use]
     pub fn has(&self, sitting: Option<SittingId>) -> bool {
         sitting.map_or(self.is_in_office(), |id| self.sittings.contains(&id))
@@ -202,22 +216,20 @@ impl Chairing {
         self.panels.contains(panel.as_str()).then_some(()).ok_or_else(|| not_in_the_chair("/panel"))
     }
 
+    /// Whether they may run a panel.
     #[must_use]
     pub fn is_in_office(&self) -> bool {
         !self.panels.is_empty()
     }
 
-    /// What the role covers. A chair in office keeps the weekly list and the reports.
+    /// What the role covers. The weekly list has names, so it needs an appointment.
     pub(super) fn reach(&self, right: Right) -> Reach {
         let widest = reach(Role::PanelChair, right);
         match right {
             _ if widest.is_none() => widest,
             Right::PolicyRead => widest,
-            Right::ExceptionsRead | Right::ExceptionsCount | Right::ReportsRead
-                if self.is_in_office() =>
-            {
-                widest
-            }
+            Right::ExceptionsRead if self.is_appointed => widest,
+            Right::ExceptionsCount | Right::ReportsRead if self.is_in_office() => widest,
             Right::ReportsRead => Reach::NONE,
             _ => Reach::SITTINGS,
         }

@@ -284,7 +284,7 @@ async fn chairing(
     let (person, now) = (&principal.subject, services.now());
     let read =
         async |conn: &mut Conn| chairs(conn, council, &posts, Wanted::Person(person), now).await;
-    Ok(Box::pin(services.store.read(read)).await?.map(|it| Arc::new(it.of(person))))
+    Ok(Some(Arc::new(Box::pin(services.store.read(read)).await?.of(person))))
 }
 
 impl Services {

@@ -51,47 +51,28 @@ impl<'a> Wanted<'a> {
     }
 }
 
-/// The appointments of chairs that have begun. One without a user id could give no one access, so it does not count.
-async fn terms(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    posts: &ChairPosts,
-    today: NaiveDate,
-) -> Result<Vec<TermRow>, StoreError> {
-    use panel_members::dsl;
-    let begun = dsl::panel_members
-        .filter(dsl::council.eq(council.as_str()))
-        .filter(dsl::person_ref.is_not_null())
-        .filter(dsl::from_on.le(today))
-        .select((
-            dsl::person_ref.assume_not_null(),
-            dsl::panel,
-            dsl::role,
-            dsl::from_on,
-            dsl::to_on,
-        ));
-    let mut all: Vec<TermRow> = load!(conn, begun)?;
-    all.retain(|(_, panel, post, ..)| posts.has(panel, post));
-    Ok(all)
-}
-
-/// `None` if no panel has ever had an appointed chair.
+/// The business of the role today.
 pub fn chairs<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
     posts: &'a ChairPosts,
     wanted: Wanted<'a>,
     now: DateTime<Utc>,
-) -> BoxFuture<'a, Result<Option<Chairs>, StoreError>> {
+) -> BoxFuture<'a, Result<Chairs, StoreError>> {
     Box::pin(async move {
         let today = local_day(now);
-        let terms = terms(conn, council, posts, today).await?;
-        if terms.is_empty() {
-            return Ok(None);
-        }
         let code = council.as_str();
         let recent = now - TimeDelta::days(44);
+        // An appointment without a user id could give no one access, so it does not count.
         load_together! { conn;
+            terms: TermRow = panel_members::table
+                .filter(panel_members::council.eq(code))
+                .filter(panel_members::person_ref.is_not_null())
+                .filter(panel_members::from_on.le(today))
+                .select((
+                    panel_members::person_ref.assume_not_null(), panel_members::panel, panel_members::role,
+                    panel_members::from_on, panel_members::to_on,
+                ));
             held: SittingRow = sittings::table
                 .filter(sittings::council.eq(code))
                 .select((sittings::id, sittings::panel, sittings::held_on));
@@ -101,14 +82,17 @@ pub fn chairs<'a>(
                 .select((decisions::case_id, decisions::created_at, decisions::details));
         }
         let end_of = |(.., on): &SittingRow| on.checked_add_days(CHAIRING_LASTS);
-        let mut all = Chairs { panels: panels(&terms, &held, today), ..Chairs::default() };
+        let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
+        let terms: Vec<TermRow> = terms.into_iter().filter(|it| posts.has(&it.1, &it.2)).collect();
+        let sitting = held.iter().filter(|it| is_live(it)).map(|it| &it.1);
+        let mut all = Chairs { panels: panels(posts, &terms, sitting, today), ..Chairs::default() };
         let is_wanted = |person: &Option<String>| match wanted {
             Wanted::Person(own) => person.as_ref().is_none_or(|it| it == own),
             Wanted::Cases(_) => true,
         };
         all.panels.retain(|it| is_wanted(&it.person));
-        let is_live = |it: &SittingRow| end_of(it).is_none_or(|last| today <= last);
-        let has_chair = |it: &SittingRow| all.panels.iter().any(|panel| panel.of == it.1);
+        let has_chair =
+            |it: &SittingRow| all.panels.iter().any(|one| one.of == it.1 && one.person.is_some());
         let held: Vec<&SittingRow> =
             held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
         let (booked, lists) = items(conn, code, &held, is_live).await?;
@@ -121,7 +105,9 @@ pub fn chairs<'a>(
             let agenda = if wanted.is_on(agenda) { agenda } else { &[] };
             let mut chairs: Vec<(Option<String>, Option<NaiveDate>)> = Vec::new();
             let in_office = all.panels.iter().filter(|it| it.of == *panel);
-            chairs.extend(in_office.map(|it| (it.person.clone(), it.to)));
+            let last_day =
+                |it: &Business<String>| it.person.as_ref().map_or(end_of(row), |_| it.to);
+            chairs.extend(in_office.map(|it| (it.person.clone(), last_day(it))));
             let appointed = chairs.len();
             if is_live(row) {
                 let chaired = in_the_chair(posts, (panel, *on), list, &terms).into_iter();
@@ -163,23 +149,29 @@ pub fn chairs<'a>(
                 all.cases.push(Business { person, of: (case_id, None), to });
             }
         }
-        if !all.cases.is_empty() || !all.panels.is_empty() {
+        if !all.cases.is_empty() || all.panels.iter().any(|it| it.person.is_some()) {
             all.stood_down = stood_down(conn, council, wanted.person()).await?;
         }
         all.cases.retain(|it| {
             let Some(person) = &it.person else { return true };
             !all.stood_down.iter().any(|one| one.is_of(person, it.of.0))
         });
-        Ok(Some(all))
+        Ok(all)
     })
 }
 
-/// The chairs in office, and the panels that sit and have never had one.
-fn panels(terms: &[TermRow], held: &[SittingRow], today: NaiveDate) -> Vec<Business<String>> {
+/// The chairs in office, and those of the `sitting` panels that have never had one. A council without any appointment is still
+/// setting up, so there each panel counts as sitting.
+fn panels<'a>(
+    posts: &'a ChairPosts,
+    terms: &[TermRow],
+    sitting: impl Iterator<Item = &'a String>,
+    today: NaiveDate,
+) -> Vec<Business<String>> {
     let in_office = terms.iter().filter(|it| it.4.is_none_or(|to| today <= to));
     let in_office =
         in_office.map(|it| Business { person: Some(it.0.clone()), of: it.1.clone(), to: it.4 });
-    let sitting = held.iter().map(|it| &it.1).unique();
+    let sitting = sitting.chain(posts.panels().filter(|_| terms.is_empty())).unique();
     let without = sitting.filter(|panel| terms.iter().all(|it| it.1 != **panel));
     in_office
         .chain(without.map(|panel| Business { person: None, of: panel.clone(), to: None }))

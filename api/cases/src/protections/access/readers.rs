@@ -53,7 +53,7 @@ pub(super) async fn readers(
         let claims = still_heard(conn, council, claims, as_of).await?;
         let mut in_chair = None;
         if let Some(posts) = &posts {
-            in_chair = chairs(conn, council, posts, Wanted::Cases(&[id]), now).await?;
+            in_chair = Some(chairs(conn, council, posts, Wanted::Cases(&[id]), now).await?);
         }
         let (gone, _) = not_at_work(conn, council, as_of.today).await?;
         Ok::<_, ServiceError>((claims, in_chair, gone, guard_of(conn, council, id, now).await?))
@@ -117,12 +117,12 @@ fn of_chairs(chairs: Option<&Chairs>, id: CaseId) -> Vec<Reader> {
         Some(_) => {
             Reader { sitting_id: it.of.1, to_on: it.to, ..reader(ReadingBasis::Chair, &it.person) }
         }
-        None => reader(ReadingBasis::Role, &None),
+        None => Reader { to_on: it.to, ..reader(ReadingBasis::Role, &None) },
     });
     let in_office = chairs
         .panels
         .iter()
-        .filter(|it| !it.person.as_ref().is_some_and(|person| chairs.has_stood_down(person, id)))
+        .filter(|it| it.person.as_ref().is_some_and(|person| !chairs.has_stood_down(person, id)))
         .map(|it| Reader { to_on: it.to, ..reader(ReadingBasis::WeeklyList, &it.person) });
     of_case.chain(in_office).collect()
 }

@@ -8,7 +8,9 @@ use crate::on_both_databases;
 use crate::support::{TestApp, councils, id, text};
 
 on_both_databases!(
-    async fn the_role_covers_every_child_until_a_chair_is_appointed(database: &TestDatabase) {
+    async fn the_role_covers_a_panels_bookings_until_its_chair_is_appointed(
+        database: &TestDatabase,
+    ) {
         let day = Derby::on(database, "2026-03-02").await;
         let (case, sitting) =
             (day.child("Wren", json!({})).await, day.clerk.sitting("2026-03-25").id().await);

@@ -3,7 +3,7 @@
 use permanence_api::auth::Role;
 use serde_json::json;
 
-use super::{Derby, admission, attendance, episode, tasks};
+use super::{Derby, admission, attendance, episode, extract, heard, tasks};
 use crate::on_both_databases;
 use crate::support::{id, text};
 
@@ -59,6 +59,45 @@ on_both_databases!(
         member.get(&format!("/sittings/{sitting}/pack")).await.expect(200);
         day.sync("Wren", json!({ "familyName": "Adoptive", "careEvents": [admission(Some(("2026-05-07", "E11")))] })).await;
         member.get(&format!("/bookings/{booking}")).await.expect(404);
+    }
+
+    async fn a_panel_without_a_chair_opens_only_its_sittings_for_twelve_weeks(
+        database: &TestDatabase,
+    ) {
+        let [case, _, booking, _] = heard(database).await;
+        let path = format!("/bookings/{booking}");
+        let day = Derby::on(database, "2026-06-17").await;
+        let unbooked = day.child("Ash", json!({})).await;
+        let other = day.user("other", Role::PanelChair);
+        other.get(&path).ok().await;
+        let listed = json!(other.all("/overdue-children?list=tracker").await).to_string();
+        assert!(listed.contains(&case) && !listed.contains(&unbooked), "{listed}");
+        assert!(!day.open_to(&unbooked, "").await.contains(&"panel_chair".to_owned()));
+
+        let day = Derby::on(database, "2026-06-18").await;
+        let other = day.user("other", Role::PanelChair);
+        other.get(&path).await.expect(404);
+        assert!(other.all("/overdue-children?list=tracker").await.is_empty());
+        assert!(!day.open_to(&case, "").await.contains(&"panel_chair".to_owned()));
+        other.sitting("2026-06-24").create().await;
+    }
+
+    async fn a_second_panel_without_a_chair_keeps_no_former_chair_in_office(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let clerk = day.app.client("dudley", Role::PanelAdministrator);
+        let term = json!({ "panel": "early_permanence_panel", "role": "panel_chair", "name": "Rowan Ashdown",
+            "personRef": "chair", "toOn": "2026-03-31" });
+        clerk.post("/members", term).created().await;
+        clerk.sitting("2026-03-26").set("panel", "fostering_panel").create().await;
+        let system = day.app.user("dudley", "lcs", Role::IntegrationClient, &[]);
+        system.post("/external/lcs/cases", extract("Wren", &json!({}))).ok().await;
+        for (on, children) in [("2026-03-31", 1), ("2026-04-01", 0), ("2026-10-17", 0)] {
+            let day = Derby::on(database, on).await;
+            let chair = day.app.user("dudley", "chair", Role::PanelChair, &[]);
+            assert_eq!(chair.all("/overdue-children?list=tracker").await.len(), children, "{on}");
+        }
     }
 
     async fn a_person_who_has_left_opens_nothing_until_that_is_corrected(database: &TestDatabase) {
