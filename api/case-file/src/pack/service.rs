@@ -12,6 +12,7 @@ use permanence_panel::bookings::lists::{self, AgendaItem};
 use permanence_panel::bookings::service::{self as bookings, Judged};
 use permanence_panel::decisions::record::{Decision, DecisionFilter};
 use permanence_panel::decisions::service as decisions;
+use permanence_panel::papers::kept::Kept;
 use permanence_panel::papers::record::Paper;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::privilege::Privilege;
@@ -133,8 +134,11 @@ async fn papers(
     printed.extend(beside.iter().cloned());
     let mut papers = Vec::new();
     let received = judged.judgement.papers();
-    for paper in received.iter().filter(|it| !it.is_approval_among(received)).chain(&beside) {
-        let file = content(reader, policy, (&judged.item, entries), paper).await?;
+    let present = reader.panel_today.as_ref().map(|it| it.caller.scope.clone()).unwrap_or_default();
+    let kept = Kept::of(&reader.panel, &present, &judged.item);
+    let all = received.iter().filter(|it| !it.is_approval_among(received)).chain(&beside);
+    for paper in all.filter_map(|it| kept.paper(it.clone())) {
+        let file = content(reader, policy, (&judged.item, entries), &paper).await?;
         papers.push(PackPaper { title: label(policy, paper.document.as_str()), file });
     }
     for entry in &judged.judgement.checklist {

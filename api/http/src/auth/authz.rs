@@ -68,6 +68,11 @@ impl<S: Scope> Authz<S> {
         self.limits.scope(principal, reach, right)
     }
 
+    /// The scope of this operation without the cases of a seat that has ended.
+    pub fn present_scope(&self) -> CaseScope {
+        self.limits.clone().without_past_seats().scope(&self.principal, self.reach, S::RIGHT)
+    }
+
     /// What the caller's roles cover for any permission.
     pub fn reach_of(&self, right: Right) -> Reach {
         self.limits.reach(&self.principal, right)

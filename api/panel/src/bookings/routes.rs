@@ -28,6 +28,7 @@ use super::views::BookingView;
 use super::views_summary::BookingSummary;
 use super::{adjournment, lists, moves, service};
 use crate::offers::bookings::{BookingOffers, checks_of_new};
+use crate::papers::kept::Kept;
 use crate::people::names::Names;
 use crate::sittings::places::Place;
 
@@ -304,7 +305,9 @@ async fn get_booking(
     query: Query<AsOf>,
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
-    let judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
+    let mut judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
+    let kept = Kept::of(&context, &who.present_scope(), &judged.item);
+    judged.item.papers = judged.item.papers.drain(..).filter_map(|it| kept.paper(it)).collect();
     BookingView::with_outcomes(&context, &judged).await
 }
 

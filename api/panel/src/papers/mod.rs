@@ -8,6 +8,7 @@ pub mod content;
 pub mod external;
 pub mod file_type;
 pub mod files;
+pub mod kept;
 pub mod record;
 pub mod routes;
 pub mod routes_external;

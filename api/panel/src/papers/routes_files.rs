@@ -26,6 +26,7 @@ use utoipa::openapi::schema::{ObjectBuilder, Type};
 use super::content::{Arrived, pieces};
 use super::file_type::ANY_BYTES;
 use super::files;
+use super::kept::Kept;
 use super::record::FileType;
 use super::routes::PaperPath;
 use super::views::PaperView;
@@ -210,7 +211,9 @@ async fn download_paper_file(
     query: Query<PaperFileQuery>,
 ) -> Reply<About<Attachment>> {
     let context = who.context()?;
-    let (paper, _) = files::load(&context, path.paper_id.into()).await?;
+    let (paper, item) = files::load(&context, path.paper_id.into()).await?;
+    let kept = Kept::of(&context, &who.present_scope(), &item);
+    let paper = kept.paper(paper).ok_or_else(Problem::not_found)?;
     if paper.is_privileged() {
         check_privilege(&who, paper.case_id).await?;
     }

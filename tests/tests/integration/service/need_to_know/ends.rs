@@ -1,11 +1,12 @@
 //! A seat, a post and a job each have a last day.
 
+use base64::prelude::{BASE64_STANDARD, Engine as _};
 use permanence_api::auth::Role;
 use serde_json::json;
 
 use super::{Derby, admission, attendance, episode, extract, heard, tasks};
 use crate::on_both_databases;
-use crate::support::{id, text};
+use crate::support::{id, pdf, text};
 
 on_both_databases!(
     async fn a_seat_ends_after_six_weeks_and_keeps_the_papers_and_minutes(database: &TestDatabase) {
@@ -97,6 +98,46 @@ on_both_databases!(
             let day = Derby::on(database, on).await;
             let chair = day.app.user("dudley", "chair", Role::PanelChair, &[]);
             assert_eq!(chair.all("/overdue-children?list=tracker").await.len(), children, "{on}");
+        }
+    }
+
+    async fn an_ended_seat_keeps_only_the_files_that_it_had(database: &TestDatabase) {
+        // The pack of a decided booking has no later papers for anyone, so this one is not decided.
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = day.child("Wren", json!({})).await;
+        let sitting = day.clerk.sitting("2026-03-25").id().await;
+        let booking = day.book(&case, &sitting, json!({})).await;
+        day.report_on_carers(&case, "Robin Heath").await;
+        Derby::on(database, "2026-03-25").await.attend(&sitting, &[]).await;
+        let path = format!("/bookings/{booking}");
+        let add = async |day: &Derby, words: &str| {
+            let paper = json!({ "document": "child_chronology", "reference": words });
+            let made = day.clerk.post(&format!("{path}/papers"), paper).success().await;
+            let mut papers = made["papers"].as_array().unwrap().iter();
+            let file =
+                format!("/papers/{}/file", id(papers.find(|it| it["reference"] == words).unwrap()));
+            let content = json!({ "content": BASE64_STANDARD.encode(pdf(words)) });
+            day.clerk.put(&file, content).success().await;
+            file
+        };
+        let own = add(&Derby::on(database, "2026-05-06").await, "In time").await;
+        let day = Derby::on(database, "2026-05-07").await;
+        let late = add(&day, "Too late").await;
+
+        let member = day.user("member", Role::PanelMember);
+        member.get(&own).await.expect(200);
+        member.get(&late).await.expect(404);
+        day.worker("sw-Wren").get(&late).await.expect(200);
+        let shown = member.get(&path).await.text;
+        assert!(shown.contains("In time") && !shown.contains("Too late"), "{shown}");
+        let pack = format!("/sittings/{sitting}/pack");
+        for (reader, files) in [(&member, 1), (&day.clerk, 2)] {
+            let (_, zip) = reader.get(&pack).header("Accept", "application/zip").download().await;
+            let zip = zip::ZipArchive::new(std::io::Cursor::new(zip)).unwrap();
+            assert_eq!(
+                zip.file_names().flatten().filter(|it| it.contains("chronology")).count(),
+                files
+            );
         }
     }
 

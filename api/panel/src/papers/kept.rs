@@ -1,0 +1,36 @@
+//! With strict access, a seat that has ended keeps only the papers and files that it had.
+
+use chrono::NaiveDate;
+use permanence_service::CouncilContext;
+use permanence_service::access::claims::SEAT_LASTS;
+use permanence_service::access::covers;
+use permanence_service::fact_sheet::local_day;
+use permanence_store::CaseScope;
+
+use super::record::Paper;
+use crate::bookings::item::Item;
+
+/// The last day whose papers a reader has; `None` for all.
+#[derive(Debug, Clone, Copy)]
+pub struct Kept(Option<NaiveDate>);
+
+impl Kept {
+    /// `present` is the reader's scope without the seats that have ended.
+    #[must_use]
+    pub fn of(context: &CouncilContext, present: &CaseScope, item: &Item) -> Self {
+        let case = &item.child.case;
+        let has_ended = context.services.access.strict
+            && !covers(present, case.id, case.social_worker.as_ref(), case.team.as_ref());
+        Self(item.sitting.held_on.checked_add_days(SEAT_LASTS).filter(|_| has_ended))
+    }
+
+    /// A paper without its later files; `None` if it was submitted later. A form that counts as a paper has its own check.
+    #[must_use]
+    pub fn paper(self, mut paper: Paper) -> Option<Paper> {
+        let Some(last) = self.0.filter(|_| paper.record().is_none()) else { return Some(paper) };
+        paper
+            .edit_details(|it| it.files.retain(|file| local_day(file.uploaded_at) <= last))
+            .ok()?;
+        (local_day(paper.created_at) <= last).then_some(paper)
+    }
+}
