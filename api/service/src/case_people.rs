@@ -197,6 +197,15 @@ pub fn text_of(case: &Case, role: &str, day: NaiveDate) -> Option<String> {
     (!names.is_empty()).then(|| names.join(SEPARATOR))
 }
 
+/// Whether a sync or a table has named a person in a role. The details of a case have what each source last sent.
+#[must_use]
+pub fn is_from_source(details: &Value, role: &str, person: &str) -> bool {
+    let Some((column, _)) = COLUMNS.iter().find(|it| it.1 == role) else { return false };
+    let sources = details.pointer("/imported/lastSent").and_then(Value::as_object);
+    let mut texts = sources.into_iter().flatten().filter_map(|it| it.1.get(*column)?.as_str());
+    texts.any(|text| text.split(SEPARATOR).any(|it| it == person))
+}
+
 /// A text that names people, in the form of [`text_of`].
 #[must_use]
 pub fn tidy(text: &str) -> Option<String> {

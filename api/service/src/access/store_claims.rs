@@ -256,12 +256,20 @@ pub(super) async fn of_posts(
         people.retain(|it| it.staff().is_some_and(|it| is_wanted(it)));
     }
     let moves = moves_of_cases(conn, council, &staff, as_of.today).await?;
-    let each = naming.iter().zip(&moves);
-    Ok(each
-        .flat_map(|((id, worker, details), moves)| {
-            of_named(*id, worker.as_ref(), &details.0, moves)
-        })
-        .collect())
+    let mut all = Vec::new();
+    for ((id, worker, Document(details)), moves) in naming.iter().zip(&moves) {
+        let last_day = moves.adopted_on.filter(|_| as_of.is_strict).and_then(|it| it.pred_opt());
+        for mut claim in of_named(*id, worker.as_ref(), details, moves) {
+            // The first day of staff from a source is only the day on which it sent them, which can be long after an adoption.
+            if last_day.is_some()
+                && case_people::is_from_source(details, &claim.post, &claim.person)
+            {
+                claim.end_by(last_day);
+            }
+            all.push(claim);
+        }
+    }
+    Ok(all)
 }
 
 impl Rows {

@@ -28,6 +28,8 @@ pub struct Moves {
     unsupervised: Vec<NaiveDate>,
     /// The days of adoption orders, and of the first return to care after each.
     adoptions: Vec<NaiveDate>,
+    /// The day of the last adoption order, unless the child has come back into care.
+    pub adopted_on: Option<NaiveDate>,
     /// The first day of the latest placement, and whether it is with a relative or a friend.
     pub latest: Option<(NaiveDate, bool)>,
 }
@@ -101,6 +103,7 @@ impl Moves {
             unsupervised: others.filter_map(|it| it.ended_on).collect(),
             homes: left.chain(moved).chain(unread.into_iter().flatten()).collect(),
             adoptions: orders().chain(returns).collect(),
+            adopted_on: orders().max().filter(|order| starts().all(|day| day <= *order)),
             latest: times.iter().flat_map(|it| &it.placements).next_back().map(|it| {
                 (
                     it.started_on,

@@ -141,6 +141,29 @@ on_both_databases!(
         }
     }
 
+    async fn an_adoption_before_the_first_sync_ends_the_access_of_named_staff(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2027-03-01").await;
+        let mut adopted = episode("2025-06-02", "S", "A5", Some(("2026-02-27", "E11")));
+        adopted["details"]["legalStatus"] = json!("E1");
+        let with = |events| json!({ "familyFinder": "finder", "supervisingSocialWorker": "ssw", "careEvents": events });
+        let case = day.child("Wren", with(vec![adopted.clone()])).await;
+        let path = format!("/cases/{case}");
+        for person in ["finder", "ssw"] {
+            day.worker(person).get(&path).await.expect(404);
+            assert!(day.open_to(&case, person).await.is_empty());
+        }
+        assert!(day.head.all(&format!("/tasks?caseId={case}")).await.is_empty());
+        let people = json!([{ "role": "adoption_family_finder", "person": "support" }]);
+        day.clerk.patch(&path, json!({ "people": people })).ok().await;
+        day.worker("support").get(&path).ok().await;
+
+        let back = vec![adopted, episode("2027-01-04", "S", "U6", None)];
+        let returned = day.child("Ash", with(back)).await;
+        day.worker("finder").get(&format!("/cases/{returned}")).ok().await;
+    }
+
     async fn a_person_who_has_left_opens_nothing_until_that_is_corrected(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         let case = format!("/cases/{}", day.child("Wren", json!({})).await);
