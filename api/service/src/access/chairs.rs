@@ -75,8 +75,13 @@ impl Services {
     /// `None` without strict mode, where the role covers every case.
     #[must_use]
     pub fn chair_posts(&self, council: &CouncilCode) -> Option<ChairPosts> {
-        let council = self.councils.get(council.as_str()).filter(|_| self.is_strict())?;
-        council.policy().on(self.today()).map(ChairPosts::of)
+        self.is_strict().then(|| self.strict_chair_posts(council)).flatten()
+    }
+
+    /// The same as strict mode has them.
+    #[must_use]
+    pub fn strict_chair_posts(&self, council: &CouncilCode) -> Option<ChairPosts> {
+        self.councils.get(council.as_str())?.policy().on(self.today()).map(ChairPosts::of)
     }
 }
 

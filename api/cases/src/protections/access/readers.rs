@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_service::access::chairs::Chairs;
+use permanence_service::access::chairs::{ChairPosts, Chairs};
 use permanence_service::access::claims::Claim;
 use permanence_service::access::readers::{Guard, Ways};
 use permanence_service::access::record::CaseAccess;
 use permanence_service::access::store_chairs::{Wanted, chairs};
-use permanence_service::access::store_claims::{claims_on_cases, still_heard};
+use permanence_service::access::store_claims::{AsOf, claims_on_cases, still_heard};
 use permanence_service::access::store_readers::not_at_work;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::{Right, Role, reach};
@@ -37,6 +37,8 @@ pub(super) struct Reader {
     pub sitting_id: Option<SittingId>,
     pub from_on: Option<NaiveDate>,
     pub to_on: Option<NaiveDate>,
+    /// Whether strict mode would end this access.
+    pub ends_if_strict: bool,
 }
 
 pub(super) async fn readers(
@@ -44,8 +46,31 @@ pub(super) async fn readers(
     caller: &Caller,
     case: &Case,
 ) -> Result<Readers, ServiceError> {
-    let (id, now, as_of) = (case.id, services.now(), services.access_as_of());
+    let as_of = services.access_as_of();
     let posts = services.chair_posts(&caller.council);
+    let (mut all, guard) = load(services, caller, case, as_of, posts).await?;
+    if !services.is_strict() {
+        let as_of = AsOf { is_strict: true, ..as_of };
+        let posts = services.strict_chair_posts(&caller.council);
+        let (strict, _) = Box::pin(load(services, caller, case, as_of, posts)).await?;
+        for one in &mut all {
+            one.ends_if_strict = !strict.iter().any(|it| it.has_reason_of(one));
+        }
+    }
+    let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
+    let unknown = unknown(services, caller, case.id, &guard).await?;
+    Ok(Readers { lasting, all, unknown })
+}
+
+async fn load(
+    services: &Services,
+    caller: &Caller,
+    case: &Case,
+    as_of: AsOf,
+    posts: Option<ChairPosts>,
+) -> Result<(Vec<Reader>, Guard), ServiceError> {
+    let id = case.id;
+    let now = services.now();
     let read = services.work(caller).list(async move |conn, caller| {
         let council = &caller.council;
         let mut claims = claims_on_cases(conn, council, &[id], as_of).await?;
@@ -69,10 +94,8 @@ pub(super) async fn readers(
     all.extend(of_chairs(chairs.as_ref(), id));
     // A role opens a restricted case only with a grant, which has its own entry.
     all.retain(|it| it.person.as_ref().map_or(!case.restricted || it.sitting_id.is_some(), admits));
-    let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
-    let unknown = unknown(services, caller, id, &guard).await?;
     all.dedup();
-    Ok(Readers { lasting, all, unknown })
+    Ok((all, guard))
 }
 
 async fn unknown(
@@ -95,7 +118,20 @@ async fn unknown(
 impl Reader {
     fn new(basis: ReadingBasis, person: Option<String>, role: Role) -> Self {
         let post = Some(role.as_str().to_owned());
-        Self { basis, person, post, sitting_id: None, from_on: None, to_on: None }
+        Self {
+            basis,
+            person,
+            post,
+            sitting_id: None,
+            from_on: None,
+            to_on: None,
+            ends_if_strict: false,
+        }
+    }
+
+    fn has_reason_of(&self, other: &Self) -> bool {
+        (self.basis, &self.person, &self.post, self.sitting_id)
+            == (other.basis, &other.person, &other.post, other.sitting_id)
     }
 }
 
@@ -144,6 +180,7 @@ fn of_claim(claim: Claim, today: NaiveDate) -> Reader {
         sitting_id,
         from_on: from,
         to_on: to.filter(|_| basis != ReadingBasis::Papers),
+        ends_if_strict: false,
     }
 }
 
@@ -160,6 +197,7 @@ impl From<&CaseAccess> for Reader {
             sitting_id: None,
             from_on: Some(local_day(access.created_at)),
             to_on: access.until_at.map(local_day),
+            ends_if_strict: false,
         }
     }
 }

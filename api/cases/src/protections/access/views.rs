@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_core::Finding;
+use permanence_core::{Code, Effect, Finding};
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;
@@ -120,6 +120,17 @@ pub struct CaseReader {
     pub from_on: Option<NaiveDate>,
     /// Last day; null if no end is known yet.
     pub to_on: Option<NaiveDate>,
+    /// The warning `open_without_strict_mode` if strict mode would end this access.
+    #[rule(items(0, 10))]
+    #[schema(example = json!([]))]
+    #[value(warnings(reader))]
+    pub findings: Vec<Finding>,
+}
+
+fn warnings(reader: &Reader) -> Vec<Finding> {
+    let message = "This access lasts only because strict mode is off. Turn it on, or exclude the person from the case.";
+    let code = Code::new("open_without_strict_mode").ok().filter(|_| reader.ends_if_strict);
+    code.map(|code| Finding::new(code, Effect::Flag, message)).into_iter().collect()
 }
 
 pub(super) fn shown(restriction: &Restriction, readers: &Readers) -> Tagged<CaseRestriction> {
