@@ -15,6 +15,8 @@ pub struct Council {
 pub struct Panel {
     /// Where the council has several.
     pub code: Option<&'static str>,
+    /// Another of those panels.
+    pub other: Option<&'static str>,
     pub request: &'static str,
     pub outcome: &'static str,
     /// A quorum, the chair first.
@@ -27,6 +29,7 @@ pub const COUNCILS: &[Council] = &[
         code: "bradford",
         panel: Some(Panel {
             code: None,
+            other: None,
             request: "permanent_fostering_match",
             outcome: "approved",
             members: &["head_of_service", "social_work_service_manager", "court_consultant"],
@@ -36,6 +39,7 @@ pub const COUNCILS: &[Council] = &[
         code: "derby",
         panel: Some(Panel {
             code: None,
+            other: None,
             request: "permanent_fostering_match",
             outcome: "approved",
             members: &["head_of_service_specialist_services"],
@@ -45,6 +49,7 @@ pub const COUNCILS: &[Council] = &[
         code: "dudley",
         panel: Some(Panel {
             code: Some("early_permanence_panel"),
+            other: Some("fostering_panel"),
             request: "early_permanence_consideration",
             outcome: "agreed",
             members: &["permanency_coordinator", "head_of_service"],
@@ -54,6 +59,7 @@ pub const COUNCILS: &[Council] = &[
         code: "east-riding",
         panel: Some(Panel {
             code: None,
+            other: None,
             request: "special_guardianship_application",
             outcome: "recommend_support",
             members: &["chair"],
@@ -63,6 +69,7 @@ pub const COUNCILS: &[Council] = &[
         code: "somerset",
         panel: Some(Panel {
             code: None,
+            other: None,
             request: "placement_move",
             outcome: "ratified",
             members: &["operations_manager_cla", "family_finding_social_worker", "iro_manager"],

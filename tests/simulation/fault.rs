@@ -21,7 +21,9 @@ pub enum Symptom {
     FindingStays,
     SignedForOther,
     OfferIsWrong,
+    WorkNotPassedOn,
     Leak,
+    AuthorityRaised,
     HoldIgnored,
     NotRestored,
     AuditBroken,
@@ -45,8 +47,9 @@ impl Symptom {
             | Self::TaskCannotBeCompleted
             | Self::FindingStays
             | Self::SignedForOther
-            | Self::OfferIsWrong => 5,
-            Self::Leak => 6,
+            | Self::OfferIsWrong
+            | Self::WorkNotPassedOn => 5,
+            Self::Leak | Self::AuthorityRaised => 6,
             Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,
         }
     }

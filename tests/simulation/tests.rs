@@ -267,6 +267,35 @@ fn siblings_and_offers_pass_in_each_council() {
     }
 }
 
+/// The steps after which access must end or work must pass on, with their council.
+const ACCESS: &[(&str, &str)] = &[
+    ("derby", "Life(A, Enters); Book(A); Hear; StandDown(A); Wait(7); Book(A); Hear"),
+    // The minutes of 12 May stay a draft.
+    ("east-riding", "Life(A, Enters); Book(A); Hear; DeputyChaired; DoTasks; Wait(85)"),
+    ("east-riding", "Life(A, Enters); Book(A); Hear; DoTasks; Life(A, GoesHome); Wait(85)"),
+    ("bradford", "Life(A, Enters); ChairPromotes; Cover(A); Restrict(A); Emergency(A); DoTasks"),
+    ("dudley", "Life(A, Enters); OtherPanelSits; SyncAdopted; Wait(200)"),
+    ("bradford", "Life(A, Enters); Book(A); Hear; Wait(43); LateFile(A)"),
+];
+
+fn assert_access_ends(on_postgres: bool) {
+    for (council, steps) in ACCESS {
+        let simulation = Simulation { on_postgres, ..strict(council) };
+        assert_passes(&simulation, steps, &fitting(steps).unwrap(), Checks::AtTheEnd);
+    }
+}
+
+#[test]
+fn access_ends_and_work_passes_on_with_sqlite() {
+    assert_access_ends(false);
+}
+
+#[test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+fn access_ends_and_work_passes_on_with_postgres() {
+    assert_access_ends(true);
+}
+
 #[test]
 fn a_worker_cannot_sign_for_their_manager() {
     let steps = fitting("Life(A, Enters); Life(A, Plan(Adoption)); DoTasks").unwrap();

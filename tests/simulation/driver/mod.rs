@@ -1,5 +1,6 @@
 //! Carries out each step on the server, as the person whose work it is.
 
+mod access;
 mod backups;
 mod casework;
 pub mod mailbox;
@@ -8,8 +9,9 @@ mod panel;
 pub mod routes;
 pub mod server;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
+use chrono::NaiveDate;
 use permanence_api::demo::Turn;
 use permanence_tests::databases::TestDatabase;
 use serde_json::Value;
@@ -59,6 +61,13 @@ pub struct Records {
     holds: BTreeMap<Child, Value>,
     pub sitting: String,
     bookings: BTreeMap<Child, String>,
+    /// The id, the day and the attendance list of the last sitting that was held.
+    heard: Option<(String, NaiveDate, Value)>,
+    /// The children for whom the member stood down.
+    pub stood_down: BTreeSet<Child>,
+    /// The day of the last sitting that the deputy chaired.
+    pub deputy_on: Option<NaiveDate>,
+    has_other_panel_sat: bool,
 }
 
 impl Driver {
@@ -113,6 +122,14 @@ impl Driver {
                 self.hear().await?;
                 privacy::check_letters(self).await?;
             }
+            Step::StandDown(child) => self.stand_down(child).await?,
+            Step::DeputyChaired => self.name_deputy().await?,
+            Step::ChairPromotes => self.promote().await?,
+            Step::Cover(child) => self.cover(child).await?,
+            Step::Emergency(child) => self.take_emergency_access(child).await?,
+            Step::OtherPanelSits => self.hold_other_panel().await?,
+            Step::LateFile(child) => self.add_late_file(child).await?,
+            Step::SyncAdopted => self.sync_adopted().await?,
             Step::Restrict(child) | Step::Unrestrict(child) => self.restrict(child).await?,
             Step::GiveAccess(child) => self.give_access(child).await?,
             Step::Merge(kept, other) => self.merge(kept, other).await?,
@@ -133,6 +150,10 @@ impl Driver {
         if let Step::UndoImport(child) = step {
             self.import_and_undo(child, Turn::Breakdown).await?;
         }
+        self.run_jobs_and_mail().await
+    }
+
+    async fn run_jobs_and_mail(&self) -> Outcome {
         self.server
             .app
             .run_jobs()

@@ -74,8 +74,7 @@ impl Driver {
             let term = json!({ "panel": panel.code, "role": panel.members[0], "name": "Example chair", "personRef": Chair.subject() });
             self.server.post(Administrator, "/members", term).send().await?;
         }
-        let locum =
-            json!({ "reference": Locum.subject(), "name": "Example locum", "kind": "staff" });
+        let locum = json!({ "reference": Locum.subject(), "name": "Example locum", "kind": "staff", "email": "locum@anytown.example" });
         self.server.post(Administrator, "/people", locum).send().await?;
         let found = self
             .server
@@ -108,6 +107,8 @@ impl Driver {
         present[0]["personRef"] = json!(Chair.subject());
         present.push(json!({ "role": "social_worker", "capacity": "observer", "personRef": Member.subject() }));
         let attendance = json!({ "chair": panel.members[0], "present": present });
+        self.records.heard =
+            Some((self.records.sitting.clone(), self.world.today, attendance.clone()));
         let request = self.server.put(Administrator, &format!("{sitting}/attendance"), attendance);
         request.changing(&sitting).await?.send().await?;
         for child in CHILDREN {

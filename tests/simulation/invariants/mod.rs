@@ -3,6 +3,7 @@
 mod children;
 pub mod copies;
 pub mod damage;
+mod ends;
 mod open_to;
 pub mod privacy;
 mod quiet;
@@ -31,6 +32,7 @@ pub async fn check(driver: &mut Driver, copies: &mut Copies, is_thorough: bool) 
     ];
     driver.faults.extend(faults.concat());
     undo::verify_audit(driver, is_thorough).await?;
+    ends::hold(driver).await?;
     privacy::read_lists(driver).await?;
     if is_thorough {
         privacy::read_everything(driver).await?;

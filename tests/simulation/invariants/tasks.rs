@@ -64,7 +64,7 @@ async fn open_tasks(driver: &Driver) -> Outcome<Vec<Task>> {
     let mut tasks: Vec<Task> =
         driver.server.list(Officer, "/tasks").await?.into_iter().map(task).collect();
     // The clerk is the administrator of restricted cases.
-    for person in driver.world.staff().into_iter().chain([Person::Clerk]) {
+    for person in driver.world.staff().into_iter().chain([Person::Clerk, Person::Deputy]) {
         if tasks.iter().all(|task| task.owner.is_some()) {
             break;
         }

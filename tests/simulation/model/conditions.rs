@@ -5,7 +5,7 @@ use permanence_api::demo::Turn;
 
 use super::step::Step::*;
 use super::step::{Child, Route, Step};
-use super::world::{Case, SIBLINGS, World};
+use super::world::{Case, SEAT, SIBLINGS, World};
 
 /// The generator writes the returns of at most 15 years.
 const LAST_YEAR: i32 = 2039;
@@ -102,8 +102,24 @@ impl World {
                 .sitting
                 .is_some_and(|day| day + TimeDelta::days(days.into()) > self.today),
             Hear => self.stored.sitting.is_some(),
+            StandDown(child) => {
+                let heard_on = self.case(child).and_then(|case| case.work.heard_on);
+                heard_on.is_some() && heard_on == self.last_hearing() && self.stored.merge.is_none()
+            }
+            DeputyChaired => self.last_hearing().is_some() && self.stored.merge.is_none(),
+            ChairPromotes | OtherPanelSits | SyncAdopted => !self.stored.cases.is_empty(),
+            Cover(child) => {
+                is_open(child)
+                    && is_plain(child)
+                    && self.is_current(child)
+                    && self.workers.contains(&self.stored.cases[&child].life.worker)
+            }
+            LateFile(child) => {
+                let heard_on = self.case(child).and_then(|case| case.work.heard_on);
+                heard_on.is_some_and(|on| on + SEAT < self.today)
+            }
             Restrict(child) => is_plain(child),
-            Unrestrict(child) | GiveAccess(child) => {
+            Unrestrict(child) | GiveAccess(child) | Emergency(child) => {
                 has(child, |case| case.work.restricted_to.is_some())
             }
             Merge(kept, other) => {

@@ -102,6 +102,8 @@ fn weight(world: &World, step: Step) -> u32 {
         Drop(_) | Resend(_) => 15,
         Use(_, Route::Files) | Life(_, Turn::Dies | Turn::Transfers) => 2,
         Life(_, Turn::Remand | Turn::Sentenced) => 20,
+        ChairPromotes | OtherPanelSits | SyncAdopted | Cover(_) => 2,
+        StandDown(_) | DeputyChaired | Emergency(_) | LateFile(_) => 10,
         Damage(_) => 12,
         UndoMerge => 120,
         Restrict(child)

@@ -15,9 +15,15 @@ pub enum Person {
     Member,
     /// Has the role of a chair, and is appointed to no panel.
     OtherChair,
+    /// Has that role too, and may have chaired a sitting.
+    Deputy,
+    /// Reads every unrestricted case, and a restricted one in an emergency.
+    Analyst,
+    /// Was the family finder of a child who was adopted long ago.
+    Finder,
     /// Is lent each booked case for ten days.
     Inspector,
-    /// Covers for the first worker in the first months.
+    /// Covers for the first worker in the first months, and for others at times.
     Locum,
     ReviewingOfficer,
     Lawyer,
@@ -41,12 +47,13 @@ pub const TRUSTED: [Person; 3] = [Person::Clerk, Person::Officer, Person::Second
 impl Person {
     pub fn role(self) -> Role {
         match self {
-            Self::Worker(_) | Self::Locum => Role::SocialWorker,
+            Self::Worker(_) | Self::Locum | Self::Finder => Role::SocialWorker,
             Self::Manager(_) => Role::TeamManager,
             Self::Administrator | Self::Clerk => Role::PanelAdministrator,
             Self::Head => Role::HeadOfService,
             Self::Member | Self::Inspector | Self::InSeat(_) => Role::PanelMember,
-            Self::Chair | Self::OtherChair | Self::InChair(_) => Role::PanelChair,
+            Self::Chair | Self::OtherChair | Self::Deputy | Self::InChair(_) => Role::PanelChair,
+            Self::Analyst => Role::DataAnalyst,
             Self::ReviewingOfficer => Role::IndependentReviewingOfficer,
             Self::Lawyer => Role::LegalAdviser,
             Self::System => Role::IntegrationClient,

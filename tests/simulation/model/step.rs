@@ -78,6 +78,23 @@ pub enum Step {
     /// Time passes until the sitting. The panel decides, and the chair usually approves the minutes.
     Hear,
 
+    /// The list of the last sitting is corrected: the member stood down for the child.
+    StandDown(Child),
+    /// The same list is corrected: a deputy was in the chair.
+    DeputyChaired,
+    /// The chair tries to give a person a post, and to end the head of service's job.
+    ChairPromotes,
+    /// The locum covers for the child's worker, who has an overdue task.
+    Cover(Child),
+    /// An analyst takes emergency access to the restricted case.
+    Emergency(Child),
+    /// A second panel, which has no chair, sits once.
+    OtherPanelSits,
+    /// A file is added to the child's last hearing after its seats have ended.
+    LateFile(Child),
+    /// Another system sends a child who was adopted long ago, and names their family finder.
+    SyncAdopted,
+
     /// The worker keeps access. After an adoption this seals the case.
     Restrict(Child),
     Unrestrict(Child),
@@ -104,6 +121,7 @@ impl Step {
     pub fn all() -> Vec<Self> {
         use Step::*;
         let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
+        all.extend([DeputyChaired, ChairPromotes, OtherPanelSits, SyncAdopted]);
         all.extend([MoveSitting(14), MoveSitting(-7)]);
         all.extend(ROUTES.into_iter().flat_map(|route| [Pause(route), Resume(route)]));
         let of_records =
@@ -115,6 +133,7 @@ impl Step {
         for child in CHILDREN {
             all.extend(Turn::ALL.iter().chain(Turn::RARE).map(|turn| Life(child, *turn)));
             all.extend(mistakes.map(|turn| Mistake(child, turn)));
+            all.extend([StandDown, Cover, Emergency, LateFile].map(|step| step(child)));
             all.extend(ROUTES.map(|route| Use(child, route)));
             all.extend(CHILDREN.map(|other| Merge(child, other)));
             all.extend(
@@ -133,9 +152,9 @@ impl Step {
             | Reallocate(_) | WorkerLeaves(_) | CloseEarly(_) | Hear | UndoMerge | Restore => true,
             Pause(_) | Drop(_) | Damage(_) | EnterTwice(_) | Remark(_) | DoTasks | Book(_)
             | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
-            | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_) => {
-                false
-            }
+            | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_)
+            | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_) | Emergency(_)
+            | OtherPanelSits | LateFile(_) | SyncAdopted => false,
         }
     }
 }

@@ -14,7 +14,7 @@ use super::truth::{InCare, is_working_day};
 pub const FIRST_DAY: NaiveDate = NaiveDate::from_ymd_opt(2026, 4, 13).expect("a day");
 
 /// How long a member may open the cases of a sitting.
-const SEAT: Days = Days::new(6 * 7);
+pub const SEAT: Days = Days::new(6 * 7);
 
 pub const SIBLINGS: [Child; 2] = [Child::A, Child::B];
 
@@ -181,6 +181,11 @@ impl World {
         }
     }
 
+    /// The day of the last sitting that has heard a child.
+    pub fn last_hearing(&self) -> Option<NaiveDate> {
+        self.stored.cases.values().filter_map(|it| it.work.heard_on).max()
+    }
+
     /// Whether the delivered records of either sibling have them with the same carers.
     pub fn siblings_may_share(&self) -> bool {
         SIBLINGS
@@ -289,7 +294,8 @@ impl World {
             BackUp => self.backup = Some(self.stored.clone()),
             Restore => self.stored = self.backup.take().expect("a backup"),
             Wait(_) | Rehearse(_) | Repeat | Mistake(..) | Damage(_) | UndoImport(_) | DoTasks
-            | UseOffers(_) | Hear => {}
+            | UseOffers(_) | Hear | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_)
+            | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted => {}
         }
         // What was removed stays removed, also after a restore.
         self.stored.cases.retain(|child, _| !self.disposed.contains_key(child));
