@@ -1,0 +1,119 @@
+// The address of each screen. Mail links to tasks, follow-ups/:id, sittings/:id and sittings/:id/minutes.
+import type { ReactElement } from "react";
+import { BrowserRouter, Route, Routes } from "react-router";
+import { council } from "./api/council";
+import { Layout } from "./components/Layout";
+import { Page } from "./components/Page";
+import { Booking } from "./screens/bookings/Booking";
+import { CorrectPaper } from "./screens/bookings/CorrectPaper";
+import { Decide } from "./screens/bookings/Decide";
+import { GiveAdvice } from "./screens/bookings/GiveAdvice";
+import { MoveBooking } from "./screens/bookings/MoveBooking";
+import { PutBack } from "./screens/bookings/PutBack";
+import { Recommend } from "./screens/bookings/Recommend";
+import { SendPaper } from "./screens/bookings/SendPaper";
+import { TakeOff } from "./screens/bookings/TakeOff";
+import { WithdrawDecision } from "./screens/bookings/WithdrawDecision";
+import { AddTask } from "./screens/children/AddTask";
+import { Book } from "./screens/children/Book";
+import { ChangeDetails } from "./screens/children/ChangeDetails";
+import { Child } from "./screens/children/Child";
+import { CloseOrReopen } from "./screens/children/CloseOrReopen";
+import { ConfirmRecords } from "./screens/children/ConfirmRecords";
+import { CorrectEvent } from "./screens/children/CorrectEvent";
+import { DecideUrgently } from "./screens/children/DecideUrgently";
+import { EnterFact } from "./screens/children/EnterFact";
+import { FillInForm } from "./screens/children/FillInForm";
+import { FindChild } from "./screens/children/FindChild";
+import { History } from "./screens/children/History";
+import { RecordEvent } from "./screens/children/RecordEvent";
+import { Report } from "./screens/children/Report";
+import { SubmittedForm } from "./screens/children/SubmittedForm";
+import { Tracker } from "./screens/children/Tracker";
+import { WriteReport } from "./screens/children/WriteReport";
+import { AppointMember } from "./screens/members/AppointMember";
+import { ChangeMember } from "./screens/members/ChangeMember";
+import { Members } from "./screens/members/Members";
+import { ApproveMinutes } from "./screens/sittings/ApproveMinutes";
+import { Attendance } from "./screens/sittings/Attendance";
+import { ChangeSitting } from "./screens/sittings/ChangeSitting";
+import { CorrectMinutes } from "./screens/sittings/CorrectMinutes";
+import { Minutes } from "./screens/sittings/Minutes";
+import { ScheduleSittings } from "./screens/sittings/ScheduleSittings";
+import { SendMinutes } from "./screens/sittings/SendMinutes";
+import { Sitting } from "./screens/sittings/Sitting";
+import { Sittings } from "./screens/sittings/Sittings";
+import { WriteMinutes } from "./screens/sittings/WriteMinutes";
+import { AllTasks } from "./screens/work/AllTasks";
+import { CancelTask } from "./screens/work/CancelTask";
+import { ChangeTask } from "./screens/work/ChangeTask";
+import { MyWork } from "./screens/work/MyWork";
+import { Task } from "./screens/work/Task";
+import { WeeklyList } from "./screens/work/WeeklyList";
+import { WriteLetter } from "./screens/work/WriteLetter";
+
+if (location.pathname === "/") history.replaceState(null, "", `/${council.code}/tasks`);
+
+export default function App(): ReactElement {
+  if (location.pathname.split("/")[1] !== council.code)
+    throw new Error(`This address is not a page of ${council.name}.`);
+  return (
+    <BrowserRouter basename={`/${council.code}`}>
+      <Routes>
+        <Route element={<Layout />}>
+          <Route index element={<MyWork />} />
+          <Route path="tasks" element={<MyWork />} />
+          <Route path="all-tasks" element={<AllTasks />} />
+          <Route path="weekly-list" element={<WeeklyList />} />
+          <Route path="follow-ups/:id" element={<Task />} />
+          <Route path="follow-ups/:id/letter" element={<WriteLetter />} />
+          <Route path="follow-ups/:id/change" element={<ChangeTask />} />
+          <Route path="follow-ups/:id/cancel" element={<CancelTask />} />
+          <Route path="children" element={<FindChild />} />
+          <Route path="children/:id" element={<Child />} />
+          <Route path="children/:id/history" element={<History />} />
+          <Route path="children/:id/details" element={<ChangeDetails />} />
+          <Route path="children/:id/book" element={<Book />} />
+          <Route path="children/:id/fact" element={<EnterFact />} />
+          <Route path="children/:id/event" element={<RecordEvent />} />
+          <Route path="children/:id/event/:part" element={<CorrectEvent />} />
+          <Route path="children/:id/form" element={<FillInForm />} />
+          <Route path="children/:id/tracker" element={<Tracker />} />
+          <Route path="children/:id/task" element={<AddTask />} />
+          <Route path="children/:id/report" element={<WriteReport />} />
+          <Route path="children/:id/accept" element={<WriteReport accepts />} />
+          <Route path="children/:id/confirm" element={<ConfirmRecords />} />
+          <Route path="children/:id/status" element={<CloseOrReopen />} />
+          <Route path="children/:id/decision" element={<DecideUrgently />} />
+          <Route path="exception-reports/:id" element={<Report />} />
+          <Route path="form-submissions/:id" element={<SubmittedForm />} />
+          <Route path="bookings/:id" element={<Booking />} />
+          <Route path="bookings/:id/paper" element={<SendPaper />} />
+          <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />
+          <Route path="bookings/:id/legal-advice" element={<GiveAdvice />} />
+          <Route path="bookings/:id/recommendation" element={<Recommend />} />
+          <Route path="bookings/:id/decision" element={<Decide />} />
+          <Route path="bookings/:id/move" element={<MoveBooking />} />
+          <Route path="bookings/:id/take-off" element={<TakeOff />} />
+          <Route path="bookings/:id/put-back" element={<PutBack />} />
+          <Route path="decisions/:id/withdraw" element={<WithdrawDecision />} />
+          <Route path="sittings" element={<Sittings />} />
+          <Route path="sittings/new" element={<ScheduleSittings />} />
+          <Route path="sittings/:id" element={<Sitting />} />
+          <Route path="sittings/:id/change" element={<ChangeSitting />} />
+          <Route path="sittings/:id/attendance" element={<Attendance />} />
+          <Route path="sittings/:id/minutes" element={<Minutes />} />
+          <Route path="sittings/:id/minutes/text" element={<WriteMinutes />} />
+          <Route path="sittings/:id/minutes/text/:part" element={<WriteMinutes />} />
+          <Route path="sittings/:id/minutes/approve" element={<ApproveMinutes />} />
+          <Route path="sittings/:id/minutes/send" element={<SendMinutes />} />
+          <Route path="sittings/:id/minutes/correct" element={<CorrectMinutes />} />
+          <Route path="members" element={<Members />} />
+          <Route path="members/new" element={<AppointMember />} />
+          <Route path="members/:id" element={<ChangeMember />} />
+          <Route path="*" element={<Page title="Page not found">Check the address, or use the menu.</Page>} />
+        </Route>
+      </Routes>
+    </BrowserRouter>
+  );
+}

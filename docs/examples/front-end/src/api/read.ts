@@ -1,0 +1,93 @@
+// Reads for screens. Each waits with Suspense, and lasts for one visit to a screen.
+import { QueryClient, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
+import { useParams } from "react-router";
+import { all, api, body } from "./client";
+import type { Api, ListPage } from "./types";
+
+/** The server audits reads, so none is repeated in the background. */
+const queries = { staleTime: Infinity, gcTime: Infinity, retry: false, networkMode: "always" } as const;
+
+// It is not React's state, which is lost when a first render has to wait.
+let visit: { key: string; reads: QueryClient } | undefined;
+
+/** The records of one visit to a screen. The next visit reads them afresh. */
+export function readsOf(key: string): QueryClient {
+  if (visit?.key !== key) visit = { key, reads: new QueryClient({ defaultOptions: { queries } }) };
+  return visit.reads;
+}
+
+/** The key names the result among the reads of one screen. */
+export function useRead<Result>(key: string, read: () => Promise<Result>): Result {
+  return useSuspenseQuery({ queryKey: [key], queryFn: read }).data;
+}
+
+export interface Pages<Item> {
+  items: Item[];
+  /** Reads the next page. Absent after the last one. */
+  more?: () => void;
+  error: Error | null;
+}
+
+export function usePages<Item>(
+  key: string,
+  page: (cursor?: string) => Promise<{ data?: ListPage<Item> }>,
+): Pages<Item> {
+  const { data, hasNextPage, fetchNextPage, error } = useSuspenseInfiniteQuery({
+    queryKey: [key],
+    queryFn: ({ pageParam }) => body(page(pageParam || undefined)),
+    initialPageParam: "",
+    getNextPageParam: (last) => last.nextCursor,
+  });
+  return {
+    items: data.pages.flatMap(({ items }) => items),
+    more: hasNextPage ? () => void fetchNextPage({ cancelRefetch: false }) : undefined,
+    error,
+  };
+}
+
+/** The id in the screen's address. */
+export function useId(): string {
+  return useParams().id ?? "";
+}
+
+export function useCase(): Api["CaseView"] {
+  const caseId = useId();
+  return useRead("case", () => body(api.GET("/cases/{caseId}", { params: { path: { caseId } } })));
+}
+
+export function useBooking(): Api["BookingView"] {
+  const bookingId = useId();
+  return useRead("booking", () => body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })));
+}
+
+export function useSitting(sittingId: string): Api["SittingDetail"] {
+  return useRead(sittingId, () => body(api.GET("/sittings/{sittingId}", { params: { path: { sittingId } } })));
+}
+
+export function useTask(): Api["TaskView"] {
+  const followUpId = useId();
+  return useRead("task", () => body(api.GET("/tasks/{followUpId}", { params: { path: { followUpId } } })));
+}
+
+/** The latest minutes of the sitting in the address, if it has any. */
+export function useMinutes(): Api["MinutesView"] | null {
+  const path = { sittingId: useId() };
+  return useRead("minutes", async () => {
+    const revisions = await all((query) => api.GET("/sittings/{sittingId}/minutes", { params: { path, query } }));
+    const minutesId = revisions.toSorted((one, other) => other.revision - one.revision)[0]?.id;
+    return minutesId ? body(api.GET("/minutes/{minutesId}", { params: { path: { minutesId } } })) : null;
+  });
+}
+
+/** The staff who have a user id, as choices for a field. */
+export function useStaff(): [userId: string, name: string][] {
+  const staff = useRead("staff", () =>
+    all((page) => api.GET("/people", { params: { query: { ...page, kind: ["staff"] } } })),
+  );
+  return staff.flatMap(({ reference, name }) => (reference ? [[reference, name]] : []));
+}
+
+/** The facts that the policy uses, with their labels. */
+export function useFacts(): Api["FactDescription"][] {
+  return useRead("facts", () => all((query) => api.GET("/facts", { params: { query } })));
+}

@@ -1,0 +1,32 @@
+import { useMutation } from "@tanstack/react-query";
+import type { ReactElement, ReactNode } from "react";
+import { download } from "../api/files";
+
+interface Props {
+  /** The path below the council's address. */
+  path: string;
+  /** The name of the file, without its extension. */
+  name: string;
+  mediaType?: string;
+  children: ReactNode;
+}
+
+export function Download({ path, name, mediaType = "application/pdf", children }: Props): ReactElement {
+  const { mutate, isPending, error } = useMutation({
+    mutationFn: () => download(path, name, mediaType),
+    networkMode: "always",
+  });
+  return (
+    <span>
+      <button type="button" className="link" onClick={() => isPending || mutate()}>
+        {children}
+      </button>
+      <output>{isPending && " Preparing…"}</output>
+      {error && (
+        <span className="govuk-error-message" role="alert">
+          {error.message}
+        </span>
+      )}
+    </span>
+  );
+}

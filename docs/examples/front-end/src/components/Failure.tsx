@@ -1,0 +1,39 @@
+import { Component, type ReactNode } from "react";
+import { Heading } from "./Heading";
+
+interface Props {
+  isWholePage?: boolean;
+  /** Reads the screen again. */
+  retry?: () => void;
+  children: ReactNode;
+}
+
+/** Says why a screen, or a part of one, could not be read. */
+export class Failure extends Component<Props, { error?: Error }> {
+  override state: { error?: Error } = {};
+
+  static getDerivedStateFromError(error: Error): { error: Error } {
+    return { error };
+  }
+
+  override render(): ReactNode {
+    const { isWholePage, retry, children } = this.props;
+    if (!this.state.error) return children;
+    const message = <p role="alert">{this.state.error.message}</p>;
+    if (!isWholePage && !retry) return message;
+    const screen = (
+      <>
+        <Heading>This page cannot be shown</Heading>
+        {message}
+        <button className="govuk-button" onClick={retry ?? (() => location.assign("/"))}>
+          Try again
+        </button>
+      </>
+    );
+    return isWholePage ? (
+      <main className="govuk-width-container govuk-main-wrapper">{screen}</main>
+    ) : (
+      <div className="govuk-main-wrapper">{screen}</div>
+    );
+  }
+}

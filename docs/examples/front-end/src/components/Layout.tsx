@@ -1,0 +1,80 @@
+import { QueryClientProvider } from "@tanstack/react-query";
+import { type MouseEvent, type ReactElement, Suspense } from "react";
+import { NavLink, Outlet, useLocation, useNavigate } from "react-router";
+import { can, council } from "../api/council";
+import { readsOf } from "../api/read";
+import { signOut } from "../session/lock";
+import { session } from "../session/session";
+import { Failure } from "./Failure";
+
+const MENU = [
+  { to: "/tasks", name: "My work", permission: "policy.read" },
+  { to: "/weekly-list", name: "Weekly list", permission: "exceptions.read" },
+  { to: "/children", name: "Find a child", permission: "cases.read" },
+  { to: "/sittings", name: "Sittings", permission: "panel.read" },
+  { to: "/members", name: "Panel members", permission: "panel.read" },
+];
+
+export function Layout(): ReactElement {
+  return (
+    <>
+      <header>
+        <a className="govuk-skip-link" href="#content" onClick={skipMenu}>
+          Skip to main content
+        </a>
+        <div className="masthead">
+          <div className="govuk-width-container spread">
+            <span>
+              <strong>Permanence panel</strong> · {council.name}
+            </span>
+            <span className="inline">
+              {session.name}
+              <button className="link" onClick={signOut}>
+                Sign out
+              </button>
+            </span>
+          </div>
+        </div>
+        <nav className="menu" aria-label="Menu">
+          <div className="govuk-width-container">
+            <ul className="inline">
+              {MENU.filter(({ permission }) => can(permission)).map(({ to, name }) => (
+                <li key={to}>
+                  <NavLink to={to}>{name}</NavLink>
+                </li>
+              ))}
+            </ul>
+          </div>
+        </nav>
+      </header>
+      <main className="govuk-width-container" id="content" tabIndex={-1}>
+        <Visit key={useLocation().key} />
+      </main>
+    </>
+  );
+}
+
+function Visit(): ReactElement {
+  const navigate = useNavigate();
+  const here = useLocation();
+  return (
+    <QueryClientProvider client={readsOf(here.key)}>
+      <Failure retry={() => void navigate(here, { replace: true })}>
+        <Suspense
+          fallback={
+            <p className="govuk-main-wrapper" aria-busy>
+              Loading…
+            </p>
+          }
+        >
+          <Outlet />
+        </Suspense>
+      </Failure>
+    </QueryClientProvider>
+  );
+}
+
+function skipMenu(event: MouseEvent): void {
+  event.preventDefault();
+  document.getElementById("content")?.focus();
+}

@@ -1,0 +1,35 @@
+import type { ReactElement, ReactNode } from "react";
+import { Link } from "react-router";
+import { Heading } from "./Heading";
+import { Notice } from "./Notice";
+import { Unsaved } from "./Unsaved";
+
+interface Props {
+  /** The name of the screen. The browser's history keeps it, so it must not name a child. */
+  title: string;
+  /** The heading, if it is not the title. */
+  heading?: string;
+  caption?: string;
+  back?: [address: string, name: string];
+  children: ReactNode;
+}
+
+export function Page({ title, heading = title, caption, back, children }: Props): ReactElement {
+  return (
+    <>
+      {back && (
+        <Link className="govuk-back-link" to={back[0]}>
+          {back[1]}
+        </Link>
+      )}
+      <div className="govuk-main-wrapper">
+        <Notice />
+        <Heading title={title} caption={caption}>
+          {heading}
+        </Heading>
+        <Unsaved />
+        {children}
+      </div>
+    </>
+  );
+}

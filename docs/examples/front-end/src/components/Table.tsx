@@ -1,0 +1,53 @@
+import type { ReactElement, ReactNode } from "react";
+import type { Pages } from "../api/read";
+
+interface Props<Row> {
+  rows: Row[] | Pages<Row>;
+  /** The content of each cell, by the title of its column. */
+  columns: Record<string, (row: Row) => ReactNode>;
+  /** What to say if there are no rows. */
+  empty: string;
+  /** Whether the cells after the first have paragraphs, and so need most of the width. */
+  isWordy?: boolean;
+}
+
+export function Table<Row>({ rows, columns, empty, isWordy }: Props<Row>): ReactElement {
+  const { items, more, error }: Pages<Row> = Array.isArray(rows) ? { items: rows, error: null } : rows;
+  if (items.length === 0 && !more) return <p>{empty}</p>;
+  return (
+    <>
+      <table className={isWordy ? "govuk-table rows" : "govuk-table"}>
+        <thead>
+          <tr>
+            {Object.keys(columns).map((title) => (
+              <th className="govuk-table__header" scope="col" key={title}>
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {items.map((row, index) => (
+            <tr key={index}>
+              {Object.entries(columns).map(([title, cell], column) => (
+                <td className="govuk-table__cell" key={title} data-title={column > 0 && !isWordy ? title : undefined}>
+                  {cell(row)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {error && (
+        <p className="govuk-error-message" role="alert">
+          {error.message}
+        </p>
+      )}
+      {more && (
+        <button className="govuk-button govuk-button--secondary" onClick={more}>
+          Show more
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+import type { ReactElement } from "react";
+import { label } from "../api/council";
+
+const COLOURS = {
+  green: [
+    "approved",
+    "completed_late",
+    "completed_on_time",
+    "decided",
+    "distributed",
+    "held",
+    "quorate",
+    "received",
+    "signed_off",
+  ],
+  red: ["missing", "not_quorate", "overdue", "removed_from_list"],
+  yellow: ["awaiting_signatures", "deferred", "draft"],
+  grey: ["cancelled", "closed", "skipped", "withdrawn"],
+};
+
+/** Plainer words than the server's labels. */
+const WORDS: Record<string, string> = {
+  distributed: "Approved and sent out",
+  listed: "On the agenda",
+  no_signature_rule: "No signature needed",
+  removed_from_list: "Taken off for late papers",
+};
+
+/** A record's status. */
+export function Tag({ status }: { status: string }): ReactElement {
+  const colour = Object.entries(COLOURS).find(([, statuses]) => statuses.includes(status))?.[0];
+  return (
+    <strong className={colour ? `govuk-tag govuk-tag--${colour}` : "govuk-tag"}>
+      {WORDS[status] ?? label("server", status)}
+    </strong>
+  );
+}

@@ -1,0 +1,63 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { api } from "../api/client";
+import { label } from "../api/council";
+import { type Pages, usePages } from "../api/read";
+import type { operations } from "../api/schema";
+import type { Api } from "../api/types";
+import { day, nameOf, prose } from "../format";
+import { wayOfTask } from "../steps";
+import { Table } from "./Table";
+import { WayLink } from "./WayLink";
+
+type Filter = NonNullable<operations["listTasks"]["parameters"]["query"]>;
+
+export function useTasks(filter: Filter): Pages<Api["TaskView"]> {
+  return usePages(JSON.stringify(filter), (cursor) =>
+    api.GET("/tasks", { params: { query: { ...filter, cursor, limit: filter.mine ? 8 : 25 } } }),
+  );
+}
+
+/** The tasks that match a filter. Each opens the screen that ends it. */
+export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): ReactElement {
+  const tasks = useTasks(filter);
+  return (
+    <Table
+      rows={tasks}
+      empty={empty}
+      columns={{
+        Task: title,
+        ...(!filter.caseId && { Child: child }),
+        ...(!filter.mine && {
+          For: ({ followUp }: Api["TaskView"]) => followUp.assigneeName ?? label("roles", followUp.responsibleRole),
+        }),
+        Due: due,
+      }}
+    />
+  );
+}
+
+function title(task: Api["TaskView"]): ReactElement {
+  const page = `/follow-ups/${task.id}`;
+  const way = wayOfTask(task);
+  return (
+    <>
+      <WayLink way={{ to: page, ...way, name: prose(task.title) }} />
+      {way && (
+        <span className="quiet">
+          <Link to={page}>About this task</Link>
+        </span>
+      )}
+    </>
+  );
+}
+
+function child(task: Api["TaskView"]): ReactElement | null {
+  return task.followUp.caseId ? <Link to={`/children/${task.followUp.caseId}`}>{nameOf(task)}</Link> : null;
+}
+
+function due({ followUp: { status, dueOn, completedOn } }: Api["TaskView"]): ReactElement | string {
+  if (completedOn) return `Done on ${day(completedOn)}`;
+  const date = <span className="one-line">{day(dueOn) || "No date"}</span>;
+  return status === "overdue" ? <span className="late">{date} (overdue)</span> : date;
+}

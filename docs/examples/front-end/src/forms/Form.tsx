@@ -1,0 +1,146 @@
+import type { UiSchema } from "@rjsf/utils";
+import { useQueryClient } from "@tanstack/react-query";
+import { type ReactElement, type ReactNode, useRef, useState } from "react";
+import { Link, useLocation, useNavigate } from "react-router";
+import { Refusal } from "../api/refusal";
+import { announce } from "../components/Notice";
+import { joined } from "../format";
+import { Answers } from "./Answers";
+import { preselected } from "./Choice";
+import { type Draft, drafts } from "./drafts";
+import { errorsOf, type FormError, ID_PREFIX } from "./errors";
+import { ErrorSummary } from "./ErrorSummary";
+import { defaultsOf, isBlank, type Schema, type Values } from "./schema";
+import { SchemaForm } from "./SchemaForm";
+
+/** The headers that make a request safe to repeat, and protect a colleague's changes. */
+export interface Guards {
+  "Idempotency-Key": string;
+  "If-Match": string;
+}
+
+/** The screen to open after saving, and what to tell the user there. */
+export interface Saved {
+  to: string;
+  message: string;
+  warnings?: { message: string }[] | null;
+}
+
+interface Props<Body> {
+  /** Tells apart the forms that one screen can show. */
+  name?: string;
+  schema: Schema;
+  uiSchema?: UiSchema;
+  /** The stored values that the form changes. Default: the defaults of the schema. */
+  stored?: Values;
+  etag?: string;
+  /** The pointer of the answers in the request, if they are not its whole body. */
+  within?: string;
+  button: string;
+  cancel: string;
+  save(answers: Body, header: Guards): Promise<Saved>;
+  children?: ReactNode;
+}
+
+/** A form that saves once, and keeps what was typed until it is saved or cancelled. */
+export function Form<Body>(props: Props<Body>): ReactElement {
+  const address = `${useLocation().pathname}#${props.name ?? ""}`;
+  return <DraftForm key={address} address={address} {...props} />;
+}
+
+function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement {
+  const { address, schema, etag, within = "", children } = props;
+  const stored = props.stored ?? defaultsOf(schema);
+  const navigate = useNavigate();
+  const { pathname } = useLocation();
+  const reads = useQueryClient();
+  const [draft, setDraft] = useState<Draft>(
+    () => drafts.get(address) ?? { schema, values: stored, etag, idempotencyKey: crypto.randomUUID() },
+  );
+  const [errors, setErrors] = useState<FormError[]>([]);
+  const [hasConflict, setConflict] = useState(false);
+  const [isSaving, setSaving] = useState(false);
+  // The second click of a double click can come before the next render.
+  const isSending = useRef(false);
+
+  function keep(change: Partial<Draft>): void {
+    const title = joined(["h1", ".govuk-caption-l"].map((part) => document.querySelector(`main ${part}`)?.textContent));
+    const changed = { ...(drafts.get(address) ?? draft), schema, title, choice: preselected(pathname), ...change };
+    drafts.set(address, changed);
+    setDraft(changed);
+  }
+
+  async function submit(answers: Values): Promise<void> {
+    if (isSending.current) return;
+    // A date that is half typed has no value, and would be dropped in silence.
+    const unfinished = [...document.querySelectorAll<HTMLInputElement>(`input[id^=${ID_PREFIX}]`)].filter(
+      (input) => input.validity.badInput,
+    );
+    if (unfinished.length > 0) {
+      return setErrors(
+        unfinished.map(({ id, labels }) => ({
+          id,
+          title: labels?.[0]?.innerText,
+          message: "Complete this answer, or clear it.",
+        })),
+      );
+    }
+    isSending.current = true;
+    setSaving(true);
+    try {
+      const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
+      // The server checks the answers against the type.
+      const saved = await props.save(answers as Body, header);
+      drafts.delete(address);
+      announce(saved);
+      await navigate(saved.to, { replace: true });
+    } catch (failure) {
+      await recover(failure);
+      setErrors(errorsOf(failure, schema, within));
+      isSending.current = false;
+      setSaving(false);
+    }
+  }
+
+  async function recover(failure: unknown): Promise<void> {
+    const code = failure instanceof Refusal && failure.problem.code;
+    if (code === "key_reused") keep({ idempotencyKey: crypto.randomUUID() });
+    if (code !== "version_conflict") return;
+    await reads.invalidateQueries();
+    keep({ etag: undefined });
+    setConflict(true);
+  }
+
+  return (
+    <div className="narrow">
+      {errors.length > 0 && <ErrorSummary errors={errors} />}
+      {hasConflict && !isBlank(stored) && (
+        <section className="govuk-inset-text">
+          <h2 className="govuk-heading-s">The record now says</h2>
+          <Answers schema={schema} value={stored} />
+          <p>Your own answers are below. Saving them replaces this version.</p>
+        </section>
+      )}
+      <SchemaForm
+        schema={schema}
+        uiSchema={props.uiSchema}
+        values={draft.values}
+        errors={errors}
+        onChange={(values, isByUser) =>
+          isByUser ? keep({ values, etag: draft.etag ?? etag }) : setDraft((old) => ({ ...old, values }))
+        }
+        onSubmit={submit}
+      >
+        {children}
+        <div className="govuk-button-group">
+          <button className="govuk-button" aria-disabled={isSaving}>
+            {isSaving ? "Saving…" : props.button}
+          </button>
+          <Link className="govuk-link" to={props.cancel} onClick={() => drafts.delete(address)}>
+            Cancel
+          </Link>
+        </div>
+      </SchemaForm>
+    </div>
+  );
+}

@@ -1,0 +1,100 @@
+import type { ReactElement } from "react";
+import { label } from "../../api/council";
+import type { Api } from "../../api/types";
+import { Download } from "../../components/Download";
+import { Table } from "../../components/Table";
+import { Tag } from "../../components/Tag";
+import { WayLink } from "../../components/WayLink";
+import { day, joined } from "../../format";
+
+type Entry = Api["ChecklistEntryView"];
+
+/** An entry of the checklist can name alternatives, joined by "|". */
+export function paperName(document: string): string {
+  return document
+    .split("|")
+    .map((code) => label("documents", code))
+    .join(" or ");
+}
+
+/** A booking's checklist, and the files of its papers. */
+export function Papers({
+  view: { id, booking, checklist, papers, papersComplete },
+}: {
+  view: Api["BookingView"];
+}): ReactElement {
+  const canSend = booking.operations.includes("submitPaperwork");
+  const to = `/bookings/${id}/paper`;
+  const papersOf = ({ document }: Entry): Api["PaperView"][] =>
+    papers.filter((paper) => document.split("|").includes(paper.document));
+  const others = papers.filter((paper) => !checklist.some((entry) => papersOf(entry).includes(paper)));
+
+  function actions(entry: Entry): ReactElement {
+    const name = entry.awaits ? "Approve" : entry.status === "received" ? "Send again" : "Send";
+    const isDone = entry.status === "received" && entry.counts;
+    return (
+      <>
+        {papersOf(entry).map((paper) => (
+          <PaperFile key={paper.id} paper={paper} />
+        ))}
+        {canSend && !isDone && <WayLink way={{ to, name, choice: entry.document }} about={paperName(entry.document)} />}
+      </>
+    );
+  }
+
+  return (
+    <section>
+      <h2>Papers</h2>
+      {checklist.length > 0 && (
+        <p>{papersComplete ? "All the required papers are in." : "Some required papers are still to come."}</p>
+      )}
+      <Table
+        rows={checklist}
+        empty="The policy asks for no papers."
+        columns={{ Paper: ({ document }) => paperName(document), Status: status, Actions: actions }}
+      />
+      {others.map((paper) => (
+        <p key={paper.id}>
+          Also received: {paperName(paper.document)} <PaperFile paper={paper} />
+        </p>
+      ))}
+      {canSend && (
+        <p>
+          <WayLink way={{ to, name: "Send another paper", choice: "other" }} />
+        </p>
+      )}
+    </section>
+  );
+}
+
+function status(entry: Entry): ReactElement | string {
+  if (entry.status === "missing" && !entry.required) return "Optional";
+  const lack = entry.awaits
+    ? `needs approval by: ${label("roles", entry.awaits)}`
+    : entry.status === "received" && !entry.counts && "does not count yet";
+  return (
+    <>
+      <Tag status={entry.status} />
+      <span className="quiet">{joined([day(entry.receivedAt), entry.late && "late", lack])}</span>
+    </>
+  );
+}
+
+function PaperFile({ paper }: { paper: Api["PaperView"] }): ReactElement {
+  const { id, document, operations, link, reference, files } = paper;
+  const file = files.at(-1);
+  return (
+    <span className="inline">
+      {file && operations.includes("downloadPaperFile") ? (
+        <Download path={`/papers/${id}/file`} name="paper" mediaType={file.mediaType}>
+          Download <span className="govuk-visually-hidden">{paperName(document)}</span> ({day(file.uploadedAt)})
+        </Download>
+      ) : (
+        <span className="quiet">{file ? "Confidential" : joined(["No file", link ?? reference], ": ")}</span>
+      )}
+      {(operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
+        <WayLink way={{ to: `paper/${id}`, name: "Replace or withdraw" }} about={paperName(document)} />
+      )}
+    </span>
+  );
+}

@@ -1,0 +1,73 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { choices } from "../../api/council";
+import { useBooking } from "../../api/read";
+import { mistake, Refusal } from "../../api/refusal";
+import type { Api } from "../../api/types";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { type Choices, object, oneOf, type Schema, text, without } from "../../forms/schema";
+import { BookingPage } from "./BookingPage";
+import { paperName } from "./Papers";
+import { useUpload } from "./useUpload";
+
+const PLACE = text("Where the paper is kept, if you send no file", "For example, its reference in your case system.");
+const ANY_PAPER = object({ document: oneOf("Paper", choices("documents")) }, ["document"]);
+
+export function SendPaper(): ReactElement {
+  const { checklist } = useBooking();
+  const entries: Choices = checklist.map(({ document }) => [document, paperName(document)]);
+
+  function form(code: string): ReactElement {
+    const schema = checklist.find(({ document }) => document === code)?.schema;
+    const isOnlyChoice = schema && !code.includes("|");
+    return isOnlyChoice ? (
+      <Paper code={code} schema={without(schema, "document")} />
+    ) : (
+      <Paper code={code} schema={schema ?? ANY_PAPER} />
+    );
+  }
+
+  return (
+    <BookingPage title="Send a paper" operation="submitPaperwork">
+      <Choice title="Which paper?" choices={[...entries, ["other", "Another paper"]]} empty="">
+        {form}
+      </Choice>
+    </BookingPage>
+  );
+}
+
+function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactElement {
+  const { id: bookingId, checklist } = useBooking();
+  const to = `/bookings/${bookingId}`;
+  const file = useUpload();
+  // An approval is about a paper that is already in.
+  const isApproval = checklist.some(({ document, awaits }) => document === code && awaits);
+  const schema = { ...form, properties: { ...form.properties, ...(!isApproval && { reference: PLACE }) } };
+
+  // If the upload fails, the same idempotency key makes the next attempt return the same paper.
+  async function save(answers: Partial<Api["PaperSubmission"]>, header: Guards): Promise<Saved> {
+    if (!isApproval && !file.hasFile && !answers.reference) {
+      throw mistake("/reference", "Choose a file, or say where the panel can read the paper.");
+    }
+    const submission = { document: code, ...answers };
+    const { papers } = await body(
+      api.POST("/bookings/{bookingId}/papers", { params: { path: { bookingId }, header }, body: submission }),
+    );
+    const paper = papers.findLast(({ document }) => document === submission.document);
+    if (!file.hasFile || !paper) return { to, message: "The paper is recorded." };
+    try {
+      await file.send(paper);
+    } catch (failure) {
+      const causes = failure instanceof Refusal && (failure.problem.errors?.[0]?.message ?? failure.message);
+      throw new Error(`The paper is recorded, but its file is not. ${causes}`, { cause: failure });
+    }
+    return { to, message: "The paper and its file are saved." };
+  }
+
+  return (
+    <Form name={code} schema={schema} button="Send the paper" cancel={to} save={save}>
+      {file.field}
+    </Form>
+  );
+}

@@ -1,0 +1,37 @@
+import type { ReactElement } from "react";
+import { api } from "../../api/client";
+import { useBooking } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { type Choices, longText, object } from "../../forms/schema";
+import { BookingPage } from "./BookingPage";
+
+const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
+const WAYS: Choices = [
+  ["deferBooking", "Put it off to a later sitting"],
+  ["withdrawBooking", "Withdraw it: the panel no longer needs to hear it"],
+];
+
+export function TakeOff(): ReactElement {
+  const { id: bookingId, etag, booking } = useBooking();
+  const to = `/bookings/${bookingId}`;
+  const offered = WAYS.filter(([operation]) => booking.operations.includes(operation));
+
+  function form(operation: string): ReactElement {
+    async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
+      const path = operation === "deferBooking" ? "/bookings/{bookingId}/deferral" : "/bookings/{bookingId}/withdrawal";
+      await api.POST(path, { params: { path: { bookingId }, header }, body });
+      return { to, message: "The booking is off the agenda." };
+    }
+    return <Form schema={SCHEMA} etag={etag} button="Take it off the agenda" cancel={to} save={save} />;
+  }
+
+  return (
+    <BookingPage title="Take off the agenda" operation={offered[0]?.[0] ?? "withdrawBooking"}>
+      <Choice title="What happens to the request?" choices={offered} empty="">
+        {form}
+      </Choice>
+    </BookingPage>
+  );
+}

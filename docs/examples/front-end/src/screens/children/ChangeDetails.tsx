@@ -1,0 +1,66 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { choices } from "../../api/council";
+import { useCase, useStaff } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { answersOf, type Choices, date, object, oneOf, text } from "../../forms/schema";
+import { ChildPage } from "./ChildPage";
+
+const FIELDS = ["givenName", "familyName", "dateOfBirth", "socialWorker", "team", "people"] as const;
+
+export function ChangeDetails(): ReactElement {
+  const child = useCase();
+  const to = `/children/${child.id}`;
+  // The case may name staff who have no record.
+  const named = child.people.flatMap(({ person }): Choices => (person ? [[person, person]] : []));
+  const staff = [...new Map([...named, ...useStaff()])];
+  const person = object(
+    {
+      role: oneOf("Role", [
+        ...new Map([
+          ...choices("roles"),
+          ...choices("roles", ["foster_carer", ...child.people.map(({ role }) => role)]),
+        ]),
+      ]),
+      name: text("Name, for a carer"),
+      person: oneOf("Member of staff", staff),
+      fromOn: date("In this role since"),
+    },
+    ["role"],
+  );
+  const schema = object({
+    givenName: text("First name"),
+    familyName: text("Family name"),
+    dateOfBirth: date("Date of birth"),
+    socialWorker: oneOf("Social worker", staff),
+    team: text("Team"),
+    people: {
+      type: "array",
+      title: "Carers and other staff",
+      description: "Letters are addressed to these people.",
+      items: person,
+    },
+  });
+  const stored = answersOf(schema, {
+    ...child,
+    people: child.people.filter((one) => one.role !== "social_worker" || one.person !== child.socialWorker),
+  });
+
+  async function save(answers: Api["CaseUpdate"], header: Guards): Promise<Saved> {
+    // Later imports do not overwrite a field that was sent, so only the changed ones are.
+    const changed = FIELDS.filter((name) => JSON.stringify(answers[name]) !== JSON.stringify(stored[name]));
+    const change = Object.fromEntries(changed.map((name) => [name, answers[name] ?? (name === "people" ? [] : null)]));
+    const { warnings } = await body(
+      api.PATCH("/cases/{caseId}", { params: { path: { caseId: child.id }, header }, body: change }),
+    );
+    return { to, message: "The details are saved.", warnings };
+  }
+
+  return (
+    <ChildPage title="Change details or carers" operation="updateCase">
+      <p>If a detail comes from your case system, correct it there too.</p>
+      <Form schema={schema} stored={stored} etag={child.etag} button="Save the details" cancel={to} save={save} />
+    </ChildPage>
+  );
+}

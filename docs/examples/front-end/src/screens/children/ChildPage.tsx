@@ -1,0 +1,29 @@
+import type { ReactElement, ReactNode } from "react";
+import { useCase } from "../../api/read";
+import { Offered } from "../../components/Offered";
+import { Page } from "../../components/Page";
+import { nameOf } from "../../format";
+
+/** The frame of a form about the child in the address. */
+export function ChildPage({
+  title,
+  operation,
+  children,
+}: {
+  title: string;
+  operation?: string;
+  children: ReactNode;
+}): ReactElement {
+  const child = useCase();
+  return (
+    <Page title={title} caption={nameOf(child)} back={[`/children/${child.id}`, nameOf(child)]}>
+      {operation ? (
+        <Offered by={child} operation={operation}>
+          {children}
+        </Offered>
+      ) : (
+        children
+      )}
+    </Page>
+  );
+}

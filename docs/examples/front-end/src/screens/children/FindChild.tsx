@@ -1,0 +1,68 @@
+import { type ReactElement, Suspense, useState } from "react";
+import { Link } from "react-router";
+import { api } from "../../api/client";
+import { usePages } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Failure } from "../../components/Failure";
+import { Page } from "../../components/Page";
+import { Table } from "../../components/Table";
+import { Tag } from "../../components/Tag";
+import { day, nameOf } from "../../format";
+import { date, isBlank, object, text, type Values } from "../../forms/schema";
+import { SchemaForm } from "../../forms/SchemaForm";
+
+const SCHEMA = object({
+  familyName: text("Family name"),
+  givenName: text("First name"),
+  reference: text("Reference"),
+  dateOfBirth: date("Date of birth"),
+});
+
+export function FindChild(): ReactElement {
+  const [values, setValues] = useState<Values>({});
+  const [search, setSearch] = useState<{ id: string; words: Api["CaseSearch"] }>();
+  return (
+    <Page title="Find a child">
+      <p>Fill in any box. Leave them all empty to list the open cases that you can see.</p>
+      <div className="search">
+        <SchemaForm
+          schema={SCHEMA}
+          values={values}
+          errors={[]}
+          onChange={setValues}
+          onSubmit={(words) => setSearch({ id: crypto.randomUUID(), words })}
+        >
+          <button className="govuk-button">Search</button>
+        </SchemaForm>
+      </div>
+      <div aria-live="polite">
+        <Failure key={search?.id}>
+          <Suspense fallback={<p aria-busy>Searching…</p>}>{search && <Results {...search} />}</Suspense>
+        </Failure>
+      </div>
+    </Page>
+  );
+}
+
+/** The search is in the request's body, so that no name is in a URL. */
+function Results({ id, words }: { id: string; words: Api["CaseSearch"] }): ReactElement {
+  const children = usePages(id, (cursor) => {
+    const params = { query: { cursor, limit: 25 } };
+    return isBlank(words)
+      ? api.GET("/cases", { params: { query: { ...params.query, status: ["open"] } } })
+      : api.POST("/cases/searches", { params, body: words });
+  });
+  return (
+    <Table
+      rows={children}
+      empty="No child that you can see matches. Check the spelling, or fill in fewer boxes."
+      columns={{
+        Child: (child) => <Link to={`/children/${child.id}`}>{nameOf(child)}</Link>,
+        Reference: ({ reference }) => reference,
+        "Date of birth": ({ dateOfBirth }) => day(dateOfBirth),
+        Team: ({ team }) => team,
+        Case: ({ status }) => <Tag status={status} />,
+      }}
+    />
+  );
+}

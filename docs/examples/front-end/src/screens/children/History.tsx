@@ -1,0 +1,64 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { all, api } from "../../api/client";
+import { can, label } from "../../api/council";
+import { useId, useRead } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Table } from "../../components/Table";
+import { Tag } from "../../components/Tag";
+import { day, joined, prose } from "../../format";
+import { ChildPage } from "./ChildPage";
+import { RECORDED_KINDS } from "./events";
+
+type Entry = Api["TimelineEntryView"];
+
+const TASK_STATUSES = ["open", "completed", "cancelled"] as const;
+
+export function History(): ReactElement {
+  const path = { caseId: useId() };
+  // The timeline has only codes. The details are in the events and the tasks.
+  const [entries, events, tasks] = useRead("timeline", () =>
+    Promise.all([
+      all((query) => api.GET("/cases/{caseId}/timeline", { params: { path, query } })),
+      all((query) => api.GET("/cases/{caseId}/care-events", { params: { path, query } })),
+      can("panel.read")
+        ? all((page) => api.GET("/tasks", { params: { query: { ...page, ...path, status: [...TASK_STATUSES] } } }))
+        : [],
+    ]),
+  );
+
+  function describe({ kind, code, subjectId }: Entry): string {
+    if (kind === "import") return "Records imported";
+    if (kind === "booking") return `Booked for a panel: ${label("request_types", code)}`;
+    if (kind === "decision") return `Decision: ${label("outcomes", code)}`;
+    if (kind === "follow_up")
+      return `Task: ${prose(tasks.find(({ id }) => id === subjectId)?.title ?? label("actions", code))}`;
+    const { legalStatus, placement, option } = events.find(({ id }) => id === subjectId)?.details ?? {};
+    if (code !== "episode") return joined([label("server", code), label("options", option)], ": ");
+    return joined(
+      ["In care", label("ssda903_legal_status", legalStatus), label("ssda903_placement", placement)],
+      " · ",
+    );
+  }
+
+  return (
+    <ChildPage title="History">
+      {RECORDED_KINDS.length > 0 && <p>To correct a record, such as the date of a review, open it.</p>}
+      <Table
+        rows={entries.toReversed()}
+        empty="Nothing is recorded yet."
+        columns={{
+          Date: ({ dayOn, untilOn }) => joined([day(dayOn), untilOn !== dayOn && day(untilOn)], " to "),
+          What: (entry) =>
+            entry.kind === "care_event" && RECORDED_KINDS.includes(entry.code) ? (
+              <Link to={`/children/${path.caseId}/event/${entry.subjectId}`}>{describe(entry)}</Link>
+            ) : (
+              describe(entry)
+            ),
+          Status: ({ kind, status }) =>
+            kind === "follow_up" && status === "cancelled" ? "No longer needed" : status && <Tag status={status} />,
+        }}
+      />
+    </ChildPage>
+  );
+}

@@ -1,0 +1,40 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { api, body } from "../../api/client";
+import { choices } from "../../api/council";
+import { useId } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { ChildPage } from "./ChildPage";
+import { EVENTS, RECORDED_KINDS } from "./events";
+
+export function RecordEvent(): ReactElement {
+  const caseId = useId();
+  const to = `/children/${caseId}`;
+
+  function form(kind: Api["CareEventKind"]): ReactElement {
+    async function save(answers: Api["CareEventCreate"], header: Guards): Promise<Saved> {
+      const { warnings } = await body(
+        api.POST("/cases/{caseId}/care-events", { params: { path: { caseId }, header }, body: { ...answers, kind } }),
+      );
+      return { to, message: "It is recorded.", warnings };
+    }
+    const uiSchema = { details: { "ui:options": { folded: ["contingency", "timescale", "attended"] } } };
+    return (
+      <Form name={kind} schema={EVENTS[kind] ?? {}} uiSchema={uiSchema} button="Record it" cancel={to} save={save} />
+    );
+  }
+
+  return (
+    <ChildPage title="Record a review, plan or meeting" operation="createCareEvent">
+      <p className="narrow">
+        If your case system keeps reviews or plans, record them there and not here. Do the same for placements and legal
+        statuses. To correct an earlier record, open it in <Link to={`${to}/history`}>the history</Link>.
+      </p>
+      <Choice title="What has happened?" choices={choices("server", RECORDED_KINDS)} empty="">
+        {(kind) => form(kind as Api["CareEventKind"])}
+      </Choice>
+    </ChildPage>
+  );
+}

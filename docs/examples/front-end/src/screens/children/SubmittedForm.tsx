@@ -1,0 +1,32 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { useId, useRead } from "../../api/read";
+import { Findings } from "../../components/Findings";
+import { Page } from "../../components/Page";
+import { day, joined, nameOf } from "../../format";
+import { Answers } from "../../forms/Answers";
+
+export function SubmittedForm(): ReactElement {
+  const submissionId = useId();
+  const { submission, check } = useRead("submission", () =>
+    body(api.GET("/form-submissions/{submissionId}", { params: { path: { submissionId } } })),
+  );
+  const { form, edition, caseId } = submission;
+  const { title, schema } = useRead("form", () =>
+    body(api.GET("/forms/{form}", { params: { path: { form }, query: { edition } } })),
+  );
+  const child = useRead("case", async () =>
+    caseId ? body(api.GET("/cases/{caseId}", { params: { path: { caseId } } })) : null,
+  );
+  return (
+    <Page
+      title="Form"
+      heading={title}
+      caption={joined([nameOf(child), `Filled in on ${day(submission.createdAt)}`], " · ")}
+      back={caseId ? [`/children/${caseId}`, nameOf(child)] : undefined}
+    >
+      <Findings findings={check.findings} />
+      <Answers schema={schema} value={submission.content} />
+    </Page>
+  );
+}

@@ -1,0 +1,67 @@
+import type { ReactElement } from "react";
+import { all, api, body } from "../../api/client";
+import { useId, useRead } from "../../api/read";
+import { mistake } from "../../api/refusal";
+import type { Api } from "../../api/types";
+import { prose } from "../../format";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { date, longText, object } from "../../forms/schema";
+import { ChildPage } from "./ChildPage";
+
+const FIELDS = { reasons: longText("Why is there a delay?"), plan: longText("What will be done, and by when?") };
+const acceptedUntil = date(
+  "Accept the delay until",
+  "The child is off the overdue list until this date, at most a year ahead.",
+);
+const REPORT = object(FIELDS, ["reasons", "plan"]);
+const ACCEPTANCE = object({ ...FIELDS, acceptedUntil }, ["reasons", "plan", "acceptedUntil"]);
+
+/** A manager accepts a delay with a report that has a date. */
+export function WriteReport({ accepts }: { accepts?: boolean }): ReactElement {
+  const caseId = useId();
+  const exceptions = useRead("findings", () =>
+    all((page) => api.GET("/exceptions", { params: { query: { ...page, caseId } } })),
+  );
+  const findings = exceptions
+    .filter(
+      ({ finding, operations }) =>
+        operations.includes("createExceptionReport") && finding.certainty !== "cannot_be_known",
+    )
+    .map(({ finding }) => finding);
+  // The clause tells apart findings that have one code.
+  const keyOf = (finding: Api["Finding"]): string =>
+    findings.find(({ code }) => code === finding.code) === finding
+      ? finding.code
+      : `${finding.code}/${finding.clauses[0]}`;
+
+  function form(finding: Api["Finding"]): ReactElement {
+    async function save(answers: Api["ExceptionReportCreate"], header: Guards): Promise<Saved> {
+      if (accepts && !answers.acceptedUntil) throw mistake("/acceptedUntil", "Give a date.");
+      const report = { ...answers, code: finding.code, clause: finding.clauses[0] };
+      const { id } = await body(
+        api.POST("/cases/{caseId}/exception-reports", { params: { path: { caseId }, header }, body: report }),
+      );
+      return { to: `/exception-reports/${id}`, message: accepts ? "The delay is accepted." : "The report is saved." };
+    }
+    const [schema, button] = accepts ? [ACCEPTANCE, "Accept the delay"] : [REPORT, "Save the report"];
+    return <Form key="report" schema={schema} button={button} cancel={`/children/${caseId}`} save={save} />;
+  }
+
+  return (
+    <ChildPage title={accepts ? "Accept the delay" : "Write an exception report"} operation="createExceptionReport">
+      <Choice
+        title="Which delay?"
+        choices={findings.map((one) => [keyOf(one), prose(one.message)])}
+        empty="The child has no delay to explain."
+      >
+        {(key) =>
+          findings
+            .filter((one) => keyOf(one) === key)
+            .slice(0, 1)
+            .map(form)
+        }
+      </Choice>
+    </ChildPage>
+  );
+}

@@ -1,0 +1,66 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { choices, council, panelOf } from "../../api/council";
+import { useStaff } from "../../api/read";
+import { mistake } from "../../api/refusal";
+import type { Api } from "../../api/types";
+import { Page } from "../../components/Page";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { object, oneOf, text } from "../../forms/schema";
+import { TERM } from "./term";
+
+export function AppointMember(): ReactElement {
+  const staff = useStaff();
+
+  function form(panel: string): ReactElement {
+    const posts = choices("roles", postsOf(panel));
+    const schema = object(
+      {
+        role: oneOf("Post", posts),
+        personRef: oneOf("Member of staff", staff, "They can then sign in to read the panel's papers."),
+        name: text("Name, if the person is not in that list"),
+        ...TERM,
+        substituteFor: oneOf("Is a substitute for", posts),
+      },
+      ["role"],
+    );
+
+    async function save(answers: Partial<Api["MemberAppoint"]>, header: Guards): Promise<Saved> {
+      const name = answers.name ?? staff.find(([userId]) => userId === answers.personRef)?.[1];
+      if (!name) throw mistake("/personRef", "Choose a member of staff, or type a name below.");
+      const member = { ...answers, panel, name } as Api["MemberAppoint"];
+      const { findings } = await body(api.POST("/members", { params: { header }, body: member }));
+      return { to: "/members", message: "The member is appointed.", warnings: findings };
+    }
+
+    return (
+      <Form
+        schema={schema}
+        uiSchema={{ "ui:options": { folded: ["qualifiedOn", "substituteFor"] } }}
+        button="Appoint"
+        cancel="/members"
+        save={save}
+      />
+    );
+  }
+
+  return (
+    <Page title="Appoint a member" back={["/members", "Panel members"]}>
+      <Choice
+        title="Which panel?"
+        choices={council.panels.map(({ code, label }) => [code, label])}
+        empty="The council's policy has no panel."
+      >
+        {form}
+      </Choice>
+    </Page>
+  );
+}
+
+/** If the policy does not say which post chairs, the chair is appointed as such. */
+function postsOf(code: string): string[] {
+  const { posts = [], chair = [], sessions = [] } = panelOf(code) ?? {};
+  const namesChair = chair.length > 0 || sessions.some((session) => session.chair.length > 0);
+  return namesChair ? posts : [...posts, "panel_chair"];
+}

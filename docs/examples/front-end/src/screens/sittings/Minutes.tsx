@@ -1,0 +1,180 @@
+import type { ReactElement, ReactNode } from "react";
+import { Link } from "react-router";
+import { api, body } from "../../api/client";
+import { can, label } from "../../api/council";
+import { useId, useMinutes, useRead, useSitting } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
+import { Download } from "../../components/Download";
+import { Offered } from "../../components/Offered";
+import { Summary } from "../../components/Summary";
+import { Tag } from "../../components/Tag";
+import { WayLink } from "../../components/WayLink";
+import { day, joined, prose } from "../../format";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { object } from "../../forms/schema";
+import { Gaps } from "./Gaps";
+import { SittingPage } from "./SittingPage";
+
+export function Minutes(): ReactElement {
+  const view = useMinutes();
+  return <SittingPage title="Minutes">{view ? <Written view={view} /> : <Start />}</SittingPage>;
+}
+
+function Start(): ReactElement {
+  const { id: sittingId, sitting, notOffered } = useSitting(useId());
+
+  async function save(_: object, header: Guards): Promise<Saved> {
+    await api.POST("/sittings/{sittingId}/minutes", { params: { path: { sittingId }, header }, body: {} });
+    return { to: `/sittings/${sittingId}/minutes`, message: "The draft is ready. Add what was said about each child." };
+  }
+
+  if (!can("panel.record")) return <p>There are no minutes that you can read yet.</p>;
+  return (
+    <Offered by={{ ...sitting, notOffered }} operation="draftMinutes">
+      <p>The draft will have the attendance and the decisions. You add only what was said.</p>
+      <Form schema={object({})} button="Start the minutes" cancel={`/sittings/${sittingId}`} save={save} />
+    </Offered>
+  );
+}
+
+function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
+  const { id, sittingId, status, operations, approvedOn, sentTo } = view.minutes;
+  const offers = (operation: string): boolean => operations.includes(operation);
+  const text = `/sittings/${sittingId}/minutes/text`;
+  const hasRestrictedPart = view.entries.some(({ restricted, privileged }) => restricted || privileged);
+  const roles = (codes: string[]): string => codes.map((code) => label("roles", code)).join(", ");
+  return (
+    <>
+      <div className="with-side">
+        <Summary
+          rows={[
+            ["Status", <Tag key="status" status={status} />],
+            ["Sent to the chair", day(view.sentToChairOn)],
+            ["Approved", day(approvedOn)],
+            ["Sent to", roles(sentTo)],
+            ["Still to be sent to", roles(view.missingRecipients.map(({ role }) => role))],
+            ["Present", view.present.map(({ name, role }) => joined([name, label("roles", role)])).join("\n")],
+            ["Opening", view.opening],
+            ["Closing", view.closing],
+          ]}
+        />
+        <ul className="govuk-list side">
+          {status === "draft" && !view.sentToChairOn && !can("panel.decide") && <SendToChair sittingId={sittingId} />}
+          {offers("approveSittingMinutes") && (
+            <li>
+              <Button to="approve" isMain={can("panel.decide")}>
+                Approve the minutes
+              </Button>
+            </li>
+          )}
+          {offers("distributeMinutes") && (
+            <li>
+              <Button to="send" isMain>
+                Send out the minutes
+              </Button>
+            </li>
+          )}
+          <li>
+            <Download path={`/minutes/${id}/page`} name="minutes">
+              Download the minutes (PDF)
+            </Download>
+          </li>
+          {hasRestrictedPart && (
+            <li>
+              <Download path={`/minutes/${id}/page?part=restricted`} name="minutes-restricted">
+                Download the restricted part (PDF)
+              </Download>
+            </li>
+          )}
+          {offers("updateMinutes") && (
+            <li>
+              <Link to={text}>Write the opening and closing</Link>
+            </li>
+          )}
+          {offers("draftMinutes") && (
+            <li>
+              <Link to="correct">Correct the minutes</Link>
+            </li>
+          )}
+        </ul>
+      </div>
+      {status === "draft" && <Gaps view={view} />}
+      {!view.complete && <p>You see only the children that you have access to.</p>}
+      {view.entries.map((entry) => (
+        <section key={entry.bookingId}>
+          <h2>
+            {entry.childName}: {label("request_types", entry.requestType)}
+          </h2>
+          <Entry entry={entry} />
+          {offers("updateMinutes") && (
+            <p>
+              <WayLink
+                way={{ to: `${text}/${entry.bookingId}`, name: "Write what was said" }}
+                about={entry.childName}
+              />
+            </p>
+          )}
+        </section>
+      ))}
+    </>
+  );
+}
+
+/** Completing the sitting's task sends the draft. */
+function SendToChair({ sittingId }: { sittingId: string }): ReactNode {
+  const { items } = useRead("tasks", () => body(api.GET("/tasks", { params: { query: { sittingId, mine: true } } })));
+  const task = items.find(({ followUp: { kind, code, caseId } }) => kind === "record" && code === "minutes" && !caseId);
+  return (
+    task && (
+      <li>
+        <Button to={`/follow-ups/${task.id}`} isMain>
+          Send the draft to the chair
+        </Button>
+      </li>
+    )
+  );
+}
+
+function Entry({ entry }: { entry: Api["MinutesItemView"] }): ReactElement {
+  const result = entry.decision ?? entry.recommendation;
+  return (
+    <Summary
+      rows={[
+        ["Interests", entry.interests.join("\n")],
+        ["Discussion", entry.discussion ?? "Nothing is written."],
+        ["Legally privileged", entry.privileged],
+        [
+          result === entry.decision ? "Decision" : "Recommendation",
+          result ? label("outcomes", result.outcome) : (entry.postponed ?? "None"),
+        ],
+        ["Reasons", result?.rationale],
+        ["Conditions", result?.conditions.join("\n")],
+        ["Timescale", result?.timescale && prose(result.timescale)],
+        ["Review on", day(result?.reviewOn)],
+        [
+          "Members' views",
+          result?.memberViews
+            .map(({ role, view, dissents }) => joined([label("roles", role), dissents && "dissents", view], ": "))
+            .join("\n"),
+        ],
+        [
+          "Actions",
+          !!result?.actions.length && <ul className="govuk-list govuk-list--bullet">{result.actions.map(action)}</ul>,
+        ],
+      ]}
+    />
+  );
+}
+
+function action(
+  { action: code, description, responsibleRole, dueOn }: Api["MinutesActionView"],
+  index: number,
+): ReactElement {
+  return (
+    <li key={index}>
+      {description ? prose(description) : label("actions", code)}
+      <span className="quiet">{joined([label("roles", responsibleRole), dueOn && `by ${day(dueOn)}`])}</span>
+    </li>
+  );
+}

@@ -1,0 +1,193 @@
+import { type ReactElement, type ReactNode, Suspense } from "react";
+import { Link } from "react-router";
+import { api, body } from "../../api/client";
+import { label, panelName } from "../../api/council";
+import { useId, useRead, useSitting } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
+import { Download } from "../../components/Download";
+import { Failure } from "../../components/Failure";
+import { Findings } from "../../components/Findings";
+import { Page } from "../../components/Page";
+import { Summary } from "../../components/Summary";
+import { Table } from "../../components/Table";
+import { Tag } from "../../components/Tag";
+import { TaskRows } from "../../components/TaskRows";
+import { count, day, joined, nameOf } from "../../format";
+import { paperName } from "../bookings/Papers";
+
+const QUORUM: Record<string, string> = {
+  quorate: "The panel may decide.",
+  not_quorate: "The panel may only put decisions off.",
+  no_quorum_rule: "The policy sets no minimum number of members, so the panel may decide.",
+};
+
+export function useAgenda(sittingId: string): Api["Agenda"] {
+  return useRead("agenda", () => body(api.GET("/sittings/{sittingId}/agenda", { params: { path: { sittingId } } })));
+}
+
+export function Sitting(): ReactElement {
+  const id = useId();
+  const detail = useSitting(id);
+  const { sitting, attendance } = detail;
+  const offers = (operation: string): boolean => sitting.operations.includes(operation);
+  return (
+    <Page
+      title="Sitting"
+      heading={`Sitting of ${day(sitting.heldOn)}`}
+      caption={panelName(sitting.panel)}
+      back={["/sittings", "Sittings"]}
+    >
+      <div className="with-side">
+        <Summary
+          rows={[
+            ["Status", <Tag key="status" status={sitting.status} />],
+            ["Time", joined([sitting.startTime, sitting.endTime], " to ")],
+            ["Place", sitting.location],
+            ["Papers due", day(sitting.dates.find(({ name }) => name === "paperworkDueOn")?.on)],
+            ["Note", sitting.reason],
+            [
+              "To read",
+              <span className="inline" key="files">
+                <Download path={`/sittings/${id}/agenda/page`} name="agenda">
+                  Agenda (PDF)
+                </Download>
+                <Download path={`/sittings/${id}/pack`} name="pack">
+                  Pack (PDF)
+                </Download>
+                <Download path={`/sittings/${id}/pack`} name="papers" mediaType="application/zip">
+                  Original papers (ZIP)
+                </Download>
+              </span>,
+            ],
+          ]}
+        />
+        <ul className="govuk-list side">
+          {offers("recordAttendance") && (
+            <li>
+              {attendance.length === 0 ? (
+                <Button to="attendance" isMain>
+                  Record attendance
+                </Button>
+              ) : (
+                <Link to="attendance">Change the attendance</Link>
+              )}
+            </li>
+          )}
+          <li>{offers("draftMinutes") ? <Button to="minutes">Minutes</Button> : <Link to="minutes">Minutes</Link>}</li>
+          {offers("updateSitting") && (
+            <li>
+              <Link to="change">Move or cancel the sitting</Link>
+            </li>
+          )}
+        </ul>
+      </div>
+      <Agenda sittingId={id} />
+      <Attendance detail={detail} />
+      <h2>Letters and other open tasks</h2>
+      <TaskRows filter={{ sittingId: id }} empty="The sitting has no open tasks." />
+    </Page>
+  );
+}
+
+function Agenda({ sittingId }: { sittingId: string }): ReactElement {
+  const { entries, removed, complete } = useAgenda(sittingId);
+  return (
+    <section>
+      <h2>Agenda</h2>
+      {!complete && <p>You see only the children that you have access to.</p>}
+      <Table
+        rows={entries}
+        empty="No child is booked. To book one, open the child's page."
+        columns={{
+          Child: (entry) => (
+            <Link to={`/bookings/${entry.bookingId}`}>
+              {entry.number}. {nameOf(entry)}
+            </Link>
+          ),
+          Request: ({ requestType, slotStartTime }) => joined([slotStartTime, label("request_types", requestType)]),
+          Papers: ({ bookingId, outcome, papers }) =>
+            outcome ? (
+              count(new Set(papers).size, "paper")
+            ) : (
+              <Failure>
+                <Suspense fallback={<span aria-busy>…</span>}>
+                  <MissingPapers bookingId={bookingId} />
+                </Suspense>
+              </Failure>
+            ),
+          Decision: decision,
+        }}
+      />
+      {removed.map(({ id, child, status }) => (
+        <p key={id}>
+          Not on the agenda: <Link to={`/bookings/${id}`}>{nameOf(child)}</Link> <Tag status={status} />
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function MissingPapers({ bookingId }: { bookingId: string }): ReactNode {
+  const { checklist } = useRead(bookingId, () =>
+    body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })),
+  );
+  const missing = checklist
+    .filter(({ required, counts }) => required && !counts)
+    .map(({ document }) => paperName(document));
+  return missing.length === 0 ? (
+    "Complete"
+  ) : (
+    <>
+      <span className="late">Missing</span> <span className="quiet">{missing.join(", ")}</span>
+    </>
+  );
+}
+
+function decision({ bookingId, outcome, operations }: Api["AgendaEntry"]): ReactNode {
+  if (outcome) return label("outcomes", outcome);
+  return (
+    <span className="inline">
+      {operations.includes("recordRecommendation") && (
+        <Link to={`/bookings/${bookingId}/recommendation`}>Record the recommendation</Link>
+      )}
+      {operations.includes("recordDecision") ? (
+        <Link to={`/bookings/${bookingId}/decision`}>Record the decision</Link>
+      ) : (
+        "None yet"
+      )}
+    </span>
+  );
+}
+
+function Attendance({
+  detail: { attendance, apologies, quorum, bookingQuorum },
+}: {
+  detail: Api["SittingDetail"];
+}): ReactElement {
+  const present = attendance.filter(({ absent }) => !absent);
+  const people = present.map(({ name, role, capacity }) =>
+    joined([name, label("roles", role), capacity !== "member" && label("server", capacity)]),
+  );
+  const lost = bookingQuorum.filter((one) => one.lost).length;
+  return (
+    <section>
+      <h2>Attendance</h2>
+      {present.length === 0 && <p>No attendance is recorded yet.</p>}
+      <Summary
+        rows={[
+          ...quorum.map(({ session, state }): [string, ReactNode] => [
+            joined(["Quorum", label("sessions", session)], ": "),
+            <span key={session}>
+              <Tag status={state} /> {QUORUM[state]}
+            </span>,
+          ]),
+          ["Without a quorum", lost > 0 && `${count(lost, "child", "children")}, because a member stands down`],
+          ["Present", people.join("\n")],
+          ["Apologies", apologies.map(({ role }) => label("roles", role)).join("\n")],
+        ]}
+      />
+      <Findings findings={quorum.flatMap(({ findings }) => findings)} />
+    </section>
+  );
+}

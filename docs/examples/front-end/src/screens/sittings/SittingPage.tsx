@@ -1,0 +1,30 @@
+import type { ReactElement, ReactNode } from "react";
+import { panelName } from "../../api/council";
+import { useId, useSitting } from "../../api/read";
+import { Page } from "../../components/Page";
+import { day, joined } from "../../format";
+
+/** The frame of a screen about the sitting in the address. */
+export function SittingPage({
+  title,
+  about,
+  isInMinutes,
+  children,
+}: {
+  title: string;
+  about?: string;
+  isInMinutes?: boolean;
+  children: ReactNode;
+}): ReactElement {
+  const { id, panel, heldOn } = useSitting(useId()).sitting;
+  return (
+    <Page
+      title={title}
+      heading={joined([title, about], ": ")}
+      caption={`${panelName(panel)} · ${day(heldOn)}`}
+      back={isInMinutes ? [`/sittings/${id}/minutes`, "Minutes"] : [`/sittings/${id}`, "Sitting"]}
+    >
+      {children}
+    </Page>
+  );
+}

@@ -1,0 +1,11 @@
+import type { ReactElement } from "react";
+import { Page } from "../../components/Page";
+import { TaskRows } from "../../components/TaskRows";
+
+export function AllTasks(): ReactElement {
+  return (
+    <Page title="All open tasks" back={["/tasks", "My work"]}>
+      <TaskRows filter={{}} empty="There are no open tasks that you can see." />
+    </Page>
+  );
+}

@@ -1,0 +1,32 @@
+import type { ReactElement } from "react";
+import { api } from "../../api/client";
+import { useTask } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Offered } from "../../components/Offered";
+import { Page } from "../../components/Page";
+import { joined, nameOf, prose } from "../../format";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { longText, object } from "../../forms/schema";
+
+const SCHEMA = object({ reason: longText("Why is the task no longer needed?") }, ["reason"]);
+
+export function CancelTask(): ReactElement {
+  const task = useTask();
+  const back = `/follow-ups/${task.id}`;
+
+  async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
+    await api.POST("/follow-ups/{followUpId}/cancellation", {
+      params: { path: { followUpId: task.id }, header },
+      body,
+    });
+    return { to: "/tasks", message: "The task is dropped." };
+  }
+
+  return (
+    <Page title="Drop this task" caption={joined([nameOf(task), prose(task.title)], " · ")} back={[back, "Task"]}>
+      <Offered by={task.followUp} operation="cancelFollowUp">
+        <Form schema={SCHEMA} etag={task.etag} button="Drop the task" cancel={back} save={save} />
+      </Offered>
+    </Page>
+  );
+}

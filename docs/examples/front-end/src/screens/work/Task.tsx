@@ -1,0 +1,140 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { api, body } from "../../api/client";
+import { label } from "../../api/council";
+import { useTask } from "../../api/read";
+import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
+import { Download } from "../../components/Download";
+import { Offered } from "../../components/Offered";
+import { Page } from "../../components/Page";
+import { Summary } from "../../components/Summary";
+import { Tag } from "../../components/Tag";
+import { WayLink } from "../../components/WayLink";
+import { day, nameOf, prose } from "../../format";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { fieldsOf } from "../../forms/schema";
+import { hasScreen, wayOfTask } from "../../steps";
+
+const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
+
+export function Task(): ReactElement {
+  const task = useTask();
+  const { id, caseId, bookingId, sittingId, kind, operations, ...facts } = task.followUp;
+  const { description } = facts.details as { description?: string };
+  const isOpen = ["open", "overdue"].includes(facts.status);
+  const { facts: content } = fieldsOf(task.schema);
+  const lacksContent = content?.required?.some((name) => fieldsOf(content)[name]?.default === undefined);
+  const isUnwritten = operations.includes("draftLetter") && lacksContent;
+  return (
+    <Page title="Task" heading={prose(task.title)} caption="Task" back={["/tasks", "My work"]}>
+      <Summary
+        rows={[
+          ["What to do", description && description !== task.title && prose(description)],
+          ["Child", caseId && <Link to={`/children/${caseId}`}>{nameOf(task)}</Link>],
+          [
+            "Panel",
+            (bookingId || sittingId) && (
+              <span className="inline">
+                {bookingId && <Link to={`/bookings/${bookingId}`}>Booking</Link>}
+                {sittingId && <Link to={`/sittings/${sittingId}`}>Sitting</Link>}
+              </span>
+            ),
+          ],
+          ["For", facts.assigneeName ?? label("roles", facts.responsibleRole)],
+          ["Due", day(facts.dueOn)],
+          ["Status", <Tag key="status" status={facts.status} />],
+          ["Done on", day(facts.completedOn)],
+          ["Note", facts.note],
+        ]}
+      />
+      <div className="govuk-button-group">
+        <Button to={`/sittings/${sittingId}/minutes`} when={sittingId !== null && MINUTES_TASKS.includes(facts.code)}>
+          Open the minutes
+        </Button>
+        <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
+          Write the letter
+        </Button>
+        <Button to="change" when={operations.includes("updateFollowUp")}>
+          Hand over or set a reminder
+        </Button>
+        <Button to="cancel" when={operations.includes("cancelFollowUp")}>
+          Drop this task
+        </Button>
+      </div>
+      {kind === "letter" && !isUnwritten && (
+        <p>
+          <Download path={`/letters/${id}/page`} name="letter">
+            Download the letter (PDF)
+          </Download>
+        </p>
+      )}
+      {isUnwritten ? (
+        <p>Write the letter first. You can then download it, and mark it as sent.</p>
+      ) : isOpen && task.nextOperation !== "completeTask" ? (
+        <OtherStep task={task} />
+      ) : (
+        <Completion task={task} />
+      )}
+    </Page>
+  );
+}
+
+function OtherStep({ task }: { task: Api["TaskView"] }): ReactElement {
+  const way = wayOfTask(task);
+  if (way) return <WayLink way={way} className="govuk-button" />;
+  const who = label("roles", task.followUp.responsibleRole) || "The task's owner";
+  return (
+    <p className="govuk-inset-text">
+      {hasScreen(task.nextOperation)
+        ? `You cannot take this step from here. Who can: ${who}, from the page of the child or the sitting.`
+        : `These pages have no form for this step. Who can take it: ${who}. Your IT service can help them to send the operation “${task.nextOperation}” to the server.`}{" "}
+      The task ends when the step is taken.
+    </p>
+  );
+}
+
+function wordsFor({ kind, code, caseId }: Api["FollowUpView"]): Record<"heading" | "button" | "message", string> {
+  if (kind === "letter")
+    return {
+      heading: "When you have posted the letter",
+      button: "Mark as sent",
+      message: "The letter is recorded as sent.",
+    };
+  if (kind === "record" && code === "minutes" && !caseId) {
+    return {
+      heading: "When the draft is ready",
+      button: "Send the draft to the chair",
+      message: "The draft is now with the chair for approval.",
+    };
+  }
+  return { heading: "When you have done it", button: "Mark as done", message: "The task is done." };
+}
+
+function Completion({ task }: { task: Api["TaskView"] }): ReactElement {
+  const { heading, button, message } = wordsFor(task.followUp);
+
+  async function save(answers: Api["TaskCompletion"], header: Guards): Promise<Saved> {
+    const params = { path: { followUpId: task.id }, header };
+    const { completedOn } = await body(api.POST("/follow-ups/{followUpId}/completion", { params, body: answers }));
+    if (completedOn) return { to: "/tasks", message };
+    return {
+      to: `/follow-ups/${task.id}`,
+      message: "Saved. The task stays open until everyone who must have it has been sent it.",
+    };
+  }
+
+  return (
+    <Offered by={task.followUp} operation="completeTask">
+      <h2>{heading}</h2>
+      <Form
+        schema={task.schema}
+        uiSchema={{ "ui:options": { folded: ["text", "facts", "reference", "legalAdviceTaken", "chairConsent"] } }}
+        etag={task.etag}
+        button={button}
+        cancel="/tasks"
+        save={save}
+      />
+    </Offered>
+  );
+}

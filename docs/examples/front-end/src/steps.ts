@@ -1,0 +1,109 @@
+// Which screen takes the step that a task or a row of the weekly list asks for.
+import { can, label } from "./api/council";
+import type { Api } from "./api/types";
+import { EVENTS, RECORDED_KINDS } from "./screens/children/events";
+
+export interface Way {
+  to: string;
+  name: string;
+  /** The answer to the screen's first question. */
+  choice?: string;
+}
+
+type Ids = Partial<Record<"caseId" | "bookingId" | "sittingId" | "exceptionReportId", string | null>>;
+
+/** By operation: the name of the link, the permission that it needs, and its address. */
+const SCREENS: Record<string, [name: string, permission: string, address: string]> = {
+  appointMember: ["Appoint a member", "panel.manage", "/members/new"],
+  approveSittingMinutes: ["Read the minutes", "panel.record", "/sittings/{sittingId}/minutes"],
+  closeCase: ["Close the case", "cases.write", "/children/{caseId}/status"],
+  completeTask: ["See the child's tasks", "panel.read", "/children/{caseId}"],
+  confirmRecords: ["Confirm the records", "exceptions.accept", "/children/{caseId}/confirm"],
+  createBooking: ["Book a panel", "panel.book", "/children/{caseId}/book"],
+  createCareEvent: ["Record it", "cases.write", "/children/{caseId}/event"],
+  createExceptionReport: ["Write an exception report", "exceptions.write", "/children/{caseId}/report"],
+  distributeMinutes: ["Open the minutes", "panel.record", "/sittings/{sittingId}/minutes"],
+  draftMinutes: ["Write the minutes", "panel.record", "/sittings/{sittingId}/minutes"],
+  moveBooking: ["Move to another sitting", "panel.manage", "/bookings/{bookingId}/move"],
+  putCaseFact: ["Enter a fact", "cases.write", "/children/{caseId}/fact"],
+  recordDecision: ["Record the decision", "panel.record", "/bookings/{bookingId}/decision"],
+  recordLegalAdvice: ["Record legal advice", "legal.write", "/bookings/{bookingId}/legal-advice"],
+  recordTrackerEntry: ["Add to a tracker", "trackers.write", "/children/{caseId}/tracker"],
+  recordUrgentDecision: ["Record the decision", "panel.record", "/children/{caseId}/decision"],
+  reopenCase: ["Reopen the case", "cases.write", "/children/{caseId}/status"],
+  signOffExceptionReport: ["Sign the report", "exceptions.write", "/exception-reports/{exceptionReportId}"],
+  submitForm: ["Fill in a form", "forms.write", "/children/{caseId}/form"],
+  submitPaperwork: ["Send papers", "panel.book", "/bookings/{bookingId}"],
+  updateCase: ["Change the child's details", "cases.write", "/children/{caseId}/details"],
+  updateMember: ["Open the panel members", "panel.manage", "/members"],
+  updateTrackerEntry: ["Update the tracker", "trackers.write", "/children/{caseId}/tracker"],
+  withdrawBooking: ["Take off the agenda", "panel.book", "/bookings/{bookingId}/take-off"],
+};
+
+/** The screen of an operation, if it has one and the user may use it. */
+function wayOf(operation: string | null | undefined, ids: Ids, isAllowed = false): Way | undefined {
+  const screen = SCREENS[operation ?? ""];
+  if (!screen) return undefined;
+  const [name, permission, address] = screen;
+  const to = address.replace(/\{(\w+)\}/, (gap, id: keyof Ids) => ids[id] ?? gap);
+  return (isAllowed || can(permission)) && !to.includes("{") ? { to, name } : undefined;
+}
+
+export function hasScreen(operation: string): boolean {
+  return operation in SCREENS;
+}
+
+/** The screen that ends a task, unless that is the task's own form. */
+export function wayOfTask({ nextOperation, followUp }: Api["TaskView"]): Way | undefined {
+  if (nextOperation === "completeTask") return undefined;
+  const details = followUp.details as { exceptionReportId?: string; requestType?: string };
+  const way = wayOf(nextOperation, { ...followUp, exceptionReportId: details.exceptionReportId });
+  return way && { ...way, choice: nextOperation === "createBooking" ? details.requestType : undefined };
+}
+
+type Step = Api["NextStep"];
+
+/** The screens that can end a row of the weekly list. */
+export function waysOfStep(step: Step, caseId: string): Way[] {
+  const ways = ownWays(step, caseId);
+  const fact = wayOf("putCaseFact", { caseId });
+  if (fact) ways.push(...step.facts.map((one) => ({ ...fact, name: `Enter: ${one.label}`, choice: one.name })));
+  if (step.bookingId && can("panel.read")) ways.push({ to: `/bookings/${step.bookingId}`, name: "See the booking" });
+  if ((step.canAcceptDelay || step.kind === "accept_delay") && can("exceptions.accept")) {
+    ways.push({ to: `/children/${caseId}/accept`, name: "Accept the delay", choice: step.findingCode });
+  }
+  return ways;
+}
+
+/** The screen of the step's own operation, once for each form or event that it can be about. */
+function ownWays(step: Step, caseId: string): Way[] {
+  const events = step.eventKinds.filter((kind) => RECORDED_KINDS.includes(kind));
+  const way = wayOf(step.operation, { ...step, caseId }, events.length > 0);
+  if (!way) return [];
+  switch (step.kind) {
+    case "record_fact":
+    case "accept_delay":
+      // These two are also offered beside other steps.
+      return [];
+    case "submit_form":
+      return step.forms.map(({ code, title }) => ({ ...way, name: `Fill in: ${title}`, choice: code }));
+    case "record_event":
+      return events.map((kind) => ({ ...way, name: `Record: ${label("server", kind)}`, choice: kind }));
+    case "book":
+    case "record_urgent_decision":
+      return [{ ...way, choice: step.requestTypes.length === 1 ? step.requestTypes[0] : undefined }];
+    default:
+      return [{ ...way, choice: step.tracker ?? step.findingCode }];
+  }
+}
+
+/** How to take a step that has no screen. */
+export function howToTake({ kind, operation, eventKinds }: Step): string | undefined {
+  if (kind === "wait_for_panel" || kind === "look_again") return "Nothing to record yet";
+  if (kind === "correct_case_system") return "Ends with your case system's next update";
+  if (kind === "send_data") return "Ask your IT service to send the case system's data";
+  if (operation === null) return "Ends when the child's records show the step";
+  if (hasScreen(operation) && (kind !== "record_event" || eventKinds.some((event) => event in EVENTS)))
+    return undefined;
+  return "These pages have no form for it: use your case system, or ask your IT service";
+}
