@@ -1,27 +1,43 @@
-// Submits the forms of every council with react-jsonschema-form in Chromium, and sends the results to a server in strict mode.
-// Each form is filled in twice: only its required fields, and all of them. Usage: forms.mjs PROGRAM
+// Submits the forms of every council with the example front end's form in Chromium, and sends the results to a server in strict
+// mode. Each form is filled in twice: only its required fields, and all of them. Usage: forms.mjs PROGRAM
 // @ts-check
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { fillIn } from "./front-end/fill.mjs";
+import { EXAMPLE, launchChromium, fromChecks } from "./front-end/tools.mjs";
 
-// The packages of the checks are in the working directory, not beside this file.
-const require = createRequire(`${process.cwd()}/`);
 const program = process.argv[2];
 const COUNCILS = ["bradford", "derby", "dudley", "east-riding", "somerset"];
 const [BOOKED_ON, TODAY] = ["2026-03-02", "2026-04-30"];
-const LIBRARIES = `
-  export { createElement } from "react";
-  export { flushSync } from "react-dom";
-  export { createRoot } from "react-dom/client";
-  export { default as Form, getDefaultRegistry } from "@rjsf/core";
-  export { default as validator } from "@rjsf/validator-ajv8";`;
+/** Shows a schema in the example's form, which has no server here. */
+const SHOW = `
+  import { useState } from "react";
+  import { flushSync } from "react-dom";
+  import { createRoot } from "react-dom/client";
+  import { defaultsOf, simplest } from "./src/forms/schema";
+  import { SchemaForm } from "./src/forms/SchemaForm";
+
+  function Form({ schema }) {
+    const [values, setValues] = useState(defaultsOf(schema));
+    const onSubmit = (answers) => deliver(answers);
+    return <SchemaForm {...{ schema, values, onSubmit }} errors={[]} onChange={setValues}><button>Submit</button></SchemaForm>;
+  }
+  const root = createRoot(document.body);
+  window.simplest = simplest;
+  let shown = 0;
+  let deliver;
+  window.show = (schema) => flushSync(() => root.render(<Form key={++shown} schema={schema} />));
+  window.submit = () => new Promise((resolve) => {
+    deliver = resolve;
+    document.querySelector("form").requestSubmit();
+  });`;
+/** The example leaves validation to the server. Other clients use this validator, so it must accept the answers too. */
+const validator = fromChecks("@rjsf/validator-ajv8").default;
 const folder = mkdtempSync(join(tmpdir(), "forms-"));
 const env = {
   PERMANENCE__MODE: "development",
@@ -44,6 +60,23 @@ let address = "";
 
 /** @type {(forms: { operation: string, schema: any }[], operation: string) => any} */
 const formOf = (forms, operation) => forms.find((it) => it.operation === operation)?.schema;
+
+/**
+ * Returns what the form submits with all its fields, or with only the required ones.
+ * @type {(schema: object, all: boolean, today: string) => Promise<object>}
+ */
+async function submitted(schema, all, today) {
+  await page.evaluate(`show(${JSON.stringify(schema)})`);
+  await page.evaluate(fillIn, { all: all || "minProperties" in schema, today });
+  const labels = await page.locator("label, legend, select option").allTextContents();
+  const code = labels.find((it) => /^([a-z]+[_A-Z]\w*)?( \(optional\))?$/.test(it));
+  assert(code === undefined, `the label "${code}" is a code, or empty`);
+  /** @type {object} */
+  const answers = await page.evaluate("submit()");
+  const { errors } = validator.validateFormData(answers, schema);
+  assert(errors.length === 0, `not valid: ${errors.map((/** @type {{ stack: string }} */ it) => it.stack).join("; ")}`);
+  return answers;
+}
 
 /** The panel administrator of one council. */
 class Desk {
@@ -78,7 +111,7 @@ class Desk {
   async submit(kind, name, schema, all, send, today = TODAY) {
     const key = JSON.stringify({ schema, all, today });
     try {
-      const body = results.get(key) ?? (await page.evaluate(`submitted(${key})`));
+      const body = results.get(key) ?? (await submitted(schema, all, today));
       results.set(key, body);
       await send(body);
       accepted[kind] = (accepted[kind] ?? 0) + 1;
@@ -157,6 +190,23 @@ class Desk {
     }
   }
 
+  /** Enters each fact that is neither in a record nor worked out by the rules. */
+  async enterFacts() {
+    const path = `/cases/${await this.child()}/facts`;
+    const known = new Set();
+    for (const { name, schema, recordedIn } of await this.list("/facts")) {
+      // One fact of each shape is enough.
+      const shape = JSON.stringify(schema);
+      if (recordedIn.length > 0 || known.has(shape)) continue;
+      const refusal = await this.call(`${path}/${name}`, { value: null }, undefined, "PUT").then(() => "", String);
+      if (refusal.includes("derived_fact")) continue;
+      known.add(shape);
+      const value = await page.evaluate(`simplest(${shape})`);
+      const form = { type: "object", properties: { value }, required: ["value"] };
+      await this.submit("fact", name, form, true, (body) => this.call(`${path}/${name}`, body, "*", "PUT"));
+    }
+  }
+
   /** Approves the minutes, and completes two tasks with each code and form. */
   async complete() {
     /** @type {Map<string, number>} */
@@ -218,22 +268,18 @@ async function on(day, work) {
   }
 }
 
-const browser = await require("playwright-core").chromium.launch({
-  executablePath: execFileSync("sh", ["-c", "command -v chromium"], { encoding: "utf8" }).trim(),
-  args: ["--disable-gpu", "--disable-quic"],
-});
+const browser = await launchChromium();
 const page = await browser.newPage({ timezoneId: "Europe/London" });
 try {
-  const { outputFiles } = require("esbuild").buildSync({
-    stdin: { contents: LIBRARIES, resolveDir: process.cwd() },
-    globalName: "libraries",
+  const { outputFiles } = fromChecks("esbuild").buildSync({
+    stdin: { contents: SHOW, loader: "jsx", resolveDir: EXAMPLE },
+    jsx: "automatic",
     bundle: true,
     minify: true,
     write: false,
   });
   page.on("pageerror", (/** @type {Error} */ error) => faults.add(`in the page: ${error.message}`));
   await page.addScriptTag({ content: outputFiles[0].text });
-  await page.addScriptTag({ path: fileURLToPath(new URL("form-page.mjs", import.meta.url)) });
   run("migrate");
   const desks = COUNCILS.map((it) => new Desk(it));
   await on(BOOKED_ON, async () => {
@@ -243,12 +289,13 @@ try {
     for (const desk of desks) {
       await desk.decide();
       await desk.report();
+      await desk.enterFacts();
       await desk.complete();
     }
   });
   console.log(`The browser submitted ${results.size} forms. The server accepted:`, accepted);
   assert.equal(faults.size, 0, "some forms failed");
-  assert.deepEqual(Object.keys(accepted).sort(), ["action", "attendance", "booking", "distribution", "form", "letter", "notice", "outcome", "paper", "recommendation", "record", "tracker"]);
+  assert.deepEqual(Object.keys(accepted).sort(), ["action", "attendance", "booking", "distribution", "fact", "form", "letter", "notice", "outcome", "paper", "recommendation", "record", "tracker"]);
 } finally {
   for (const fault of faults) console.error(fault);
   await browser.close();

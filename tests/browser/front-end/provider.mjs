@@ -1,0 +1,96 @@
+// An OpenID provider on loopback for staff, made with the package `oidc-provider`. Each user's name is their role.
+// @ts-check
+import { generateKeyPairSync } from "node:crypto";
+import { text } from "node:stream/consumers";
+import { listen, fromChecks } from "./tools.mjs";
+
+const { default: OpenIdProvider } = await import(fromChecks.resolve("oidc-provider"));
+const HOUR = 3600;
+
+export const CLIENT_ID = "front-end";
+
+/** The package's own pages load a font from a third party. @type {(content: string) => string} */
+const page = (content) => `<!doctype html><title>Provider</title><link rel="icon" href="data:,">${content}`;
+
+/**
+ * @typedef {object} Provider
+ * @property {string} issuer
+ * @property {string[]} grants The type of each grant for which it has issued tokens.
+ * @property {boolean} refreshes Whether it accepts refresh tokens.
+ */
+
+/**
+ * The provider refuses a request without PKCE.
+ * @param {string} site The origin of the front end.
+ * @param {Record<string, string>} [sandboxTokens] A sandbox accepts only its own access tokens, so the provider hands these out.
+ * @returns {Promise<Provider>}
+ */
+export async function startProvider(site, sandboxTokens) {
+  const { server, origin: issuer } = await listen();
+  /** @type {Provider} */
+  const state = { issuer, grants: [], refreshes: true };
+  const key = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" });
+  const provider = new OpenIdProvider(issuer, {
+    jwks: { keys: [{ ...key, kid: "test-1", use: "sig", alg: "RS256" }] },
+    cookies: { keys: ["only-for-tests"] },
+    clients: [
+      {
+        client_id: CLIENT_ID,
+        token_endpoint_auth_method: "none",
+        grant_types: ["authorization_code", "refresh_token"],
+        redirect_uris: [`${site}/signed-in`],
+        post_logout_redirect_uris: [`${site}/signed-out`],
+      },
+    ],
+    pkce: { required: () => true },
+    claims: { openid: ["sub"], profile: ["name"] },
+    conformIdTokenClaims: false,
+    ttl: { AccessToken: HOUR / 6, IdToken: HOUR, RefreshToken: HOUR, Session: HOUR, Grant: HOUR, Interaction: HOUR },
+    clientBasedCORS: (/** @type {unknown} */ _, /** @type {string} */ origin) => origin === site,
+    issueRefreshToken: () => true,
+    findAccount: (/** @type {unknown} */ _, /** @type {string} */ sub) => ({ accountId: sub, claims: () => ({ sub, name: "Robin Invented" }) }),
+    extraTokenClaims: (/** @type {unknown} */ _, /** @type {{ accountId: string }} */ token) => ({ roles: [token.accountId] }),
+    async loadExistingGrant(/** @type {any} */ { oidc }) {
+      const grant = new provider.Grant({ clientId: CLIENT_ID, accountId: oidc.session.accountId });
+      grant.addOIDCScope("openid profile");
+      grant.addResourceScope("urn:permanence", "access");
+      await grant.save();
+      return grant;
+    },
+    features: {
+      devInteractions: { enabled: false },
+      resourceIndicators: {
+        defaultResource: () => "urn:permanence",
+        useGrantedResource: () => true,
+        getResourceServerInfo: () => ({ scope: "access", audience: "permanence", accessTokenFormat: "jwt", jwt: { sign: { alg: "RS256" } } }),
+      },
+      rpInitiatedLogout: {
+        logoutSource(/** @type {{ body: string }} */ context, /** @type {string} */ form) {
+          context.body = page(`${form}<button form="op.logoutForm" name="logout" value="yes">Yes, sign me out</button>`);
+        },
+      },
+    },
+  });
+  provider.use(async (/** @type {any} */ context, /** @type {() => Promise<void>} */ next) => {
+    if (context.path.startsWith("/interaction/")) return logIn(provider, context);
+    await next();
+    if (context.path !== "/token" || !context.body?.access_token) return;
+    const type = context.oidc.params.grant_type;
+    if (type === "refresh_token" && !state.refreshes) return Object.assign(context, { status: 400, body: { error: "invalid_grant" } });
+    state.grants.push(type);
+    if (sandboxTokens) context.body.access_token = sandboxTokens[context.oidc.account.accountId];
+  });
+  server.on("request", provider.callback());
+  return state;
+}
+
+/** @type {(provider: any, context: any) => Promise<void>} */
+async function logIn(provider, context) {
+  if (context.method === "GET") {
+    context.body = page('<form method="post"><label>User <input name="user"></label><button>Log in</button></form>');
+    return;
+  }
+  const accountId = new URLSearchParams(await text(context.req)).get("user");
+  context.status = 303;
+  context.redirect(await provider.interactionResult(context.req, context.res, { login: { accountId } }));
+}

@@ -1,0 +1,215 @@
+// Opens every screen of the example, with work and without children, inspects it, and saves its form.
+// Usage: screens.mjs PROGRAM [FOLDER]. The folder gets two pictures of each screen.
+// @ts-check
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { inspect } from "./inspect.mjs";
+import { startStage } from "./stage.mjs";
+import { EXAMPLE } from "./tools.mjs";
+
+/** @typedef {Awaited<ReturnType<typeof startStage>>} Stage */
+/** @typedef {import("./user.mjs").User} User */
+
+const [program, folder] = process.argv.slice(2);
+const ADMINISTRATOR = "panel_administrator";
+const TODAY = "2026-03-02";
+const UUID = /[0-9a-f-]{36}/;
+if (folder) mkdirSync(folder, { recursive: true });
+
+/** The routes of App.tsx that have been inspected. @type {Set<string>} */
+const seen = new Set();
+
+/**
+ * Opens a screen, gives the first answer to its first question, and inspects it.
+ * @param {User} user
+ * @param {string} path
+ * @param {string} [variant] Tells its pictures from others of the same screen.
+ */
+async function visit(user, path, variant = "") {
+  const route = path.slice(1).replace(UUID, ":id").replace(UUID, ":part");
+  await user.open(path);
+  const question = user.main.locator("select:not(form *), [type=radio]:not(form *)").first();
+  if ((await question.count()) > 0 && (await user.main.locator("form").count()) === 0) {
+    await ((await question.getAttribute("type")) ? question.check() : question.selectOption({ index: 1 }));
+    await user.settled();
+  }
+  assert.deepEqual(await user.main.locator("p[role=alert]").allInnerTexts(), [], `${route} cannot be shown`);
+  await inspect(user.page, route, folder && join(folder, route.replace(":id", "one").replace(/\W+/g, "-") + variant));
+  seen.add(route);
+}
+
+/** @type {(user: User, start: string, ends: string[]) => Promise<void>} */
+async function visitAll(user, start, ends) {
+  for (const end of ends) await visit(user, start + end);
+}
+
+/** Answers the required questions of the screen's form, and saves it. @type {(user: User, message: RegExp) => Promise<void>} */
+async function save(user, message) {
+  assert.equal(await user.main.locator("form").count(), 1, `there is no form: ${await user.main.innerText()}`);
+  await user.fillIn(TODAY);
+  assert.match(await user.save(await user.main.locator("form .govuk-button").innerText()), message);
+}
+
+/** @type {(user: User, start: string, messages: Record<string, RegExp>) => Promise<void>} */
+async function saveAll(user, start, messages) {
+  for (const [end, message] of Object.entries(messages)) {
+    await visit(user, start + end);
+    await save(user, message);
+  }
+}
+
+/** Corrects the date of a review, removes its note, and then withdraws it. @type {(user: User, call: Stage["call"], caseId: string) => Promise<void>} */
+async function correctReview(user, call, caseId) {
+  const { id } = await call(ADMINISTRATOR, "POST", `/cases/${caseId}/care-events`, { kind: "review", startedOn: "2026-02-11", details: { note: "Wrong." } });
+  const stored = () => call(ADMINISTRATOR, "GET", `/cases/${caseId}/care-events/${id}`);
+  await visit(user, `/children/${caseId}/event/${id}`);
+  await user.main.getByLabel("Date of the review").fill("2026-02-12");
+  await user.main.getByLabel("Note").fill("");
+  await user.save("Save the correction");
+  const corrected = await stored();
+  assert.deepEqual([corrected.startedOn, corrected.details.note ?? null], ["2026-02-12", null]);
+  await user.follow(user.main.getByRole("row", { name: /^12 February 2026/ }).getByRole("link"));
+  await user.main.getByLabel("Withdraw it from").fill(TODAY);
+  await user.save("Save the correction");
+  assert.equal((await stored()).withdrawnOn, TODAY);
+}
+
+/** @param {Stage} stage */
+async function visitChildren({ call, signIn }) {
+  const rows = (await call("social_worker", "GET", "/overdue-children")).items;
+  const { caseId } = rows[0];
+  const child = `/children/${caseId}`;
+  const worker = await signIn("social_worker");
+  await visit(worker, "/tasks", "-social-worker");
+  await saveAll(worker, child, { "/report": /report is saved/ });
+  const report = new URL(worker.page.url()).pathname.replace("/bradford", "");
+  await worker.leave();
+
+  const user = await signIn(ADMINISTRATOR);
+  await visitAll(user, "", ["/tasks", "/all-tasks", "/weekly-list", "/nowhere", report]);
+  await user.main.getByLabel("Who signed").fill("Toni Brook");
+  await save(user, /report is signed/);
+  await saveAll(user, child, { "/details": /saved/, "/book": /booked/, "/event": /recorded/, "/task": /added/, "/form": /saved/, "/tracker": /on the tracker/ });
+  await saveAll(user, child, { "/tracker": /updated/ });
+  await visit(user, "/weekly-list?list=missing_data");
+  await user.follow(/^Enter: /);
+  await saveAll(user, new URL(user.page.url()).pathname.replace("/bradford", ""), { "": /fact is saved/ });
+  await visit(user, new URL(user.page.url()).pathname.replace("/bradford", ""), "-with-fact");
+  await user.follow(/^Change: /);
+  assert.equal(await user.main.locator("input[type=date]").first().inputValue(), TODAY, "the saved fact cannot be changed");
+  await visitAll(user, child, ["", "/history"]);
+  await visit(user, `/children/${rows[1].caseId}/accept`);
+  await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
+  await save(user, /delay is accepted/);
+  await correctReview(user, call, caseId);
+  await visit(user, `/form-submissions/${(await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items[0].id}`);
+  await visit(user, "/children");
+  await user.press("Search");
+  await user.main.getByRole("table").waitFor();
+  await inspect(user.page, "the results of a search", folder && join(folder, "children-found"));
+  await user.leave();
+}
+
+/** @param {Stage} stage */
+async function visitPanel({ call, signIn, moveClock }) {
+  /** @type {(path: string) => Promise<any>} */
+  const first = async (path) => (await call(ADMINISTRATOR, "GET", path)).items[0];
+  const held = `/sittings/${(await first("/sittings?status=held")).id}`;
+  const decided = await first("/bookings?status=decided");
+  const listed = await first("/bookings?status=listed");
+  const user = await signIn(ADMINISTRATOR);
+  await visitAll(user, "", ["/sittings", "/members", held, `${held}/minutes`, `/bookings/${listed.id}`, "/members/new"]);
+  await user.main.getByLabel("Member of staff").selectOption({ index: 1 });
+  await save(user, /appointed/);
+  await saveAll(user, "", { "/sittings/new": /1 sitting/, [`/members/${(await first("/members")).id}`]: /changed/ });
+  await saveAll(user, `/bookings/${listed.id}`, { "/legal-advice": /recorded/ });
+  await visit(user, `/bookings/${listed.id}/paper`);
+  await user.main.getByLabel("Where the paper is kept").fill("Case system, document 12");
+  await save(user, /recorded/);
+  await visit(user, `/bookings/${listed.id}/paper/${(await call(ADMINISTRATOR, "GET", `/bookings/${listed.id}`)).papers[0].id}`);
+  await saveAll(user, `/sittings/${listed.sittingId}`, { "/change": /changed/ });
+  await visit(user, `/sittings/${listed.sittingId}/attendance`);
+  await visit(user, `${held}/attendance`, "-recorded");
+  await visit(user, `/bookings/${decided.id}`, "-decided");
+  const letter = `/follow-ups/${(await first("/tasks?kind=letter")).id}`;
+  await visit(user, letter, "-unwritten");
+  assert.equal(await user.main.getByRole("button").count(), 0, "a letter without an addressee can be downloaded or sent");
+  await saveAll(user, letter, { "/letter": /saved/, "/change": /changed/, "": /sent/ });
+  await saveAll(user, `/follow-ups/${(await first("/tasks?code=visit_child")).id}`, { "/cancel": /dropped/ });
+  await user.open(`${held}/minutes`);
+  await user.follow("Send the draft to the chair");
+  await save(user, /with the chair/);
+  await saveAll(user, `${held}/minutes`, { [`/text/${decided.id}`]: /saved/ });
+  await saveAll(user, `${held}/minutes`, { "/text": /saved/, "/approve": /approved/, "/send": /sent/, "/correct": /new draft/ });
+
+  const chair = await signIn("panel_chair");
+  await saveAll(chair, `/decisions/${decided.decisionId}`, { "/withdraw": /withdrawn/ });
+  await moveClock(listed.heldOn);
+  const removed = `/bookings/${(await first("/bookings?status=removed_from_list")).id}`;
+  await visit(chair, `${removed}/put-back`);
+  await chair.choose("Who asked for it?", "Team manager");
+  await chair.choose("In which post was it agreed?", "Head of service specialist services");
+  await save(chair, /back on the agenda/);
+  await visit(chair, `/bookings/${listed.id}/decision`);
+  await saveAll(chair, removed, { "/take-off": /off the agenda/ });
+  await visit(chair, `${removed}/move`);
+  await chair.choose("Sitting", "29 April 2026");
+  await save(chair, /moved/);
+  await chair.leave();
+  await user.leave();
+}
+
+test("each screen is accessible, fits a phone and shows no codes", async (context) => {
+  await context.test("for children", async (context) => {
+    const stage = await startStage(program, "bradford");
+    context.after(() => stage.stop());
+    await visitChildren(stage);
+  });
+
+  await context.test("for a panel with work in progress", async (context) => {
+    const stage = await startStage(program, "derby", "--with-work");
+    context.after(() => stage.stop());
+    await visitPanel(stage);
+  });
+
+  await context.test("with a new council", async (context) => {
+    const { call, signIn, stop } = await startStage(program, "tutorial", "--children", "0");
+    context.after(stop);
+    const user = await signIn(ADMINISTRATOR);
+    for (const path of ["/tasks", "/weekly-list", "/sittings", "/members"]) await visit(user, path, "-empty");
+    const child = await call(ADMINISTRATOR, "POST", "/cases", { reference: "CH-1", givenName: "Wren", familyName: "Example", dateOfBirth: "2016-05-04" });
+    await visit(user, `/children/${child.id}`, "-empty");
+    const events = [
+      { kind: "episode", startedOn: "2026-01-05", details: { start: "S", legalStatus: "C2", placement: "U6" } },
+      { kind: "review", startedOn: "2026-01-20" },
+      { kind: "review", startedOn: "2026-01-23" },
+    ];
+    for (const event of events) await call(ADMINISTRATOR, "POST", `/cases/${child.id}/care-events`, event);
+    await visit(user, "/weekly-list?list=questions");
+    await user.follow("Confirm the records");
+    await visit(user, `/children/${child.id}/confirm`);
+    await save(user, /confirmed/);
+    assert.match(await user.main.innerText(), /Questions \(0\)/);
+
+    const { id: sittingId } = await call(ADMINISTRATOR, "POST", "/sittings", { panel: "fostering_panel", heldOn: TODAY });
+    const booking = await call(ADMINISTRATOR, "POST", "/bookings", { caseId: child.id, sittingId, requestType: "carer_approval" });
+    const members = (await call(ADMINISTRATOR, "GET", "/members?panel=fostering_panel")).items;
+    await call(ADMINISTRATOR, "PUT", `/sittings/${sittingId}/attendance`, { present: [], membersPresent: members.map((/** @type {{ id: string }} */ it) => it.id) });
+    await visit(user, `/bookings/${booking.id}/recommendation`);
+    await save(user, /recommendation is recorded/);
+    await visit(user, `/children/${child.id}/decision`);
+    await user.choose("What was the request?", "Permanence plan tracking");
+    await user.choose("What was decided?", "Agreed");
+    await user.choose("Post of the person who decided", "Head of service");
+    await save(user, /decision is recorded/);
+    await saveAll(user, `/children/${child.id}`, { "/status": /closed/ });
+    await saveAll(user, `/children/${child.id}`, { "/status": /open again/ });
+    await user.leave();
+  });
+
+  const routes = Array.from(readFileSync(join(EXAMPLE, "src/App.tsx"), "utf8").matchAll(/path="([^"*]+)"/g), ([, route]) => route);
+  assert(routes.length > 30, "the routes were not read");
+  assert.deepEqual(routes.filter((route) => !seen.has(route)), [], "these screens were not inspected");
+});
