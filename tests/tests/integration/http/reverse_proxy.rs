@@ -72,12 +72,18 @@ impl Proxy {
             rcgen::generate_simple_self_signed(["localhost".to_owned()]).expect("a certificate");
         std::fs::write(path("certificate.pem"), signed.cert.pem()).expect("a file");
         std::fs::write(path("key.pem"), signed.signing_key.serialize_pem()).expect("a file");
+        std::fs::create_dir_all(path("front-end/assets")).expect("a folder");
+        for name in ["front-end/index.html", "front-end/assets/index-1.js", "front-end.json"] {
+            std::fs::write(path(name), name).expect("a file");
+        }
         let upstream = app.address().trim_start_matches("http://");
         let mut written = block("nginx").to_owned();
         for (from, to) in [
             ("127.0.0.1:8080", upstream),
             ("/etc/ssl/permanence/", &path("")),
             ("/var/log/nginx/", &path("")),
+            ("/usr/share/permanence/", &path("")),
+            ("/etc/permanence/", &path("")),
             (
                 "http {",
                 &format!(
@@ -258,4 +264,29 @@ async fn a_stopped_server_is_reported_as_a_problem() {
     let answer = send(proxy.ask(Method::GET, CASES).bearer_auth(token)).await;
     answer.problem(503, "unavailable");
     assert_eq!(answer.header("retry-after"), "5");
+}
+
+#[tokio::test]
+#[ignore = "needs nginx: run ./test --all"]
+async fn the_screens_are_served_beside_the_api_under_a_strict_policy() {
+    let proxy = Proxy::start().await;
+    let page = ("front-end/index.html", "text/html", "no-cache");
+    for (path, (file, kind, cache)) in [
+        ("/", page),
+        ("/signed-in?code=1", page),
+        ("/derby/sittings/1/minutes", page),
+        ("/config.json", ("front-end.json", "application/json", "no-cache")),
+        ("/assets/index-1.js", ("front-end/assets/index-1.js", "/javascript", "max-age=31536000")),
+    ] {
+        let answer = send(proxy.ask(Method::GET, path)).await.expect(200);
+        assert_eq!(answer.text, file);
+        assert!(answer.header("content-type").ends_with(kind), "{path}");
+        assert_eq!(answer.header("cache-control"), cache, "{path}");
+        assert_eq!(answer.header("x-content-type-options"), "nosniff", "{path}");
+        let policy = answer.header("content-security-policy");
+        assert!(policy.starts_with("default-src 'none';") && !policy.contains("unsafe"), "{path}");
+    }
+    // A browser must not get the page in place of a script of an earlier version.
+    send(proxy.ask(Method::GET, "/assets/index-0.js")).await.expect(404);
+    send(proxy.ask(Method::GET, "/permanence/v1/nothing")).await.problem(404, "not_found");
 }
