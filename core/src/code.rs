@@ -239,6 +239,7 @@ impl Code {
             if is_letter || ABBREVIATIONS.contains(&word) {
                 return word.to_uppercase();
             }
+            let word = if word == "childs" { "child's" } else { word };
             let mut chars = word.chars();
             match chars.next() {
                 Some(first) if index == 0 => {

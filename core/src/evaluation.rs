@@ -278,7 +278,10 @@ pub struct Finding {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(
         feature = "openapi",
-        schema(max_length = 4000, example = "Agree a permanence plan and record it.")
+        schema(
+            max_length = 4000,
+            example = "Agree a permanence plan. Record it in the case system."
+        )
     )]
     pub next_step: Option<String>,
 }

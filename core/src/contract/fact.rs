@@ -13,6 +13,10 @@ macro_rules! names {
     )*};
 }
 
+/// Staff set this fact, and a warning of drift asks for it.
+#[doc(hidden)]
+pub const REVOCATION_APPLICATION_ON: &str = "revocation_application_on";
+
 names! {
     /// Facts about a child that the server derives from its records, or reads itself.
     OF_CHILD:

@@ -157,12 +157,13 @@ impl Step {
         let of_rule = source.and_then(|it| it.finding.next_step.as_deref());
         let own = of_rule.filter(|_| matches!(action, Action::Record(_)));
         let text = sentence::of(&action, own.unwrap_or(&reason.next_step), &owner, given.policy);
-        let to_book = match &action {
+        let to_book: &[Code] = match &action {
             Action::Book(requests, _) => requests,
-            Action::WaitToReport(_) | Action::WriteReport | Action::SignReport(..) => {
-                given.policy.requests_to_book(&reason.clauses, Some(&reason.matter))
-            }
-            _ => &[],
+            Action::WaitForPanel(_)
+            | Action::WaitForDecision(_)
+            | Action::RecordDecision(_)
+            | Action::AcceptDelay(Some(_)) => &[],
+            _ => given.policy.requests_to_book(&reason.clauses, Some(&reason.matter)),
         };
         let or_fact = match action {
             Action::WriteReport | Action::Book(_, WhyBook::Rule) => {

@@ -49,7 +49,7 @@ pub(super) fn of_warning(warning: &Reason, given: &Given<'_>) -> Option<Action> 
         | "repeated_moves" => Some(Action::AcceptDelay(None)),
         "plan_past_its_date" => record(PermanencePlan),
         "placement_order_without_plan" => {
-            let application = FactName::new("revocation_application_on").ok()?;
+            let application = FactName::new(fact::REVOCATION_APPLICATION_ON).ok()?;
             Some(Action::Record(Place::Facts(vec![application])))
         }
         "long_wait_for_family"

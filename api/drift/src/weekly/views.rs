@@ -120,7 +120,7 @@ pub struct OverdueReason {
     pub known_to: Option<NaiveDate>,
     /// The same as `step.text`.
     #[rule(len(1, 4000))]
-    #[schema(example = "Agree a permanence plan and record it.")]
+    #[schema(example = "Agree a permanence plan. Record it in the case system.")]
     #[value(step.map(|it| it.text.clone()))]
     pub next_step: Option<String>,
     /// The same as `step.responsibleRole`; on the list `resolved`, the role that the rule names.

@@ -111,7 +111,7 @@ pub(super) fn of<'a>(state: &'a State<'_>) -> Vec<News<'a>> {
     for day in &state.days {
         match &day.minutes {
             Some((minutes, progress)) => all.extend(of_minutes(state, day, minutes, progress)),
-            None if day.takes_place() => {
+            None if day.is_upcoming && day.takes_place() => {
                 all.extend(of_papers(state, day));
                 all.extend(of_returns(state, day));
             }

@@ -90,13 +90,15 @@ impl<'a> State<'a> {
         let mut cases: Vec<CaseId> = undated.iter().filter_map(|it| it.case_id).collect();
         let read = work.list(async move |conn, caller| {
             let (to_send, chased) = notices(conn, &caller.council).await?;
-            let (file, days) = days(conn, &caller.council, london::local(now)).await?;
+            let tasks = undated.iter().chain(chased.iter().map(|it| &**it));
+            let of_tasks: Vec<SittingId> = tasks.filter_map(|it| it.sitting_id).collect();
+            let (file, days) = days(conn, &caller.council, london::local(now), &of_tasks).await?;
             cases.extend(to_send.iter().filter_map(|it| it.case_id));
             let about = (days.as_slice(), cases);
             let file = with_cases(conn, &caller.council, file, about, (now, as_of)).await?;
-            Ok::<_, StoreError>((file, days, to_send, chased))
+            Ok::<_, StoreError>((file, days, to_send, chased, undated))
         });
-        let (file, days, to_send, chased) = read.await?;
+        let (file, days, to_send, chased, undated) = read.await?;
         let people = Recipient::all(&file, &days, today);
         Ok(Self { context, policy, today, file, days, to_send, chased, undated, people })
     }
@@ -139,11 +141,12 @@ async fn notices(
     Ok((to_send, chased))
 }
 
-/// The upcoming sittings, and the recent ones with minutes.
+/// The upcoming sittings, and the recent ones that have minutes or are among `of_tasks`. A sitting says who has its chair's tasks.
 async fn days(
     conn: &mut Conn,
     council: &CouncilCode,
     now: NaiveDateTime,
+    of_tasks: &[SittingId],
 ) -> Result<(PanelFile, Vec<Day>), StoreError> {
     let is_upcoming = |sitting: &Sitting| {
         let has_begun = match sitting.starts_at {
@@ -159,7 +162,9 @@ async fn days(
     let past =
         PanelFile::of_sittings(sittings.iter().filter(|it| !is_upcoming(it)).map(|it| it.id));
     let file = past.load(conn, council, [Part::Minutes]).await?;
-    sittings.retain(|it| is_upcoming(it) || !file.revisions(it.id).is_empty());
+    sittings.retain(|it| {
+        is_upcoming(it) || !file.revisions(it.id).is_empty() || of_tasks.contains(&it.id)
+    });
     let file = file.for_sittings(sittings.iter().map(|it| it.id));
     let file = file.load(conn, council, [Part::Agendas, Part::Attendance]).await?;
     let mut days = Vec::new();

@@ -58,7 +58,7 @@ fn a_lost_home_comes_first_and_stays_listed_until_the_next_review() {
     next(&folder, CHILDREN, 9, "--since week.xlsx");
     assert_eq!(changes(&folder), NEWS);
     let rows = Workbook::open(&folder).lines(WAITING, &["Reason", "Next step", "New"]);
-    let row = "Lost a permanent home on 4 March 2026. | Hold a statutory review of the plan, and record it. | New";
+    let row = "Lost a permanent home on 4 March 2026. | Hold a statutory review of the plan. Record it in the case system. | New";
     assert_eq!(rows, [row; 3]);
     let page = html(&folder);
     assert!(page.contains("9 (was 10)") && page.contains("home: 3</strong> (ENDED, "), "{page}");

@@ -123,18 +123,27 @@ on_both_databases!(
     }
 
     async fn a_chair_is_not_told_of_a_booking_on_another_panel(database: &TestDatabase) {
-        let day = on(database, "derby", "2026-03-02").await;
-        let term = json!({ "role": "head_of_service_specialist_services", "personRef": "other-chair", "name": "Robin Example", "fromOn": "2026-01-01" });
-        day.post(PanelAdministrator, "/members", term).created().await;
+        let day = on(database, "dudley", "2026-03-02").await;
+        let clerk = day.by(PanelAdministrator);
+        for (panel, chair) in
+            [("early_permanence_panel", "test-panel_chair"), ("fostering_panel", "other-chair")]
+        {
+            let term = json!({ "panel": panel, "role": "panel_chair", "personRef": chair, "name": "Robin Example" });
+            clerk.post("/members", term).created().await;
+        }
         let case = child(&day).await;
-        add_episode(&day, &case, "2026-02-02", "U4").await;
-        let before = step(&day, SocialWorker, &case, NOT_HEARD).await;
-        assert_eq!(summary(&before), "book createBooking team_manager");
-        let (_, booking) = book(&day, &case, "2026-03-25", MATCH).await;
-        assert_eq!(step(&day, SocialWorker, &case, NOT_HEARD).await["kind"], "wait_for_panel");
+        add_episode(&day, &case, "2023-06-05", "U6").await;
+        let step = async |reader| {
+            row(&day, reader, "questions", "long_with_same_carer").await["step"].take()
+        };
+        let before = step(SocialWorker).await;
+        assert_eq!(before["requestTypes"], json!([MATCH]));
+        let sitting = clerk.sitting("2026-03-25").set("panel", "fostering_panel").id().await;
+        let booking = day.by(SocialWorker).booking(&case, &sitting, MATCH).id().await;
+        assert_eq!(step(SocialWorker).await["kind"], "wait_for_panel");
 
         day.get(PanelChair, &format!("/bookings/{booking}")).await.expect(404);
-        assert_eq!(row(&day, PanelChair, "overdue", NOT_HEARD).await["step"], before);
+        assert_eq!(step(PanelChair).await, before);
         for path in
             ["/exceptions", "/overdue-children?list=tracker", "/overdue-children?pageOne=true"]
         {
@@ -150,12 +159,12 @@ on_both_databases!(
                 .post(IntegrationClient, "/external/lcs/cases", json!({ "cases": [child] }))
                 .ok()
                 .await;
-            synced["results"][0]["caseId"].as_str().unwrap_or_else(|| panic!("{synced}")).to_owned()
+            synced["results"][0]["caseId"].clone()
         };
         let episode = |on: &str| json!({ "id": on, "kind": "episode", "startedOn": on, "details": { "start": "S", "legalStatus": "C2", "placement": "U4" } });
         let mut first = episode("2025-06-02");
         let day = on(database, "derby", "2026-01-05").await;
-        let case = sync(&day, "first-worker", &[&first]).await;
+        let case = text(&sync(&day, "first-worker", &[&first]).await);
         let clerk = day.by(PanelAdministrator).any_version();
         let sitting = clerk.sitting("2026-01-28").id().await;
         let booking = clerk.booking(&case, &sitting, MATCH).id().await;

@@ -98,7 +98,7 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         "bradford",
         "2026-06-02",
         &[
-            ("my tasks", 60, 58, 2133),
+            ("my tasks", 64, 62, 2133),
             ("agenda", 12, 11, 0),
             ("overview", 29, 14, 114),
             ("booking", 11, 7, 711),
@@ -114,7 +114,7 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         "derby",
         "2026-06-24",
         &[
-            ("my tasks", 87, 97, 3996),
+            ("my tasks", 91, 101, 3996),
             ("agenda", 13, 15, 0),
             ("overview", 30, 15, 0),
             ("booking", 11, 7, 666),
