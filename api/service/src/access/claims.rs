@@ -79,17 +79,20 @@ pub fn is_only_named(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
     !allocates(caller, case, today) && !Covering::request_has(case.id, SOCIAL_WORKER)
 }
 
-/// Whether a caller's role covers a case, or they manage it.
+/// Whether a caller's role covers a case, or they manage it, also as cover.
 fn allocates(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
+    allocates_in_own_right(caller, case, today) || Covering::request_has(case.id, TEAM_MANAGER)
+}
+
+fn allocates_in_own_right(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
     let scope = &caller.scope;
     scope.all
         || (scope.worker.is_some() && scope.worker == case.social_worker)
         || case.team.as_ref().is_some_and(|team| scope.teams.contains(team))
         || case_people::staff_in_role(case, TEAM_MANAGER, today).contains(&caller.actor.id)
-        || Covering::request_has(case.id, TEAM_MANAGER)
 }
 
-/// Rejects a change with which a worker's cover would pass a case on, or keep it after the cover has ended.
+/// Rejects a change with which a worker's cover would pass a case on, or any cover would keep it after the cover has ended.
 pub fn refuse_handover(
     caller: &Caller,
     before: &Case,
@@ -98,13 +101,21 @@ pub fn refuse_handover(
 ) -> Result<(), ServiceError> {
     let names_caller =
         |case: &Case| case_people::of(case).iter().any(|it| it.staff() == Some(&caller.actor.id));
-    let passes_on = before.social_worker != after.social_worker
-        || before.team != after.team
-        || (names_caller(after) && !names_caller(before));
-    if !passes_on || allocates(caller, before, today) {
+    let passes_on = before.social_worker != after.social_worker || before.team != after.team;
+    let keeps = (names_caller(after) && !names_caller(before))
+        || allocates_in_own_right(caller, after, today);
+    if allocates_in_own_right(caller, before, today) {
         return Ok(());
     }
-    let message = "You cover this case only for a time, so you cannot reallocate it. Ask the manager of its team.";
+    let message = match allocates(caller, before, today) {
+        true if keeps => {
+            "You cover this case only for a time, so you cannot allocate it to yourself or your team. Ask the head of service."
+        }
+        false if keeps || passes_on => {
+            "You cover this case only for a time, so you cannot reallocate it. Ask the manager of its team."
+        }
+        _ => return Ok(()),
+    };
     Err(ServiceError::invalid("", "post_not_held", message))
 }
 

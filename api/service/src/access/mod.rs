@@ -191,7 +191,9 @@ impl Limits {
         let counts = |it: &&Claim| if it.sitting_id.is_some() { has_seats } else { reach.own };
         let mut cases: Vec<CaseId> =
             self.claims.iter().filter(counts).map(|it| it.case_id).collect();
-        if has_seats && matches!(right, Right::PanelRead | Right::PrivilegedRead) {
+        // In strict mode, a chair's seat that has ended keeps no legal advice.
+        let keeps_advice = right == Right::PrivilegedRead && self.chairing.is_none();
+        if has_seats && (right == Right::PanelRead || keeps_advice) {
             cases.extend(&self.heard);
         }
         if let Some(own) = self.chairing.as_ref().filter(|it| it.reach(right).sittings) {

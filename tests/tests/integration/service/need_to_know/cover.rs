@@ -54,7 +54,14 @@ on_both_databases!(
         assert_eq!(cover(&day, &absent).await, json!([]));
         let locum = day.app.user("derby", "locum", Role::TeamManager, &["south"]).any_version();
         assert_eq!(tasks(&locum, &code).await.len(), 1);
-        locum.patch(&format!("/cases/{case}"), json!({ "socialWorker": "sw-2" })).ok().await;
+        let path = format!("/cases/{case}");
+        let as_manager = json!({ "people": [{ "role": "team_manager", "person": "locum" }] });
+        for keeping in [as_manager, json!({ "socialWorker": "locum" }), json!({ "team": "south" })]
+        {
+            let refused = locum.patch(&path, keeping).await;
+            assert_eq!(refused.faults(), [("".into(), "post_not_held".into())]);
+        }
+        locum.patch(&path, json!({ "socialWorker": "sw-2" })).ok().await;
         day.restrict(&case).await;
         assert!(tasks(&locum, &code).await.is_empty());
     }

@@ -81,6 +81,21 @@ on_both_databases!(
         assert_approved_by_successor(&day, &minutes).await;
     }
 
+    async fn a_former_chair_loses_the_legal_advice_after_twelve_weeks(database: &TestDatabase) {
+        let day = Derby::on(database, "2026-03-01").await;
+        appoint(&day, "chair", "2026-01-01", Some("2026-03-31")).await;
+        let [_, _, booking, _] = heard(database).await;
+        let day = Derby::on(database, "2026-03-25").await;
+        let path = format!("/bookings/{booking}/legal-advice");
+        let advice = json!({ "givenBy": "legal_adviser", "advice": "The order can end." });
+        day.user("lawyer", Role::LegalAdviser).post(&path, advice).success().await;
+        for (on, is_shown) in [("2026-06-17", true), ("2026-06-18", false)] {
+            let day = Derby::on(database, on).await;
+            let read = day.user("chair", Role::PanelChair).get(&path).await;
+            assert_eq!(read.text.contains("The order can end."), is_shown, "{on}: {}", read.text);
+        }
+    }
+
     async fn the_administrator_records_a_late_approval_of_minutes_with_a_closed_case(
         database: &TestDatabase,
     ) {
