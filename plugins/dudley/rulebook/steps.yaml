@@ -141,7 +141,8 @@ rules:
     responsible: social_worker
     message: The business case for the agency's carers lacks the signature of the Head of Service or of the Chief Officer.
     matter: arp_business_case
-    next_step: Send the business case to the Head of Service, and have both signatures recorded.
+    next_step: Send the referral with the business case. The Head of Service and then the Chief Officer sign it off.
+    states: {recorded_in: {tasks: [request_fee_reduction, complete_and_send_arp_referral, head_of_service_lac_sign_off, chief_officer_sign_off]}}
     rule:
       must_be_recorded:
         requires:

@@ -101,7 +101,7 @@ impl Pilot {
                 return Ok(Self::waits_if(day(&step["on"]) > Some(self.today), "its day is past"));
             }
             "send_data" => {
-                let child = self.system.child(&row.case_id).filter(|it| it.is_left_out);
+                let child = self.system.child(&row.case_id);
                 return Ok(child.map_or(Taken::Unknown, |it| {
                     it.is_left_out = false;
                     Taken::Sent
@@ -159,8 +159,10 @@ impl Pilot {
     /// Staff know the child's plan.
     fn own_answers(&mut self, row: &Row, mut content: Value) -> Value {
         let option = self.system.child(&row.case_id).and_then(|it| it.option());
+        // Every council has the wider name.
+        let option = option.map(|it| it.replace("special_guardianship", "family_and_friends"));
         for field in ["option", "endorsedOption"] {
-            if let Some((value, option)) = content.get_mut(field).zip(option) {
+            if let Some((value, option)) = content.get_mut(field).zip(option.as_ref()) {
                 *value = json!(option);
             }
         }

@@ -177,6 +177,8 @@ fn is_reworded(then: &Value, now: &Value, at: &str) -> bool {
     (at.starts_with("/tasks") && at.ends_with("/title") && !now.is_empty())
         || (then == "The booking is no longer on its sitting." && now.starts_with("The booking is"))
         || then.replace("Ratify urgent decision", ratify) == now
+        || then.replace("Childs ", "Child's ") == now
+        || then.replace("Use deferBooking.", "Defer the booking instead.") == now
         || (at.ends_with("/properties/actions/items/required/0") && now == "description")
         || at.ends_with("/properties/actions/items/properties/action/description")
 }

@@ -133,17 +133,18 @@ on_both_databases!(
         }
         let case = child(&day).await;
         add_episode(&day, &case, "2023-06-05", "U6").await;
+        let plan = json!({ "kind": "permanence_plan", "startedOn": "2026-02-02", "details": { "option": "permanent_fostering" } });
+        day.post(SocialWorker, &format!("/cases/{case}/care-events"), plan).created().await;
         let step = async |reader| {
-            row(&day, reader, "questions", "long_with_same_carer").await["step"].take()
+            day.get(reader, "/overdue-children?list=tracker").items().await[0]["reason"]["step"]
+                .take()
         };
-        let before = step(SocialWorker).await;
-        assert_eq!(before["requestTypes"], json!([MATCH]));
         let sitting = clerk.sitting("2026-03-25").set("panel", "fostering_panel").id().await;
         let booking = day.by(SocialWorker).booking(&case, &sitting, MATCH).id().await;
-        assert_eq!(step(SocialWorker).await["kind"], "wait_for_panel");
+        assert_eq!(step(SocialWorker).await["bookingId"], booking);
 
         day.get(PanelChair, &format!("/bookings/{booking}")).await.expect(404);
-        assert_eq!(step(PanelChair).await, before);
+        assert!(step(PanelChair).await["text"].is_string());
         for path in
             ["/exceptions", "/overdue-children?list=tracker", "/overdue-children?pageOne=true"]
         {

@@ -115,7 +115,7 @@ async fn files_alone_name_the_child_for_a_limit_of_the_law() {
     pilot.list_8(&september()).await;
     let court =
         pilot.reason("missing_data", "COURT", "care_proceedings_over_26_weeks").await.unwrap();
-    assert!(court["nextStep"].as_str().unwrap().contains("`proceedingsExtendedTo`"), "{court}");
+    assert_eq!(court["step"]["facts"][0]["name"], "proceedingsExtendedTo");
 }
 
 #[tokio::test]

@@ -69,7 +69,7 @@ async fn staff_are_asked_whether_adopters_have_applied() {
             state(&pilot, "EARLY", APPLICATION, Value::Null).await;
             let row = on_application(&pilot, "overdue", "EARLY").await.unwrap();
             assert_eq!(row["certainty"], "certain");
-            assert!(row["nextStep"].as_str().unwrap().contains(APPLICATION), "{row}");
+            assert_eq!(row["step"]["facts"][0]["name"], APPLICATION, "{row}");
 
             for name in ["EARLY", "LATER"] {
                 state(&pilot, name, APPLICATION, json!("2026-10-05")).await;
@@ -272,7 +272,7 @@ async fn the_laws_row_names_its_fact_although_the_policy_asks_for_a_booking() {
     pilot.sync(&[waiting(None)]).await;
     state(&pilot, "WAITS", "placementDelayReviewedOn", Value::Null).await;
     let rows = pilot.reasons("overdue", "WAITS").await;
-    assert!(text(&rows[0]["nextStep"]).contains("`placementDelayReviewedOn`"), "{rows:?}");
+    assert_eq!(rows[0]["step"]["facts"][0]["name"], "placementDelayReviewedOn");
     state(&pilot, "WAITS", "placementDelayReviewedOn", json!(FIRST_DAY)).await;
     assert_eq!(pilot.codes("overdue", "WAITS").await, ["placement_order_not_placed_over_26_weeks"]);
 }

@@ -25,7 +25,7 @@ async fn a_missing_plan_is_overdue_only_if_the_sync_declares_its_plans() {
     assert_eq!(warning["rule"], "plans_not_declared");
     assert!(warning["message"].as_str().unwrap().ends_with(": 2."), "{warning}");
     for child in ["REVIEWED", "MISSED"] {
-        assert_says(pilot.reason("missing_data", child, PLAN).await, "`completeKinds`");
+        assert_says(pilot.reason("missing_data", child, PLAN).await, "declare the plans complete");
     }
     let facts = pilot.summary().await["missingFacts"].take();
     let plans =
@@ -51,7 +51,7 @@ async fn a_sync_that_does_not_declare_its_reviews_proves_no_breach() {
     pilot.post(json!({ "cases": [child], "completeKinds": ["permanence_plan"] })).await;
     assert_says(
         pilot.reason("missing_data", "CH-1", SECOND_REVIEW).await,
-        "`review` in `completeKinds`",
+        "declare the reviews complete",
     );
 }
 
@@ -74,7 +74,10 @@ async fn without_the_start_of_care_a_missed_second_review_is_missing_data() {
                     pilot.reason("overdue", "CH-1", SECOND_REVIEW).await.is_some(),
                     "{way:?}"
                 ),
-                _ => assert_says(pilot.reason("missing_data", "CH-1", SECOND_REVIEW).await, "`S`"),
+                _ => assert_says(
+                    pilot.reason("missing_data", "CH-1", SECOND_REVIEW).await,
+                    "as the start of care",
+                ),
             }
         }
     }
@@ -97,9 +100,10 @@ async fn a_list_with_the_start_of_care_settles_which_review_was_the_first() {
 async fn a_present_episode_without_its_status_or_placement_is_missing_data() {
     // By hand, such an episode is refused.
     for way in [Way::Sync, Way::Return] {
-        for (codes, code, field) in
-            [("S - U6", "legal_status_unknown", "`LS`"), ("S C2 -", "placement_unknown", "`PLACE`")]
-        {
+        for (codes, code, field) in [
+            ("S - U6", "legal_status_unknown", "its legal status"),
+            ("S C2 -", "placement_unknown", "its placement"),
+        ] {
             let pilot = Pilot::derby("2026-10-19").await;
             pilot
                 .deliver(way, &with("CH-1", &[stay("2026-10-01", codes), held("2026-10-19")]))
@@ -215,7 +219,7 @@ async fn a_missed_review_of_short_breaks_is_overdue_by_sync_as_by_hand() {
 async fn a_short_break_without_its_placement_is_missing_data() {
     let pilot = Pilot::derby("2026-10-19").await;
     pilot.deliver(Way::Return, &with("CH-1", &[stay("2026-09-01", "S V4 -")])).await;
-    assert_says(pilot.reason("missing_data", "CH-1", "placement_unknown").await, "`PLACE`");
+    assert_says(pilot.reason("missing_data", "CH-1", "placement_unknown").await, "its placement");
 }
 
 #[tokio::test]

@@ -61,13 +61,15 @@ fn add_sentences(value: &Value, all: &mut BTreeSet<String>) {
         return;
     };
     let is_for_staff = |name: &str| match name {
+        // A finding that blocks has the text of a refusal.
+        "message" if value["effect"] == "block" => false,
         "message" => value["clauses"].get(0).is_some() || value.get("step").is_some(),
         "text" => value.get("isOutside").is_some(),
         "reason" => value.get("operation").is_some(),
-        _ => name == "nextStep",
+        // Without a message it is the result of a rule, which is for programs.
+        _ => name == "nextStep" && value.get("message").is_some(),
     };
-    // The results of a rule are for programs.
-    for (name, member) in members.iter().filter(|(name, _)| *name != "results") {
+    for (name, member) in members {
         all.extend(member.as_str().filter(|_| is_for_staff(name)).map(str::to_owned));
         add_sentences(member, all);
     }
