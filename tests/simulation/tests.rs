@@ -49,7 +49,7 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
             scope
                 .spawn(move || crate::pilot::run(Council::named(council).unwrap(), 1, weeks, false))
         };
-        [("bradford", 5), ("dudley", 4), ("somerset", 4)].map(run).map(|it| it.join().unwrap())
+        [("bradford", 5), ("somerset", 4), ("anytown", 3)].map(run).map(|it| it.join().unwrap())
     });
     for report in &reports {
         assert!(report.is_clean(), "{report}");

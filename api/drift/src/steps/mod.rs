@@ -1,4 +1,4 @@
-//! The next step on a reason of the weekly list. [`choose`](choose::choose) gives its [`Action`]; the sentence and the owner
+//! The next step on a reason of the weekly list. `choose` gives its `Action`; the sentence and the owner
 //! follow from that.
 
 mod choose;

@@ -5,6 +5,7 @@ use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::condition::Condition;
 use permanence_core::contract::code::REQUEST_OVERDUE;
 use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING, NOT_REACHED};
+use permanence_core::contract::fact;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{Policy, RecordedIn, Rule, Step};
@@ -137,7 +138,11 @@ fn ways_to_meet<'a>(rule: &'a Rule, policy: &'a Policy) -> Vec<Vec<&'a FactName>
     let sources = |name: &'a FactName| {
         dictionary.derived_from(name.as_str()).unwrap_or(std::slice::from_ref(name))
     };
-    let starts: Vec<&FactName> = starts.into_iter().flat_map(sources).collect();
+    let mut starts: Vec<&FactName> = starts.into_iter().flat_map(sources).collect();
+    // Each meeting of a series also starts the time for the next one.
+    if matches!(&rule.rule, Mechanism::DueDate(due) if due.then_every.is_some()) {
+        starts.retain(|it| ![fact::PLANNING_MEETINGS, fact::REVIEWS].contains(&it.as_str()));
+    }
     let expand = |way: Vec<&'a FactName>| match way.as_slice() {
         [name] if dictionary.derived_from(name.as_str()).is_some() => {
             let own = sources(name).iter().filter(|it| !starts.contains(it));
