@@ -87,7 +87,7 @@ on_both_databases!(
         let [_, _, booking, _] = heard(database).await;
         let day = Derby::on(database, "2026-03-25").await;
         let path = format!("/bookings/{booking}/legal-advice");
-        let advice = json!({ "givenBy": "legal_adviser", "advice": "The order can end." });
+        let advice = json!({ "givenBy": "local_authority_lawyer", "advice": "The order can end." });
         day.user("lawyer", Role::LegalAdviser).post(&path, advice).success().await;
         for (on, is_shown) in [("2026-06-17", true), ("2026-06-18", false)] {
             let day = Derby::on(database, on).await;
