@@ -147,6 +147,8 @@ impl Record {
             RecordKind::CareEvent if self.text("kind") == Some("assessment") => {
                 member("ended_on").unwrap_or(self.date)
             }
+            // A recommendation may be decided weeks later, but it is about the child as the panel found them.
+            RecordKind::Decision => member("panel_date").unwrap_or(self.date),
             // A booking and its papers are about the child as the panel finds them.
             _ => member("panel_date").map_or(self.date, |held_on| held_on.max(self.date)),
         }

@@ -62,10 +62,8 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     let kinds: BTreeSet<&str> = items(&kinds["x-extensible-enum"]).iter().map(text).collect();
     let taken = reports.iter().flat_map(|it| &it.kinds).map(String::as_str);
     // Staff do their tasks before their rows, so a short pilot may not meet these kinds as a row.
-    let by_task = ["complete_task", "record_decision", "sign_report"];
-    // No row of a pilot has this kind yet.
-    let not_met = ["record_urgent_decision"];
-    assert_eq!(taken.chain(by_task).chain(not_met).collect::<BTreeSet<_>>(), kinds);
+    let by_task = ["complete_task", "record_decision", "record_recommendation", "sign_report"];
+    assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
 }
 
 #[test]

@@ -17,6 +17,17 @@ pub fn label(policy: &Policy, code: &str) -> String {
     Code::new(code).map_or_else(|_| code.to_owned(), labelled)
 }
 
+/// A label as a sentence has it after its first word. An abbreviation and a proper name keep their capitals.
+#[must_use]
+pub fn in_sentence(label: &str) -> String {
+    let is_name = label.split(' ').take(2).flat_map(str::chars).skip(1).any(char::is_uppercase);
+    let mut letters = label.chars();
+    match letters.next().filter(|_| !is_name) {
+        Some(first) => first.to_lowercase().chain(letters).collect(),
+        None => label.to_owned(),
+    }
+}
+
 /// A name as words: `decidedOn` as `Decided on`, `care_event` as `Care event`.
 #[must_use]
 pub fn words(name: &str) -> String {

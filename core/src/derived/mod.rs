@@ -254,6 +254,12 @@ impl Derived {
         all.filter(|name| **name != "as_of")
     }
 
+    /// Whether it takes or tests this member of an entry.
+    pub(crate) fn reads_member(&self, member: &str) -> bool {
+        let tested = self.conditions().flat_map(Condition::names).filter(|it| it.1).map(|it| it.0);
+        self.taken().iter().chain(tested).any(|name| name == member)
+    }
+
     fn reports_unknown(&self) -> bool {
         self.if_unknown != Some(IfUnknown::Ignore)
     }

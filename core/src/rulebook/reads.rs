@@ -63,6 +63,9 @@ pub(super) fn on_demand(rulebook: &Rulebook) -> BTreeSet<FactName> {
         rulebook.rules.iter().filter(|rule| rule.if_unknown == super::IfUnknown::Report);
     reporting.for_each(|rule| rule.facts(&mut reported));
     read.extend(reported.take(fact::OPTION));
+    if rulebook.derived.values().any(|it| it.reads_member(fact::FOLLOWS_BREAKDOWN)) {
+        read.extend(FactName::new(fact::FOLLOWS_BREAKDOWN).ok());
+    }
     read
 }
 

@@ -17,7 +17,7 @@
 //! `findings` lists the codes of all findings of the clause, in any order. Without it, findings are not compared.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use permanence_core::code::camel;
 use permanence_core::evaluation::{Answer, Certainty, Request};
@@ -75,6 +75,11 @@ impl Case {
 
     /// Reads all case files of a folder, in the order of their names.
     pub fn read(folder: &Path) -> Result<Vec<Self>, String> {
+        Ok(Self::read_with_files(folder)?.into_iter().map(|(case, _)| case).collect())
+    }
+
+    /// The same, with the file of each case.
+    pub(crate) fn read_with_files(folder: &Path) -> Result<Vec<(Self, PathBuf)>, String> {
         let mut files: Vec<_> = std::fs::read_dir(folder)
             .map_err(|error| format!("{}: {error}", folder.display()))?
             .filter_map(|entry| entry.ok().map(|entry| entry.path()))
@@ -85,7 +90,7 @@ impl Case {
         for file in files {
             let more: Vec<Self> = serde_saphyr::from_str(&read_text(&file)?)
                 .map_err(|error| format!("{}: {error}", file.display()))?;
-            cases.extend(more);
+            cases.extend(more.into_iter().map(|case| (case, file.clone())));
         }
         Ok(cases)
     }

@@ -139,7 +139,10 @@ impl Pilot {
             .flat_map(|it| &it.request_types)
             .map(ToString::to_string)
             .collect();
-        let in_care = self.system.children.iter().filter(|it| it.is_in_care());
+        let closed = self.server.list(Administrator, "/cases?status=closed").await?;
+        let is_open = |id: &str| closed.iter().all(|it| it["id"] != id);
+        let in_care =
+            self.system.children.iter().filter(|it| it.is_in_care() && is_open(&it.case_id));
         let cases: Vec<(Value, Person)> =
             in_care.map(|it| (json!(it.case_id), Worker(it.worker))).collect();
         for request in types.iter().cycle().skip(2 * week).take(2) {

@@ -127,8 +127,8 @@ impl Child {
 
     /// Whether the records are of a kind that a manager has to confirm.
     pub fn is_unusual(&self) -> bool {
-        let has_close_reviews =
-            matches!(self.reviews[..], [.., one, next] if (next - one).num_days() <= 7);
+        let mut pairs = self.reviews.iter().zip(self.reviews.iter().skip(1));
+        let has_close_reviews = pairs.any(|(one, next)| (*next - *one).num_days() <= 7);
         has_close_reviews || self.oddity.is_some_and(|it| it != Oddity::OldOverlap)
     }
 

@@ -7,7 +7,7 @@ use serde_json::json;
 use super::Pilot;
 use crate::driver::server::text;
 use crate::fault::Outcome;
-use crate::model::staff::Person::{Administrator, Manager, Worker};
+use crate::model::staff::Person::{Administrator, Head, Manager, Worker};
 use crate::model::world::FIRST_DAY;
 
 impl Pilot {
@@ -22,6 +22,7 @@ impl Pilot {
             self.system.children[27].is_left_out = true;
             self.place_without_endorsement().await?;
             self.track_forgotten_decision().await?;
+            self.restrict_case().await?;
         }
         if self.today == FIRST_DAY + Days::new(7) {
             let child = &self.system.children[25];
@@ -45,6 +46,22 @@ impl Pilot {
             .post(worker, &format!("/cases/{}/care-events", text(&case["id"])), episode)
             .send()
             .await?;
+        Ok(())
+    }
+
+    /// A child whose records raise a question for a manager is restricted, and the staff get access.
+    async fn restrict_case(&mut self) -> Outcome {
+        let case = format!("/cases/{}", self.system.children[28].case_id);
+        let restriction = json!({ "restricted": true, "reason": "A parent works here." });
+        self.server
+            .put(Head, &format!("{case}/restriction"), restriction)
+            .version("*")
+            .send()
+            .await?;
+        for person in [Head].iter().chain(&self.office.staff) {
+            let grant = json!({ "person": person.subject(), "reason": "Works with the child." });
+            self.attempt(Head, &format!("{case}/access"), grant).await?.ok();
+        }
         Ok(())
     }
 

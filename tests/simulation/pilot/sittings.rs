@@ -65,6 +65,17 @@ impl Pilot {
         Ok(())
     }
 
+    /// Records the first outcome that needs a recommendation.
+    pub(super) async fn recommend(&self, person: Person, booking: &str) -> Outcome<Attempt> {
+        let view = self.server.get(person, booking).allowing(&[403, 404]).await?.json();
+        let outcome = items(&view["outcomes"]).iter().find(|it| it["recommendationFirst"] == true);
+        let advice = json!({
+            "outcome": outcome.map(|it| &it["code"]), "rationale": "It suits the child.",
+            "onBehalfOf": (person == Administrator).then_some("Robin Example"),
+        });
+        self.attempt(person, &format!("{booking}/recommendation"), advice).await
+    }
+
     /// Records one of the outcomes that the booking offers: a favourable one, or sometimes one that postpones.
     pub(super) async fn decide(&mut self, person: Person, booking: &str) -> Outcome<Attempt> {
         let view = match Refusal::or_body(

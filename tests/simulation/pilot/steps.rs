@@ -15,6 +15,7 @@ use crate::model::staff::Person;
 const MAX_SUBMISSIONS: usize = 10;
 
 /// One reason of a child on a list.
+#[derive(Clone)]
 pub struct Row {
     pub list: &'static str,
     pub case_id: Value,
@@ -62,10 +63,14 @@ impl Row {
 
 impl Pilot {
     pub(super) async fn take_step(&mut self, row: &Row) -> Outcome<Taken> {
+        self.take_kind(row.kind(), row).await
+    }
+
+    async fn take_kind(&mut self, kind: &str, row: &Row) -> Outcome<Taken> {
         let (owner, step) = (row.owner, row.step());
         let booking = format!("/bookings/{}", text(&step["bookingId"]));
         let why = json!({ "reason": "It was checked with the team." });
-        Ok(Taken::Tried(match row.kind() {
+        Ok(Taken::Tried(match kind {
             "record_fact" => self.record_facts(row).await?,
             "submit_form" => self.submit_forms(row).await?,
             "record_event" => self.record_event(row).await?,
@@ -89,8 +94,10 @@ impl Pilot {
             },
             "confirm_records" => self.confirm(row).await?,
             "book" => self.book(owner, &row.case_id, text(&step["requestTypes"][0])).await?,
+            "record_recommendation" => self.recommend(owner, &booking).await?,
             "record_decision" => self.decide(owner, &booking).await?,
             "record_urgent_decision" => self.decide_outside_panel(row).await?,
+            "ask_colleague" => return self.ask_colleague(row).await,
             "wait_for_panel" => {
                 let view = self.server.get(owner, &booking).allowing(&[403, 404]).await?.json();
                 let is_listed =
@@ -229,6 +236,24 @@ impl Pilot {
             "decidedBy": "fostering_agency_decision_maker",
         });
         self.attempt(row.owner, "/urgent-decisions", body).await
+    }
+
+    /// The colleague takes the step that has this operation.
+    async fn ask_colleague(&mut self, row: &Row) -> Outcome<Taken> {
+        let kind = match text(&row.step()["operation"]) {
+            "completeTask" => "complete_task",
+            "confirmRecords" => "confirm_records",
+            "createExceptionReport" => "accept_delay",
+            "recordDecision" => "record_decision",
+            "recordRecommendation" => "record_recommendation",
+            "recordTrackerEntry" => "record_tracker_entry",
+            "signOffExceptionReport" => "sign_report",
+            _ => return Ok(Taken::Unknown),
+        };
+        let Some(owner) = self.holder(&row.step()["colleagueRole"], &row.case_id) else {
+            return Ok(Taken::Unknown);
+        };
+        Box::pin(self.take_kind(kind, &Row { owner, ..row.clone() })).await
     }
 
     async fn confirm(&mut self, row: &Row) -> Outcome<Attempt> {

@@ -90,13 +90,23 @@ impl<'a> Wanted<'a> {
     fn placements(&mut self, history: &CareHistory) {
         let Some(placements) = self.present_placements(history) else { return };
         let source = self.source(fact::PLACEMENT_STARTED_ON);
-        let moves = placements.moves().map(|on| json!({ camel(fact::MOVED_ON): on })).collect();
+        let moves = placements.moves().map(|on| self.move_on(on)).collect();
         self.set(fact::PLACEMENT_MOVES, moves, source);
         self.set(fact::PLACEMENTS, placements.stays.iter().map(entry).collect(), source);
         if let Some(from) = placements.known_from {
             self.set(fact::PLACEMENT_MOVES_KNOWN_FROM, json!(from), source);
             self.set(fact::PLACEMENTS_KNOWN_FROM, json!(from), source);
         }
+    }
+
+    fn move_on(&self, on: NaiveDate) -> Value {
+        let moved_on = camel(fact::MOVED_ON);
+        if !self.sheet.dictionary.wants(fact::FOLLOWS_BREAKDOWN) {
+            return json!({ moved_on: on });
+        }
+        let mut homes = self.sheet.timeline.in_care().into_iter().flat_map(|it| &it.placements);
+        let follows_breakdown = homes.any(|it| it.started_on == on && it.follows_breakdown);
+        json!({ moved_on: on, camel(fact::FOLLOWS_BREAKDOWN): follows_breakdown })
     }
 
     fn present_placements(&self, history: &CareHistory) -> Option<Placements> {

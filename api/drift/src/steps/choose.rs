@@ -83,6 +83,7 @@ fn at_panel(booked: Booked, work: Work<'_>) -> Action {
     match booked.held_on >= work.given.as_of {
         _ if work.is_recommended(booked) => Action::WaitForDecision(booked),
         true => Action::WaitForPanel(booked),
+        false if work.needs_recommendation(booked) => Action::RecordRecommendation(booked),
         false => Action::RecordDecision(booked),
     }
 }

@@ -32,6 +32,8 @@ pub struct Step {
     pub text: String,
     /// The role that takes the step.
     pub owner: String,
+    /// The post that the owner asks to take it, because a restriction keeps the row from that post.
+    colleague: Option<String>,
     /// The code of the finding. A stage takes it over with the step.
     code: Code,
     /// Whether a manager can accept the delay.
@@ -69,6 +71,8 @@ enum Action {
     WaitForDecision(Booked),
     /// The sitting is past, and the item has no decision.
     RecordDecision(Booked),
+    /// The same where the policy wants the panel's recommendation before the decision.
+    RecordRecommendation(Booked),
     /// After the panel's hearing of an exception report, or else as the reason's own sentence says.
     AcceptDelay(Option<Decided>),
     /// An exception report will be needed, and can be written from this day.
@@ -162,6 +166,7 @@ impl Step {
             Action::WaitForPanel(_)
             | Action::WaitForDecision(_)
             | Action::RecordDecision(_)
+            | Action::RecordRecommendation(_)
             | Action::AcceptDelay(Some(_)) => &[],
             _ => given.policy.requests_to_book(&reason.clauses, Some(&reason.matter)),
         };
@@ -177,6 +182,7 @@ impl Step {
             action,
             text,
             owner: owner.role,
+            colleague: owner.with.filter(|_| owner.only_asks),
             code: reason.code.clone(),
             can_be_accepted: is_late && reason.accepted_until.is_none(),
             or_fact,

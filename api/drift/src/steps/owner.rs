@@ -16,12 +16,14 @@ pub(super) struct Owner {
     pub with: Option<String>,
     /// Whether a restriction may hide the child from that post.
     pub may_be_hidden: bool,
+    /// Whether only that post can take the step.
+    pub only_asks: bool,
 }
 
 pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
     let named = match action {
         Action::SignReport(_, post) => post.as_str(),
-        Action::RecordDecision(_) => PANEL_ADMINISTRATOR,
+        Action::RecordDecision(_) | Action::RecordRecommendation(_) => PANEL_ADMINISTRATOR,
         // The administrator also has the task when a sync stops.
         _ if action.place() == Some(&Place::Feed) => PANEL_ADMINISTRATOR,
         Action::Confirm | Action::AcceptDelay(Some(_)) => TEAM_MANAGER,
@@ -31,12 +33,14 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         let mut roles = roles_in_post(given.policy, post).filter_map(Role::parse);
         roles.any(|role| has(role, Right::ExceptionsRead) && may_take(role, action))
     };
-    let others = match action {
-        // Only the administrator may record what another post has done.
-        Action::SignReport(..) | Action::Record(Place::Tracker(_) | Place::Decision(_)) => {
-            &[PANEL_ADMINISTRATOR][..]
-        }
-        _ => &[SOCIAL_WORKER, TEAM_MANAGER, PANEL_ADMINISTRATOR],
+    // Only the administrator may record what another post has done.
+    let is_of_post = matches!(
+        action,
+        Action::SignReport(..) | Action::Record(Place::Tracker(_) | Place::Decision(_))
+    );
+    let others = match is_of_post {
+        true => &[PANEL_ADMINISTRATOR][..],
+        false => &[SOCIAL_WORKER, TEAM_MANAGER, PANEL_ADMINISTRATOR],
     };
     let able = [named].into_iter().chain(others.iter().copied()).find(can).unwrap_or(named);
     // A restriction hides the child from every post that the case does not name.
@@ -51,7 +55,9 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         Action::Supply(_) => is_hidden,
         _ => true,
     };
+    let is_task = matches!(action, Action::Record(Place::Tasks(_)));
     Owner {
+        only_asks: is_hidden && (is_of_post || is_task || !may_take(Role::SocialWorker, action)),
         role: role.to_owned(),
         with: (is_shared && partner != role).then(|| partner.to_owned()),
         may_be_hidden: is_hidden,
@@ -74,7 +80,8 @@ fn may_take(role: Role, action: &Action) -> bool {
         (_, Some(Place::Forms(_))) => Right::FormsWrite,
         (_, Some(Place::Tasks(_))) => Right::ActionsWrite,
         (_, Some(Place::Tracker(_) | Place::TrackerEntry(_))) => Right::TrackersWrite,
-        (Action::RecordDecision(_), _) | (_, Some(Place::Decision(_))) => Right::PanelRecord,
+        (Action::RecordDecision(_) | Action::RecordRecommendation(_), _)
+        | (_, Some(Place::Decision(_))) => Right::PanelRecord,
         (Action::WriteReport | Action::SignReport(..), _) => Right::ExceptionsWrite,
         (Action::AcceptDelay(_) | Action::Confirm, _) => Right::ExceptionsAccept,
         (Action::Book(..), _) => Right::PanelBook,

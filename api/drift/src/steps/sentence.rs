@@ -4,7 +4,7 @@ use itertools::Itertools as _;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::long_date;
 use permanence_core::{Code, FactName};
-use permanence_service::codes::label;
+use permanence_service::codes::{in_sentence, label};
 
 use super::owner::Owner;
 use super::place::Place;
@@ -15,7 +15,11 @@ use super::{Action, WhyBook};
 pub(super) fn of(action: &Action, own: &str, owner: &Owner, policy: &Policy) -> String {
     let mut text = of_action(action, own, policy);
     if let Some(post) = &owner.with {
-        text = format!("{text} Do this with: {}.", label(policy, post));
+        let post = in_sentence(&label(policy, post));
+        text = match owner.only_asks {
+            true => format!("{text} Ask the {post} to do this."),
+            false => format!("{text} Work with the {post} on this."),
+        };
         if owner.may_be_hidden {
             text +=
                 " If they cannot open this restricted case, ask the head of service for access.";
@@ -59,6 +63,10 @@ fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
             "Record the decision of the panel on {}, or move the item to another sitting.",
             long_date(booked.held_on)
         ),
+        Action::RecordRecommendation(booked) => format!(
+            "Record the panel's recommendation of {}, or move the item to another sitting.",
+            long_date(booked.held_on)
+        ),
         Action::AcceptDelay(Some(heard)) => format!(
             "The panel heard the exception report on {}. See that its plan is followed, and accept the delay until the next report.",
             long_date(heard.on)
@@ -94,8 +102,9 @@ fn of_place(verb: &str, place: &Place, policy: &Policy) -> Option<String> {
 
 fn of_supply(supply: &Supply, policy: &Policy) -> String {
     let names = labels(&supply.facts, " or ", policy);
+    let verb = if supply.sentences.is_empty() { "Record" } else { "If the row stays, record" };
     let by_name = (!names.is_empty())
-        .then(|| format!("Record {names} on the case, or record that there is none."));
+        .then(|| format!("{verb} {names} on the case, or record that there is none."));
     supply.sentences.iter().copied().chain(by_name.as_deref()).join(" ")
 }
 

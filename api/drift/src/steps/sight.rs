@@ -58,7 +58,10 @@ impl Sight {
             }
             Action::WaitForPanel(booked)
             | Action::WaitForDecision(booked)
-            | Action::RecordDecision(booked) => hides(Some(booked.id.untyped()), booked.held_on),
+            | Action::RecordDecision(booked)
+            | Action::RecordRecommendation(booked) => {
+                hides(Some(booked.id.untyped()), booked.held_on)
+            }
             Action::AcceptDelay(Some(decided)) | Action::Book(_, WhyBook::Refused(decided)) => {
                 hides(decided.booking.map(BookingId::untyped), decided.on)
             }

@@ -47,8 +47,12 @@ pub enum StepKind {
     Book,
     /// Record the decision on the booking `bookingId`, whose sitting is past.
     RecordDecision,
+    /// The same, where the panel recommends and another person decides.
+    RecordRecommendation,
     /// Record a decision outside panel on one of `requestTypes`.
     RecordUrgentDecision,
+    /// On a restricted case, ask the holder of `colleagueRole` to call `operation`. They may first need a grant of access.
+    AskColleague,
     /// Nothing, until the booking `bookingId` is heard and decided.
     WaitForPanel,
     /// Nothing, until the day `on`: the review date of an accepted delay, or the first day for an exception report.
@@ -75,6 +79,10 @@ pub struct NextStep {
     #[rule(len(1, 80))]
     #[schema(example = "social_worker")]
     pub responsible_role: String,
+    /// With `ask_colleague`, the role that can call the operation.
+    #[rule(len(1, 80))]
+    #[schema(example = json!(null))]
+    pub colleague_role: Option<String>,
     /// Id of the operation that takes the step; null if there is nothing to do yet, or the step is outside the server.
     #[rule(len(1, 80))]
     #[schema(example = "createBooking")]
@@ -163,7 +171,8 @@ impl NextStep {
             label: policy.dictionary().label(name),
         };
         let mut view = Self {
-            kind,
+            kind: if step.colleague.is_some() { StepKind::AskColleague } else { kind },
+            colleague_role: step.colleague.clone(),
             text: step.text.clone(),
             responsible_role: step.owner.clone(),
             operation: kind.operation().map(str::to_owned),
@@ -204,7 +213,8 @@ impl NextStep {
             }
             Action::WaitForPanel(booked)
             | Action::WaitForDecision(booked)
-            | Action::RecordDecision(booked) => {
+            | Action::RecordDecision(booked)
+            | Action::RecordRecommendation(booked) => {
                 self.booking_id = Some(booked.id.into());
                 self.on = Some(booked.held_on);
             }
@@ -247,6 +257,7 @@ impl StepKind {
             Action::Book(..) => Self::Book,
             Action::WaitForPanel(_) | Action::WaitForDecision(_) => Self::WaitForPanel,
             Action::RecordDecision(_) => Self::RecordDecision,
+            Action::RecordRecommendation(_) => Self::RecordRecommendation,
             Action::AcceptDelay(_) => Self::AcceptDelay,
             Action::WaitToReport(_) | Action::LookAgain(_) => Self::LookAgain,
         }
@@ -287,8 +298,10 @@ impl StepKind {
             Self::ConfirmRecords => "confirmRecords",
             Self::Book => "createBooking",
             Self::RecordDecision => "recordDecision",
+            Self::RecordRecommendation => "recordRecommendation",
             Self::RecordUrgentDecision => "recordUrgentDecision",
-            Self::WaitForPanel
+            Self::AskColleague
+            | Self::WaitForPanel
             | Self::LookAgain
             | Self::CorrectCaseSystem
             | Self::SendData

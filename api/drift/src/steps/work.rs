@@ -3,10 +3,13 @@
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::reports::CurrentReport;
 use permanence_cases::facts::stated::Named;
-use permanence_core::Code;
 use permanence_core::contract::code::postpones;
+use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
+use permanence_core::outcomes::allowed;
 use permanence_core::vocabulary::CodeEntry;
+use permanence_core::{Code, Question};
+use permanence_service::fact_sheet::FactSheet;
 use permanence_store::ids::{BookingId, ExceptionReportId};
 
 use super::Given;
@@ -115,6 +118,20 @@ impl<'a> Work<'a> {
 
     pub(super) fn is_recommended(self, booking: Booked) -> bool {
         self.of_panels(RecordKind::Recommendation).any(|it| it.booking_id == Some(booking.id))
+    }
+
+    /// Whether no one can agree to the request before the panel has recommended it.
+    pub(super) fn needs_recommendation(self, booking: Booked) -> bool {
+        let own = self.of_panels(RecordKind::Booking).find(|it| it.booking_id == Some(booking.id));
+        let member = |name: &str| Code::new(own?.record.text(name)?).ok();
+        let mut sheet = FactSheet::default();
+        sheet
+            .code(fact::PANEL, member(fact::PANEL).as_ref())
+            .code(fact::FORUM, member(fact::PANEL).as_ref())
+            .code(fact::REQUEST_TYPE, member("requestType").as_ref());
+        let question = Question { as_of: booking.held_on, facts: sheet.into_facts() };
+        let outcomes = allowed(self.given.policy, &question);
+        outcomes.iter().find(|it| it.favourable).is_some_and(|it| it.recommendation_first)
     }
 
     /// The last decision on one of these requests, if it is recent and its outcome is in this group.

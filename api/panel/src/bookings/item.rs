@@ -2,11 +2,12 @@
 
 use chrono::NaiveDate;
 use permanence_cases::child::Child;
-use permanence_core::Code;
 use permanence_core::contract::Papers;
 use permanence_core::contract::{code, fact};
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::Policy;
+use permanence_core::scope::{Scope, Scoped};
+use permanence_core::{Code, Facts};
 use permanence_service::fact_sheet::{FactSheet, code_list, local, record};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::CaseScope;
@@ -22,6 +23,8 @@ use crate::sittings::record::{Sitting, SittingSession, chair_role};
 
 pub use super::loading::item_load;
 pub use crate::released::chaired_by;
+
+const PRESENT_CARERS: &str = "present_carers";
 
 #[derive(Debug, Clone)]
 pub struct Item {
@@ -94,6 +97,7 @@ impl Item {
         let (booking, sitting) = (&self.booking, &self.sitting);
         let mut sheet = FactSheet::from(self.child.facts(policy.dictionary(), as_of)?);
         sheet.read(&booking.facts, policy.dictionary());
+        let mut sheet = self.with_subject(sheet.into_facts(), policy);
         let status = match booking.status {
             BookingStatus::RemovedFromList => code::REMOVED_FROM_LIST,
             _ => code::LISTED,
@@ -136,6 +140,19 @@ impl Item {
                 .day(fact::LEGAL_ADVICE_CONFIRMED_ON, how.confirmed_on);
         }
         Ok(sheet)
+    }
+
+    /// Gives conditions the subject that deadlines assume for a booking without `about`. It is not stored, because the plan may change.
+    fn with_subject(&self, facts: Facts, policy: &Policy) -> FactSheet {
+        let scope = policy.dictionary().scope(Scoped::Requests, self.booking.request_type.as_str());
+        let unsaid = match scope.is_some_and(Scope::follows_carers) {
+            true => Code::new(PRESENT_CARERS).ok(),
+            false => facts.code(fact::OPTION).cloned(),
+        };
+        let about = facts.code(fact::HEARING_ABOUT).cloned().or(unsaid);
+        let mut sheet = FactSheet::from(facts);
+        sheet.code(fact::HEARING_ABOUT, about.as_ref());
+        sheet
     }
 
     fn taken_slots(&self) -> impl Iterator<Item = FactValue> {

@@ -5,14 +5,13 @@ use permanence_core::contract::code::task::APPOINT_CHAIR;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, PANEL_CHAIR};
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::{A_WEEK, Closer, Returns, SERVER, SUBJECT};
-use permanence_service::codes::label;
+use permanence_service::codes::{in_sentence, label};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::Conn;
 use serde_json::json;
 
 use super::store::panels_sitting_from;
 use crate::follow_ups::engine::{self, Lock, own_work};
-use crate::follow_ups::instruction::in_sentence;
 use crate::follow_ups::record::{Verdict, Wanted};
 use crate::follow_ups::service::{Draft, Origin};
 use crate::follow_ups::store::actions_with_code;

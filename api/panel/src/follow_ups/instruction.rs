@@ -3,7 +3,7 @@
 use permanence_core::contract::code::{MINUTES, REMOVED_FROM_LIST};
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::duties::PERIOD_FROM;
-use permanence_service::codes::label;
+use permanence_service::codes::{in_sentence, label};
 
 use super::minutes_steps::revision_of;
 use super::record::{FollowUp, FollowUpKind};
@@ -71,16 +71,6 @@ pub(crate) fn instruction(policy: &Policy, task: &FollowUp) -> String {
         word if is_labelled || VERBS.contains(&word) => name,
         "the" | "a" => format!("{verb} {}", in_sentence(&name)),
         _ => format!("{verb} the {}", in_sentence(&name)),
-    }
-}
-
-/// A label as a sentence has it after its first word. An abbreviation and a proper name keep their capitals.
-pub(crate) fn in_sentence(label: &str) -> String {
-    let is_name = label.split(' ').take(2).flat_map(str::chars).skip(1).any(char::is_uppercase);
-    let mut letters = label.chars();
-    match letters.next().filter(|_| !is_name) {
-        Some(first) => first.to_lowercase().chain(letters).collect(),
-        None => label.to_owned(),
     }
 }
 

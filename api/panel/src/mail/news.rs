@@ -367,12 +367,15 @@ fn of_minutes<'a>(
         let hears = |entry: &Attendance| place.booking.is_none_or(|it| day.hears(entry, it));
         for role in roles.iter().copied() {
             // Not all who hold another role have to do with these children.
-            let is_of_case = place.case.is_some()
-                && ([SOCIAL_WORKER, TEAM_MANAGER].contains(&role) || state.names(place, role));
+            let is_of_case = place.case.is_some() && [SOCIAL_WORKER, TEAM_MANAGER].contains(&role);
             let found = match is_of_case || means_the_chair(role) {
                 true => state.in_role(role, place),
                 false if role == ATTENDEES => state.attending(day, hears),
-                false => state.attending_in_post(day, role, hears),
+                false => {
+                    let is_named = place.case.is_some() && state.names(place, role);
+                    let named = if is_named { state.in_role(role, place) } else { Vec::new() };
+                    [named, state.attending_in_post(day, role, hears)].concat()
+                }
             };
             people.extend(found.into_iter().filter(|to| state.may_know(to, place.case)));
         }

@@ -8,7 +8,7 @@ use permanence_core::contract::code::{MINUTES, OTHER_ACTION, RATIFY};
 use permanence_core::contract::record::day;
 use permanence_core::rulebook::Policy;
 use permanence_core::tasks::duties::PERIOD_TO;
-use permanence_service::codes::label;
+use permanence_service::codes::{in_sentence, label};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::{BookingId, DecisionId, FollowUpId, SittingId};
@@ -17,7 +17,7 @@ use permanence_store::of_cases::distinct;
 use crate::bookings::store::booking_request_types;
 use crate::decisions::record::Decision;
 use crate::decisions::store::decision_list_by_ids;
-use crate::follow_ups::instruction::{in_sentence, instruction};
+use crate::follow_ups::instruction::instruction;
 use crate::follow_ups::record::{
     Cause, ESCALATED, FollowUp, FollowUpKind, ON_MINUTES, OVERDUE, RESTORE_SYNC, Task,
 };

@@ -12,7 +12,7 @@ use crate::scope::Scope;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum About<'a> {
-    /// The plan in force. A match is about the present carers, or the next ones if the child moves soon.
+    /// The plan in force, or else the first plan. A match is about the present carers, or the next ones if the child moves soon.
     Unsaid,
     /// The plan with this option: the one in force, or else the next.
     Plan(&'a str),
@@ -83,8 +83,8 @@ impl Timeline {
     /// Whether a hearing on a day, which may name an option, was about the plan that applies now.
     pub(crate) fn is_about_plan(&self, day: NaiveDate, option: Option<&str>) -> bool {
         let fits = |plan: &&Plan| option.zip(plan.option()).is_none_or(|(a, b)| is_same_plan(a, b));
-        let next = || option.and(self.plans().iter().find(|plan| plan.started_on > day));
-        let meant = self.plan_on(day).filter(fits).or_else(|| next().filter(fits));
+        let next = self.plans().iter().find(|plan| plan.started_on > day);
+        let meant = self.plan_on(day).filter(fits).or_else(|| next.filter(fits));
         !self.is_before_latest_care(day)
             && meant.zip(self.plan()).is_some_and(|(meant, own)| std::ptr::eq(meant, own))
     }

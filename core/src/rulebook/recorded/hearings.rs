@@ -218,12 +218,7 @@ impl<'a> Hearings<'a> {
                 day >= previous.unwrap_or(start) || prepares_admission
             }
             _ if is_match => !timeline.is_before_latest_care(day),
-            fact::OPTION_CHOSEN_ON => {
-                let option = self.option_of(heard.record);
-                let is_first =
-                    prepares_admission && option.is_none() && timeline.plan_on(day).is_none();
-                timeline.is_about_plan(day, option) || (is_first && timeline.plans().len() == 1)
-            }
+            fact::OPTION_CHOSEN_ON => timeline.is_about_plan(day, self.option_of(heard.record)),
             _ => day >= start || prepares_admission,
         }
     }

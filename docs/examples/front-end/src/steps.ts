@@ -28,6 +28,7 @@ const SCREENS: Record<string, [name: string, permission: string, address: string
   putCaseFact: ["Enter a fact", "cases.write", "/children/{caseId}/fact"],
   recordDecision: ["Record the decision", "panel.record", "/bookings/{bookingId}/decision"],
   recordLegalAdvice: ["Record legal advice", "legal.write", "/bookings/{bookingId}/legal-advice"],
+  recordRecommendation: ["Record the recommendation", "panel.record", "/bookings/{bookingId}/recommendation"],
   recordTrackerEntry: ["Add to a tracker", "trackers.write", "/children/{caseId}/tracker"],
   recordUrgentDecision: ["Record the decision", "panel.record", "/children/{caseId}/decision"],
   reopenCase: ["Reopen the case", "cases.write", "/children/{caseId}/status"],
@@ -85,6 +86,9 @@ function ownWays(step: Step, caseId: string): Way[] {
     case "accept_delay":
       // These two are also offered beside other steps.
       return [];
+    case "ask_colleague":
+      // The colleague sees the same row. To accept a delay has its own link.
+      return step.operation === "createExceptionReport" ? [] : [{ ...way, choice: step.tracker ?? step.findingCode }];
     case "submit_form":
       return step.forms.map(({ code, title }) => ({ ...way, name: `Fill in: ${title}`, choice: code }));
     case "record_event":

@@ -42,15 +42,18 @@ pub(super) fn folder(rulebook: &Path) -> PathBuf {
 
 /// The worked cases next to a rulebook folder.
 pub(super) fn beside(rulebook: &Path, report: &mut Report) -> Vec<Example> {
-    let at = At { file: folder(rulebook).into(), line: 0 };
-    let cases = match Case::read(&at.file) {
-        Err(cause) if at.file.is_dir() => {
-            report.warnings.push(RulebookProblem::of(&at.file, cause));
+    let folder = folder(rulebook);
+    let cases = match Case::read_with_files(&folder) {
+        Err(cause) if folder.is_dir() => {
+            report.warnings.push(RulebookProblem::of(&folder, cause));
             Vec::new()
         }
         cases => cases.unwrap_or_default(),
     };
-    let example = |case| Example { case, at: at.clone(), flagged: None, missing: None };
+    let example = |(case, file): (Case, PathBuf)| {
+        let at = At { file: file.into(), line: 0 };
+        Example { case, at, flagged: None, missing: None }
+    };
     cases.into_iter().map(example).collect()
 }
 

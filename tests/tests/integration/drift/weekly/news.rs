@@ -358,5 +358,5 @@ async fn the_worker_has_the_rows_of_a_restricted_child() {
         .await;
     let reason = reason().await;
     assert_eq!(reason["responsibleRole"], "social_worker");
-    assert!(reason["nextStep"].as_str().unwrap().contains("Do this with: Team manager."));
+    assert!(reason["nextStep"].as_str().unwrap().contains(" the team manager "), "{reason}");
 }

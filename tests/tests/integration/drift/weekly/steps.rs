@@ -199,6 +199,62 @@ on_both_databases!(
         assert_eq!([&step["kind"], &step["bookingId"]], [&json!("book"), &Value::Null]);
     }
 
+    async fn the_worker_of_a_restricted_child_asks_for_a_signature(database: &TestDatabase) {
+        let day = on(database, "bradford", "2026-03-02").await;
+        let case = child(&day).await;
+        add_episode(&day, &case, "2024-09-02", "P1").await;
+        let report =
+            json!({ "code": AT_HOME, "reasons": "The order is needed.", "plan": "Review it." });
+        day.post(SocialWorker, &format!("/cases/{case}/exception-reports"), report).created().await;
+        let own = step(&day, SocialWorker, &case, AT_HOME).await;
+        let report = format!("/exception-reports/{}", text(&own["exceptionReportId"]));
+        let (signatures, post) =
+            (format!("{report}/signatures"), json!({ "role": "social_worker" }));
+        day.change(SocialWorker, &report, &signatures, &post).await.expect(200);
+        let open = step(&day, SocialWorker, &case, AT_HOME).await;
+        assert_eq!(summary(&open), "sign_report signOffExceptionReport team_manager");
+
+        let restriction = json!({ "restricted": true, "reason": "A relative works here." });
+        let head = day.by(HeadOfService).any_version();
+        head.put(&format!("/cases/{case}/restriction"), restriction).ok().await;
+        let step = step(&day, SocialWorker, &case, AT_HOME).await;
+        assert_eq!(summary(&step), "ask_colleague signOffExceptionReport social_worker");
+        assert_eq!(step["colleagueRole"], "team_manager");
+        assert_eq!(step["exceptionReportId"], open["exceptionReportId"]);
+        assert!(text(&step["text"]).contains("Ask the team manager to do this."), "{step}");
+    }
+
+    async fn a_panel_that_only_recommends_records_that_first(database: &TestDatabase) {
+        let day = on(database, "dudley", "2026-03-02").await;
+        let case = child(&day).await;
+        add_episode(&day, &case, "2023-09-04", "U6").await;
+        let plan = json!({ "kind": "permanence_plan", "startedOn": "2024-01-08", "details": { "option": "permanent_fostering" } });
+        day.post(SocialWorker, &format!("/cases/{case}/care-events"), plan).created().await;
+        let sitting = day
+            .by(PanelAdministrator)
+            .sitting("2026-03-18")
+            .set("panel", "fostering_panel")
+            .id()
+            .await;
+        let booking = day.by(SocialWorker).booking(&case, &sitting, MATCH).id().await;
+        let summary_on = async |day: &Day| {
+            let rows = day.get(HeadOfService, "/overdue-children?list=tracker").items().await;
+            summary(&rows[0]["reason"]["step"])
+        };
+
+        let day = on(database, "dudley", "2026-03-19").await;
+        assert_eq!(
+            summary_on(&day).await,
+            "record_recommendation recordRecommendation panel_administrator"
+        );
+        let advice = json!({ "outcome": "ratified", "rationale": "It suits the child.", "onBehalfOf": "Robin Example" });
+        let booking = format!("/bookings/{booking}");
+        day.change(PanelAdministrator, &booking, &format!("{booking}/recommendation"), &advice)
+            .await
+            .expect(201);
+        assert!(summary_on(&day).await.starts_with("wait_for_panel"));
+    }
+
     async fn a_child_who_lives_at_home_is_asked_about_by_a_label(database: &TestDatabase) {
         let day = on(database, "bradford", "2026-03-02").await;
         let case = child(&day).await;

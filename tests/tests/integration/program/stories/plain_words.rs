@@ -61,8 +61,6 @@ fn add_sentences(value: &Value, all: &mut BTreeSet<String>) {
         return;
     };
     let is_for_staff = |name: &str| match name {
-        // A finding that blocks has the text of a refusal.
-        "message" if value["effect"] == "block" => false,
         "message" => value["clauses"].get(0).is_some() || value.get("step").is_some(),
         "text" => value.get("isOutside").is_some(),
         "reason" => value.get("operation").is_some(),

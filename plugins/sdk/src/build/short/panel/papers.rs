@@ -139,6 +139,10 @@ impl Writer<'_, '_> {
             let words = listed(papers.iter().map(|paper| self.described(paper)), "and");
             says.push(format!("Papers for {}: {words}.", self.words([request], "and")));
         }
+        if self.is_stated() {
+            let text = "this panel has stated_in, so its deadline does not apply to the papers under hears. Add them to the list in your own clause on papers instead.";
+            self.to.draft.report.warn(&self.source("hears").at, text);
+        }
         let id = self.clause(Part::Papers, "paperwork", says.join(" "));
         let lists = json!({ "required_by": { "fact": "request_type", "lists": required }, "optional": optional });
         self.rule("hears", &id, checklist(lists));
