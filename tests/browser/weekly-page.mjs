@@ -28,6 +28,19 @@ function invent(files, children) {
 }
 
 /**
+ * Adds notes to last week's page, as if its report had read them from a workbook. One in four is late by today.
+ * @type {(name: string, children: string[], people: string[], texts: string[]) => void}
+ */
+function agree(name, children, people, texts) {
+  const typed = children.flatMap((child, at) => {
+    const note = { note: texts[at % texts.length], who: people[at % people.length], by: at % 4 ? "2027-01-08" : "2026-12-18" };
+    return Object.entries(note).map(([field, text]) => [[child, field], { text, on: LAST_WEEK }]);
+  });
+  const page = readFileSync(join(folder, name), "utf8");
+  writeFileSync(join(folder, name), page.replace("&quot;typed&quot;:[]", `"typed":${JSON.stringify(typed)}`.replaceAll('"', "&quot;")));
+}
+
+/**
  * Checks a page, and returns the text of its first printed sheet.
  * @param {string} name
  * @returns {Promise<string>}
@@ -61,21 +74,26 @@ try {
   const drifting = invent(ordinary, 560);
   const report = ["report", ordinary, "--council-name", "Anytown Council", "--out", "ordinary.html"];
   run(program, ...report, "--as-of", LAST_WEEK);
-  run(program, ...report, "--as-of", TODAY, "--since", "ordinary.html");
+  await check("ordinary");
+  agree("ordinary.html", drifting.filter((_, at) => at % 3 !== 2), ["Sam Example", "Bea Example"], ["Ask the aunt for her decision.", "Book the planning meeting.", "Get the date of the hearing from Legal."]);
+  run(program, ...report, "--as-of", TODAY, "--since", "ordinary.html", "--names", "initials");
   const sheet = await check("ordinary");
   const whole = run("pdftotext", "ordinary.pdf", "-");
   assert.deepEqual(drifting.filter((it) => !whole.includes(it)), [], "drifting children are on no page");
   const named = drifting.filter((it) => sheet.includes(it)).length;
   console.log(`The first sheet names ${named} of the ${drifting.length} drifting children.`);
-  assert(named >= 15);
+  assert(named >= 10);
+  assert.match(sheet, /Late: due 18 December/);
   run("pdftoppm", "-png", "-r", "120", "-singlefile", "ordinary.pdf", "weekly-list");
 
-  // Long names, many teams, old data, a policy and many changes all take room.
+  // Long names, teams and notes, old data, a policy and many changes all take room.
   const crowded = join(files, "crowded");
-  const rows = invent(crowded, 80).map((it, at) => `${it},Wilhelmina Maximiliana,Wolfeschlegel-Example,CHILDREN IN CARE AND CARE LEAVERS WEST ${at}`);
+  const references = invent(crowded, 80);
+  const rows = references.map((it, at) => `${it},Wilhelmina Maximiliana,Wolfeschlegel-Example,CHILDREN IN CARE AND CARE LEAVERS WEST ${at}`);
   writeFileSync(join(crowded, "names.csv"), ["reference,givenName,familyName,team", ...rows].join("\n"));
   const again = ["report", crowded, "--council", "bradford", "--names", "full", "--out", "crowded.html"];
   run(program, ...again, "--as-of", LAST_WEEK);
+  agree("crowded.html", references, ["Wilhelmina Maximiliana Example"], ["WORD ".repeat(200), "w".repeat(900)]);
   run(program, ...again, "--as-of", "2027-03-01", "--since", "crowded.html");
   assert.match(await check("crowded"), /Wilhelmina/);
 } finally {

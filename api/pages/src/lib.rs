@@ -20,10 +20,10 @@ mod workbook;
 
 pub use html::{html, html_overview, overview_data};
 pub use model::{Bar, Block, Document, Run, Text};
-pub use overview::fits_one_sheet;
+pub use overview::{paragraph_within, row_within};
 pub use pack::{Entry, Isolation, Omission, Pack, append_paper, isolate_papers};
 pub use pdf::{PdfError, PdfFile, pdf, pdf_file};
 pub use spreadsheet::{Cell, csv, is_formula};
 pub use template::{TemplateError, fill};
 pub use template_tags::check_names;
-pub use workbook::{Sheet, WorkbookError, workbook};
+pub use workbook::{Sheet, WorkbookError, workbook, workbook_frozen_to};

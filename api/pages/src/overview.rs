@@ -1,79 +1,92 @@
 //! The layout of an overview, whose blocks up to the first page break are one sheet of A4.
 //!
-//! A page without scripts cannot measure itself, so its height is worked out here. The numbers are those of `overview.css`
-//! in print, in points.
+//! A page without scripts cannot measure itself, so each text of the sheet gets a fixed number of lines, and is cut here. The
+//! numbers are those of `overview.css` in print, in points.
 
-use super::model::{Block, Run, Text};
+use super::model::{Run, Text};
 
 pub(crate) const STYLE: &str = include_str!("overview.css");
 
 const WIDTH: f32 = 538.0;
-/// The sheet has 785; the rest allows for other browsers.
-const HEIGHT: f32 = 772.0;
 const FONT: f32 = 8.0;
-const LINE: f32 = 1.18;
-const MARGIN: f32 = 2.0;
-/// What padding and borders add to the height of a row, and take from the width of a cell.
-const ROW: f32 = 2.25;
+const BOLD: f32 = 1.07;
+/// What padding takes from the width of a cell.
 const GUTTER: f32 = 4.0;
-/// What the large numbers add to the table of figures.
-const FIGURES: f32 = 11.0;
+/// The widths of a table with three columns, as shares of the sheet.
+const COLUMNS: [f32; 3] = [0.2, 0.53, 0.27];
+const CUT: &str = "…";
 
-/// Whether headings, paragraphs and tables fit on the first sheet.
+/// A paragraph of the first sheet, cut to this many lines.
 #[must_use]
-pub fn fits_one_sheet(blocks: &[Block]) -> bool {
-    blocks.iter().map(height).sum::<f32>() + FIGURES <= HEIGHT
+pub fn paragraph_within(text: Text, lines: u8) -> Text {
+    within(text, lines, WIDTH)
 }
 
-fn height(block: &Block) -> f32 {
-    match block {
-        Block::Heading(1, text) => wrapped(&Text::bold(&text.plain()), 1.75 * FONT, WIDTH) + MARGIN,
-        Block::Heading(_, text) => {
-            wrapped(&Text::bold(&text.plain()), 1.25 * FONT, WIDTH) + 3.0 * MARGIN
-        }
-        Block::Paragraph(text) => wrapped(text, FONT, WIDTH) + MARGIN,
-        Block::Table { head, rows } => {
-            let shares: &[f32] = match head.len() {
-                2 => &[0.25, 0.75],
-                3 => &[0.2, 0.15, 0.65],
-                _ => &[0.165; 6],
-            };
-            let row = |cells: &Vec<Text>| {
-                let heights = cells
-                    .iter()
-                    .zip(shares)
-                    .map(|(it, share)| wrapped(it, FONT, WIDTH * share - GUTTER));
-                heights.fold(0.0, f32::max) + ROW
-            };
-            rows.iter().chain([head]).map(row).sum::<f32>() + MARGIN
-        }
-        _ => f32::INFINITY,
-    }
+/// A row of a table on the first sheet, with each cell cut to this many lines.
+#[must_use]
+pub fn row_within(cells: [Text; 3], lines: u8) -> Vec<Text> {
+    let cut = |(cell, share): (Text, f32)| within(cell, lines, WIDTH * share - GUTTER);
+    cells.into_iter().zip(COLUMNS).map(cut).collect()
 }
 
-/// The height of a text whose lines break between words.
-fn wrapped(text: &Text, size: f32, width: f32) -> f32 {
-    let (mut lines, mut used) = (1.0, 0.0);
-    for run in text.0.strip_suffix(&[Run::Break]).unwrap_or(&text.0) {
-        let (text, size) = match run {
-            Run::Plain(text) | Run::Link { text, .. } => (text, size),
-            Run::Bold(text) => (text, size * 1.07),
-            Run::Break => {
-                (lines, used) = (lines + 1.0, 0.0);
-                continue;
-            }
-            Run::Anchor(_) | Run::Timeline(_) => continue,
+/// Lines break between words, and inside a word that is longer than a line.
+fn within(text: Text, lines: u8, width: f32) -> Text {
+    let mut place = Place { line: 1, used: 0.0, lines, width };
+    let mut kept = Vec::new();
+    for mut run in text.0 {
+        let fits = match &mut run {
+            Run::Plain(text) | Run::Link { text, .. } => place.take(text, FONT),
+            Run::Bold(text) => place.take(text, FONT * BOLD),
+            Run::Break => place.next_line(),
+            Run::Anchor(_) | Run::Timeline(_) => true,
         };
-        for word in text.split_inclusive(' ') {
-            let length = word.chars().map(advance).sum::<f32>() * size;
-            if used > 0.0 && used + length > width {
-                (lines, used) = (lines + 1.0, 0.0);
-            }
-            lines += (length / width).floor();
-            used += length % width;
+        let is_empty = Text(vec![run.clone()]).plain().trim().is_empty();
+        kept.extend((fits || !is_empty).then_some(run));
+        if !fits {
+            kept.push(Run::Plain(CUT.to_owned()));
+            break;
         }
     }
-    lines * size * LINE
+    Text(kept)
+}
+
+/// Where the next character goes.
+struct Place {
+    line: u8,
+    used: f32,
+    lines: u8,
+    width: f32,
+}
+
+impl Place {
+    /// Shortens a text to what fits, and returns whether that is all of it.
+    fn take(&mut self, text: &mut String, size: f32) -> bool {
+        let length = |part: &str| part.chars().map(advance).sum::<f32>() * size;
+        let is_long = |word: &str| length(word.trim_end()) > self.width;
+        let parts: Vec<&str> = text
+            .split_inclusive(' ')
+            .flat_map(|word| match is_long(word) {
+                true => word.split_inclusive(|_| true).collect(),
+                false => vec![word],
+            })
+            .collect();
+        let fitting = parts.into_iter().take_while(|part| {
+            // The last line keeps room for the sign of a cut.
+            let room = self.width - if self.line == self.lines { FONT } else { 0.0 };
+            let fits = self.used + length(part.trim_end()) <= room || self.next_line();
+            self.used += length(part);
+            fits
+        });
+        let end: usize = fitting.map(str::len).sum();
+        let is_whole = end == text.len();
+        text.truncate(end);
+        is_whole
+    }
+
+    fn next_line(&mut self) -> bool {
+        (self.line, self.used) = (self.line.saturating_add(1), 0.0);
+        self.line <= self.lines
+    }
 }
 
 /// At least the width of a character in Arial, as a share of the font's size.
@@ -90,5 +103,19 @@ const fn advance(c: char) -> f32 {
         _ if c.is_ascii_uppercase() => 0.67,
         _ if c.is_ascii_lowercase() || c.is_ascii_digit() => 0.56,
         _ => 1.05,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_is_cut_between_words_and_only_if_it_is_too_long() {
+        let cut = |text: &str| within(text.into(), 2, 45.0).plain();
+        assert_eq!(cut("Ask the aunt."), "Ask the aunt.");
+        assert_eq!(cut("Ask the aunt and the uncle on Monday."), "Ask the aunt and …");
+        assert_eq!(cut("One\nTwo\nThree"), "One\nTwo…");
+        assert!(cut(&"é".repeat(500)).chars().count() < 12);
     }
 }

@@ -38,9 +38,19 @@ pub struct WorkbookError(#[from] XlsxError);
 ///
 /// If a table exceeds the limits of the format.
 pub fn workbook(sheets: &[Sheet]) -> Result<Vec<u8>, WorkbookError> {
+    workbook_frozen_to(sheets, "")
+}
+
+/// The same, with the columns up to this heading frozen. A sheet without it has its first column frozen.
+///
+/// # Errors
+///
+/// As [`workbook`].
+pub fn workbook_frozen_to(sheets: &[Sheet], heading: &str) -> Result<Vec<u8>, WorkbookError> {
     let mut workbook = Workbook::new();
     for sheet in sheets {
-        write(workbook.add_worksheet(), sheet)?;
+        let frozen = (1_u16..).zip(&sheet.head).find(|it| *it.1 == heading).map_or(1, |it| it.0);
+        write(workbook.add_worksheet().set_freeze_panes(1, frozen)?, sheet)?;
     }
     Ok(workbook.save_to_buffer()?)
 }
@@ -51,7 +61,7 @@ fn write(out: &mut Worksheet, sheet: &Sheet) -> Result<(), XlsxError> {
     let text = top.clone().set_text_wrap().set_num_format("@");
     let number = top.set_align(FormatAlign::Center);
     let date = number.clone().set_num_format("dd/mm/yyyy");
-    out.set_name(sheet.name)?.set_freeze_panes(1, 1)?.set_repeat_rows(0, 0)?;
+    out.set_name(sheet.name)?.set_repeat_rows(0, 0)?;
     out.set_landscape().set_paper_size(A4).set_print_fit_to_pages(1, 0);
     let (mut last_row, mut last_column) = (0, 0);
     for (column, name) in (0_u16..).zip(&sheet.head) {

@@ -88,13 +88,12 @@ enum Command {
     /// "Forename" and "Surname". To list siblings together, add a column "Family identifier" to list 8 or 10, or set
     /// the fact `siblingGroupId`.
     ///
-    /// Prefer the workbook for --since: the .html page does not hold every child, so it can miss a change that was
-    /// entered late. A move or a match dated over three months ago counts as a correction, not as a change. "No longer
+    /// Prefer the workbook for --since. The .html page has no answers, has notes only with --names, and does not hold
+    /// every child, so it can miss a change that was entered late. A move or a match dated over three months ago counts as a correction, not as a change. "No longer
     /// known" means that the new files lack the child, or no longer show whether the child is overdue.
     ///
-    /// A note without a date accepts no delay, and stays until the finding ends. If you give several copies of the
-    /// workbook, all notes are kept, and of two dates for one delay the earlier counts. A workbook whose notes were not
-    /// read is never overwritten.
+    /// A workbook whose notes were not read is never overwritten. An accepted delay ends if no copy has its row. What was
+    /// typed for a child whom the files lack is kept for a year.
     ///
     /// On Windows, nothing is written while Excel has an output file open. On Linux, only you can read the output
     /// files. The command works in a private folder below `TMPDIR`, which it removes at the end. After `kill -9` or a

@@ -1,10 +1,13 @@
 //! `permanence report`: writes the weekly list from a council's files, without a server.
 
+mod answers;
 mod earlier;
-mod notes;
+mod memory;
 mod page;
 mod sheets;
+mod snapshot;
 mod steps;
+mod typed;
 pub(super) mod work;
 
 use std::io::Write;
@@ -18,18 +21,20 @@ use permanence_core::care::CollectionYear;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Window, long_date};
 use permanence_drift::weekly::changes::Changes;
-use permanence_drift::weekly::lists::{ListKind, Weekly};
-use permanence_drift::weekly::notes::Note;
+use permanence_drift::weekly::lists::{Entry, ListKind, Weekly};
+use permanence_drift::weekly::notes::{Delay, Notes};
 use permanence_drift::weekly::page::{NameStyle, PageOne};
 use permanence_drift::weekly::snapshot::Snapshot;
 use permanence_imports::record::ImportIssue;
 use permanence_imports::summary::{counted, place};
 use permanence_os::files::is_held_open;
+use permanence_pages::Cell;
 use permanence_returns::report::Section;
 use permanence_returns::{PlanReading, PlanText, is_majority, is_many};
 use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
+use self::typed::{Dropped, Typed};
 use super::Failure;
 use super::rulebooks::Rulebooks;
 
@@ -63,7 +68,7 @@ pub struct Options {
     /// Day of the list, such as 2026-03-31 [default: today]
     #[arg(long, value_name = "DATE", value_parser = date)]
     as_of: Option<NaiveDate>,
-    /// An earlier report as .xlsx or .html, to show what has changed and to read its notes; it can be a file of --out. For several copies, repeat it or name their folder
+    /// An earlier report as .xlsx or .html, to show what has changed and to read its notes and answers; it can be a file of --out. For several copies, repeat it or name their folder
     #[arg(long, value_name = "FILE")]
     since: Vec<PathBuf>,
     /// Number of weeks that "due soon" looks ahead, 1 to 13
@@ -107,9 +112,12 @@ struct Report {
     council: Option<String>,
     names: Option<NameStyle>,
     earlier: Option<Snapshot>,
-    notes: Vec<Note>,
-    /// What is wrong with the notes, each as a sentence that names its row.
-    note_problems: Vec<String>,
+    typed: Typed,
+    /// Those of `typed`.
+    notes: Notes,
+    delays: Vec<Delay>,
+    /// The number of typed values that the page of `--since` lacks.
+    withheld: usize,
     plans: Vec<PlanText>,
     /// The errors and warnings of the import: those about whole files, then the errors, then the warnings.
     problems: Vec<Problem>,
@@ -145,7 +153,9 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
     let mut files = Vec::new();
     for output in &options.out {
         let bytes = match output.format {
-            Format::Workbook => permanence_pages::workbook(&sheets::all(&report, &page))?,
+            Format::Workbook => {
+                permanence_pages::workbook_frozen_to(&sheets::all(&report, &page)?, sheets::AGE)?
+            }
             Format::Page => permanence_pages::html_overview(
                 &page::page(&report, &page),
                 &earlier::data(&report)?,
@@ -163,7 +173,7 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
     for (output, file) in files {
         file.persist(&output.path).map_err(|failed| output.unwritable(&failed.error))?;
     }
-    let of_notes = report.note_problems.iter().map(|it| format!("  {it}"));
+    let of_notes = report.not_carried().map(|it| format!("  {it}"));
     for line in
         report.warnings().into_iter().chain(first_problems(&report.problems)).chain(of_notes)
     {
@@ -223,7 +233,7 @@ impl Output {
 
 impl Report {
     fn page_one<'a>(&'a self, changes: Option<&'a Changes<'a>>) -> PageOne<'a> {
-        let Self { lists, policy, notes, .. } = self;
+        let Self { lists, policy, notes, delays, .. } = self;
         PageOne {
             lists,
             policy,
@@ -231,8 +241,23 @@ impl Report {
             cautions: self.warnings(),
             changes,
             notes,
+            delays,
             names: self.names,
         }
+    }
+
+    /// A sentence for each typed value that is not carried on.
+    fn not_carried(&self) -> impl Iterator<Item = String> {
+        self.typed.dropped.iter().map(Dropped::sentence)
+    }
+
+    fn child(&self, reference: &str) -> Option<&Entry> {
+        self.lists.children().find(|it| it.case.reference == reference)
+    }
+
+    /// Empty unless names were asked for.
+    fn name_of(&self, child: Option<&Entry>) -> Cell {
+        self.names.zip(child).and_then(|(style, it)| style.of(it)).as_ref().into()
     }
 
     fn council_name(&self) -> &str {
@@ -274,8 +299,11 @@ impl Report {
         let implausible = implausible.then(|| {
             "Most children are overdue under the law, which is unlikely. Check that the files have all reviews and plans.".to_owned()
         });
-        let notes = (!self.note_problems.is_empty()).then(|| {
-            format!("Notes that could not be used as written: {}.", self.note_problems.len())
+        let mistakes = self.typed.dropped.iter().filter(|it| it.is_mistake).count();
+        let notes = (mistakes > 0)
+            .then(|| format!("Notes and answers that could not be used as written: {mistakes}."));
+        let withheld = (self.withheld > 0).then(|| {
+            format!("Notes and answers that the earlier page does not have: {}. To keep them, give its workbook as --since.", self.withheld)
         });
         let version = self.earlier.as_ref().is_some_and(Snapshot::lacks_matters).then(|| {
             "The earlier report is from version 1.0, so some changes come from the new limits."
@@ -287,7 +315,7 @@ impl Report {
         self.lists
             .cautions()
             .into_iter()
-            .chain([implausible, faulty, notes, version, nameless].into_iter().flatten())
+            .chain([implausible, faulty, notes, withheld, version, nameless].into_iter().flatten())
             .collect()
     }
 

@@ -210,7 +210,11 @@ impl Weekly {
     }
 
     pub fn snapshot(&self) -> Snapshot {
-        let all = self.children().map(|it| (&*it.case.reference, Listed::of(&it.tracked, &it.now)));
+        let listed = |it: &Entry| Listed {
+            last_row: it.last_row.as_deref().cloned(),
+            ..Listed::of(&it.tracked, &it.now)
+        };
+        let all = self.children().map(|it| (&*it.case.reference, listed(it)));
         Snapshot { known_to: self.known_to(), ..Snapshot::of(self.window.as_of, all) }
     }
 

@@ -3,6 +3,7 @@
 //! "Due soon" evaluates today's facts for a later day, so it works for every rule. Last week's list is computed from the audit
 //! log, so it needs no job on that day.
 
+mod agreed;
 pub(crate) mod caseload;
 pub mod changes;
 mod earlier;

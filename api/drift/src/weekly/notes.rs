@@ -1,58 +1,80 @@
-//! "We know about this child" without a server: a note of a workbook, which counts like an exception report.
+//! What people have agreed for a child. Without a server it comes from last week's report, as do accepted delays.
+
+use std::collections::BTreeMap;
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::child::Child;
 use permanence_core::Code;
-use permanence_core::care::{EarlierSpan, Teller};
-use permanence_core::contract::fact;
-use permanence_core::weekly::{Circumstances, Reason, Reported};
-use permanence_returns::SourceFact;
+use permanence_core::weekly::{Reason, Reported};
+use permanence_returns::format::Table;
+use permanence_returns::{LastRow, remember};
 use serde::{Deserialize, Serialize};
 
 use super::lists::Entry;
-use super::snapshot::Snapshot;
+use super::snapshot::{Listed, Snapshot};
 use super::store::ReportOn;
 
+/// What was agreed for a child. Its day is no accepted delay, and hides no one.
+#[derive(Clone, Default, PartialEq, Eq)]
+pub struct Note {
+    pub text: String,
+    pub who: String,
+    pub by: Option<NaiveDate>,
+}
+
+/// By the child's reference.
+pub type Notes = BTreeMap<String, Note>;
+
+/// A delay that a workbook accepts. It counts like an exception report.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Note {
+pub struct Delay {
     pub reference: String,
     /// The matters of its row.
     pub matters: Vec<Code>,
     pub text: String,
     /// The day of the report in which it was written.
     pub on: NaiveDate,
+    /// `None` for a note on a page of version 1.2 or earlier.
     pub accepted_until: Option<NaiveDate>,
 }
 
-/// What a report without a server takes over from the last one.
+/// What a report without a server takes over from earlier ones.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Carried<'a> {
-    pub notes: &'a [Note],
+pub struct Carried<'a> {
+    /// The report with which this one is compared.
     pub earlier: Option<&'a Snapshot>,
+    /// The delays, each with the report in which it last held.
+    pub delays: &'a [(&'a Delay, Option<&'a Snapshot>)],
 }
 
 impl Carried<'_> {
-    /// Adds the last permanent home to a child's list, which shows only the present. Returns the child's notes as reports.
-    pub(super) fn apply(&self, child: &mut Child) -> Vec<ReportOn> {
-        let reference = &child.case.reference;
-        let then = self.earlier.and_then(|it| it.children.get(reference)?.circumstances.as_ref());
-        let list = child.listed.iter_mut().find(|it| it.source == Teller::AnnexA);
-        // Beside a temporary stay, an older home would count as the present one.
-        let has_start = |it: &SourceFact| it.name == fact::PLACEMENT_STARTED_ON;
-        let home = then.and_then(|it| {
-            let is_placed = list.as_ref().is_some_and(|it| it.facts.iter().any(has_start));
-            it.lasting_home.as_ref().filter(|home| is_placed || Some(home.0) >= it.placed_on)
-        });
-        if let Some((list, (started_on, kind))) = list.zip(home) {
-            let is_long_term = kind == "foster_placement" || kind == "connected_person";
-            let (started_on, kind) = (*started_on, Some(kind.to_string()));
-            let home = EarlierSpan::Placement { started_on, kind, is_long_term };
-            list.facts.push(SourceFact::of_earlier_spans(&[home]));
+    /// Gives a child's row of list 8 the past that a server would have stored. Returns what the next report needs of it.
+    pub(super) fn remember(&self, child: &mut Child) -> Option<LastRow> {
+        let last = listed(self.earlier, child).and_then(|it| it.last_row.as_ref());
+        let list = Table::AnnexAList8.name();
+        let row = child.listed.iter_mut().find(|it| it.list == list)?;
+        if let Some(last) = last.filter(|it| it.known_on <= row.known_on) {
+            remember((&mut row.facts, row.known_on), (&last.facts, last.known_on));
         }
-        let notes = self.notes.iter().filter(|it| it.reference == *reference);
-        notes.flat_map(|it| it.reports(then)).collect()
+        Some(LastRow::of(&row.facts, row.known_on))
     }
+
+    /// The child's accepted delays as exception reports.
+    pub(super) fn reports(&self, child: &Child) -> Vec<ReportOn> {
+        let own = self.delays.iter().filter(|it| it.0.reference == child.case.reference);
+        let of_delay = |&(delay, held): &(&Delay, Option<&Snapshot>)| -> Vec<ReportOn> {
+            let then = listed(held, child).and_then(|it| it.circumstances.clone());
+            let dates = Reported { on: delay.on, accepted_until: delay.accepted_until };
+            let report = |it| ReportOn::of_matter(it, dates, then.clone().unwrap_or_default());
+            delay.matters.iter().map(report).collect()
+        };
+        own.flat_map(of_delay).collect()
+    }
+}
+
+fn listed<'a>(report: Option<&'a Snapshot>, child: &Child) -> Option<&'a Listed> {
+    report?.children.get(&child.case.reference)
 }
 
 /// The last review date of a delay that is accepted on a day.
@@ -61,17 +83,9 @@ pub fn latest_review_date(on: NaiveDate) -> NaiveDate {
     on.checked_add_months(Months::new(12)).unwrap_or(on)
 }
 
-impl Note {
+impl Delay {
     #[must_use]
     pub fn is_about(&self, child: &Entry, reason: &Reason) -> bool {
         self.reference == child.case.reference && self.matters.contains(&reason.matter)
-    }
-
-    /// `then` are the child's circumstances in the last report, when the note still held.
-    pub(super) fn reports(&self, then: Option<&Circumstances>) -> impl Iterator<Item = ReportOn> {
-        let then = then.cloned().unwrap_or_default();
-        let dates = Reported { on: self.on, accepted_until: self.accepted_until };
-        let matters = self.matters.iter().filter(|_| self.accepted_until.is_some());
-        matters.map(move |matter| ReportOn::of_matter(matter, dates, then.clone()))
     }
 }

@@ -9,7 +9,9 @@ use permanence_http::problem::Problem;
 use permanence_http::{Listing, Query, Reply, Routes};
 use permanence_panel::people::names::Names;
 
+use super::agreed::agreed;
 use super::lists::{ListKind, Row};
+use super::notes::Notes;
 use super::page::NameStyle;
 use super::service::{WeeklyQuestion, add_for_page, has_open, weekly};
 use super::views::OverdueChild;
@@ -141,7 +143,11 @@ async fn list_overdue_children(
     }
     if query.page_one {
         add_for_page(&context, &mut lists).await?;
-        return Ok(WeeklyAnswer::page_one(&lists, context.policy(as_of)?, query.names));
+        let notes = match who.if_permitted::<scope::PanelRead>().await? {
+            Some(of_panels) => Box::pin(agreed(&of_panels.context()?, &lists)).await?,
+            None => Notes::new(),
+        };
+        return Ok(WeeklyAnswer::page_one(&lists, &notes, context.policy(as_of)?, query.names));
     }
     let limit = usize::from(query.limit);
     let rows = match &query.fact {

@@ -1,5 +1,7 @@
 //! Computes the weekly list for a caller. Nothing is stored.
 
+use std::collections::HashMap;
+
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_cases::record::CaseStatus;
@@ -16,9 +18,8 @@ use super::caseload::Selection;
 use super::caseload::group::Group;
 use super::families::Families;
 use super::lists::{Lists, Weekly};
-use super::notes::{Carried, Note};
+use super::notes::Carried;
 use super::refused::refused_rows;
-use super::snapshot::Snapshot;
 use super::store::{ReportOn, case_ids, merged_since};
 use crate::steps::sight::Sight;
 
@@ -54,34 +55,52 @@ pub async fn weekly(
     lists(context, &Selection::of(context, &question, has_closed).await?, &question).await
 }
 
-/// The same for `permanence report`, with the children of an earlier report and its notes. Their references are corrected
-/// if a spreadsheet has added or dropped leading zeros since.
+/// The references of a council's cases.
+pub struct References {
+    ids: HashMap<String, CaseId>,
+    alike: HashMap<String, Vec<String>>,
+}
+
+impl References {
+    /// # Errors
+    /// Any error of the store.
+    pub async fn load(context: &CouncilContext) -> Result<Self, ServiceError> {
+        let read = context.work().list(async |conn, caller| case_ids(conn, &caller.council).await);
+        let ids = read.await?;
+        let alike = ids.keys().cloned().into_group_map_by(|it| reference_key(it));
+        Ok(Self { ids, alike })
+    }
+
+    /// A reference as the cases have it, if a spreadsheet has added or dropped leading zeros.
+    #[must_use]
+    pub fn current(&self, reference: &str) -> String {
+        match self.alike.get(&reference_key(reference)).map(Vec::as_slice) {
+            Some([only]) => only.clone(),
+            _ => reference.to_owned(),
+        }
+    }
+
+    #[must_use]
+    pub fn id(&self, reference: &str) -> Option<CaseId> {
+        self.ids.get(reference).copied()
+    }
+}
+
+/// The same as [`weekly`] for `permanence report`, with the children of an earlier report.
 ///
 /// # Errors
 /// As [`weekly`].
 pub async fn weekly_after(
     context: &CouncilContext,
     question: WeeklyQuestion,
-    mut earlier: Option<&mut Snapshot>,
-    notes: &mut [Note],
+    references: &References,
+    carried: Carried<'_>,
 ) -> Result<Weekly, ServiceError> {
     catch_up(context, About::Council, Extent::Status).await?;
     let mut cases = Selection::of(context, &question, true).await?;
-    if let Some(earlier) = &mut earlier {
-        let ids =
-            context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?;
-        let alike = ids.keys().into_group_map_by(|it| reference_key(it));
-        let current =
-            |reference: &String| match alike.get(&reference_key(reference)).map(Vec::as_slice) {
-                Some([only]) => String::clone(only),
-                _ => reference.clone(),
-            };
-        earlier.children =
-            earlier.children.iter().map(|(it, listed)| (current(it), listed.clone())).collect();
-        notes.iter_mut().for_each(|note| note.reference = current(&note.reference));
-        cases.include(earlier.children.keys().filter_map(|it| ids.get(it).copied()));
-    }
-    cases.carried = Carried { notes, earlier: earlier.as_deref() };
+    let earlier = carried.earlier.iter().flat_map(|it| it.children.keys());
+    cases.include(earlier.filter_map(|it| references.id(it)));
+    cases.carried = Some(carried);
     let mut lists = lists(context, &cases, &question).await?;
     lists.sight = Sight::whole();
     lists.families = Families::load(context, &lists).await?;

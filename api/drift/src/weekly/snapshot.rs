@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::weekly::{Assessment, Basis, Circumstances, Reason, WaitState};
+use permanence_returns::LastRow;
 use serde::{Deserialize, Serialize};
 
 use super::tracked::Tracked;
@@ -44,6 +45,9 @@ pub struct Listed {
     /// `None` for a child who was not in care, and before version 1.2.
     #[serde(default)]
     pub circumstances: Option<Circumstances>,
+    /// The child's row of Annex A list 8, with the past that earlier lists have shown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub last_row: Option<LastRow>,
     /// Whether the child counts in each figure.
     #[serde(skip)]
     pub(super) counts: [bool; 6],
@@ -114,6 +118,7 @@ impl Listed {
             has_home: tracked.state() == Some(WaitState::HasHome),
             matters: tracked.matters(now).map(matter).collect(),
             circumstances: tracked.present().map(|it| it.circumstances.clone()),
+            last_row: None,
             counts: [
                 tracked.progress.is_some(),
                 tracked.state() == Some(WaitState::Waiting),

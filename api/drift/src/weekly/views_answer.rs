@@ -13,6 +13,7 @@ use utoipa::openapi::schema::Schema;
 
 use super::changes::Changes;
 use super::lists::{ListKind, Weekly};
+use super::notes::Notes;
 use super::page::{NameStyle, PageOne};
 use super::views::OverdueChild;
 use super::views_summary::OverdueSummary;
@@ -46,7 +47,12 @@ impl WeeklyAnswer {
         Self::Page(page)
     }
 
-    pub(super) fn page_one(lists: &Weekly, policy: &Policy, names: Option<NameStyle>) -> Self {
+    pub(super) fn page_one(
+        lists: &Weekly,
+        notes: &Notes,
+        policy: &Policy,
+        names: Option<NameStyle>,
+    ) -> Self {
         let earlier = lists.earlier();
         let changes = earlier.as_ref().map(|it| Changes::between(it, lists, policy));
         let (council, cautions) = (Some(policy.council.name.as_str()), lists.cautions());
@@ -56,7 +62,8 @@ impl WeeklyAnswer {
             council,
             cautions,
             changes: changes.as_ref(),
-            notes: &[],
+            notes,
+            delays: &[],
             names,
         };
         Self::PageOne(About::cases(page.cases(), Overview("permanence", page.document())))

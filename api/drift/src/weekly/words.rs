@@ -17,7 +17,7 @@ pub(super) const STALE_AFTER: i64 = permanence_cases::syncs::QUIET_AFTER;
 /// These clauses read the facts of ordinary reviews, whose descriptions would mislead.
 const REVIEWS_OF_BREAKS: [&str; 2] = ["ENG-REVIEW-04", "ENG-REVIEW-05"];
 
-pub const ORDER_OF_WAITING: &str = "The wait is all time in care without a permanent home. Its limit is good practice, not law, and is shorter for younger children. After any child who has just lost a home comes the one who has been past it for the largest part of their life.";
+pub const ORDER_OF_WAITING: &str = "The wait is all time in care without a permanent home; its limit is good practice, not law. Children who have just lost a home come first. The others are ordered by their delay, compared with their age.";
 
 /// Where a reason comes from.
 #[dto(code)]

@@ -4,6 +4,7 @@
 use chrono::NaiveDate;
 use permanence_core::care::EarlierSpan;
 use permanence_core::contract::fact;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::told::{SourceFact, SourceFacts, looked_after};
@@ -27,16 +28,47 @@ impl SourceFact {
     }
 }
 
-/// Carries the past of the stored row, which was last true on `seen_on`, into the new one.
-pub(super) fn remember(new: &mut SourceFacts, old: &[SourceFact], seen_on: NaiveDate) {
-    let (since, placed_on) =
-        (looked_after(&new.facts, true), start(&new.facts, fact::PLACEMENT_STARTED_ON));
-    let differs = |name: &str| text(&new.facts, name) != text(old, name);
+/// What the next list needs of a row, for a program that stores none.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LastRow {
+    pub known_on: NaiveDate,
+    pub facts: Vec<SourceFact>,
+}
+
+impl LastRow {
+    /// Keeps the facts that [`remember`] reads.
+    #[must_use]
+    pub fn of(facts: &[SourceFact], known_on: NaiveDate) -> Self {
+        let read = [
+            fact::LOOKED_AFTER,
+            fact::PLACEMENT_STARTED_ON,
+            fact::PLACEMENT_TYPE,
+            fact::MATCHED,
+            fact::OPTION,
+            EARLIER,
+        ];
+        let facts = facts.iter().filter(|it| read.contains(&it.name.as_ref()));
+        Self { known_on, facts: facts.cloned().collect() }
+    }
+}
+
+/// Carries the past of the stored row, which was last true on `seen_on`, into the new one of the day `known_on`.
+pub fn remember(
+    (new, known_on): (&mut Vec<SourceFact>, NaiveDate),
+    (old, seen_on): (&[SourceFact], NaiveDate),
+) {
     let mut spans = old.iter().find_map(SourceFact::earlier_spans).unwrap_or_default();
+    // The new row has a past of its own if several lists were read together.
+    for own in new.extract_if(.., |it| it.name == EARLIER).filter_map(|it| it.earlier_spans()) {
+        spans.extend(own);
+    }
+    let (since, placed_on) = (looked_after(new, true), start(new, fact::PLACEMENT_STARTED_ON));
+    let differs = |name: &str| text(new, name) != text(old, name);
     if let Some(started_on) = looked_after(old, true)
         && since != Some(started_on)
     {
-        let ended_on = looked_after(&new.facts, false).unwrap_or(seen_on);
+        let ended_on = looked_after(new, false).unwrap_or(seen_on);
         spans.push(EarlierSpan::TimeInCare { started_on, ended_on });
     }
     if let Some(started_on) = start(old, fact::PLACEMENT_STARTED_ON)
@@ -46,12 +78,12 @@ pub(super) fn remember(new: &mut SourceFacts, old: &[SourceFact], seen_on: Naive
         let kind = text(old, fact::PLACEMENT_TYPE);
         spans.push(EarlierSpan::Placement { started_on, kind, is_long_term });
     }
-    let planned_on = start(old, fact::OPTION).filter(|on| *on < new.known_on);
+    let planned_on = start(old, fact::OPTION).filter(|on| *on < known_on);
     if !differs(fact::OPTION) && planned_on > since {
         // A plan that the list only repeats is no news.
         date_plan(new, planned_on);
     } else if let Some((started_on, option)) = planned_on.zip(text(old, fact::OPTION))
-        && find(&new.facts, fact::OPTION).is_some()
+        && find(new, fact::OPTION).is_some()
     {
         spans.push(EarlierSpan::Plan { started_on, ended_on: seen_on, option });
     }
@@ -63,7 +95,11 @@ pub(super) fn remember(new: &mut SourceFacts, old: &[SourceFact], seen_on: Naive
         EarlierSpan::Placement { started_on, .. } => placed_on.is_none_or(|on| *started_on < on),
         _ => true,
     });
-    new.facts.extend((!spans.is_empty()).then(|| SourceFact::of_earlier_spans(&spans)));
+    let is_first =
+        |(at, span): &(usize, &EarlierSpan)| !spans.iter().take(*at).any(|it| it == *span);
+    let spans: Vec<EarlierSpan> =
+        spans.iter().enumerate().filter(is_first).map(|it| it.1.clone()).collect();
+    new.extend((!spans.is_empty()).then(|| SourceFact::of_earlier_spans(&spans)));
 }
 
 /// The SSD has a new row for each issue of a care plan. With the same option it is the same plan for permanence.
@@ -73,13 +109,13 @@ pub(super) fn keep_start_of_plan(new: &mut SourceFacts, old: &[SourceFact]) {
         && planned_on.is_some()
         && planned_on < start(&new.facts, fact::OPTION)
     {
-        date_plan(new, planned_on);
+        date_plan(&mut new.facts, planned_on);
     }
 }
 
-fn date_plan(row: &mut SourceFacts, since: Option<NaiveDate>) {
+fn date_plan(row: &mut [SourceFact], since: Option<NaiveDate>) {
     let of_plan = [fact::HAS_PERMANENCE_PLAN, fact::OPTION];
-    for repeated in row.facts.iter_mut().filter(|it| of_plan.contains(&it.name.as_ref())) {
+    for repeated in row.iter_mut().filter(|it| of_plan.contains(&it.name.as_ref())) {
         repeated.holds_from = since;
     }
 }

@@ -153,7 +153,7 @@ impl Merging<'_> {
             new.unread.fill(&mut new.facts, facts, before);
         }
         if piece.table == Table::AnnexAList8 {
-            super::earlier::remember(&mut new, facts, before);
+            super::earlier::remember((&mut new.facts, new.known_on), (facts, before));
         } else if piece.table == Table::SsdClaCarePlan {
             super::earlier::keep_start_of_plan(&mut new, facts);
         }

@@ -18,6 +18,7 @@ use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, Coverage, Episode, Teller};
 
 pub use complete::Declared;
+pub use earlier::{LastRow, remember};
 pub(crate) use losses::Losses;
 pub use losses::{is_majority, is_many};
 pub use missing_plans::PlanDoubt;

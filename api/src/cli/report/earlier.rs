@@ -1,41 +1,25 @@
-//! What one report hands to the next: its snapshot and its notes.
+//! Reads the earlier reports of `--since`, and writes what a page hands to the next report.
 
+use std::collections::{BTreeSet, HashMap};
 use std::io::Cursor;
 use std::path::{Path, PathBuf};
 
-use calamine::{Data, DataType as _, Range, Reader as _};
+use calamine::{DataType as _, Reader as _};
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::Code;
-use permanence_core::weekly::Circumstances;
-use permanence_drift::weekly::notes::Note;
+use permanence_drift::weekly::notes::Delay;
 use permanence_drift::weekly::snapshot::{FIGURES, Matter, Snapshot, Topic};
-use permanence_pages::{Cell, Sheet, overview_data};
+use permanence_pages::overview_data;
 use serde::{Deserialize, Serialize};
 
 use super::Report;
-use super::notes::{self, Written};
+use super::memory::{self, MEMORY};
 use super::sheets::{ABOUT, AS_OF, DATA_UP_TO, NAMED};
+use super::snapshot::{SNAPSHOT, add_last_rows, of_sheet};
+use super::typed::merge::Copy;
+use super::typed::{Field, Key, Typed, Value, cells};
 use crate::cli::{Failure, hints};
 
-/// The sheet with the snapshot. People sort, filter and cut the others.
-const SNAPSHOT: &str = "For next week";
-/// Versions before 1.2 wrote the first five columns.
-const HEAD: [&str; 12] = [
-    "Reference",
-    "Topic",
-    "Matter",
-    "Is accepted",
-    "Has a permanent home",
-    "Was in care",
-    "Moved on",
-    "Status",
-    "Option",
-    "Match",
-    "Lasting home since",
-    "Lasting home",
-];
-const YES: &str = "Yes";
 /// The topics of [`NAMED`], and their headings on a page of version 1.0.
 const TOPICS: [(Topic, &str); 3] = [
     (Topic::Duty, "Overdue duties"),
@@ -43,80 +27,107 @@ const TOPICS: [(Topic, &str); 3] = [
     (Topic::Question, "Questions about the record"),
 ];
 
+/// Stands for the reason of a delay on a page without names.
+const WITHHELD: &str = "The reason is in an earlier workbook.";
+
 pub(super) struct Earlier {
+    /// That of the newest report.
     pub snapshot: Snapshot,
-    pub notes: Vec<Written>,
+    /// That of the report with which the newest was compared.
+    pub before: Option<Snapshot>,
+    pub copies: Vec<Copy>,
     pub files: Vec<PathBuf>,
+    /// The number of typed values that the newest report lacks, because it is a page.
+    pub withheld: usize,
 }
 
-/// What a page has in its head.
+/// What a page has in its head. A page is passed on, so it hides nothing there that it would not print.
 #[derive(Serialize, Deserialize)]
 struct PageData {
     on: NaiveDate,
     /// The children who are named. Version 1.0 wrote nothing else.
     references: Vec<String>,
     snapshot: Option<Snapshot>,
+    /// The notes and delays of versions 1.1 and 1.2.
+    #[serde(default, skip_serializing)]
+    notes: Vec<Delay>,
     #[serde(default)]
-    notes: Vec<Note>,
+    before: Option<Snapshot>,
+    #[serde(default)]
+    typed: Vec<(Key, Value)>,
+    #[serde(default)]
+    withheld: usize,
 }
 
 pub(super) fn data(report: &Report) -> serde_json::Result<String> {
-    let mut snapshot = report.lists.snapshot();
-    // A page is passed on, and must not hide data about children whom it does not name.
-    snapshot.children.retain(|_, it| !it.matters.is_empty());
+    let of_named = |mut snapshot: Snapshot| {
+        snapshot.children.retain(|_, it| !it.matters.is_empty());
+        snapshot
+    };
+    let snapshot = of_named(report.lists.snapshot());
     let named =
         snapshot.children.iter().filter(|(_, it)| it.matters.iter().any(|it| !it.is_accepted));
-    let references = named.map(|(reference, _)| reference.clone()).collect();
+    let shown = |(key, value): (&Key, &Value)| {
+        let is_named = snapshot.children.contains_key(&key.0);
+        let text = match key.1 {
+            Field::Until(_) => &value.text,
+            Field::Reason(_) if report.names.is_none() || !is_named => WITHHELD,
+            Field::By if is_named => &value.text,
+            Field::Note | Field::Who | Field::Reason(_) if is_named && report.names.is_some() => {
+                &value.text
+            }
+            _ => return None,
+        };
+        Some((key.clone(), Value { text: text.to_owned(), on: value.on }))
+    };
+    let typed: Vec<(Key, Value)> = report.typed.values.iter().filter_map(shown).collect();
+    let whole = typed.iter().filter(|it| it.1.text != WITHHELD).count();
     serde_json::to_string(&PageData {
         on: snapshot.on,
-        references,
+        references: named.map(|(reference, _)| reference.clone()).collect(),
+        notes: Vec::new(),
+        before: report.earlier.clone().map(of_named),
+        withheld: report.typed.values.len() - whole,
+        typed,
         snapshot: Some(snapshot),
-        notes: report.notes.clone(),
     })
 }
 
-pub(super) fn sheet(snapshot: &Snapshot) -> Sheet {
-    let answer = |is: bool| if is { YES } else { "No" };
-    let code = |it: Option<&Code>| Cell::from(it.map_or("", Code::as_str));
-    let mut rows = Vec::new();
-    for (reference, child) in &snapshot.children {
-        let then = child.circumstances.clone().unwrap_or_default();
-        let (home_since, home) = then.lasting_home.unzip();
-        let matters = child.matters.iter().map(Some).pad_using(1, |_| None);
-        rows.extend(matters.map(|matter| {
-            vec![
-                reference.as_str().into(),
-                matter.map_or("", |it| it.topic.into()).into(),
-                code(matter.and_then(|it| it.name.as_ref())),
-                matter.map_or("", |it| answer(it.is_accepted)).into(),
-                answer(child.has_home).into(),
-                answer(child.circumstances.is_some()).into(),
-                then.placed_on.into(),
-                code(then.legal_status.as_ref()),
-                code(then.plan.as_ref()),
-                then.matched_on.into(),
-                home_since.into(),
-                code(home.as_ref()),
-            ]
-        }));
-    }
-    Sheet { name: SNAPSHOT, head: HEAD.to_vec(), rows }
-}
-
-/// The newest of some reports, with the notes of all. A folder stands for its workbooks.
+/// The newest of some reports, with what was typed into all. A folder stands for its workbooks.
 pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<Earlier>, Failure> {
     let mut files = Vec::new();
     for path in paths {
         files.extend(if path.is_dir() { workbooks(path)? } else { vec![path.clone()] });
     }
     let mut all: Vec<Earlier> = files.iter().map(|it| read(it)).try_collect()?;
-    let mut notes = Vec::new();
+    let newest = all.iter().position_max_by_key(|it| it.copies.first().map(Copy::age));
+    let mut copies = Vec::new();
     for (file, earlier) in files.iter().zip(&mut all) {
-        let file = (files.len() > 1).then_some(file.as_path());
-        notes.extend(earlier.notes.drain(..).map(|it| it.in_file(file)));
+        let name = if files.len() > 1 { format!("{}, ", file.display()) } else { String::new() };
+        copies.extend(earlier.copies.drain(..).map(|it| Copy { name: name.clone(), ..it }));
     }
-    let newest = all.into_iter().max_by_key(|it| it.snapshot.on);
-    Ok(newest.map(|it| Earlier { notes, files, ..it }))
+    let newest = newest.and_then(|at| all.into_iter().nth(at));
+    Ok(newest.map(|it| Earlier { copies, files, ..it }))
+}
+
+impl Earlier {
+    /// Spells each reference as this week's files do.
+    pub(super) fn rename(&mut self, current: &impl Fn(&str) -> String) {
+        for snapshot in self.before.iter_mut().chain([&mut self.snapshot]) {
+            add_last_rows(snapshot);
+            let children = std::mem::take(&mut snapshot.children).into_iter();
+            snapshot.children = children.map(|(child, it)| (current(&child), it)).collect();
+        }
+        for copy in &mut self.copies {
+            copy.written.rename(current);
+            copy.rows.iter_mut().for_each(|it| it.reference = current(&it.reference));
+        }
+    }
+
+    /// The report to compare with. A second report of one day takes the same as the first.
+    pub(super) fn compared(&self, as_of: NaiveDate) -> &Snapshot {
+        self.before.as_ref().filter(|_| self.snapshot.on == as_of).unwrap_or(&self.snapshot)
+    }
 }
 
 fn workbooks(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
@@ -142,19 +153,25 @@ fn read(path: &Path) -> Result<Earlier, Failure> {
         format!("--since: {} cannot be read: {why}", path.display())
     })?;
     let earlier = of_page(&bytes).or_else(|| of_workbook(&bytes));
-    Ok(earlier.ok_or_else(|| format!("--since: the file is not a report as .html or .xlsx that has the children who wait longest: {}", path.display()))?)
+    Ok(earlier.ok_or_else(|| format!("--since: the file is not a report as .html or .xlsx that has the children who wait longest, or someone has edited a sheet that is only for the next report: {}", path.display()))?)
 }
 
-/// Refuses to replace a workbook with notes that this report does not read.
+/// Refuses to replace a workbook with typed values that this report does not read.
 pub(super) fn keep_notes(out: &Path, earlier: Option<&Earlier>) -> Result<(), Failure> {
-    let is_read = |Written { note, .. }: &Written| {
-        earlier
-            .iter()
-            .flat_map(|it| &it.notes)
-            .any(|it| (&it.note.reference, &it.note.text) == (&note.reference, &note.text))
+    let mut read_lines: HashMap<String, BTreeSet<&str>> = HashMap::new();
+    for (child, line) in earlier.iter().flat_map(|it| &it.copies).flat_map(Copy::lines) {
+        read_lines.entry(child).or_default().insert(line);
+    }
+    // The report adds to the reason of a delay that has ended early.
+    let is_read = |(child, line): (String, &str)| {
+        let is_it = |it: &&str| {
+            line.strip_prefix(*it)
+                .is_some_and(|rest| rest.is_empty() || rest.ends_with("accepted.)"))
+        };
+        read_lines.get(&child).is_some_and(|all| all.iter().any(is_it))
     };
     match read(out) {
-        Ok(old) if !old.notes.iter().all(is_read) => Err(format!(
+        Ok(old) if !old.copies.iter().flat_map(Copy::lines).all(is_read) => Err(format!(
             "--out: {} has notes that would be lost; give it as --since, choose another name, or delete it",
             out.display()
         )
@@ -177,10 +194,16 @@ fn of_page(bytes: &[u8]) -> Option<Earlier> {
         });
         without_matters(data.on, named)
     });
+    let mut written = Typed { values: data.typed.into_iter().collect(), ..Typed::default() };
+    data.notes.iter().for_each(|it| written.add_delay(it));
+    let copy =
+        Copy { on: data.on, name: String::new(), written, rows: Vec::new(), is_workbook: false };
     Some(Earlier {
         snapshot,
-        notes: data.notes.into_iter().map(Written::carried).collect(),
+        before: data.before,
+        copies: vec![copy],
         files: Vec::new(),
+        withheld: data.withheld,
     })
 }
 
@@ -190,7 +213,7 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
     let about = |name: &str| {
         sheet(ABOUT)?.rows().rfind(|row| row.first().is_some_and(|it| it == name))?.get(1)
     };
-    let (on, known_to) = (about(AS_OF)?.as_date()?, about(DATA_UP_TO).and_then(notes::day));
+    let (on, known_to) = (about(AS_OF)?.as_date()?, about(DATA_UP_TO).and_then(cells::day));
     let snapshot = if let Some(sheet) = sheet(SNAPSHOT) {
         of_sheet(on, sheet)?
     } else {
@@ -207,41 +230,23 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
     };
     let figure = |name: &str| usize::try_from(about(name)?.as_i64()?).ok();
     let figures: Option<Vec<usize>> = FIGURES.into_iter().map(figure).collect();
-    Some(Earlier {
-        snapshot: Snapshot {
-            figures: figures.and_then(|it| it.try_into().ok()),
-            known_to,
-            ..snapshot
-        },
-        files: Vec::new(),
-        notes: sheets.iter().flat_map(|(name, sheet)| notes::read(name, sheet, on)).collect(),
-    })
-}
-
-fn of_sheet(on: NaiveDate, sheet: &Range<Data>) -> Option<Snapshot> {
-    let mut snapshot = Snapshot::empty(on);
-    for row in sheet.rows().skip(1).filter(|row| !row.iter().all(Data::is_empty)) {
-        let [reference, topic, name, is_accepted, has_home, rest @ ..] = row else { return None };
-        let child = snapshot.children.entry(reference.as_string()?).or_default();
-        child.has_home = has_home == YES;
-        child.circumstances = circumstances(rest);
-        snapshot.has_all |= !rest.is_empty();
-        if topic.to_string().is_empty() {
-            continue;
+    let figures = figures.and_then(|it| it.try_into().ok());
+    let rows: Vec<_> = sheets.iter().flat_map(|(name, sheet)| cells::rows(name, sheet)).collect();
+    let (written, before) = match sheet(MEMORY) {
+        Some(sheet) => memory::read(sheet)?,
+        None => {
+            let mut written = Typed::default();
+            rows.iter().filter_map(cells::Row::earlier_delay).for_each(|it| written.add_delay(&it));
+            (written, None)
         }
-        let (topic, name) = (topic.get_string()?.parse().ok()?, Code::new(name.get_string()?).ok());
-        child.matters.push(Matter { topic, name, is_accepted: is_accepted == YES });
-    }
-    Some(snapshot)
-}
-
-fn circumstances(cells: &[Data]) -> Option<Circumstances> {
-    let code = |at: usize| Code::new(cells.get(at)?.get_string()?).ok();
-    let day = |at: usize| notes::day(cells.get(at)?);
-    let mut then = Circumstances::default();
-    (then.placed_on, then.legal_status, then.plan) = (day(1), code(2), code(3));
-    (then.matched_on, then.lasting_home) = (day(4), day(5).zip(code(6)));
-    (cells.first()? == YES).then_some(then)
+    };
+    Some(Earlier {
+        snapshot: Snapshot { figures, known_to, ..snapshot },
+        before,
+        copies: vec![Copy { on, name: String::new(), written, rows, is_workbook: true }],
+        files: Vec::new(),
+        withheld: 0,
+    })
 }
 
 fn without_matters(on: NaiveDate, named: impl Iterator<Item = (String, Topic)>) -> Snapshot {

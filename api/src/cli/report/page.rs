@@ -13,9 +13,9 @@ use super::sheets::PLANS;
 
 pub(super) fn page(report: &Report, weekly: &PageOne<'_>) -> Document {
     let mut page = weekly.document();
-    if !report.note_problems.is_empty() {
-        page.heading(2, "Problems in the notes")
-            .list(report.note_problems.iter().map(|it| it.as_str().into()).collect());
+    if !report.typed.dropped.is_empty() {
+        page.heading(2, "Notes and answers that are not carried on")
+            .list(report.not_carried().map(Text::from).collect());
     }
     if !report.plans.is_empty() {
         let rows = report.plans.iter().map(|it| {

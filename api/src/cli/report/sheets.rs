@@ -11,10 +11,14 @@ use permanence_drift::weekly::words::{Basis, ORDER_OF_WAITING, cited, further, p
 use permanence_imports::summary::TableSummary;
 use permanence_pages::{Cell, Sheet};
 
-use super::{Problem, Report, earlier, news, notes};
+use super::typed::sheets::{self as typed, KNOWN_AS};
+use super::typed::{FACT, VALUE};
+use super::{Problem, Report, memory, news, snapshot};
 
 /// The sheets with the children of the weekly page.
 pub(super) const NAMED: [&str; 3] = ["Action now", "Waiting longest", "Questions"];
+/// The last column that says who the child is.
+pub(super) const AGE: &str = "Age";
 pub(super) const ABOUT: &str = "About";
 pub(super) const AS_OF: &str = "As of";
 pub(super) const DATA_UP_TO: &str = "Data up to";
@@ -25,7 +29,7 @@ type Column = (&'static str, fn(&Report, &Row<'_>) -> Cell);
 
 const CHILD: [Column; 6] = [
     ("Reference", |_, row| text(&row.child.case.reference)),
-    ("Age", |report, row| number(row.child.situation.age(report.lists.window.as_of))),
+    (AGE, |report, row| number(row.child.situation.age(report.lists.window.as_of))),
     ("Legal status", |report, row| {
         text(&report.label(row.child.situation.legal_status.as_ref().map(|it| it.as_str())))
     }),
@@ -80,7 +84,7 @@ const WAIT: [Column; 3] = [
     }),
 ];
 
-pub(super) fn all(report: &Report, page: &PageOne<'_>) -> Vec<Sheet> {
+pub(super) fn all(report: &Report, page: &PageOne<'_>) -> serde_json::Result<Vec<Sheet>> {
     let (lists, [_, longest, asked]) = (&report.lists, NAMED);
     let list = |name, rows: &[Row<'_>], columns: &[&[Column]]| {
         children(report, name, rows, &columns.concat())
@@ -88,16 +92,14 @@ pub(super) fn all(report: &Report, page: &PageOne<'_>) -> Vec<Sheet> {
     let (duties, waiting) = (lists.duties(), lists.waiting());
     let [questions, in_care, due] =
         [ListKind::Questions, ListKind::Tracker, ListKind::DueSoon].map(|it| lists.rows(it));
-    let mut without_row: Vec<_> = report.notes.iter().collect();
-    // The warnings of a row are one wait. Any other row takes a note on its first reason.
-    let mut for_notes = |mut sheet: Sheet, rows: &[Row<'_>], more: &[Column]| {
-        sheet.head.extend(more.iter().map(|(heading, _)| *heading).chain(notes::HEAD));
+    // The warnings of a row are one wait. In any other row, only the delay of its first reason can be accepted.
+    let for_notes = |mut sheet: Sheet, rows: &[Row<'_>], more: &[Column]| {
+        sheet.head.extend(more.iter().map(|(heading, _)| *heading).chain(typed::HEAD));
         for (cells, row) in sheet.rows.iter_mut().zip(rows) {
             let reasons =
                 if sheet.name == longest { row.reasons().collect() } else { vec![row.main] };
-            without_row.retain(|it| !notes::is_in_row(it, row.child, &reasons));
             cells.extend(more.iter().map(|(_, cell)| cell(report, row)));
-            cells.extend(notes::cells(report, row.child, &reasons));
+            cells.extend(typed::cells(report, row.child, &reasons));
         }
         with_names(report, sheet, rows)
     };
@@ -122,13 +124,16 @@ pub(super) fn all(report: &Report, page: &PageOne<'_>) -> Vec<Sheet> {
     if !absent.is_empty() {
         sheets.push(children(report, "No longer in the files", &absent, &[REASON, KNOWN_TO]));
     }
-    sheets.extend(page.changes.map(changes));
+    sheets.extend(page.changes.map(|it| changes(report, it)));
     sheets.extend([
-        notes::sheet(report, without_row.into_iter()),
+        typed::accepted(report),
         plans(report),
-        earlier::sheet(&lists.snapshot()),
+        snapshot::sheet(&lists.snapshot()),
+        typed::notes(report),
+        typed::not_carried(report),
+        memory::sheet(&report.typed, report.earlier.as_ref())?,
     ]);
-    sheets
+    Ok(sheets)
 }
 
 fn with_new(page: &PageOne<'_>, mut sheet: Sheet, rows: &[Row<'_>]) -> Sheet {
@@ -143,7 +148,7 @@ fn with_new(page: &PageOne<'_>, mut sheet: Sheet, rows: &[Row<'_>]) -> Sheet {
 
 fn with_names(report: &Report, mut sheet: Sheet, rows: &[Row<'_>]) -> Sheet {
     if let Some(style) = report.names {
-        sheet.head.insert(1, "Known as");
+        sheet.head.insert(1, KNOWN_AS);
         sheet
             .rows
             .iter_mut()
@@ -153,18 +158,19 @@ fn with_names(report: &Report, mut sheet: Sheet, rows: &[Row<'_>]) -> Sheet {
     sheet
 }
 
-fn changes(changes: &Changes<'_>) -> Sheet {
+fn changes(report: &Report, changes: &Changes<'_>) -> Sheet {
     let row = |it: &Change<'_>| {
         vec![
             text(it.reference),
             it.child.and_then(|it| it.case.team.as_ref()).into(),
             text(it.cause.label()),
             text(&it.detail),
+            report.name_of(it.child),
         ]
     };
     Sheet {
         name: "Changes",
-        head: vec!["Reference", "Team", "Change", "What happened"],
+        head: vec!["Reference", "Team", "Change", "What happened", KNOWN_AS],
         rows: changes.all.iter().map(row).collect(),
     }
 }
@@ -229,15 +235,31 @@ fn missing_by_child(report: &Report) -> Sheet {
         |rows: &[Row<'_>]| children(report, "Missing data by child", rows, &[REASON, DUE, CLAUSES]);
     let mut sheet = table(&[]);
     // With these columns the sheet can be filled in and imported.
-    sheet.head.extend(["Fact", "Expected form", "Value"]);
+    sheet.head.extend([FACT, "Expected form", VALUE]);
     for fact in &report.lists.missing {
         let mut rows = report.lists.lacking(ListKind::MissingData, &fact.name);
-        rows.retain(|row| row.is_missing(&fact.name));
+        let is_open = |row: &Row<'_>| {
+            report.typed.answers().all(|it| (it.0, it.1) != (&row.child.case.reference, &fact.name))
+        };
+        rows.retain(|row| row.is_missing(&fact.name) && is_open(row));
         for mut row in table(&rows).rows {
             let form = fact.expected_form.as_ref().unwrap_or(&fact.remedy);
             row.extend([text(&fact.name), text(form), Cell::Empty]);
             sheet.rows.push(row);
         }
+    }
+    for (reference, fact, value) in report.typed.answers() {
+        let case = report.child(reference).map(|it| &it.case);
+        let known = |heading: &&str| match *heading {
+            "Reference" => text(reference),
+            "Team" => case.and_then(|it| it.team.as_ref()).into(),
+            "Social worker" => case.and_then(|it| it.social_worker.as_ref()).into(),
+            "Reason" => text("Answered. To take the answer back, clear its value."),
+            FACT => text(fact),
+            VALUE => typed::cell(value),
+            _ => Cell::Empty,
+        };
+        sheet.rows.push(sheet.head.iter().map(known).collect());
     }
     sheet
 }
@@ -283,9 +305,8 @@ fn about(report: &Report, page: &PageOne<'_>) -> Sheet {
     rows.extend(page.figures().into_iter().map(|(name, count, _)| (name, number(Some(count)))));
     rows.extend(page.changes.map(|it| ("Changes", text(&news(it)))));
     rows.extend(lists.not_checked().map(|line| ("Not checked", text(&line))));
-    rows.extend(
-        page.cautions.iter().chain(&report.note_problems).map(|line| ("Warning", text(line))),
-    );
+    let warnings = page.cautions.iter().cloned().chain(report.not_carried());
+    rows.extend(warnings.map(|line| ("Warning", text(&line))));
     let files = report.tables.iter().map(|table| {
         let day = table.last_day.map(|day| format!("; up to {}", long_date(day)));
         format!("{}{}", TableSummary::from(table.clone()), day.unwrap_or_default())

@@ -9,7 +9,8 @@ use std::time::Duration;
 use indicatif::ProgressBar;
 use itertools::Itertools as _;
 use permanence_core::care::CollectionYear;
-use permanence_drift::weekly::service::{WeeklyQuestion, weekly_after};
+use permanence_drift::weekly::notes::Carried;
+use permanence_drift::weekly::service::{References, WeeklyQuestion, weekly_after};
 use permanence_host::plugins::{Council, Councils, from_document};
 use permanence_http::app::AppState;
 use permanence_http::auth::Authenticator;
@@ -31,7 +32,9 @@ use permanence_store::{CaseScope, Store};
 use serde_json::Value;
 
 use super::earlier::Earlier;
-use super::{Options, Problem, Report, first_problems, notes, steps};
+use super::typed::merge::merge;
+use super::typed::settle::settle;
+use super::{Options, Problem, Report, answers, first_problems, steps};
 use crate::cli::remote::{Content, FileToSend};
 use crate::cli::{Failure, hints, import};
 
@@ -136,7 +139,7 @@ pub(in crate::cli) async fn import_and_warn(
     year: Option<CollectionYear>,
 ) -> Result<(), Failure> {
     let Imported { result, problems, .. } =
-        read(context, paths, year, None, Declared::default()).await?;
+        read(context, (paths, &[]), year, None, Declared::default()).await?;
     require_children(&result, &problems)?;
     if !problems.is_empty() {
         let lines = first_problems(&problems).join("\n");
@@ -152,9 +155,10 @@ struct Imported {
     plans: Vec<PlanText>,
 }
 
+/// Imports the files under `paths`, apart from earlier reports.
 async fn read(
     context: &CouncilContext,
-    paths: &[PathBuf],
+    (paths, reports): (&[PathBuf], &[PathBuf]),
     year: Option<CollectionYear>,
     mapping: Option<&Path>,
     declared: Declared,
@@ -165,6 +169,7 @@ async fn read(
         })?;
     }
     let mut files = import::files(paths)?;
+    files.retain(|file| !reports.iter().any(|it| is_at(file, it)));
     let mapping = mapping.map(|path| import::take_mapping(path, &mut files)).transpose()?;
     let mapping: Value = serde_json::from_str(mapping.as_deref().unwrap_or("null"))
         .map_err(|cause| format!("--mapping: the file is not JSON: {cause}"))?;
@@ -180,6 +185,17 @@ async fn read(
     Ok(Imported { files, result: serde_json::from_value(import.result)?, problems, plans })
 }
 
+/// Imports a table after the files, and returns its problems.
+pub(super) async fn import_table(
+    context: &CouncilContext,
+    name: &str,
+    table: Vec<u8>,
+) -> Result<Vec<Problem>, Failure> {
+    let file = FileToSend { name: name.to_owned(), content: Content::Bytes(table), year: None };
+    let queued = upload(context, &[file], None, &Value::Null, Declared::default()).await?;
+    problems(context, &import(context, queued).await?.0).await
+}
+
 fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), Failure> {
     if result.cases_created == 0 {
         let lines = first_problems(problems).join("\n");
@@ -191,18 +207,15 @@ fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), F
 async fn report(
     options: &Options,
     context: &CouncilContext,
-    earlier: Option<Earlier>,
+    mut earlier: Option<Earlier>,
 ) -> Result<Report, Failure> {
     let as_of = options.as_of.unwrap_or_else(|| context.services.today());
-    let (mut earlier, written, earlier_files) = earlier
-        .map_or((None, Vec::new(), Vec::new()), |it| (Some(it.snapshot), it.notes, it.files));
-    let written = notes::merge(written, as_of);
-    if earlier.as_ref().is_some_and(|it| it.on > as_of) {
+    if earlier.as_ref().is_some_and(|it| it.snapshot.on > as_of) {
         return Err("--since: that report is of a later day than this one".into());
     }
     let Imported { files, mut result, mut problems, plans } = read(
         context,
-        &options.paths,
+        (&options.paths, earlier.as_ref().map_or(&[], |it| &it.files)),
         options.year,
         options.mapping.as_deref(),
         Declared { complete: options.complete, store_names: options.names.is_some() },
@@ -220,30 +233,34 @@ async fn report(
         result.sections.retain(|it| !is_own(&it.file));
         problems.retain(|it| !it.issue.file.as_deref().is_some_and(is_own));
     }
-    // Of the earlier report, only the filled-in values are meant to be imported.
-    for own in files.iter().filter(|file| earlier_files.iter().any(|it| is_at(file, it))) {
-        problems.retain(|Problem { issue, .. }| {
-            issue.rule != Rule::SheetOfRecords.id()
-                || !issue.file.as_ref().is_some_and(|it| it.starts_with(&own.name))
-        });
-    }
     require_children(&result, &problems)?;
     steps::track(context, options.steps_tracked_from, &result.sections, as_of).await?;
     writeln!(stderr(), "Checking the time limits of each child ...")?;
     let mut question = WeeklyQuestion::on(as_of);
     question.window.weeks = options.weeks;
-    let mut notes: Vec<_> = written.iter().map(|it| it.checked(as_of)).collect();
-    let lists = weekly_after(context, question, earlier.as_mut(), &mut notes).await?;
-    let (notes, note_problems) = notes::settle(&written, notes, &lists);
-    let policy = context.policy(as_of)?.clone();
+    let (policy, references) = (context.policy(as_of)?.clone(), References::load(context).await?);
+    earlier.iter_mut().for_each(|it| it.rename(&|child| references.current(child)));
+    let mut typed = merge(earlier.as_ref().map_or(&[], |it| &it.copies), as_of);
+    let (newest, compared) = earlier.as_ref().map(|it| (&it.snapshot, it.compared(as_of))).unzip();
+    let (running, overtaken) = (typed.delays(), typed.overtaken.clone());
+    let delays =
+        running.iter().map(|it| (it, newest)).chain(overtaken.iter().map(|it| (it, compared)));
+    let carried = Carried { earlier: compared, delays: &delays.collect_vec() };
+    let compute = async || Ok(weekly_after(context, question.clone(), &references, carried).await?);
+    answers::give_way(context, &mut typed, &references, (&policy, as_of), compute).await?;
+    problems.extend(answers::import(context, &mut typed, &references).await?);
+    let lists = compute().await?;
+    settle(&mut typed, &lists);
     let has_rules = options.council.is_some() || !options.rulebooks.files.is_empty();
     Ok(Report {
         council: options.council_name.clone().or(has_rules.then(|| policy.council.name.clone())),
         names: options.names,
         policy,
-        earlier,
-        notes,
-        note_problems,
+        earlier: compared.cloned(),
+        withheld: earlier.as_ref().map_or(0, |it| it.withheld),
+        notes: typed.notes(),
+        delays: typed.delays(),
+        typed,
         plans,
         lists,
         problems,

@@ -1,5 +1,6 @@
 //! Evaluates children: one evaluation serves the findings and the weekly list.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
@@ -11,6 +12,7 @@ use permanence_core::code::snake;
 use permanence_core::rulebook;
 use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
 use permanence_core::{Certainty, Code, Finding, statute};
+use permanence_returns::LastRow;
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -59,6 +61,8 @@ pub struct Entry {
     pub(crate) unchecked: Unchecked,
     /// With a reason here, the child is on no other list and in no figure.
     pub(crate) not_in_files: Vec<Reason>,
+    /// The child's row of Annex A list 8, for the next report. A server stores it.
+    pub(crate) last_row: Option<Box<LastRow>>,
     /// The step of each reason.
     steps: Vec<Step>,
 }
@@ -83,6 +87,19 @@ impl Entry {
         Reasons { now: &self.now, tracked: &self.tracked, not_in_files: &self.not_in_files }
     }
 
+    /// Whether the child has a duty, a warning, a question or missing data.
+    #[must_use]
+    pub fn is_on_a_list(&self) -> bool {
+        self.matters().next().is_some()
+            || self.now.unknown.iter().any(|it| !self.unchecked.has_reason(it))
+    }
+
+    /// Whether the child has gone from the files or was closed, without an end of care.
+    #[must_use]
+    pub const fn is_out_of_sight(&self) -> bool {
+        !self.is_accounted_for
+    }
+
     /// Whether the records leave open if a matter still applies.
     #[must_use]
     pub fn may_have(&self, matter: &Code) -> bool {
@@ -105,13 +122,15 @@ pub(super) async fn entries(
     mut children: Vec<Child>,
     window: Window,
     whom: Whom,
-    carried: Carried<'_>,
+    carried: Option<Carried<'_>>,
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
     let load = context.work().list(async move |conn, it| reports_on(conn, &it.council, &ids).await);
     let mut reports = load.await?;
-    for child in &mut children {
-        reports.entry(child.case.id).or_default().extend(carried.apply(child));
+    let mut last_rows = HashMap::new();
+    for (child, carried) in children.iter_mut().zip(carried.iter().cycle()) {
+        reports.entry(child.case.id).or_default().extend(carried.reports(child));
+        last_rows.extend(carried.remember(child).map(|it| (child.case.id, Box::new(it))));
     }
     let panels = CouncilRecords::load(context, &children, window.as_of).await?;
     let compute = context.off_the_async_threads(move |context| {
@@ -164,6 +183,7 @@ pub(super) async fn entries(
             outlook.findings.shrink_to_fit();
             let judged = Judged { edition: Arc::clone(&edition), findings: outlook.findings };
             Entry {
+                last_row: last_rows.remove(&case.id),
                 case,
                 is_listed,
                 is_in_caseload,

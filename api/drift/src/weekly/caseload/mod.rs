@@ -53,7 +53,7 @@ pub(crate) struct Selection<'a> {
     since: Option<NaiveDate>,
     pub(crate) groups: Vec<Arc<Group>>,
     /// Only for a command, whose cache serves no other request.
-    pub(super) carried: Carried<'a>,
+    pub(super) carried: Option<Carried<'a>>,
 }
 
 /// Cases with their places.
@@ -90,7 +90,7 @@ impl<'a> Selection<'a> {
                 }));
             }
         }
-        Ok(Self { context, window, since, groups, carried: Carried::default() })
+        Ok(Self { context, window, since, groups, carried: None })
     }
 
     /// One case, open or closed, if it is within the caller's scope.
@@ -111,17 +111,11 @@ impl<'a> Selection<'a> {
         as_of: NaiveDate,
     ) -> Result<Self, ServiceError> {
         let window = Window { as_of, weeks: 0 };
-        let entries = entries(context, children, window, Whom::All, Carried::default()).await?;
+        let entries = entries(context, children, window, Whom::All, None).await?;
         let places = entries.into_iter().map(|it| {
             (it.case.id, Place { entry: Arc::new(Some(Arc::new(it)).into()), ..Place::default() })
         });
-        Ok(Self {
-            context,
-            window,
-            since: None,
-            groups: vec![Group::of(places)],
-            carried: Carried::default(),
-        })
+        Ok(Self { context, window, since: None, groups: vec![Group::of(places)], carried: None })
     }
 
     /// Adds cases regardless of the scope, such as those of adults who have left care.

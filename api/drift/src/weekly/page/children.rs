@@ -1,10 +1,11 @@
 //! How the page names a child, and says what the matter is.
 
+use chrono::Datelike as _;
 use itertools::Itertools as _;
 use permanence_api_macros::dto;
 use permanence_core::weekly::{Reason, Stage, length};
 use permanence_core::{Certainty, Code};
-use permanence_pages::Run;
+use permanence_pages::{Run, Text};
 
 use super::{PageOne, bold, plain};
 use crate::weekly::lists::Entry;
@@ -118,8 +119,35 @@ impl PageOne<'_> {
         [Some(stage.to_owned()), times, status, planned].into_iter().flatten().join(". ") + "."
     }
 
-    pub(super) fn note(&self, child: &Entry, reason: &Reason) -> Option<&str> {
-        self.notes.iter().find(|it| it.is_about(child, reason)).map(|it| it.text.as_str())
+    /// Why a delay was accepted.
+    pub(super) fn excuse(&self, child: &Entry, reason: &Reason) -> Option<&str> {
+        let delay = self.names.and(self.delays.iter().find(|it| it.is_about(child, reason)));
+        delay.map(|it| it.text.as_str())
+    }
+
+    /// What was agreed: by when, who acts, and what they do. It is empty if nothing was.
+    pub(super) fn agreed(&self, child: &Entry) -> Vec<Run> {
+        let Some(note) = self.notes.get(&child.case.reference) else { return Vec::new() };
+        let as_of = self.lists.window.as_of;
+        let day = note.by.map(|on| {
+            let format = if on.year() == as_of.year() { "%-d %B" } else { "%-d %B %Y" };
+            match on < as_of {
+                true => bold(format!("Late: due {}. ", on.format(format))),
+                false => plain(format!("By {}. ", on.format(format))),
+            }
+        });
+        let typed = [&note.who, &note.text].map(|it| it.split_whitespace().join(" "));
+        let words = match self.names {
+            Some(_) => typed.iter().filter(|it| !it.is_empty()).join(": "),
+            None => "Text shown only with names.".to_owned(),
+        };
+        day.into_iter().chain([plain(words)]).collect()
+    }
+
+    /// The child in a row of the first sheet.
+    pub(super) fn child_and_team(&self, child: &Entry, above: Option<&Entry>) -> Text {
+        let team = child.case.team.as_ref().map(plain);
+        Text(self.child(child, above).into_iter().chain(team).collect())
     }
 
     pub(super) fn label(&self, code: &Code) -> String {

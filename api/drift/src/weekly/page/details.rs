@@ -36,11 +36,11 @@ impl PageOne<'_> {
         let mut rows = Vec::new();
         for row in self.lists.rows(ListKind::Accepted) {
             for ((until, note), reasons) in
-                &row.reasons().chunk_by(|it| (it.accepted_until, self.note(row.child, it)))
+                &row.reasons().chunk_by(|it| (it.accepted_until, self.excuse(row.child, it)))
             {
                 let words = reasons
                     .map(|it| it.message.clone())
-                    .chain(note.map(|it| format!("Note: {it}")))
+                    .chain(note.map(|it| format!("Why: {it}")))
                     .join("\n");
                 let until = until.map(long_date).unwrap_or_default();
                 rows.push(vec![
@@ -48,12 +48,13 @@ impl PageOne<'_> {
                     team_of(row.child).into(),
                     until.into(),
                     words.into(),
+                    Text(self.agreed(row.child)),
                 ]);
             }
         }
         if !rows.is_empty() {
             page.heading(2, target("accepted", "Accepted delays"))
-                .table(&["Child", "Team", "Until", "Delay"], rows);
+                .table(&["Child", "Team", "Until", "Delay", "Agreed"], rows);
         }
     }
 

@@ -1,8 +1,10 @@
 //! The weekly page: one sheet for the head of service, and then the details that it counts and links.
 
+mod breaches;
 mod charts;
 mod children;
 mod details;
+mod news;
 mod sheet;
 mod teams;
 
@@ -19,7 +21,7 @@ pub use children::NameStyle;
 
 use super::changes::Changes;
 use super::lists::{ListKind, Row, Weekly};
-use super::notes::Note;
+use super::notes::{Delay, Notes};
 
 const TITLE: &str = "Permanence for children in care";
 const FOOTER: &str = "This page contains personal data about looked-after children. The other lists name the children who are due soon or have missing data, and give every child's stage.";
@@ -31,7 +33,10 @@ pub struct PageOne<'a> {
     pub council: Option<&'a str>,
     pub cautions: Vec<String>,
     pub changes: Option<&'a Changes<'a>>,
-    pub notes: &'a [Note],
+    pub notes: &'a Notes,
+    /// Those that a workbook accepts.
+    pub delays: &'a [Delay],
+    /// Free text can name people, so it is printed only with names.
     pub names: Option<NameStyle>,
 }
 
@@ -39,9 +44,9 @@ impl PageOne<'_> {
     pub fn document(&self) -> Document {
         let title = self.council.map_or(TITLE.to_owned(), |name| format!("{TITLE}: {name}"));
         let teams = self.teams();
-        let mut page =
-            Document { blocks: self.sheet(&title, &teams), title, footer: FOOTER.to_owned() };
+        let mut page = Document { blocks: self.sheet(&title), title, footer: FOOTER.to_owned() };
         page.blocks.push(Block::PageBreak);
+        self.add_cautions(&mut page);
         self.add_changes(&mut page);
         self.add_accepted(&mut page);
         self.add_confirmed_ends(&mut page);

@@ -7,23 +7,17 @@ use permanence_core::weekly::{Basis, Reason, long_date};
 use permanence_pages::timeline::Timeline;
 use permanence_pages::{Block, Document, Run, Text};
 
-use super::sheet::gravity;
+use super::breaches::gravity;
 use super::{PageOne, bold, joined, link, plain, target};
 use crate::weekly::lists::{Entry, ListKind};
 
 #[derive(Default)]
 pub(super) struct Team<'a> {
-    pub name: &'a str,
-    pub anchor: String,
+    name: &'a str,
+    anchor: String,
     /// Those with a duty, the gravest first, and then those who wait.
     action: Vec<&'a Entry>,
     questions: Vec<&'a Entry>,
-}
-
-impl Team<'_> {
-    pub(super) fn len(&self) -> usize {
-        self.action.iter().chain(&self.questions).unique_by(|it| it.case.id).count()
-    }
 }
 
 pub(super) fn team_of(child: &Entry) -> &str {
@@ -102,7 +96,11 @@ impl PageOne<'_> {
             let mut name = self.child(child, above);
             let worker = child.case.social_worker.as_deref();
             name.extend(worker.map(|it| plain(self.lists.names.by_reference(it).unwrap_or(it))));
-            [vec![Text(name)], cells(child)].concat()
+            let (mut cells, agreed) = (cells(child), self.agreed(child));
+            if let Some(last) = cells.last_mut().filter(|_| !agreed.is_empty()) {
+                last.0.extend([Run::Break, bold("Agreed"), plain(": ")].into_iter().chain(agreed));
+            }
+            [vec![Text(name)], cells].concat()
         };
         children.iter().zip(above).map(row).collect()
     }
@@ -140,7 +138,6 @@ impl PageOne<'_> {
         let more = [
             old.map(|day| format!("From data up to {}.", long_date(day))),
             Some(self.step(child, reason)),
-            self.note(child, reason).map(|it| format!("Note: {it}")),
         ];
         let mut runs = self.mark(child, [reason]);
         runs.extend(title.map(bold));

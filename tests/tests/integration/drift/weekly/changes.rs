@@ -119,7 +119,9 @@ async fn a_merge_explains_why_a_row_has_gone() {
     let merged = day.post(Role::HeadOfService, "/case-merges", merge).await.text;
     let page = day.get(Role::HeadOfService, "/overdue-children?pageOne=true").await.text;
     assert!(
-        page.contains("Records merged: 1</strong> (T1)") && !page.contains("T2"),
+        page.contains("Records merged: 1.")
+            && changes(&page).contains(">T1<")
+            && !page.contains("T2"),
         "{merged}{page}"
     );
 }

@@ -153,9 +153,15 @@ impl Workbook {
     }
 
     pub fn note(&mut self, sheet: &str, child: &str, note: &str, until: &str) {
+        self.set(sheet, child, "Note", note);
+        self.set(sheet, child, "Accepted until", until);
+    }
+
+    /// Types into the child's first row. A day with the year first becomes a date.
+    pub fn set(&mut self, sheet: &str, child: &str, column: &str, text: &str) {
         let sheet = self.0.iter_mut().find(|it| it.name == sheet).unwrap();
-        let at = sheet.head.iter().position(|it| *it == "Note").unwrap();
+        let at = sheet.head.iter().position(|it| *it == column).unwrap();
         let row = sheet.rows.iter_mut().find(|row| row[0] == child.into()).unwrap();
-        (row[at], row[at + 1]) = (note.into(), until.parse().map_or(until.into(), Cell::Day));
+        row[at] = text.parse().map_or(text.into(), Cell::Day);
     }
 }

@@ -5,6 +5,7 @@ mod council;
 mod files;
 mod list;
 mod measure;
+mod meeting;
 mod news;
 mod notes;
 mod other_tools;

@@ -61,7 +61,11 @@ fn a_lost_home_comes_first_and_stays_listed_until_the_next_review() {
     let row = "Lost a permanent home on 4 March 2026. | Hold a statutory review of the plan. Record it in the case system. | New";
     assert_eq!(rows, [row; 3]);
     let page = html(&folder);
-    assert!(page.contains("9 (was 10)") && page.contains("home: 3</strong> (ENDED, "), "{page}");
+    assert!(
+        page.contains("<td>was 10</td>")
+            && page.contains("home: 3</strong>. <strong>ENDED</strong>; "),
+        "{page}"
+    );
 
     assert!(next(&folder, CHILDREN, 16, "--since week.html").contains("No change."));
     next(&folder, CHILDREN, 23, "--since week.xlsx");
@@ -73,6 +77,7 @@ fn a_lost_home_comes_first_and_stays_listed_until_the_next_review() {
 fn a_workbook_of_version_1_1_gives_the_same_news() {
     let folder = first_week(CHILDREN);
     let mut book = Workbook::open(&folder);
+    book.0.truncate(book.0.iter().position(|it| it.name == "Notes").unwrap());
     let sheet = book.0.last_mut().unwrap();
     sheet.head.truncate(5);
     sheet.rows.retain(|row| row[1] == "wait".into() || row[1] == "duty".into());
@@ -80,7 +85,7 @@ fn a_workbook_of_version_1_1_gives_the_same_news() {
     book.save(&folder);
     next(&folder, CHILDREN, 9, "--since week.xlsx");
     assert_eq!(changes(&folder), NEWS);
-    assert!(html(&folder).contains("9 (was 10)"));
+    assert!(html(&folder).contains("<td>was 10</td>"));
 }
 
 #[test]
@@ -190,7 +195,7 @@ on_both_databases!(
             let rest = page.split_once("Changes since").unwrap().1;
             rest.split_once("</table>").unwrap().0.to_owned()
         };
-        assert!(served.contains("9 (was 10)"), "{served}");
+        assert!(served.contains("<td>was 10</td>"), "{served}");
         for row in table(&html(&folder)).split("<tr>").skip(1) {
             assert!(table(&served).contains(row.split("</tr>").next().unwrap()), "{row}");
         }
@@ -255,11 +260,13 @@ fn the_notes_of_several_copies_are_all_kept() {
         std::fs::remove_file(path("week.xlsx")).unwrap();
         let printed = next(&folder, &children, 9, since);
         assert!(
-            printed.contains("south.xlsx, sheet Waiting longest, row 3: Another copy"),
+            printed.contains(
+                "north.xlsx, sheet Waiting longest, row 3: Another copy ends this delay earlier"
+            ),
             "{printed}"
         );
         let book = Workbook::open(&folder);
-        assert_eq!(book.lines(WAITING, &["Note"]), ["Ask the lawyer.\nAsk the aunt."]);
+        assert_eq!(book.lines(WAITING, &["Note"]), ["Ask the aunt.\nAsk the lawyer."]);
         assert_eq!(
             book.lines("Accepted", &["Note", "Accepted until"]),
             ["In hospital. | 2026-05-01"]
@@ -279,10 +286,12 @@ fn an_untouched_copy_neither_ends_nor_shortens_an_accepted_delay() {
         }
         std::fs::remove_file(folder.path().join("week.xlsx")).unwrap();
         next(&folder, WAITS, day, "--since north.xlsx --since south.xlsx");
-        Workbook::open(&folder).lines("Accepted", &["Note", "Accepted until"])
+        let book = Workbook::open(&folder);
+        [book.lines("Accepted", &["Note", "Accepted until"]), book.lines("Notes", &["Note"])]
+            .concat()
     };
     let first = week(9, WAITING, [Some(("Ill.", "2026-05-01")), Some(("Ask the aunt.", ""))]);
-    assert!(first.contains(&"Ill. | 2026-05-01".to_owned()) && first.len() == 2, "{first:?}");
+    assert_eq!(first, ["Ill. | 2026-05-01", "Ask the aunt."]);
     assert_eq!(week(16, "Accepted", [None, None]), first);
 }
 

@@ -24,7 +24,9 @@ fn next(folder: &TempDir, children: &str, day: u8) -> (String, Workbook) {
     export(folder, children, &format!("2026-03-{:02}", day - 3));
     let printed = report(
         folder,
-        &format!("--as-of 2026-03-{day:02} --since week.xlsx --out week.xlsx --out week.html"),
+        &format!(
+            "--as-of 2026-03-{day:02} --since week.xlsx --out week.xlsx --out week.html --names full"
+        ),
     );
     (printed, Workbook::open(folder))
 }
@@ -51,7 +53,8 @@ fn an_accepted_delay_covers_its_matter_until_its_date() {
     assert_eq!(book.lines(WAITING, &["Reference", "Note"]), ["K2 | -", "K3 | Ask <Legal>."]);
     let page = html(&folder);
     assert!(
-        page.contains("Delay accepted</a>: 3") && page.contains("Note: Ask &lt;Legal&gt;."),
+        page.contains("Delay accepted</a>: 3")
+            && page.contains("Agreed</strong>: Ask &lt;Legal&gt;."),
         "{page}"
     );
 

@@ -26,7 +26,7 @@ fn is_in_order(page: &str, parts: &[&str]) -> bool {
 }
 
 #[test]
-fn in_a_council_like_england_the_sheet_has_most_drifting_children_and_the_workbook_all() {
+fn in_a_council_like_england_the_sheet_has_the_gravest_drifting_children_and_the_workbook_all() {
     let folder = tempfile::tempdir().unwrap();
     let mut invent = Command::new(library("permanence"));
     invent
@@ -45,8 +45,8 @@ fn in_a_council_like_england_the_sheet_has_most_drifting_children_and_the_workbo
     assert!(drifting.iter().all(|child| lists[..2].iter().flatten().any(|it| it == child)));
     assert!(lists.iter().flatten().all(|it| page.contains(it)));
     let sheet = first_sheet(&page);
-    assert!(drifting.iter().filter(|it| sheet.contains(**it)).count() >= 15, "{sheet}");
-    let rest = format!("Also waiting too long</a>: {}.", lists[0].len() - 20);
+    assert!(drifting.iter().filter(|it| sheet.contains(**it)).count() >= 10, "{sheet}");
+    let rest = format!("Also waiting too long</a>: {}.", lists[0].len() - 10);
     assert!(is_in_order(
         sheet,
         &[
@@ -69,7 +69,7 @@ fn a_placement_in_doubt_is_named_but_not_called_unlawful() {
     report(&folder, "--as-of 2026-03-02 --out week.html");
     assert!(is_in_order(
         first_sheet(&html(&folder)),
-        &["Unlawful accommodation: 1", ">K3<", "may be unlawful: 1", ">Z1<"]
+        &["Unlawful accommodation: 1", "may be unlawful: 1", ">K3<", ">Z1<", "may be unlawful. <"]
     ));
 }
 

@@ -1,0 +1,106 @@
+//! Reads the cells in which people type. Columns are found by their headings, because people move them and add rows above.
+
+use calamine::{Data, DataType as _, Range};
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_core::Code;
+use permanence_drift::weekly::notes::Delay;
+use permanence_returns::plain::Dates;
+
+use super::sheets::NOT_CARRIED;
+use super::{BY, FACT, FORMER_DATE, MATTER, NOTE, NOTED_ON, REFERENCE, UNTIL, VALUE, WHO};
+
+/// A row of a sheet that takes notes or answers. A cell is `None` if the sheet lacks its column.
+pub(in crate::cli::report) struct Row {
+    /// Its sheet and number.
+    pub(super) place: String,
+    pub reference: String,
+    pub(super) matters: Vec<Code>,
+    pub(super) note: Option<String>,
+    pub(super) until: Option<String>,
+    pub(super) who: Option<String>,
+    pub(super) by: Option<String>,
+    /// The fact and its value.
+    pub(super) answer: Option<(String, String)>,
+    /// The day of the report in which its delay was accepted.
+    noted_on: Option<NaiveDate>,
+    former_until: Option<String>,
+}
+
+impl Row {
+    pub(in crate::cli::report) fn texts(&self) -> impl Iterator<Item = &String> {
+        let answer = self.answer.as_ref().map(|it| &it.1);
+        [&self.note, &self.until, &self.who, &self.by].into_iter().flatten().chain(answer)
+    }
+
+    /// The delay that a report of version 1.2 or earlier wrote into this row. Its text may have been changed since.
+    pub(in crate::cli::report) fn earlier_delay(&self) -> Option<Delay> {
+        Some(Delay {
+            reference: self.reference.clone(),
+            matters: self.matters.clone(),
+            text: String::new(),
+            on: self.noted_on?,
+            accepted_until: Some(self.former_until.as_ref().or(self.until.as_ref())?.parse().ok()?),
+        })
+    }
+}
+
+pub(in crate::cli::report) fn rows(name: &str, sheet: &Range<Data>) -> Vec<Row> {
+    let place = |row: &[Data], heading: &str| {
+        row.iter().position(|it| {
+            it.get_string().is_some_and(|it| it.trim().eq_ignore_ascii_case(heading))
+        })
+    };
+    let is_head = |row: &[Data]| {
+        let all: [&[&str]; 4] = [&[UNTIL], &[NOTE, MATTER], &[NOTE, WHO], &[FACT, VALUE]];
+        all.iter().any(|headings| headings.iter().all(|it| place(row, it).is_some()))
+    };
+    let mut rows = sheet.rows().zip(sheet.start().map_or(0, |(row, _)| row) + 1..);
+    let Some((head, _)) = rows.find(|(row, _)| name != NOT_CARRIED && is_head(row)) else {
+        return Vec::new();
+    };
+    let read = |(row, number): (&[Data], u32)| {
+        let cell = |heading| row.get(place(head, heading)?);
+        let [reference, matters] =
+            [REFERENCE, MATTER].map(|it| cell(it).map(text).unwrap_or_default());
+        Row {
+            place: format!("sheet {name}, row {number}"),
+            reference,
+            matters: matters.split(',').filter_map(|it| Code::new(it.trim()).ok()).collect(),
+            note: cell(NOTE).map(text),
+            until: cell(UNTIL).map(day_or_text),
+            who: cell(WHO).map(text),
+            by: cell(BY).map(day_or_text),
+            answer: cell(FACT).map(text).zip(cell(VALUE).map(day_or_text)),
+            noted_on: cell(NOTED_ON).and_then(day),
+            former_until: cell(FORMER_DATE).map(day_or_text),
+        }
+    };
+    rows.map(read).collect()
+}
+
+/// Spreadsheets differ in how they save line breaks and spaces.
+fn text(cell: &Data) -> String {
+    let whole = match cell.as_date().filter(|_| is_date(cell)) {
+        Some(day) => day.format("%d/%m/%Y").to_string(),
+        None => cell.to_string().replace("_x000D_", ""),
+    };
+    whole.lines().map(str::trim).filter(|it| !it.is_empty()).join("\n")
+}
+
+/// A day is written with the year first. A plain number stays one, because it can be an answer.
+fn day_or_text(cell: &Data) -> String {
+    let is_number = !is_date(cell) && text(cell).parse::<f64>().is_ok();
+    day(cell).filter(|_| !is_number).map_or_else(|| text(cell), |it| it.to_string())
+}
+
+const fn is_date(cell: &Data) -> bool {
+    matches!(cell, Data::DateTime(_) | Data::DateTimeIso(_))
+}
+
+pub(in crate::cli::report) fn day(cell: &Data) -> Option<NaiveDate> {
+    match is_date(cell) {
+        true => cell.as_date(),
+        false => Dates::of(std::iter::empty()).day(cell.to_string().trim()).ok(),
+    }
+}

@@ -1,0 +1,101 @@
+//! Finds what someone has changed in their copy of the workbook.
+
+use chrono::NaiveDate;
+use permanence_drift::weekly::notes::latest_review_date;
+use permanence_returns::reference_key;
+use sha2::{Digest as _, Sha256};
+
+use super::cells::Row;
+use super::merge::Copy;
+use super::{Dropped, Field, Key};
+
+/// A cell that differs from what the report wrote.
+pub(super) struct Edit {
+    pub key: Key,
+    /// Empty if the cell was cleared.
+    pub text: String,
+    pub was: String,
+    /// The day of its workbook.
+    pub on: NaiveDate,
+    pub place: String,
+    /// Why it cannot be used.
+    pub fault: Option<&'static str>,
+}
+
+impl Edit {
+    pub(super) fn digest(&self) -> String {
+        let all = serde_json::json!([reference_key(&self.key.0), self.key.1, self.was, self.text]);
+        hex::encode(Sha256::digest(all.to_string())).chars().take(16).collect()
+    }
+
+    pub(super) fn dropped(&self, why: &str) -> Dropped {
+        let (place, key, text) = (self.place.clone(), self.key.clone(), self.text.clone());
+        Dropped { place, key, text, why: why.to_owned(), is_mistake: true }
+    }
+}
+
+pub(super) fn of(copy: &Copy, as_of: NaiveDate) -> Vec<Edit> {
+    let mut all = Vec::new();
+    for row in &copy.rows {
+        for (field, text, fault) in fields(copy, row, as_of) {
+            let was = copy.written.text(&row.reference, field.clone());
+            let fault =
+                row.reference.is_empty().then_some("The row lacks its Reference.").or(fault);
+            if text != was || (fault.is_some() && !text.is_empty()) {
+                all.push(Edit {
+                    key: (row.reference.clone(), field),
+                    text: text.to_owned(),
+                    was: was.to_owned(),
+                    on: copy.on,
+                    place: format!("{}{}", copy.name, row.place),
+                    fault,
+                });
+            }
+        }
+    }
+    all
+}
+
+/// What each cell of a row is for, with its text and its fault. Beside an accepted delay, the note is the reason for that.
+fn fields<'a>(
+    copy: &'a Copy,
+    row: &'a Row,
+    as_of: NaiveDate,
+) -> Vec<(Field, &'a str, Option<&'static str>)> {
+    let mut all = Vec::new();
+    if let Some((fact, value)) = &row.answer {
+        all.push((Field::Answer(fact.clone()), value.as_str(), None));
+    }
+    all.extend(row.who.as_deref().map(|it| (Field::Who, it, None)));
+    all.extend(row.by.as_deref().map(|it| {
+        let is_day = it.is_empty() || it.parse::<NaiveDate>().is_ok();
+        (Field::By, it, (!is_day).then_some("By when is not a date such as 31/03/2026."))
+    }));
+    let delay = Field::Until(row.matters.clone());
+    let written = copy.written.text(&row.reference, delay.clone());
+    let until = row.until.as_deref().unwrap_or(written);
+    let fault =
+        (!until.is_empty()).then(|| fault_of(row, until, until != written, as_of)).flatten();
+    let is_of_delay = !written.is_empty() || (!until.is_empty() && fault.is_none());
+    all.push((delay, until, fault));
+    let field = if is_of_delay { Field::Reason(row.matters.clone()) } else { Field::Note };
+    all.extend(row.note.as_deref().map(|it| (field, it, None)));
+    all
+}
+
+fn fault_of(row: &Row, until: &str, is_new: bool, as_of: NaiveDate) -> Option<&'static str> {
+    Some(match until.parse::<NaiveDate>() {
+        _ if row.matters.is_empty() => "The row lacks its Matter. No delay was accepted.",
+        Err(_) => "Accepted until is not a date such as 31/03/2026. No delay was accepted.",
+        Ok(day) if day > latest_review_date(as_of) => {
+            "Accepted until must be at most a year ahead. No delay was accepted."
+        }
+        Ok(day) if is_new && day <= as_of => {
+            "Accepted until has already passed. No delay was accepted."
+        }
+        Ok(_) if row.note.as_ref().is_none_or(String::is_empty) => {
+            "Note must say why the delay is accepted. No delay was accepted."
+        }
+        Ok(_) => return None,
+    })
+}

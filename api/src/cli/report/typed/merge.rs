@@ -1,0 +1,124 @@
+//! Merges the edits of several copies into what the newest report wrote.
+
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_drift::weekly::notes::latest_review_date;
+use permanence_returns::reference_key;
+
+use super::cells::Row;
+use super::edits::{self, Edit};
+use super::{Field, Key, Typed, Value, all_lines};
+
+/// An earlier report as someone has handed it back.
+pub(in crate::cli::report) struct Copy {
+    pub on: NaiveDate,
+    /// The name of its file with a comma; empty if there is only one.
+    pub name: String,
+    pub written: Typed,
+    /// None for a page.
+    pub rows: Vec<Row>,
+    pub is_workbook: bool,
+}
+
+impl Copy {
+    /// Each line that was written or typed, with the child that it is for.
+    pub(in crate::cli::report) fn lines(&self) -> impl Iterator<Item = (String, &str)> {
+        let written = self.written.values.iter().map(|(key, it)| (&key.0, &it.text));
+        let typed = self.rows.iter().flat_map(|row| row.texts().map(|it| (&row.reference, it)));
+        written
+            .chain(typed)
+            .flat_map(|(child, text)| text.lines().map(|it| (reference_key(child), it)))
+    }
+
+    /// Later is greater. A day can have several reports, each from the one before.
+    pub(in crate::cli::report) fn age(&self) -> (NaiveDate, usize, bool) {
+        (self.on, self.written.read.values().map(|it| it.len()).sum(), self.is_workbook)
+    }
+
+    fn has_row_of(&self, reference: &str, field: &Field) -> bool {
+        let is_it =
+            |row: &Row| row.reference == reference && Field::Until(row.matters.clone()) == *field;
+        !self.is_workbook || self.rows.iter().any(is_it)
+    }
+}
+
+pub(in crate::cli::report) fn merge(copies: &[Copy], as_of: NaiveDate) -> Typed {
+    let newest = copies.iter().max_set_by_key(|it| it.age());
+    let Some(&first) = newest.first() else { return Typed::default() };
+    let mut typed = first.written.clone();
+    // Managers cut the rows of other teams from a workbook of version 1.2, and with them its delays.
+    typed.values.extend(newest.iter().rev().flat_map(|it| it.written.values.clone()));
+    let is_read =
+        |it: &Edit| first.written.read.get(&it.on).is_some_and(|all| all.contains(&it.digest()));
+    let mut all: Vec<Edit> = Vec::new();
+    for copy in copies {
+        let own = edits::of(copy, as_of).into_iter();
+        all.extend(own.filter(|it| copy.age() == first.age() || !is_read(it)));
+    }
+    // A second report of one day repeats what the first has said, unless that was corrected.
+    typed.dropped.retain(|it| first.on == as_of && all.iter().all(|edit| edit.key != it.key));
+    typed.overtaken.retain(|_| first.on == as_of);
+    typed.read.retain(|on, _| as_of <= latest_review_date(*on));
+    for edit in &mut all {
+        typed.read.entry(edit.on).or_default().insert(edit.digest());
+        if let Some(fault) = edit.fault {
+            typed.dropped.insert(edit.dropped(fault));
+            edit.text.clear();
+        }
+    }
+    // A mistake in the date of an accepted delay ends it. Any other mistake changes nothing.
+    all.retain(|it| {
+        it.fault.is_none() || (matches!(it.key.1, Field::Until(_)) && !it.was.is_empty())
+    });
+    let is_cut = |(reference, field): &&Key| {
+        matches!(field, Field::Until(_)) && !newest.iter().any(|it| it.has_row_of(reference, field))
+    };
+    for key in typed.values.keys().filter(is_cut).cloned().collect_vec() {
+        typed.drop_value(key, "No copy has its row any more, so the delay has ended.", true);
+    }
+    all.sort_by(|one, next| (&one.key, &one.text).cmp(&(&next.key, &next.text)));
+    all.chunk_by(|one, next| one.key == next.key).for_each(|edits| apply(&mut typed, edits));
+    typed
+}
+
+/// Takes the edits of one field, in the order of their texts.
+fn apply(typed: &mut Typed, edits: &[Edit]) {
+    let Some(Edit { key, .. }) = edits.first() else { return };
+    let before = typed.values.remove(key);
+    // Someone with an old copy has not seen the present value, so it stands beside theirs.
+    let unseen = before.as_ref().filter(|it| edits.iter().all(|edit| edit.was != it.text));
+    let all =
+        unseen.iter().map(|it| it.text.as_str()).chain(edits.iter().map(|it| it.text.as_str()));
+    let filled = all.clone().filter(|it| !it.is_empty());
+    let (text, why) = match key.1 {
+        Field::Note | Field::Who | Field::Reason(_) => (all_lines(all), None),
+        Field::By => (
+            filled.min().unwrap_or_default().to_owned(),
+            Some("Another copy has an earlier date, which counts."),
+        ),
+        Field::Until(_) => (
+            all.min().unwrap_or_default().to_owned(),
+            Some("Another copy ends this delay earlier, and that counts."),
+        ),
+        Field::Answer(_) => (
+            filled.unique().exactly_one().unwrap_or_default().to_owned(),
+            Some(
+                "Another copy has a different answer, so neither is used. Type the right one again.",
+            ),
+        ),
+    };
+    if let Some(why) = why {
+        let is_lost = |other: &str| !other.is_empty() && other != text;
+        typed.dropped.extend(edits.iter().filter(|it| is_lost(&it.text)).map(|it| it.dropped(why)));
+        if let Some(lost) = unseen.filter(|it| is_lost(&it.text)) {
+            typed.values.insert(key.clone(), lost.clone());
+            typed.drop_value(key.clone(), why, true);
+        }
+    }
+    let typed_on = edits.iter().map(|it| it.on).max();
+    // A delay that is extended still dates from its first acceptance.
+    let first_on = before.map(|it| it.on).filter(|_| matches!(key.1, Field::Until(_)));
+    if let Some(on) = first_on.or(typed_on).filter(|_| !text.is_empty()) {
+        typed.values.insert(key.clone(), Value { text, on });
+    }
+}

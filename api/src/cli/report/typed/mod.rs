@@ -1,0 +1,181 @@
+//! What people type into the workbook: notes, accepted delays and answers to missing data.
+//!
+//! Each workbook remembers what the report wrote into these cells. A cell that differs is an edit, so the edits of several copies
+//! can be merged, and an untouched copy brings nothing back.
+
+pub(super) mod cells;
+mod edits;
+pub(super) mod merge;
+pub(super) mod settle;
+pub(super) mod sheets;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use chrono::NaiveDate;
+use itertools::Itertools as _;
+use permanence_core::Code;
+use permanence_drift::weekly::notes::{Delay, Note, Notes};
+use serde::{Deserialize, Serialize};
+
+pub(super) const REFERENCE: &str = "Reference";
+pub(super) const NOTE: &str = "Note";
+pub(super) const UNTIL: &str = "Accepted until";
+pub(super) const MATTER: &str = "Matter";
+pub(super) const WHO: &str = "Who";
+pub(super) const BY: &str = "By when";
+pub(super) const FACT: &str = "Fact";
+pub(super) const VALUE: &str = "Value";
+const NOTED_ON: &str = "Noted on";
+/// The date that a workbook of version 1.2 had when it was written.
+const FORMER_DATE: &str = "Date in this report";
+
+/// One thing that can be typed for a child.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Field {
+    Note,
+    Who,
+    By,
+    /// The last day of an accepted delay in these matters.
+    Until(Vec<Code>),
+    /// Why that delay is accepted.
+    Reason(Vec<Code>),
+    /// The value of this fact.
+    Answer(String),
+}
+
+/// The child's reference, and the field.
+pub(super) type Key = (String, Field);
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Value {
+    /// A day is written with the year first.
+    pub text: String,
+    /// The day of the report in which it was typed.
+    pub on: NaiveDate,
+}
+
+/// A typed value that is not carried on.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) struct Dropped {
+    /// Its file, sheet and row; empty if an earlier report has carried it.
+    pub place: String,
+    pub key: Key,
+    pub text: String,
+    pub why: String,
+    /// Whether someone has to type it again.
+    pub is_mistake: bool,
+}
+
+/// All that a report has taken over.
+#[derive(Clone, Default)]
+pub(super) struct Typed {
+    pub values: BTreeMap<Key, Value>,
+    pub dropped: BTreeSet<Dropped>,
+    /// The digests of the edits that have been read, by the day of their workbook. An old copy can then stay in its folder.
+    pub read: BTreeMap<NaiveDate, BTreeSet<String>>,
+    /// The delays that a change in the child's life has ended in this report.
+    pub overtaken: Vec<Delay>,
+}
+
+impl Field {
+    pub(super) fn heading(&self) -> String {
+        match self {
+            Self::Note | Self::Reason(_) => NOTE.to_owned(),
+            Self::Who => WHO.to_owned(),
+            Self::By => BY.to_owned(),
+            Self::Until(_) => UNTIL.to_owned(),
+            Self::Answer(fact) => format!("{VALUE} of {fact}"),
+        }
+    }
+}
+
+impl Dropped {
+    /// It does not repeat what was typed, because that can name people.
+    pub(super) fn sentence(&self) -> String {
+        match self.place.as_str() {
+            "" => format!("--since, child {}, {}: {}", self.key.0, self.key.1.heading(), self.why),
+            place => format!("--since, {place}: {}", self.why),
+        }
+    }
+}
+
+impl Typed {
+    /// Empty if nothing was typed.
+    pub(super) fn text(&self, reference: &str, field: Field) -> &str {
+        self.values.get(&(reference.to_owned(), field)).map_or("", |it| &it.text)
+    }
+
+    pub(super) fn notes(&self) -> Notes {
+        let keys =
+            self.values.keys().filter(|it| matches!(it.1, Field::Note | Field::Who | Field::By));
+        let note = |reference: &String| Note {
+            text: self.text(reference, Field::Note).to_owned(),
+            who: self.text(reference, Field::Who).to_owned(),
+            by: self.text(reference, Field::By).parse().ok(),
+        };
+        keys.map(|(reference, _)| (reference.clone(), note(reference))).collect()
+    }
+
+    pub(super) fn delays(&self) -> Vec<Delay> {
+        let delay = |((reference, field), until): (&Key, &Value)| match field {
+            Field::Until(matters) => Some(Delay {
+                reference: reference.clone(),
+                matters: matters.clone(),
+                text: self.text(reference, Field::Reason(matters.clone())).to_owned(),
+                on: until.on,
+                accepted_until: until.text.parse().ok(),
+            }),
+            _ => None,
+        };
+        self.values.iter().filter_map(delay).collect()
+    }
+
+    /// Each with the child's reference and the fact.
+    pub(super) fn answers(&self) -> impl Iterator<Item = (&str, &str, &str)> {
+        self.values.iter().filter_map(|((reference, field), value)| match field {
+            Field::Answer(fact) => Some((reference.as_str(), fact.as_str(), value.text.as_str())),
+            _ => None,
+        })
+    }
+
+    /// Adds a delay or a note as earlier versions kept them.
+    pub(super) fn add_delay(&mut self, delay: &Delay) {
+        let Delay { reference, matters, text, on, accepted_until } = delay;
+        match accepted_until {
+            Some(until) => {
+                self.add(reference, Field::Until(matters.clone()), &until.to_string(), *on);
+                self.add(reference, Field::Reason(matters.clone()), text, *on);
+            }
+            None => self.add(reference, Field::Note, text, *on),
+        }
+    }
+
+    /// Adds the lines of a text that the field does not have yet.
+    pub(super) fn add(&mut self, reference: &str, field: Field, text: &str, on: NaiveDate) {
+        let text = all_lines([self.text(reference, field.clone()), text]);
+        if !text.is_empty() {
+            self.values.insert((reference.to_owned(), field), Value { text, on });
+        }
+    }
+
+    /// Takes a value out, and says why.
+    pub(super) fn drop_value(&mut self, key: Key, why: &str, is_mistake: bool) {
+        if let Some(Value { text, .. }) = self.values.remove(&key) {
+            let (place, why) = (String::new(), why.to_owned());
+            self.dropped.insert(Dropped { place, key, text, why, is_mistake });
+        }
+    }
+
+    /// Spells each reference as this week's files do.
+    pub(super) fn rename(&mut self, current: &impl Fn(&str) -> String) {
+        let values = std::mem::take(&mut self.values).into_iter();
+        self.values = values.map(|((child, field), it)| ((current(&child), field), it)).collect();
+        self.overtaken.iter_mut().for_each(|it| it.reference = current(&it.reference));
+    }
+}
+
+/// The lines of several texts, each once.
+fn all_lines<'a>(texts: impl IntoIterator<Item = &'a str>) -> String {
+    texts.into_iter().flat_map(str::lines).unique().join("\n")
+}
