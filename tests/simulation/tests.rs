@@ -113,6 +113,17 @@ fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
     assert_passes(&simulation, "It", &fitting(RARE_STEPS).unwrap(), Checks::EveryStep);
 }
 
+#[test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+fn a_run_goes_on_after_a_move_to_postgres() {
+    let rare = RARE_STEPS
+        .replace("BackUp; Hold(A);", "Hold(A); Restrict(C); MoveDatabase; Unrestrict(C); BackUp;");
+    assert_passes(&simulation("law"), "It", &fitting(&rare).unwrap(), Checks::AtTheEnd);
+    let mut steps = generate::steps(8, LENGTH);
+    steps.insert(LENGTH / 2, Step::MoveDatabase);
+    assert_passes(&strict("derby"), "Seed 8", &steps, Checks::AtTheEnd);
+}
+
 /// The shortest steps of each fault that was corrected, with its council.
 const CORRECTED: &[(&str, &str)] = &[
     // A case that a worker closed reopens with the next time in care, also if the child has moved before the source says so.

@@ -75,7 +75,7 @@ pub fn back_up(
     let database = file_of(config)?;
     let encryption = encryption(config, &options.encrypt_to, &options.recipients_file)?;
     if matches!(database.try_exists(), Ok(false)) {
-        return Err(hints::no_database(&database).into());
+        return Err(Location::Sqlite(database).missing().into());
     }
     // Without a slash at its end, which would put the unfinished backup inside the folder.
     let path = options.folder.components().collect::<PathBuf>();
@@ -253,7 +253,7 @@ pub fn restore(
     let log = if config.database.checkpoints_folder().is_some() { "" } else { " SAVED_LOG" };
     writeln!(
         out,
-        "If data was removed, restricted or put on hold after the backup, run `permanence redactions apply{log}` now."
+        "If data was removed, restricted or put on hold after the backup, run `permanence redactions review{log}` now."
     )?;
     verify::restored(backup, config, out)
 }

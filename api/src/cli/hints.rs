@@ -34,13 +34,6 @@ pub(super) fn with_token_tip(mut error: clap::Error) -> clap::Error {
     error
 }
 
-pub(super) fn no_database(file: &Path) -> String {
-    format!(
-        "there is no database at {}. If the server uses another one, {OWN_SETTINGS}; otherwise run `permanence migrate`",
-        file.display()
-    )
-}
-
 /// Why `councils` is empty. Only with `development` are the program's own councils loaded by default.
 pub(super) fn no_council(
     councils: &Councils,

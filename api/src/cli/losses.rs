@@ -12,6 +12,7 @@ use permanence_service::config::Config;
 use permanence_service::destruction_log::ENDING;
 use permanence_service::destruction_log::lineage::{Database, Lineage};
 use permanence_store::audit::audit_councils;
+use permanence_store::moving::set_aside;
 use permanence_store::{Conn, Location, Store, contents};
 
 use super::backup::explain;
@@ -22,17 +23,7 @@ const NO_LOG: &str = "`database.checkpoints` is not set, so a restore would brin
 /// Fails if the database is missing.
 pub(super) fn require_database(url: &str) -> Result<(), Failure> {
     if runtime()?.block_on(contents::is_missing(url))? {
-        let place = match Location::parse(url)? {
-            Location::Sqlite(file) => {
-                format!("check that the disk of {} is mounted", file.display())
-            }
-            Location::Postgres(_) => "check `database.url`".to_owned(),
-        };
-        return Err(format!(
-            "the database is missing or has no tables; {place}, or restore a backup; see docs/restoring.md. For a first \
-            installation, run `permanence migrate --new`"
-        )
-        .into());
+        return Err(Location::parse(url)?.missing().into());
     }
     Ok(())
 }
@@ -53,6 +44,9 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
     let mut logs = logs.into_iter().flatten().flatten().map(|entry| entry.path());
     let log = logs
         .find(|it| [ENDING, ".checkpoints"].iter().any(|end| it.to_string_lossy().ends_with(end)));
+    if matches!(Location::parse(url)?, Location::Sqlite(file) if set_aside(&file).exists()) {
+        return require_database(url);
+    }
     let Some(sign) = log.or_else(|| in_use::signs(config).next()) else { return Ok(()) };
     if !runtime()?.block_on(contents::is_missing(url))? {
         return Ok(());
@@ -146,6 +140,23 @@ pub(super) async fn compare(
         true => Ok(()),
         false => Err(refusal(&folder, &problems).into()),
     }
+}
+
+/// Fails if an entry of the destruction log waits for a decision. Once the database is elsewhere, the log could not tell whose it is.
+pub(super) async fn require_nothing_waiting(config: &Config, store: &Store) -> Result<(), Failure> {
+    notice_recovery(store).await?;
+    compare(config, store, true, &mut Vec::new()).await?;
+    let Some(folder) = config.database.checkpoints_folder() else { return Ok(()) };
+    for council in store.read(async |conn: &mut Conn| audit_councils(conn).await).await? {
+        let review = Review::of(&Log::read(&folder, &council)?, store, &council, false).await?;
+        if review.undecided().next().is_some() {
+            return Err(format!(
+                "the destruction log of {council} has changes that wait; {TO_REVIEW}"
+            )
+            .into());
+        }
+    }
+    Ok(())
 }
 
 /// Drops the checkpoints that a copy has added to the server's folder, and returns their number.

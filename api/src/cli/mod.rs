@@ -3,6 +3,7 @@
 pub mod backup;
 pub mod config;
 pub mod coverage;
+pub mod database;
 pub mod demo;
 pub mod evaluate;
 mod health;
@@ -214,6 +215,8 @@ enum Command {
     Backup(backup::BackupOptions),
     /// Put a backup of an SQLite database in its place
     Restore(backup::RestoreOptions),
+    /// Move an SQLite database to PostgreSQL
+    Database(database::Options),
     /// Verify the audit log and the records of every council in the database
     ///
     /// The command works while the server runs, and prints only tables and ids, never content.
@@ -300,6 +303,7 @@ fn run(cli: &Cli) -> Result<(), Failure> {
         Command::Config(options) => config::run(options, &config()?, &mut stdout()),
         Command::ConvertWorkbook => isolated::workbook(),
         Command::Coverage(options) => coverage::run(options, &config()?, &mut stdout()),
+        Command::Database(options) => database::run(options, &config()?, &mut stdout()),
         Command::Evaluate(options) => evaluate::run(options, &config()?, &mut stdout()),
         Command::Health(options) => health::run(options, &config()?, &mut stdout()),
         Command::Invent(options) => invent::run(options, &config()?, &mut stdout()),

@@ -122,45 +122,63 @@ fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Fau
     let earlier = earlier.transpose()?.unwrap_or_default();
     kept.extend_from_slice(&earlier);
     with_store(config, async |store| {
-        let all = async |conn: &mut Conn| audit_councils_to_verify(conn).await;
-        let councils = store.read::<_, StoreError, _>(all).await?;
-        let mut faults = Faults::default();
-        let named = kept.iter().map(|it| &it.council).filter(|it| !councils.contains(it));
-        for council in named.collect::<BTreeSet<_>>() {
-            faults.councils += 1;
-            writeln!(out, "{council}: has a checkpoint, but is not in the database")?;
-        }
-        for council in &councils {
-            let mut checkpoints: Vec<_> =
-                kept.iter().filter(|it| it.council == *council).cloned().collect();
-            if let count @ 1.. =
-                losses::drop_those_of_copies(config, store, council, &mut checkpoints).await?
-            {
-                writeln!(
-                    out,
-                    "{council}: {count} checkpoint(s) are of a copy of the database, and were not compared"
-                )?;
-            }
-            let (count, records) = (checkpoints.len(), options.continued.is_none());
-            let from = earlier.iter().rfind(|it| it.council == *council).cloned();
-            let found =
-                service::verify(store, council, Wanted { checkpoints, from, records }).await?;
-            for line in lines(&found, count) {
-                writeln!(out, "{council}: {line}")?;
-            }
-            faults.councils += usize::from(!found.is_intact());
-            faults.chains +=
-                usize::from(found.chain.broken_at.is_some() && !found.chain.beyond_head);
-            if let (Some(file), Some(head)) = (&options.continued, &found.chain.head)
-                && found.is_intact()
-                && found.continued_from != Some(head.seq)
-            {
-                let added = Checkpoint::of(council, head, Clock::System.now()).append_to(file);
-                added.map_err(|cause| format!("{} cannot be written: {cause}", file.display()))?;
-            }
-        }
-        Ok(faults)
+        check_store(options, (&kept, &earlier), config, store, out).await
     })
+}
+
+/// Fails unless the audit logs and the records of a database are intact.
+pub(super) async fn require_intact(
+    config: &Config,
+    store: &Store,
+    out: &mut impl Write,
+) -> Result<(), Failure> {
+    broken(check_store(&Options::default(), (&[], &[]), config, store, out).await?.councils)
+}
+
+/// `kept` are all checkpoints to look for, and `earlier` those of them from which to continue.
+async fn check_store(
+    options: &Options,
+    (kept, earlier): (&[Checkpoint], &[Checkpoint]),
+    config: &Config,
+    store: &Store,
+    out: &mut impl Write,
+) -> Result<Faults, Failure> {
+    let all = async |conn: &mut Conn| audit_councils_to_verify(conn).await;
+    let councils = store.read::<_, StoreError, _>(all).await?;
+    let mut faults = Faults::default();
+    let named = kept.iter().map(|it| &it.council).filter(|it| !councils.contains(it));
+    for council in named.collect::<BTreeSet<_>>() {
+        faults.councils += 1;
+        writeln!(out, "{council}: has a checkpoint, but is not in the database")?;
+    }
+    for council in &councils {
+        let mut checkpoints: Vec<_> =
+            kept.iter().filter(|it| it.council == *council).cloned().collect();
+        if let count @ 1.. =
+            losses::drop_those_of_copies(config, store, council, &mut checkpoints).await?
+        {
+            writeln!(
+                out,
+                "{council}: {count} checkpoint(s) are of a copy of the database, and were not compared"
+            )?;
+        }
+        let (count, records) = (checkpoints.len(), options.continued.is_none());
+        let from = earlier.iter().rfind(|it| it.council == *council).cloned();
+        let found = service::verify(store, council, Wanted { checkpoints, from, records }).await?;
+        for line in lines(&found, count) {
+            writeln!(out, "{council}: {line}")?;
+        }
+        faults.councils += usize::from(!found.is_intact());
+        faults.chains += usize::from(found.chain.broken_at.is_some() && !found.chain.beyond_head);
+        if let (Some(file), Some(head)) = (&options.continued, &found.chain.head)
+            && found.is_intact()
+            && found.continued_from != Some(head.seq)
+        {
+            let added = Checkpoint::of(council, head, Clock::System.now()).append_to(file);
+            added.map_err(|cause| format!("{} cannot be written: {cause}", file.display()))?;
+        }
+    }
+    Ok(faults)
 }
 
 /// What was found in one council. An intact audit log without checkpoints and redactions has one line.
@@ -279,7 +297,7 @@ fn with_store<T>(
     if let Location::Sqlite(file) = Location::parse(&config.database.url)?
         && !file.exists()
     {
-        return Err(hints::no_database(&file).into());
+        return Err(Location::Sqlite(file).missing().into());
     }
     runtime()?.block_on(async {
         match Store::connect(&config.database.url).await {

@@ -134,7 +134,7 @@ fn open(database: &Path) -> Result<SqliteConn, StoreError> {
     sqlite::connect(database)
 }
 
-fn beside(database: &Path, ending: &str) -> PathBuf {
+pub(crate) fn beside(database: &Path, ending: &str) -> PathBuf {
     let mut name = database.as_os_str().to_owned();
     name.push(ending);
     PathBuf::from(name)

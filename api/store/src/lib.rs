@@ -32,6 +32,7 @@ mod limited;
 mod location;
 mod locked;
 pub mod migrations;
+pub mod moving;
 pub mod of_cases;
 pub mod place;
 pub mod postgres;
@@ -96,16 +97,15 @@ impl Store {
                 Backend::Pg(Arc::new(pool))
             }
             Location::Sqlite(path) if !path.exists() => {
-                return Err(StoreError::SchemaBehind(format!(
-                    "the database {} does not exist. If the server uses another one, give this command its settings \
-                    (`permanence-admin` in the package); otherwise run `permanence migrate`",
-                    path.display()
-                )));
+                return Err(StoreError::SchemaBehind(Location::Sqlite(path).missing()));
             }
             Location::Sqlite(path) => Backend::Sqlite(Arc::new(SqlitePool::open(&path, false)?)),
         };
         let store = Self { backend };
         let applied = store.read(async |conn: &mut Conn| migrations::applied(conn).await).await?;
+        if applied.is_empty() {
+            return Err(StoreError::SchemaBehind(Location::parse(url)?.missing()));
+        }
         migrations::check(&applied)?;
         Ok(store)
     }
@@ -113,6 +113,11 @@ impl Store {
     /// Creates an SQLite file for one command, which removes it afterwards. A power cut can damage it.
     pub fn temporary(path: &std::path::Path) -> Result<Self, StoreError> {
         migrations::run(&path.display().to_string())?;
+        Ok(Self { backend: Backend::Sqlite(Arc::new(SqlitePool::open(path, true)?)) })
+    }
+
+    /// Opens an SQLite file of this version for a command that only reads. The file is not mapped into memory.
+    pub fn for_reading(path: &std::path::Path) -> Result<Self, StoreError> {
         Ok(Self { backend: Backend::Sqlite(Arc::new(SqlitePool::open(path, true)?)) })
     }
 

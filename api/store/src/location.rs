@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use super::StoreError;
+use super::moving::set_aside;
 
 /// Names in the connection strings of database programs, such as `host=db password=…`.
 const KEYWORDS: [&str; 10] = [
@@ -35,6 +36,26 @@ impl Location {
             None if url.contains("://") || has_keyword(url) => Err(UnknownForm),
             None => Ok(Self::Sqlite(url.into())),
         }
+    }
+
+    /// What to tell an operator if there is no database here. An empty one would serve restricted children again, so that comes last.
+    #[must_use]
+    pub fn missing(&self) -> String {
+        let place = match self {
+            Self::Sqlite(file) if set_aside(file).exists() => {
+                return format!(
+                    "the database {} has moved to PostgreSQL; set `database.url` to its new place",
+                    file.display()
+                );
+            }
+            Self::Sqlite(file) => format!("the disk of {} is mounted", file.display()),
+            Self::Postgres(_) => "`database.url` is right".to_owned(),
+        };
+        format!(
+            "the database is missing or has no tables; check that {place}, and that this command has the server's settings \
+            (--config FILE, or `permanence-admin` in the package). If it is lost, restore a backup; see docs/restoring.md. For a \
+            first installation, run `permanence migrate --new`"
+        )
     }
 }
 

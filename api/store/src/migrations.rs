@@ -70,14 +70,34 @@ pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
             }
             conn.exclusive_transaction(|conn| apply(conn, SQLITE))
         }
-        Location::Postgres(url) => on_postgres(url, |conn| {
-            // In a savepoint, because an error would abort the transaction.
-            match is_complete(conn.transaction(|conn| versions().load(conn)))? {
-                true => Ok(Vec::new()),
-                false => apply(conn, POSTGRES),
-            }
-        }),
+        Location::Postgres(url) => on_postgres(url, apply_pending),
     }
+}
+
+/// A connection to PostgreSQL without time limits, in a transaction.
+pub(crate) type Migrating = AsyncConnectionWrapper<AsyncPgConnection>;
+
+fn apply_pending(conn: &mut Migrating) -> Result<Vec<String>, StoreError> {
+    // In a savepoint, because an error would abort the transaction.
+    match is_complete(conn.transaction(|conn| versions().load(conn)))? {
+        true => Ok(Vec::new()),
+        false => apply(conn, POSTGRES),
+    }
+}
+
+/// Migrates a PostgreSQL database, and does more work in the same transaction.
+pub(crate) fn with_schema<E>(
+    url: &str,
+    work: impl FnOnce(&mut Migrating) -> Result<(), E> + Send,
+) -> Result<(), E>
+where
+    E: From<StoreError> + From<diesel::result::Error> + Send,
+{
+    on_postgres(url.to_owned(), |conn| {
+        apply_pending(conn)?;
+        check(&versions().order(versions_table::version.asc()).load(conn)?)?;
+        work(conn)
+    })
 }
 
 /// Rebuilds an SQLite file of a version that did not overwrite deleted data, and returns whether it was such a file.
@@ -220,10 +240,10 @@ fn alone_in(folder: &Path) -> Option<File> {
 /// Runs work in one transaction, on a separate thread with its own runtime because it blocks.
 ///
 /// Only one process at a time gets there; the others wait.
-fn on_postgres<T: Send>(
+fn on_postgres<T: Send, E: From<StoreError> + From<diesel::result::Error> + Send>(
     url: String,
-    work: impl FnOnce(&mut AsyncConnectionWrapper<AsyncPgConnection>) -> Result<T, StoreError> + Send,
-) -> Result<T, StoreError> {
+    work: impl FnOnce(&mut Migrating) -> Result<T, E> + Send,
+) -> Result<T, E> {
     // Any number that no other program uses in this database.
     const ALONE: &str = "SELECT pg_advisory_xact_lock(7305512911037204000)";
     std::thread::scope(|scope| {
@@ -231,9 +251,10 @@ fn on_postgres<T: Send>(
             let runtime = tokio::runtime::Builder::new_multi_thread()
                 .worker_threads(1)
                 .enable_all()
-                .build()?;
+                .build()
+                .map_err(StoreError::from)?;
             let connector = Connector::new(&url, Purpose::Migration)?;
-            let opened = runtime.block_on(connector.open())?;
+            let opened = runtime.block_on(connector.open()).map_err(StoreError::from)?;
             let _runtime = runtime.enter();
             let mut conn = AsyncConnectionWrapper::from(opened.into_diesel());
             conn.transaction(|conn| {
@@ -241,6 +262,6 @@ fn on_postgres<T: Send>(
                 work(conn)
             })
         });
-        thread.join().unwrap_or(Err(StoreError::Abandoned))
+        thread.join().unwrap_or_else(|_| Err(StoreError::Abandoned.into()))
     })
 }

@@ -118,6 +118,21 @@ impl Driver {
         snapshot.compare(self, "restore").await
     }
 
+    pub(super) async fn move_database(&mut self) -> Outcome {
+        let source = self.server.app.database().clone();
+        if source.is_postgres() {
+            return Ok(());
+        }
+        let snapshot = Snapshot::take(self).await?;
+        self.server.app.stop();
+        // The stopped server still has its connections.
+        self.restart(TestDatabase::sqlite()).await;
+        let target = TestDatabase::empty_postgres();
+        self.command(&source, &["database", "move", "--to", target.url()])?;
+        self.restart(target).await;
+        snapshot.compare(self, "a move to PostgreSQL").await
+    }
+
     async fn restart(&mut self, database: TestDatabase) {
         self.server = Server::start(
             self.server.council,

@@ -141,6 +141,7 @@ impl Driver {
             Step::BackUp => self.back_up().await?,
             Step::Rehearse(child) => self.rehearse(child).await?,
             Step::Restore => self.restore().await?,
+            Step::MoveDatabase => self.move_database().await?,
             // The server learns of the others through the routes.
             _ => {}
         }

@@ -89,6 +89,7 @@ impl World {
             CloseEarly(child) => self.is_current(child) && self.can_take(child, Turn::GoesHome),
             Remark(child) => is_open(child) && self.is_current(child),
             DoTasks => !self.stored.cases.is_empty(),
+            MoveDatabase => true,
             Rehearse(child) => {
                 self.stored.cases.contains_key(&child)
                     && !self.disposed.contains_key(&child)

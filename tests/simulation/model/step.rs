@@ -114,6 +114,8 @@ pub enum Step {
     Rehearse(Child),
     /// The backup is restored, the destruction log is applied, and the routes deliver again.
     Restore,
+    /// An SQLite database moves to PostgreSQL. No seed has this step, because it needs that server.
+    MoveDatabase,
 }
 
 impl Step {
@@ -154,7 +156,7 @@ impl Step {
             | UseOffers(_) | MoveSitting(_) | Restrict(_) | Unrestrict(_) | GiveAccess(_)
             | Merge(..) | Hold(_) | Release(_) | Redact(_) | Dispose(_) | BackUp | Rehearse(_)
             | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_) | Emergency(_)
-            | OtherPanelSits | LateFile(_) | SyncAdopted => false,
+            | OtherPanelSits | LateFile(_) | SyncAdopted | MoveDatabase => false,
         }
     }
 }
@@ -168,6 +170,7 @@ pub fn parse(text: &str) -> Result<Vec<Step>, String> {
     let read = |word: &str| match word.strip_suffix(')').and_then(|call| call.split_once('(')) {
         Some(("Wait", days)) => days.parse().ok().map(Step::Wait),
         Some(("MoveSitting", days)) => days.parse().ok().map(Step::MoveSitting),
+        None if word == "MoveDatabase" => Some(Step::MoveDatabase),
         _ => Step::all().into_iter().find(|step| bare(&print(&[*step])) == word),
     };
     let unknown =

@@ -295,7 +295,7 @@ impl World {
             Restore => self.stored = self.backup.take().expect("a backup"),
             Wait(_) | Rehearse(_) | Repeat | Mistake(..) | Damage(_) | UndoImport(_) | DoTasks
             | UseOffers(_) | Hear | StandDown(_) | DeputyChaired | ChairPromotes | Cover(_)
-            | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted => {}
+            | Emergency(_) | OtherPanelSits | LateFile(_) | SyncAdopted | MoveDatabase => {}
         }
         // What was removed stays removed, also after a restore.
         self.stored.cases.retain(|child, _| !self.disposed.contains_key(child));

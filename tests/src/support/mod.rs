@@ -9,6 +9,7 @@ mod day;
 mod demo;
 mod filling;
 mod listener;
+pub mod moving;
 mod pdf;
 pub mod plain_words;
 mod process;

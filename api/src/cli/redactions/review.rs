@@ -196,15 +196,16 @@ async fn show(logs: &Logs<'_>, out: &mut impl Write) -> Result<(), Failure> {
                 writeln!(out, "  It was rejected before, so `--apply all` leaves it out.")?;
             }
             if logs.needs_confirmation(review, entry).await? {
-                writeln!(
-                    out,
-                    "  It is about a child in care or a hold, so only --confirm applies it."
-                )?;
+                let how = format!("only `--confirm {}` applies it", entry.id);
+                writeln!(out, "  It is about a child in care or a hold, so {how}.")?;
             }
         }
     }
     if reviews.iter().any(|it| it.undecided().next().is_some()) {
-        writeln!(out, "Decide on each entry with --apply ENTRY or --reject ENTRY.")?;
+        writeln!(
+            out,
+            "Decide on each entry with --apply ENTRY, --confirm ENTRY where it says so, or --reject ENTRY."
+        )?;
     } else if reviews.iter().all(|it| it.doubts.is_empty()) {
         writeln!(out, "Nothing is waiting.")?;
     }

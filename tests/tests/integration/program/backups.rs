@@ -151,7 +151,7 @@ async fn a_failed_backup_leaves_no_copy() {
 async fn verify_fails_unless_it_has_verified() {
     let home = tempfile::tempdir().expect("a folder");
     let missing = fails(home.path(), &["verify"]).await;
-    assert!(missing.contains("there is no database at"), "{missing}");
+    assert!(missing.contains("the database is missing"), "{missing}");
 
     // An empty file is a database before its first migration.
     std::fs::create_dir(home.path().join("older")).expect("a folder");

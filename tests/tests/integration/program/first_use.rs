@@ -65,10 +65,10 @@ fn a_command_that_lacks_a_setting_or_a_file_says_what_to_type() {
         ("serve --config lost.toml", "PERMANENCE_CONFIG"),
         ("token --council derby --role auditor", EXPORT),
         ("config check", "failed  plugins: no council is configured. For an installed service"),
-        ("backup copy", "`permanence migrate`"),
-        ("checkpoint", "`permanence migrate`"),
-        ("verify", "`permanence migrate`"),
-        ("redactions export", "`permanence migrate`"),
+        ("backup copy", "`permanence migrate --new`"),
+        ("checkpoint", "`permanence migrate --new`"),
+        ("verify", "`permanence migrate --new`"),
+        ("redactions export", "`permanence migrate --new`"),
         ("verify --checkpoint kept", "`permanence checkpoint`"),
         ("restore copy", "`permanence backup`"),
         ("secrets discard-lost", "`openssl rand -hex 32`"),
@@ -88,7 +88,7 @@ fn the_hints_lead_to_a_development_server() {
     let derby = pinned("derby");
     let council = ("PERMANENCE__PLUGINS__LIBRARIES", derby.as_str());
     advises(home.path(), "serve", &[council], "`[[auth.issuers]]`");
-    advises(home.path(), "jobs run", &[], "`permanence migrate`");
+    advises(home.path(), "jobs run", &[], "`permanence migrate --new`");
     succeeds(home.path(), "migrate", &[]);
     advises(home.path(), "jobs run", &[], EXPORT);
 

@@ -11,6 +11,7 @@ use permanence_api::store::migrations;
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
+use crate::support::moving::moved;
 use crate::support::{TestApp, councils, id, released, text};
 
 struct Release {
@@ -309,6 +310,37 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
 }
 
 /// The case system sends the same children in the night after the upgrade. Each keeps their case and their care events.
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --release"]
+async fn each_upgraded_database_moves_to_postgres() {
+    for release in [FORMAT_1, FORMAT_9, FORMAT_16, FORMAT_19, FORMAT_23, FORMAT_24] {
+        let recorded = released::responses(&format!("{}.sqlite", release.commit));
+        let read = async |app: &TestApp| {
+            let roles = [Role::HeadOfService, Role::IntegrationClient, Role::DataProtectionOfficer];
+            let token = app.mint("reader", release.councils, &roles, &[], 3600);
+            let mut all = Vec::new();
+            // Each read adds to the audit log.
+            for path in recorded.as_object().unwrap().keys().filter(|it| !it.contains("/audit")) {
+                let council = if path.starts_with("/v1/") { "" } else { "/v1/councils/derby" };
+                let answer =
+                    app.get(&format!("{council}{path}")).token(&token).send().await.expect(200);
+                all.push((path, serde_json::from_str(&answer.text).unwrap_or(json!(answer.text))));
+            }
+            all
+        };
+        let (source, home) = (TestDatabase::empty_sqlite(), tempfile::tempdir().unwrap());
+        let app = upgraded(source.clone(), &release, "sqlite").await;
+        app.run_jobs().await.unwrap();
+        let before = read(&app).await;
+        drop(app);
+        let app =
+            TestApp::with(moved(&source, home.path(), &[]), councils(), release.time, &[]).await;
+        for (before, after) in before.iter().zip(read(&app).await) {
+            assert_eq!(*before, after, "{}", release.commit);
+        }
+    }
+}
+
 async fn the_sync_continues(database: TestDatabase, release: &Release, kind: &str) {
     let app = upgraded(database, release, kind).await;
     let (system, head) =

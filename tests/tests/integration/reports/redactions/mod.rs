@@ -5,6 +5,7 @@ mod disposed;
 mod imported;
 mod later_changes;
 mod losses;
+mod moves;
 mod overwriting;
 mod papers;
 mod people;

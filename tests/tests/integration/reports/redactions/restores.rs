@@ -35,7 +35,7 @@ async fn the_log_removes_again_what_a_backup_brought_back() {
     server.kill();
     std::fs::remove_dir_all(home.path().join("data")).expect("the disk is lost");
     let (is_restored, said) = run(&["restore", "copy"]);
-    assert!(is_restored && said.contains("`permanence redactions apply`"), "{said}");
+    assert!(is_restored && said.contains("`permanence redactions review`"), "{said}");
     assert!(bytes_in(&home.path().join("data")).contains("quibble"));
 
     std::fs::write(home.path().join(log), kept.replacen("\n{", "\n", 1)).expect("a damaged line");

@@ -71,7 +71,7 @@ async fn records(world: &World, child: char) -> [Value; 2] {
     [now, head(world).get(&format!("/cases/{case}/history?limit=200")).ok().await["items"].take()]
 }
 
-async fn dispose_of_r(world: &mut World, spec: &Spec) {
+pub(super) async fn dispose_of_r(world: &mut World, spec: &Spec) {
     for person in ["test-data_protection_officer", "test-head_of_service"] {
         send(
             world,

@@ -113,7 +113,11 @@ impl World {
             let id = event["subjectId"].as_str().expect("an id").to_owned();
             self.markers.entry(id).or_insert(Marker { child, origin, needs: None });
         }
-        self.app = start(self.app.database(), self.council, now, &self.mail).await;
+        self.start_on(&self.app.database().clone(), now).await;
+    }
+
+    pub async fn start_on(&mut self, database: &TestDatabase, now: &str) {
+        self.app = start(database, self.council, now, &self.mail).await;
         self.tokens.clear();
         self.values.insert("at".to_owned(), now.to_owned());
         self.values.insert("server".to_owned(), self.app.address().to_owned());

@@ -12,6 +12,7 @@ pub mod judge;
 mod kept;
 mod limits;
 mod mail;
+mod moving;
 mod released;
 mod sitting;
 pub mod story;
