@@ -173,6 +173,9 @@ impl AttendanceRecord {
 /// Replaces the complete attendance list of a sitting. Returns whether the panel is quorate, with the reasons. Before
 /// the day of the sitting the list shows who is expected; from that day on, recording it marks the sitting as held.
 ///
+/// If a person stood down for a booking that has moved to another sitting, that stays on the list. To undo it, send the interest
+/// with `standsDown: false`.
+///
 /// A correction also changes the `quorum` of decisions that are already recorded. If the panel was not quorate for one of them,
 /// its chair gets the task `confirm_decision`.
 ///

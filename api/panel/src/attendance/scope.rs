@@ -14,7 +14,11 @@ use crate::bookings::store::booking_get;
 
 /// The bookings that a caller may see, with their cases.
 #[derive(Debug, Clone, Default)]
-pub struct Visible(BTreeMap<BookingId, CaseId>);
+pub struct Visible {
+    cases: BTreeMap<BookingId, CaseId>,
+    /// The bookings that have moved to another sitting.
+    moved: BTreeSet<BookingId>,
+}
 
 impl Visible {
     /// Those of a sitting, and those that its list still names after they have moved.
@@ -28,7 +32,7 @@ impl Visible {
             bookings.iter().map(|booking| (booking.id, booking.case_id)).collect();
         let named = attendance.iter().flat_map(Attendance::bookings);
         let moved: BTreeSet<BookingId> = named.filter(|id| !all.contains_key(id)).collect();
-        for id in moved {
+        for &id in &moved {
             let found = booking_get(conn, &caller.council, id).await?;
             all.extend(found.map(|booking| (id, booking.case_id)));
         }
@@ -38,24 +42,25 @@ impl Visible {
                 visible.insert(booking, case);
             }
         }
-        Ok(Self(visible))
+        Ok(Self { cases: visible, moved })
     }
 
     /// The case of a booking, if the caller may see it.
     pub(crate) fn case_of(&self, booking: BookingId) -> Option<CaseId> {
-        self.0.get(&booking).copied()
+        self.cases.get(&booking).copied()
     }
 
     /// Each booking with its case.
     pub(super) fn all(&self) -> impl Iterator<Item = (BookingId, CaseId)> + '_ {
-        self.0.iter().map(|(booking, case)| (*booking, *case))
+        self.cases.iter().map(|(booking, case)| (*booking, *case))
     }
 
     pub(crate) fn has(&self, booking: BookingId) -> bool {
-        self.0.contains_key(&booking)
+        self.cases.contains_key(&booking)
     }
 
-    /// Adds to a new list what the caller could not see in the stored one.
+    /// Adds to a new list what the caller could not see in the stored one. It also keeps that a person stood down for a booking that has
+    /// moved, unless the list states that interest again: a client builds its list from the agenda, which no longer has the booking.
     pub(super) fn keep_hidden(
         &self,
         stored: &[Attendance],
@@ -67,8 +72,13 @@ impl Visible {
             stored.iter().partition(is_hidden);
         let mut kept: Vec<Attendance> = hidden.into_iter().cloned().collect();
         for (old, place) in others.iter().zip(places(&others, list)) {
+            let stated = place.and_then(|it| list.get(it)).map(Attendance::interests);
+            let is_stated = |id: BookingId| stated.iter().flatten().any(|it| it.booking_id == id);
             let mut interests = old.interests();
-            interests.retain(|interest| !self.has(interest.booking_id));
+            interests.retain(|it| {
+                let id = it.booking_id;
+                !self.has(id) || (it.stands_down && self.moved.contains(&id) && !is_stated(id))
+            });
             match place.and_then(|place| list.get_mut(place)) {
                 Some(new) => {
                     // Leaving out their id must not undo that a person stood down.

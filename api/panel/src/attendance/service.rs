@@ -133,10 +133,9 @@ pub async fn record(
     let complete = async |conn: &mut Conn| {
         let council = &context.caller.council;
         let stored = attendance_list_of_sitting(conn, council, id).await?;
-        let mut bookings = booking_list_of_sitting(conn, council, id).await?;
+        let bookings = booking_list_of_sitting(conn, council, id).await?;
         let visible = Visible::of(conn, &context.caller, &bookings, &stored).await?;
-        bookings.retain(|booking| visible.has(booking.id));
-        let mut faults = unknown_bookings(&attendance, &bookings);
+        let mut faults = unknown_bookings(&attendance, &visible);
         faults.extend(members(conn, council, &before, &mut attendance).await?);
         visible.keep_hidden(&stored, &mut attendance)?;
         faults.extend(late_seat(conn, &context.caller, id, &stored, &attendance).await?);
@@ -200,11 +199,11 @@ async fn late_seat(
     Ok(minutes.iter().any(|it| it.approved_on.is_some()).then_some(fault))
 }
 
-/// An error for each booking that a person refers to and that is not on the sitting.
-fn unknown_bookings(attendance: &[Attendance], bookings: &[Booking]) -> Vec<Fault> {
+/// An error for each booking that a person refers to and that is neither on the sitting nor on its stored list.
+fn unknown_bookings(attendance: &[Attendance], visible: &Visible) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut check = |id: BookingId, pointer: String| {
-        if !bookings.iter().any(|own| own.id == id) {
+        if !visible.has(id) {
             let message = "This booking is not on the sitting.";
             faults.push(Fault::new(pointer, "not_found", message));
         }

@@ -37,6 +37,7 @@ impl PostHolder {
             case: None,
             claims: &[],
             covers: &[],
+            loans: None,
             chair: &chair,
         };
         Ok(Self { person: me.record.as_ref().map(|it| it.id), posts: me.posts(at) })

@@ -296,7 +296,8 @@ impl List<'_> {
     fn setting<'b>(&'b self, case: Option<&'b Case>, chair: &'b Chair) -> Setting<'b> {
         let claims = case.map_or(&[][..], |it| self.staff.file.claims(it.id));
         let covers = &self.staff.file.covers;
-        Setting { policy: self.policy, on: self.staff.today, case, claims, covers, chair }
+        let loans = case.and_then(|it| self.staff.file.guards.get(&it.id));
+        Setting { policy: self.policy, on: self.staff.today, case, claims, covers, loans, chair }
     }
 
     /// The user id of the colleague who covers for the assignee of a task.

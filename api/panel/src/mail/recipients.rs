@@ -166,6 +166,8 @@ impl State<'_> {
             case: place.case.and_then(|id| self.file.cases.get(&id)),
             claims: place.case.map_or(&[], |id| self.file.claims(id)),
             covers: &self.file.covers,
+            // No mail about a restricted case goes to the cover.
+            loans: None,
             chair,
         }
     }

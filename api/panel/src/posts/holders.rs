@@ -11,7 +11,9 @@ use permanence_core::rulebook::Policy;
 use permanence_service::Caller;
 use permanence_service::access::chairs::{ChairPosts, THE_CHAIR, means_the_chair};
 use permanence_service::access::claims::Claim;
-use permanence_service::access::cover::Cover;
+use permanence_service::access::cover::{Allocation, Cover};
+use permanence_service::access::readers::Guard;
+use permanence_service::access::record::Loan;
 use permanence_service::case_people::{self, staff_in_role};
 use permanence_service::rights::Role;
 
@@ -40,6 +42,8 @@ pub(crate) struct Setting<'a> {
     /// The claims on that case, if they were loaded. A post whose claim has ended names no one.
     pub(crate) claims: &'a [Claim],
     pub(crate) covers: &'a [Cover],
+    /// The loans of that case. With them, cover extends to a restricted case that the colleague has on loan for writing.
+    pub(crate) loans: Option<&'a Guard>,
     pub(crate) chair: &'a Chair,
 }
 
@@ -130,7 +134,12 @@ impl<'a> Way<'a> {
         way.named.extend(holding.iter().filter(|it| !has_ended(it, at)).cloned());
         // The cover of a social worker who has left lasts until the case is reallocated.
         holding.retain(|it| role == SOCIAL_WORKER || way.named.contains(it));
-        for cover in at.covers.iter().filter(|it| it.gives(role, &holding, case.into(), at.on)) {
+        let gives = |cover: &&Cover| {
+            let is_lent = at.loans.is_some_and(|it| it.loan(&cover.by) == Some(Loan::Write));
+            let case = Allocation { is_restricted: case.restricted && !is_lent, ..case.into() };
+            cover.gives(role, &holding, case, at.on)
+        };
+        for cover in at.covers.iter().filter(gives) {
             way.covering.push(&cover.by);
             way.named.extend(holding.contains(&cover.absent).then(|| cover.by.clone()));
         }

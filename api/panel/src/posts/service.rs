@@ -212,6 +212,7 @@ impl<'a> Posts<'a> {
             case,
             claims: &[],
             covers: &self.covers,
+            loans: None,
             chair: &self.chair,
         }
     }

@@ -86,6 +86,7 @@ impl ChildFile<'_> {
             case,
             claims,
             covers: &self.panel.covers,
+            loans: None,
             chair,
         }
     }

@@ -66,6 +66,35 @@ on_both_databases!(
         assert!(tasks(&locum, &code).await.is_empty());
     }
 
+    async fn cover_brings_the_tasks_of_a_restricted_case_only_with_a_loan_for_writing(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let absent = day.clerk.person("sw-1", "Sam Example").set("roles", ["social_worker"]);
+        let absent = absent.id().await;
+        day.clerk.person("locum", "Kit Harrow").create().await;
+        let case = day.clerk.case("CH-1").set("socialWorker", "sw-1").id().await;
+        let action = json!({ "caseId": case, "description": "Visit the school.", "responsibleRole": "social_worker" });
+        let code = text(&day.clerk.post("/actions", action).created().await["code"]);
+        day.restrict(&case).await;
+        cover(&day, &absent).await;
+        day.worker("locum").get(&format!("/cases/{case}")).await.expect(404);
+
+        let day = Derby::on(database, "2026-03-09").await;
+        let lend = async |person: &str, loan: &str| {
+            let loan = json!({ "person": person, "loan": loan, "untilAt": "2026-03-20T17:00:00Z", "reason": "Leave." });
+            day.head.post(&format!("/cases/{case}/access"), loan).created().await;
+            tasks(&day.worker(person), &code).await
+        };
+        assert!(lend("duty", "write").await.is_empty());
+        assert!(lend("locum", "read").await.is_empty());
+        let task = lend("locum", "write").await.remove(0);
+        let path = format!("/follow-ups/{}/completion", id(&task));
+        let refused = day.worker("duty").post(&path, json!({})).await;
+        assert_eq!(refused.faults(), [("".into(), "post_not_held".into())]);
+        day.worker("locum").post(&path, json!({})).ok().await;
+    }
+
     async fn cover_that_passes_on_no_work_says_what_to_do_instead(database: &TestDatabase) {
         let day = Derby::on(database, "2026-03-02").await;
         appoint(&day, "chair", "2026-01-01", None).await;

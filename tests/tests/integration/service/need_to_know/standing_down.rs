@@ -104,6 +104,37 @@ on_both_databases!(
         day.clerk.post(&format!("{minutes}/distribution"), to).ok().await;
     }
 
+    async fn standing_down_outlasts_a_move_of_the_booking_and_a_later_list(
+        database: &TestDatabase,
+    ) {
+        let day = Derby::on(database, "2026-03-02").await;
+        let case = day.child("Wren", json!({})).await;
+        day.report_on_carers(&case, "Robin Heath").await;
+        let first = day.clerk.sitting("2026-03-25").id().await;
+        let second = day.clerk.sitting("2026-04-29").id().await;
+        let booking = day.book(&case, &first, json!({})).await;
+        let term =
+            json!({ "role": "iro_representative", "name": "Kit Harrow", "personRef": "member" });
+        day.clerk.post("/members", term).created().await;
+        let mut list = without(1, &booking);
+        day.clerk.attend(&first, &list).await;
+        let moved = json!({ "sittingId": second, "reason": "The carers are away." });
+        day.clerk.post(&format!("/bookings/{booking}/relocation"), moved).ok().await;
+
+        let day = Derby::on(database, "2026-03-25").await;
+        let (member, path) = (day.user("member", Role::PanelMember), format!("/cases/{case}"));
+        let absent = json!({ "present": [attendance(&[])["present"][0]] });
+        for list in [list.clone(), attendance(&[]), absent, attendance(&[])] {
+            day.clerk.attend(&first, &list).await;
+            member.get(&path).await.expect(404);
+            let april = day.clerk.get(&format!("/sittings/{second}")).ok().await;
+            assert_eq!(april["stoodDownBefore"].as_array().unwrap().len(), 1, "{list}");
+        }
+        list["present"][1]["interests"][0]["standsDown"] = json!(false);
+        day.clerk.attend(&first, &list).await;
+        member.get(&path).ok().await;
+    }
+
     async fn without_strict_mode_the_access_stays_with_a_warning(database: &TestDatabase) {
         let [case, sitting, booking, _] = heard(database).await;
         Derby::on(database, "2026-03-25").await.clerk.attend(&sitting, &without(1, &booking)).await;
