@@ -19,7 +19,7 @@ panels:
       quorum: { at: "Fostering Services (England) Regulations 2011, reg. 24(1)" }
       attendance:
         at: "Fostering Services (England) Regulations 2011, reg. 24(1)"
-        reading: This is part of the legal quorum. To refuse decisions without it, add it under quorum.
+        reading: This may be part of the legal quorum, so ask a lawyer. To refuse decisions without it, add it under quorum.
       distribution: { at: National minimum standard for fostering 14.3 }
       recommendation:
         at: Fostering Services (England) Regulations 2011, regs 25(1) and 27
