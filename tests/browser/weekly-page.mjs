@@ -74,9 +74,11 @@ try {
   const drifting = invent(ordinary, 560);
   const report = ["report", ordinary, "--council-name", "Anytown Council", "--out", "ordinary.html"];
   run(program, ...report, "--as-of", LAST_WEEK);
-  await check("ordinary");
+  const listed = new Set((await check("ordinary")).match(/\b\d{7}\b/g));
+  const names = [...listed].map((it, at) => `${it},${["Wren", "Robin", "Jay", "Linnet"][at % 4]},Example`);
+  writeFileSync(join(ordinary, "names.csv"), ["reference,givenName,familyName", ...names].join("\n"));
   agree("ordinary.html", drifting.filter((_, at) => at % 3 !== 2), ["Sam Example", "Bea Example"], ["Ask the aunt for her decision.", "Book the planning meeting.", "Get the date of the hearing from Legal."]);
-  run(program, ...report, "--as-of", TODAY, "--since", "ordinary.html", "--names", "initials");
+  run(program, ...report, "--as-of", TODAY, "--since", "ordinary.html", "--names", "full");
   const sheet = await check("ordinary");
   const whole = run("pdftotext", "ordinary.pdf", "-");
   assert.deepEqual(drifting.filter((it) => !whole.includes(it)), [], "drifting children are on no page");

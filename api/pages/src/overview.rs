@@ -11,7 +11,7 @@ const WIDTH: f32 = 538.0;
 const FONT: f32 = 8.0;
 const BOLD: f32 = 1.07;
 /// What padding takes from the width of a cell.
-const GUTTER: f32 = 4.0;
+const GUTTER: f32 = 7.0;
 /// The widths of a table with three columns, as shares of the sheet.
 const COLUMNS: [f32; 3] = [0.2, 0.53, 0.27];
 const CUT: &str = "…";
@@ -66,14 +66,17 @@ impl Place {
         let parts: Vec<&str> = text
             .split_inclusive(' ')
             .flat_map(|word| match is_long(word) {
-                true => word.split_inclusive(|_| true).collect(),
+                // Such a word begins a new line, for which the empty part stands.
+                true => std::iter::once("").chain(word.split_inclusive(|_| true)).collect(),
                 false => vec![word],
             })
             .collect();
         let fitting = parts.into_iter().take_while(|part| {
             // The last line keeps room for the sign of a cut.
             let room = self.width - if self.line == self.lines { FONT } else { 0.0 };
-            let fits = self.used + length(part.trim_end()) <= room || self.next_line();
+            let has_room = self.used == 0.0
+                || (!part.is_empty() && self.used + length(part.trim_end()) <= room);
+            let fits = has_room || self.next_line();
             self.used += length(part);
             fits
         });

@@ -102,6 +102,30 @@ steps:
 }
 
 #[test]
+fn check_names_the_place_of_a_paper_or_a_worked_case_that_needs_a_change() {
+    let hears = "[permanent_fostering_match, special_guardianship_support, staying_put]";
+    let with_paper = "[{ permanent_fostering_match: [carer_annual_review] }, special_guardianship_support, staying_put]";
+    let (anchored, listed) = (format!("&requests {hears}"), format!(" {hears}"));
+    let derby = edited("derby", &[(&anchored, with_paper), (" *requests", &listed)]);
+    let dudley = edited("dudley", &[("early_panel_limit: 2 weeks", "early_panel_limit: 3 weeks")]);
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../plugins/dudley/cases");
+    std::os::unix::fs::symlink(cases, dudley.path().join("cases")).unwrap();
+    for (folder, parts) in [
+        (derby, ["panel.yaml, line", "its deadline does not apply to the papers under hears"]),
+        (dudley, ["cases/panel.yaml", "the example of DUD-DEADLINE-01"]),
+    ] {
+        let mut check = Command::new(library("permanence"));
+        let done = check
+            .current_dir(folder.path())
+            .args(["rulebook", "check", "rulebook", "--quiet"])
+            .output()
+            .unwrap();
+        let said = String::from_utf8_lossy(&[done.stdout, done.stderr].concat()).into_owned();
+        assert!(said.lines().any(|line| parts.iter().all(|it| line.contains(it))), "{said}");
+    }
+}
+
+#[test]
 fn the_frequency_the_members_and_a_threshold_have_one_line_each() {
     for (council, sits, threshold, words) in [
         (

@@ -141,6 +141,13 @@ fn the_other_keys_of_the_short_format_act_on_stored_records() {
 }
 
 #[test]
+fn conditions_and_deadlines_agree_on_what_a_hearing_is_about() {
+    let checked =
+        run(&docs(), "check ../tests/data/policies/subjects/anytown.yaml --quiet").unwrap();
+    assert!(checked.contains("2 stories passed"), "{checked}");
+}
+
+#[test]
 #[ignore = "needs PostgreSQL: run ./test --all"]
 fn the_stories_of_the_short_format_pass_on_postgres_in_strict_mode() {
     let files = [

@@ -8,7 +8,6 @@ use super::sheet::{AGREED, ROW_LINES};
 use super::{PageOne, bold, link, plain};
 use crate::steps::UNLISTED_PLACEMENT;
 use crate::weekly::lists::{Entry, ListKind, Row};
-use crate::weekly::words::children;
 
 const NAMED: usize = 5;
 
@@ -67,8 +66,12 @@ impl PageOne<'_> {
         let gravest: Vec<_> = all.iter().copied().unique_by(|(it, _)| it.case.id).collect();
         let mut summary = Vec::new();
         if gravest.len() > NAMED {
-            let rest = format!(": {}. ", children(gravest.len() - NAMED));
-            summary.extend([link("Not named here", "teams"), plain(rest)]);
+            let rest = format!("{} more, by team", gravest.len() - NAMED);
+            summary.extend([
+                plain(format!("{NAMED} children are named here, and ")),
+                link(rest, "teams"),
+                plain(". "),
+            ]);
         }
         summary.push(plain(counts(all.iter().map(|it| it.1))));
         if !accepted.is_empty() {

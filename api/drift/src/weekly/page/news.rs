@@ -23,14 +23,13 @@ impl PageOne<'_> {
             runs.extend(joined(names, &plain("; ")));
             page.paragraph(paragraph_within(Text(runs), 2));
         }
-        let mut runs = match changes.all.is_empty() {
-            true => vec![plain("Nothing has changed.")],
-            false => vec![link("Each change and its reason", "changes"), plain(".")],
+        let counts =
+            others.iter().map(|(it, all)| plain(format!("{}: {}. ", it.label(), all.len())));
+        let last = match changes.all.is_empty() {
+            true => plain("Nothing has changed"),
+            false => link("Each change and its reason", "changes"),
         };
-        runs.extend(
-            others.iter().map(|(it, all)| plain(format!(" {}: {}.", it.label(), all.len()))),
-        );
-        page.paragraph(paragraph_within(Text(runs), 2));
+        page.paragraph(paragraph_within(Text(counts.chain([last, plain(".")]).collect()), 2));
     }
 
     fn changed_child(&self, change: &Change<'_>) -> Vec<Run> {

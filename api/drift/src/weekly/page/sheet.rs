@@ -67,7 +67,7 @@ impl PageOne<'_> {
             let waited = child.tracked.wait.as_ref().map(|it| match it.state {
                 WaitState::HasHome if child.tracked.has_lost_home() => "In a new home. ".to_owned(),
                 WaitState::HasHome => "Has a home. ".to_owned(),
-                _ => format!("Has waited {}. ", it.words),
+                _ => format!("Waiting {}. ", it.words),
             });
             // The whole wait comes first, so a slow step or the stage explains it.
             let slow = row
