@@ -2,7 +2,7 @@
 
 forms:
 - code: adoption_panel_membership
-  title: Members of the Adoption Panel
+  title: Adoption Panel members
   about: council
   clauses: [ERY-MEMBERSHIP-01, ERY-CHAIR-01]
   schema:
@@ -23,7 +23,7 @@ forms:
             role: { type: string, enum: [chair, deputy_chair, member], description: The post on the Adoption Panel }
 
 - code: adoption_panel_meeting
-  title: Meeting of the Adoption Panel
+  title: Adoption Panel meeting
   about: council
   clauses: [ERY-FREQUENCY-03]
   schema:
@@ -35,11 +35,12 @@ forms:
       endTime: { type: string, pattern: '^([01][0-9]|2[0-3]):[0-5][0-9]$', examples: ['12:30'], description: When it ends }
 
 - code: employment_declaration
-  title: Declaration of work for the council, by a chair or an independent member
+  title: Employment declaration
   about: council
   clauses: [ERY-CHAIR-02]
   schema:
     type: object
+    description: A declaration of work for the council, by a chair or an independent member.
     additionalProperties: false
     required: [name, employedBy]
     properties:

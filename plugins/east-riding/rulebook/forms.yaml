@@ -3,11 +3,12 @@
 
 forms:
 - code: care_plan
-  title: Care Plan, the plan for permanence in it
+  title: Care Plan
   about: case
   clauses: [ERY-RECORD-01, ERY-RECORD-03, ERY-RECORD-04, ERY-RECORD-05, ERY-RECORD-06, ERY-CHECKPOINT-06, ERY-PAPERWORK-02]
   schema:
     type: object
+    description: The plan for permanence in the Care Plan. Fill in a new form when the plan changes to another option.
     additionalProperties: false
     properties:
       howAchieved: { type: string, maxLength: 4000, description: How permanence will be achieved }
@@ -34,13 +35,14 @@ forms:
       amendedOn: { type: string, format: date, description: When the Care Plan was amended }
 
 - code: review_record
-  title: Record of a statutory review; one that endorses the plan has all six entries
+  title: Review record
   about: case
   clauses:
     [ERY-RECORD-02, ERY-RECORD-07, ERY-RECORD-08, ERY-RECORD-09, ERY-RECORD-10, ERY-RECORD-11, ERY-RECORD-12,
       ERY-CHECKPOINT-03, ERY-DECISION-01]
   schema:
     type: object
+    description: The record of a statutory review. If the review endorses the plan, the record needs all six entries.
     additionalProperties: false
     dependentRequired: { discussedPlan: [heldOn], endorsedOption: [heldOn], discussedAdoptionPlan: [heldOn] }
     properties:
@@ -64,7 +66,7 @@ forms:
             name: { type: string, maxLength: 200 }
             summary: { type: string, maxLength: 4000 }
             views: { type: string, maxLength: 4000 }
-      consultedNotPresent: *people
+      consultedNotPresent: { <<: *people, description: "Who was consulted but did not attend, with a summary of their views" }
       optionsConsidered:
         type: array
         maxItems: 20
@@ -79,14 +81,15 @@ forms:
             outcome: { type: string, maxLength: 4000 }
       reasonsForOption: { type: string, maxLength: 4000, description: The reasons for the chosen option }
       weightGivenToViews: { type: string, maxLength: 4000, description: The weight given to the views of the child and of others }
-      disagreements: *people
+      disagreements: { <<: *people, description: "Who disagreed, and with what" }
 
 - code: plan_feedback
-  title: Comment on the proposed plan
+  title: Comment on the plan
   about: case
   clauses: [ERY-RECORD-13]
   schema:
     type: object
+    description: One comment on the proposed plan for permanence.
     additionalProperties: false
     required: [from, comment]
     properties:

@@ -2,11 +2,12 @@
 
 forms:
 - code: plan_consultation
-  title: Consultation with one person about the plan for permanence
+  title: Consultation record
   about: case
   clauses: [ERY-MEETING-01, ERY-ACTION-01, ERY-ACTION-02]
   schema:
     type: object
+    description: The consultation with one person about the plan for permanence.
     additionalProperties: false
     required: [consultee]
     properties:
@@ -29,11 +30,12 @@ forms:
       whyNoViews: { <<: *text, description: Why a parent's view could not be obtained }
 
 - code: plan_event
-  title: Event or finding that affects the plan
+  title: Significant event
   about: case
   clauses: [ERY-ACTION-04, ERY-CHECKPOINT-04, ERY-MEETING-02]
   schema:
     type: object
+    description: An event, a setback or a finding that affects the plan. Add to the same form when the reviewing officer is informed.
     additionalProperties: false
     required: [eventKind, happenedOn]
     properties:
@@ -51,6 +53,7 @@ forms:
   clauses: [ERY-CHECKPOINT-05]
   schema:
     type: object
+    description: The plan for going home and the alternative plan, while both are followed.
     additionalProperties: false
     properties:
       rehabilitationPlan: { <<: *text, description: "The plan for going home, with its dates" }
@@ -59,11 +62,12 @@ forms:
       endedOn: { type: string, format: date, description: When one of the two plans was given up }
 
 - code: carers_order_consideration
-  title: Whether to support the carer's application for Special Guardianship or Child Arrangements
+  title: Support for a carer's order
   about: case
   clauses: [ERY-ORDER-01]
   schema:
     type: object
+    description: Whether the council would support the carer's application for Special Guardianship or Child Arrangements.
     additionalProperties: false
     required: [supportsApplication, why]
     properties:
@@ -71,11 +75,12 @@ forms:
       why: { <<: *text, description: The reasons }
 
 - code: adoption_referral
-  title: Referral to the adoption team
+  title: Adoption referral
   about: case
   clauses: [ERY-ROLE-01, ERY-FORM-01]
   schema:
     type: object
+    description: The consultation with the adoption team, the referral to it, and the invitation to its manager.
     additionalProperties: false
     properties:
       teamConsultedOn: { type: string, format: date, description: When the adoption team was first consulted }
@@ -83,7 +88,7 @@ forms:
       managerInvitedOn: { type: string, format: date, description: When its manager was invited to send a representative to the review }
 
 - code: adoption_core_group_meeting
-  title: Meeting of the adoption core group
+  title: Adoption core group meeting
   about: case
   clauses: [ERY-DEADLINE-03]
   schema:
@@ -94,11 +99,12 @@ forms:
       heldOn: { type: string, format: date, description: Day of the meeting }
 
 - code: adoption_plan
-  title: Adoption plan, added to the Care Plan
+  title: Adoption plan
   about: case
   clauses: [ERY-PAPERWORK-01, ERY-DEADLINE-03]
   schema:
     type: object
+    description: The adoption plan, which is added to the Care Plan.
     additionalProperties: false
     required: [writtenOn]
     properties:
@@ -106,11 +112,12 @@ forms:
       planText: { <<: *text, description: "What it says, or where it is kept" }
 
 - code: adoption_presentation
-  title: Presentation to the Adoption Panel or the Agency Decision Maker
+  title: Adoption presentation
   about: case
   clauses: [ERY-DEADLINE-04]
   schema:
     type: object
+    description: The presentation of the case to the Adoption Panel or the Agency Decision Maker.
     additionalProperties: false
     required: [heldOn, heardBy]
     properties:
