@@ -9,6 +9,10 @@ facts:
     means: The day from which adoption is considered, by the plan, its contingency or the referral.
     latest: [plan_chosen_on, adoption_contingency_on, adoption_referral_form_sent_on]
     if_unknown: ignore
+  adoption_review_on:
+    means: The day of the review that endorsed adoption. A review that endorses it again does not change it.
+    first_of: [adoption_endorsed_on, endorsing_review_on]
+    if_unknown: ignore
   adoption_plan_recipient_names:
     means: Who was sent the adoption plan, by name or else by role.
     all: [name, role, entry]
@@ -76,7 +80,8 @@ clauses:
     invited to the review that endorses the plan.
   reading: >-
     The procedure sets no date for the early stages. Consultation by the date of the plan is in time, and so is an
-    invitation by the day of the review.
+    invitation by the day of the first review that endorses adoption. An invitation from before a review that endorsed another
+    plan does not count.
   capability: checkpoints
   when: { all: [ { fact: option, is: adoption }, { fact: permanence_plan_on, none: false } ] }
   requires:
@@ -114,9 +119,9 @@ clauses:
       message: No one from the adoption team was invited to the review that endorsed the plan.
       rule:
         must_be_recorded:
-          requires: { fact: adoption_representative_invited_on, on_or_before: endorsing_review_on }
+          requires: { fact: adoption_representative_invited_on, on_or_before: adoption_review_on }
           flag: adoption_representative_not_invited
-          since: endorsing_review_on
+          since: adoption_review_on
 
 - id: ERY-FORM-01
   at: "List D (procedure), step 5"

@@ -15,7 +15,8 @@ clauses:
     the extended family, the current carers and other people who are important to the child, such as a previous carer.
   reading: >-
     If the child has no one in a category, record it as not_applicable, which meets the requirement. A previous carer or a
-    family friend counts as another important person.
+    family friend counts as another important person. A consultation counts for the whole time in care, even if the plan
+    changes.
   values:
     always: [child, parent_or_guardian]
     unless_reunification_clearly_achievable: [extended_family_member, current_carer, other_significant_person]
@@ -71,7 +72,7 @@ clauses:
     options, and asks for and records their views.
   reading: >-
     If a view could not be obtained, a recorded reason is enough. A person recorded as having no parental responsibility is
-    included only if they are a parent.
+    included only if they are a parent. Only parents who are on record are checked; if none is, ERY-MEETING-01 lists the child.
   values:
     for_each: [parent, person_with_parental_responsibility]
     requires: [discussed_on, options_explained, view_recorded]
@@ -103,6 +104,7 @@ clauses:
   says: >-
     The social worker consults the child in a way and at a time that suit the child's age and development, and clearly
     records the child's wishes and feelings on the case file.
+  reading: If the child's views cannot be obtained, as with a baby, a recorded reason is enough.
   values:
     requires: [consulted_on, method, views_recorded]
     responsible: social_worker
@@ -110,7 +112,7 @@ clauses:
     - also: [plan_check, exceptions]
       drift_ends_when: *no_plan_on_record
       matter: consultation
-      next_step: Ask the child, and record the child's wishes and feelings.
+      next_step: Record the child's wishes and feelings, or why they cannot be obtained.
       states: { recorded_in: { form: plan_consultation } }
       step: once
       repeats: *since_plan
@@ -123,7 +125,10 @@ clauses:
       responsible: social_worker
       rule:
         checklist:
-          required: [consulted_on, method, views_recorded]
+          required:
+            - { item: consulted_on, when: &can_be_asked { not: { fact: child_views_not_obtained, is: true } } }
+            - { item: method, when: *can_be_asked }
+            - { item: views_recorded, when: *can_be_asked }
           flag: child_views_missing
           returns: { missing: missing_fields }
 
@@ -143,6 +148,9 @@ clauses:
   at: "List D (procedure), step 7"
   topic: distribution
   says: Everyone who was consulted is informed of the proposed plan and asked for comments.
+  reading: >-
+    They are informed again if the plan changes to another option. This leaves out an adult who could not be reached, and a
+    child whose views could not be obtained.
   values:
     responsible: social_worker
   rules:

@@ -11,7 +11,8 @@ clauses:
     The source only says "recommend" and "advise", so the outcome codes are defined by this rulebook. The Head is treated as
     the decision maker because recommendations are addressed to that post. The Head may depart from the recommendation, and
     has an open task until the decision is recorded, with the recommendation or separately. A decision that does not name
-    its decision maker is refused, and the answer says that this cannot be known.
+    its decision maker is refused, and the answer says that this cannot be known. To put an item off, the chair defers or
+    adjourns its booking.
   values:
     panel_outcomes:
       special_guardianship_application: [recommend_support, recommend_not_support]

@@ -49,13 +49,13 @@ facts:
       timescale: answer, responsible_people_and_roles: &care_plan { one_of: [answer, { list: { record: { name: text,
       role: { one_of: [{ code: null }, text] }, responsibility: text } } }] } } }
     means: What the Care Plan says of permanence.
-  how_achieved: { type: answer, means: "How permanence is to be achieved." }
+  how_achieved: { type: answer, scope: prepared_plan, means: "How permanence is to be achieved." }
   legal_orders:
     type: { one_of: [{ entries: { key: order, members: { applicant: { code: null }, reason: text } } }, answer,
       &legal_orders { record: { needed: boolean, none: boolean, status: { code: null }, value: answer,
       reason: text } }] }
     means: Orders that the plan needs, or no_order.
-  timescale: { type: answer, planned: true, means: "By when permanence is to be reached." }
+  timescale: { type: answer, planned: true, scope: prepared_plan, means: "By when permanence is to be reached." }
   responsible_people_and_roles: { type: *care_plan, means: "Who is responsible for carrying out the plan, and their roles." }
   amended_on: { type: date, means: "The day on which the Care Plan was last amended." }
   care_plan_includes_permanence_plan:
@@ -87,6 +87,7 @@ facts:
     type: { one_of: [answer, { tells: { considered: cao_sgo_support_considered,
       considered_on: cao_sgo_support_considered, on: cao_sgo_support_considered, outcome: cao_sgo_support_outcome,
       result: cao_sgo_support_outcome, reason: cao_sgo_support_reasons, reasons: cao_sgo_support_reasons } }] }
+    scope: prepared_plan
     means: Whether the council considered supporting the carer's application for a Special Guardianship or Child Arrangements Order.
   cao_sgo_support_outcome:
     type: answer
@@ -106,7 +107,7 @@ facts:
   # Who was consulted, and who was informed.
   consulted:
     type: &consulted { one_of: [{ entries: { key: role, members: { name: { one_of: [{ code: null }, text] },
-      status: { code: null }, not_applicable: boolean, consulted: boolean, consulted_on: date, notified: boolean,
+      status: { code: null }, not_applicable: answer, consulted: boolean, consulted_on: date, notified: boolean,
       notified_on: date } } }, { keyed: { key: name, type: { one_of: [{ code: null }, text] },
       members: { role: { code: null }, status: { code: null }, not_applicable: boolean, consulted: boolean,
       consulted_on: date, notified: boolean, notified_on: date } } }] }
@@ -145,13 +146,14 @@ facts:
       options_considered: &review_record_2 { one_of: [answer, { entries: { key: option, members: { reason: text,
       outcome: text } } }] }, reasons_for_option: answer, weight_given_to_views: answer,
       disagreements: *review_record } }
+    scope: prepared_plan
     means: What the record of the review contains.
-  attendees: { type: *review_record, means: "Who attended the review and took part." }
-  consulted_not_present: { type: *review_record, means: "Who was consulted and not there, with what they had said." }
-  options_considered: { type: *review_record_2, means: "The options that were considered." }
-  reasons_for_option: { type: answer, means: "Why the review chose the option." }
-  weight_given_to_views: { type: answer, means: "What weight the review gave to the views of the child and others." }
-  disagreements: { type: *review_record, means: "Who disagreed, and with what; none if no one did." }
+  attendees: { type: *review_record, scope: prepared_plan, means: "Who attended the review and took part." }
+  consulted_not_present: { type: *review_record, scope: prepared_plan, means: "Who was consulted and not there, with what they had said." }
+  options_considered: { type: *review_record_2, scope: prepared_plan, means: "The options that were considered." }
+  reasons_for_option: { type: answer, scope: prepared_plan, means: "Why the review chose the option." }
+  weight_given_to_views: { type: answer, scope: prepared_plan, means: "What weight the review gave to the views of the child and others." }
+  disagreements: { type: *review_record, scope: prepared_plan, means: "Who disagreed, and with what; none if no one did." }
 
   # Events that the reviewing officer must be informed of.
   events:

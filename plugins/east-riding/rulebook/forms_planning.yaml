@@ -27,7 +27,7 @@ forms:
       how: &text { type: string, minLength: 1, maxLength: 4000, description: How the person was consulted }
       explainedOptions: { type: boolean, description: Whether the options for permanence were explained }
       theirViews: { <<: *text, description: "The person's views, wishes and feelings" }
-      whyNoViews: { <<: *text, description: Why a parent's view could not be obtained }
+      whyNoViews: { <<: *text, description: "Why the person's views could not be obtained, for example because the child is too young" }
 
 - code: plan_event
   title: Significant event

@@ -1,5 +1,24 @@
 # The options that a plan may choose, and the orders that secure one.
 
+facts:
+  order_considered_for_former_carers:
+    means: Whether support for a carer's order was considered only for carers whom the child has left, and the plan names no such order.
+    holds:
+      all:
+        - { fact: order_considered_for_any_carers, is: true }
+        - not: { fact: legal_orders, has: [child_arrangements_order, special_guardianship_order] }
+        - any:
+            - all: [ { fact: option, is: permanent_fostering }, { fact: order_considered_for_present_carers, recorded: false } ]
+            - all: [ { fact: option, is: family_and_friends }, { fact: order_considered_for_relatives, recorded: false } ]
+    if_unknown: ignore
+  order_to_consider_from:
+    means: The day of the plan, or of the later move to carers for whom support has not been considered.
+    first_of:
+      - when: { all: [ { fact: order_considered_for_former_carers, is: true }, { fact: placement_started_on, after: plan_chosen_on } ] }
+        fact: placement_started_on
+      - plan_chosen_on
+    if_unknown: ignore
+
 clauses:
 - id: ERY-OPTION-01
   at: "List A, item 1, bullet 1"
@@ -92,7 +111,9 @@ clauses:
   says: >-
     If a child is to live with another family and adoption is not appropriate, the council considers whether to support the
     carer's application for Special Guardianship or Child Arrangements. It records the outcome and the reasons.
-  reading: Another family means anyone other than the birth parents.
+  reading: >-
+    Another family means anyone other than the birth parents. A plan that names either order shows that support was
+    considered. Otherwise it is considered again for a plan with another option, and for new carers.
   values:
     options: [family_and_friends, permanent_fostering]
     orders: [child_arrangements_order, special_guardianship_order]
@@ -108,6 +129,7 @@ clauses:
           - all:
               - { fact: cao_sgo_support_considered, absent: true }
               - { fact: cao_sgo_support_outcome, none: false }
+      - not: { fact: order_considered_for_former_carers, is: true }
       - not: { fact: cao_sgo_support_outcome, absent: false, recorded: false }
       - not: { fact: cao_sgo_support_reasons, absent: false, recorded: false }
   after_care: true
@@ -118,11 +140,12 @@ clauses:
     application for Special Guardianship or Child Arrangements.
   matter: carers_order
   next_step: Consider whether to support an application by the carer.
-  since: plan_chosen_on
+  since: order_to_consider_from
   earlier: counted
   long:
     if_unknown: ignore
     also: [checkpoints, exceptions]
+    states: { recorded_in: { form: carers_order_consideration } }
     settled_by: [cao_sgo_support_considered]
     certain_when: { fact: has_recorded_plan, is: true }
     drift_ends_when: { not: { fact: has_recorded_plan, is: true } }

@@ -131,6 +131,13 @@ facts:
     of: chair
     if_unknown: ignore
 
+  child_arrangements_endorsed_on:
+    means: The day of the first review that endorsed the plan with its Child Arrangements Order.
+    first: date
+    of: carers_plan_endorsements
+    where: [ { not: { member: date, before: { fact: child_arrangements_named_on, offset: -4 weeks } } } ]
+    if_unknown: ignore
+
 clauses:
 - id: ERY-ROLE-03
   at: 'Public page "Permanency Panel", para 1'
@@ -302,15 +309,18 @@ clauses:
   topic: checkpoint
   says: >-
     A Child Arrangements application comes to panel only after a statutory review has endorsed a Care Plan that supports it.
-  reading: A review on the day of the panel is in time.
+  reading: >-
+    A review on the day of the panel is in time. The order may be written into the plan up to four weeks after the review
+    that endorsed it; if it is added later, another review has to endorse it.
   values: { request_type: child_arrangements_application }
   about: booking
   when: { fact: request_type, is: child_arrangements_application }
   requires:
     all:
       - any:
-          - { fact: endorsing_review_on, on_or_before: panel_date }
+          - { fact: [child_arrangements_endorsed_on, endorsing_review_on], on_or_before: panel_date }
           - all: [ { fact: panel_date, recorded: false }, { fact: endorsing_review_on, none: false } ]
+      - not: { fact: endorsing_review_on, before: { fact: child_arrangements_named_on, offset: -4 weeks } }
       # A review that endorsed another plan does not support the application.
       - any:
           - { fact: option_endorsed, absent: true }

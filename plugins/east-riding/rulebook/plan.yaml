@@ -171,7 +171,9 @@ clauses:
   says: >-
     The permanence plan is part of the Care Plan. It is complete only if it states how permanence will be achieved, the
     legal orders, the timescale and the people responsible.
-  reading: If no order is needed, record no_order. An empty list counts as missing.
+  reading: >-
+    If no order is needed, record no_order. An empty list counts as missing. A plan with another option needs its own
+    account of how permanence will be achieved, its own orders and its own timescale.
   capability: plan_check
   values:
     record: care_plan
@@ -189,7 +191,7 @@ clauses:
           - { fact: care_plan_is_current, is: true }
       rule:
         checklist:
-          given: [care_plan]
+          given: [care_plan, planning_forms]
           required:
             - how_achieved
             - { item: legal_orders, any_of: [legal_orders, plan_orders] }
@@ -225,7 +227,7 @@ clauses:
       responsible: social_worker
       rule:
         checklist:
-          given: [detailed_plan]
+          given: [detailed_plan, planning_forms]
           required:
             - { item: contingency_plan, any_of: [contingency_plan, contingency_plan_on] }
             - parallel_options
@@ -245,6 +247,7 @@ clauses:
   says: The Team Manager discusses and endorses the plan.
   reading: >-
     The endorsement is needed before the plan goes to the second review, so the flag is raised as soon as there is a plan.
+    Each new record of the plan is endorsed again. The Team Manager gets a task, and the child is not put on the weekly list.
   values: { endorsed_by_role: team_manager }
   when:
     any:
@@ -276,11 +279,13 @@ clauses:
     changes, a contingency plan is made so that permanence is not delayed.
   reading: >-
     The procedure sets no time limit. The flag is raised from the day of that finding until there is a contingency plan.
+    One that was made for an earlier plan of this time in care counts.
   values: { trigger: parents_unlikely_to_change_on }
   when: { fact: parents_unlikely_to_change_on, none: false }
   requires:
     any:
       - { fact: contingency_plan_on, none: false }
+      - { fact: contingency_named, is: true }
       - all: [ { fact: contingency_plan, yes: true }, { not: { fact: care_plan_is_current, is: false } } ]
   after_care: true
   flag: contingency_plan_missing
@@ -301,14 +306,16 @@ clauses:
   says: >-
     Parallel planning needs a plan with timescales for the child's return home and the first elements of the alternative
     plan. The birth parents must be informed of both plans.
-  reading: Whether to use parallel planning is a professional judgement, so only cases marked as twin track are checked.
+  reading: >-
+    Whether to use parallel planning is a professional judgement, so only cases marked as twin track are checked. It goes on
+    after a change of plan, until the form says that one of the two plans was given up.
   values:
     elements: [rehabilitation_plan_with_timescales, alternative_plan_elements, parents_informed_of_parallel_plans_on]
   rules:
     - also: [plan_check, exceptions]
       drift_ends_when: { any: [ { not: *stored }, { fact: has_recorded_plan, is: false } ] }
       matter: parallel_plan
-      next_step: Complete both plans, and inform the birth parents of them.
+      next_step: Complete both plans and inform the birth parents, or note the day on which one plan was given up.
       states: { recorded_in: { form: parallel_plan } }
       when: { fact: twin_track, is: true }
       responsible: social_worker

@@ -73,7 +73,7 @@ clauses:
   says: A new plan replaces the current one only after a statutory review has discussed and endorsed it.
   reading: >-
     Until then the change is recorded as proposed and the earlier plan remains current. A review held before the change was
-    proposed cannot endorse it.
+    proposed cannot endorse it. If a later review endorses another option than the plan on record, that plan has to follow.
   rules:
     - also: [plan_check, exceptions]
       responsible: independent_reviewing_officer
@@ -100,3 +100,24 @@ clauses:
       when: { fact: option_after_change, none: false }
       repeats: { proposed_option: option_after_change }
       rule: { lookup: { rows: [] } }
+    # A later review refused the change, or chose another plan. ERY-CHECKPOINT-02 does the same for the second review.
+    - also: [exceptions]
+      concerns: &endorsed_since_plan
+        all:
+          - { fact: option_endorsed, none: false }
+          - { fact: endorsing_review_on, after: second_statutory_review_on, on_or_after: latest_plan_on }
+      when: *endorsed_since_plan
+      step: once
+      responsible: social_worker
+      message: The plan on record differs from the one that a statutory review endorsed last.
+      matter: plan_change
+      next_step: Change the plan to the one that the review endorsed.
+      states: { recorded_in: { care_event: permanence_plan } }
+      rule:
+        must_be_recorded:
+          requires:
+            any:
+              - { fact: option_endorsed, among: option_written }
+              - all: [ { fact: option_endorsed, is: &adopters [adoption, early_permanence] }, { fact: option_written, is: *adopters } ]
+          flag: plan_change_not_endorsed
+          since: endorsing_review_on

@@ -289,7 +289,8 @@ clauses:
   says: The record of the review that endorses the plan must contain all six entries.
   reading: >-
     Step 8 refers to a numbered point that is no longer in the procedure, so this list is used. For absent consultees and
-    for disagreements, "none", no or an empty list counts as an entry.
+    for disagreements, "none", no or an empty list counts as an entry. A plan with another option needs all six again. If a
+    later review only endorses the same plan again, the entries of the earlier record keep the child off the weekly list.
   capability: plan_check
   values:
     record: review_record
@@ -298,16 +299,22 @@ clauses:
   rules:
     - also: [follow_up, exceptions]
       responsible: independent_reviewing_officer
-      drift_ends_when: *no_plan_on_record
+      drift_ends_when:
+        any:
+          - *no_plan_on_record
+          # No review has endorsed the present plan yet.
+          - all: [ { fact: latest_record_on, none: false }, { fact: endorsement_on_record, recorded: false } ]
       matter: review_record
       next_step: Complete the record of the review that endorsed the plan.
       concerns:
-        fact: [review_record, attendees, consulted_not_present, options_considered, reasons_for_option,
-          weight_given_to_views, disagreements]
-        absent: false
+        any:
+          - fact: [review_record, attendees, consulted_not_present, options_considered, reasons_for_option,
+              weight_given_to_views, disagreements]
+            absent: false
+          - all: [ { fact: endorsement_on_record, is: true }, { fact: attendees_on_record, recorded: false } ]
       rule:
         checklist:
-          given: [review_record]
+          given: [review_record, planning_forms]
           required:
             - attendees
             - { item: consulted_not_present, none_will_do: true }

@@ -248,7 +248,7 @@ clauses:
       step: once
       message: The reviewing officer has not been informed of a significant event or setback.
       matter: reviewing_officer_informed
-      next_step: Inform the reviewing officer of what has happened.
+      next_step: Inform the reviewing officer, and add the day to the existing record of the event.
       states: { recorded_in: { form: plan_event } }
       rule:
         coded:

@@ -15,6 +15,25 @@ derived:
           - all: [ { member: applicant, recorded: false }, { fact: applicant, is: *carers } ]
           - all: [ { member: applicant, recorded: false }, { fact: applicant, recorded: false }, { not: { fact: carer_applies, is: false } } ]
     if_unknown: ignore
+  carers_order_first_endorsed_on:
+    means: The day of the first review that endorsed the plan once it named a carer's order.
+    first: date
+    of: carers_plan_endorsements
+    where: [ { not: { member: date, before: carers_order_named_on } } ]
+    if_unknown: ignore
+  carers_order_endorsed_on:
+    means: The day from which the plan has to go to the Permanency Panel. A review that endorses it again does not change it.
+    first_of: [carers_order_first_endorsed_on, endorsing_review_on]
+    if_unknown: ignore
+  heard_for_former_carers:
+    means: Whether the Permanency Panel has only considered an application by carers whom the child has left.
+    holds:
+      all:
+        - { fact: heard_for_any_carers, is: true }
+        - any:
+            - all: [ { fact: option, is: permanent_fostering }, { fact: heard_for_present_carers, recorded: false } ]
+            - all: [ { fact: option, is: family_and_friends }, { fact: heard_for_relatives, recorded: false } ]
+    if_unknown: ignore
 
 clauses:
 - id: ERY-ROUTE-01
@@ -54,7 +73,8 @@ clauses:
     Permanency Panel.
   reading: >-
     The procedure sets no time limit. The flag is raised from when a review endorses the plan until the panel has considered
-    it. The carer is assumed to be the applicant unless another applicant is named.
+    it. The carer is assumed to be the applicant unless another applicant is named. A plan with another option, or an
+    application by new carers, goes to the panel again.
   values:
     orders: [child_arrangements_order, special_guardianship_order]
     required_forum: [permanence_panel]
@@ -70,10 +90,14 @@ clauses:
           - { fact: presented_to_permanence_panel_on, none: false }
           - not: { fact: presented_to_permanence_panel_on, among: last_heard_on }
       - all: [ { fact: presented_at_panel_on, none: false }, { not: { fact: presented_at_panel_on, among: last_heard_on } } ]
-      - all: [ { fact: legal_orders, has: child_arrangements_order }, { fact: applications_heard, has: child_arrangements_application } ]
+      - all:
+          - { fact: legal_orders, has: child_arrangements_order }
+          - { fact: applications_heard, has: child_arrangements_application }
+          - &same_carers { not: { fact: heard_for_former_carers, is: true } }
       - all:
           - { fact: legal_orders, has: special_guardianship_order }
           - { fact: applications_heard, has: special_guardianship_application }
+          - *same_carers
   after_care: true
   flag: permanence_panel_presentation_missing
   responsible: social_worker
@@ -81,7 +105,7 @@ clauses:
   matter: carers_order_panel
   next_step: Present the plan to the Permanency Panel.
   book_as: [special_guardianship_application, child_arrangements_application]
-  since: endorsing_review_on
+  since: carers_order_endorsed_on
   long:
     if_unknown: ignore
     step: once
