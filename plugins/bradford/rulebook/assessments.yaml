@@ -35,7 +35,8 @@ clauses:
     kind: rule
     says: Five early actions are expected for a child in the Public Law Outline (PLO) process or under section 20.
     reading: A sibling assessment is expected unless the child has no siblings. A risk assessment is expected only if it is
-      marked as appropriate.
+      marked as appropriate. One completed viability assessment is enough, and it may be recorded on the planning meeting's
+      form.
 
 forms:
   - code: family_group_conference
@@ -59,6 +60,13 @@ forms:
     title: Signs of Safety family meeting
     clauses: [BRA-ASSESSMENT-03]
     schema: *family_meeting
+
+derived:
+  viability_assessments_on_form:
+    means: The number of possible carers whose viability assessment a planning meeting recorded as complete.
+    count: potential_carers
+    where: [{member: viability_completed_on, on_or_before: as_of}]
+    if_unknown: ignore
 
 rules:
   - clauses: [BRA-ASSESSMENT-04]
@@ -90,7 +98,8 @@ rules:
                   - {fact: siblings, is: false}
                   - {fact: siblings, at_most: 0}
                   - all: [{fact: siblings, known: false}, {fact: siblings, absent: false}]
-          - connected_carer_viability
+          - item: connected_carer_viability
+            when: &no_viability_on_form {not: {fact: viability_assessments_on_form, at_least: 1}}
           - {item: risk_assessment, when: {fact: risk_assessment_appropriate, is: true}}
         returns: {missing: missing_actions}
     otherwise: {missing_actions: []}
@@ -117,7 +126,7 @@ rules:
             when: {all: [*may_have_siblings, {fact: sibling_assessment, yes: false}, {not: {fact: actions_done, contains: sibling_assessment}}]}
           - action: connected_carer_viability
             responsible: social_worker
-            when: {all: [{fact: connected_carer_viability, yes: false}, {not: {fact: actions_done, contains: connected_carer_viability}}]}
+            when: {all: [*no_viability_on_form, {fact: connected_carer_viability, yes: false}, {not: {fact: actions_done, contains: connected_carer_viability}}]}
           - action: risk_assessment
             responsible: social_worker
             when: {all: [{fact: risk_assessment_appropriate, is: true}, {fact: risk_assessment, yes: false}, {not: {fact: actions_done, contains: risk_assessment}}]}

@@ -136,7 +136,8 @@ clauses:
     says: The first permanence planning meeting must be held within {first_meeting_limit} of the decision that the PLO
       threshold is met.
     reading: The period starts on the day of the decision, and only if an authorised decision maker made it
-      (BRA-URGENT-DECISION-01).
+      (BRA-URGENT-DECISION-01). A later decision does not start it again, unless a planning meeting has recorded permanence
+      in between.
   - id: BRA-MEETING-02
     at: '7.1'
     topic: meeting
@@ -149,6 +150,8 @@ clauses:
     topic: meeting
     kind: rule
     says: Planning meetings end when a meeting records that permanence has been achieved.
+    reading: The end of pre-proceedings does not end the meetings. If the child stays at home, a meeting records that as
+      permanence.
 
 forms:
   - code: annual_permanence_meeting

@@ -23,7 +23,8 @@ clauses:
     says: Panel decisions must be followed except in exceptional circumstances. Before a plan changes or a decision is not
       followed, the Service Manager discusses it with the Head of Service who chaired, and the panel administrator is
       informed.
-    reading: If a delegated chair led the sitting, the discussion is with the Head of Service who normally chairs.
+    reading: If a delegated chair led the sitting, the discussion is with the Head of Service who normally chairs. A
+      complete form replaces an incomplete one about the same day.
   - id: BRA-DECISION-04
     at: Terms of Reference (App. 5), Purpose; Decision Making (values not listed)
     topic: decision
@@ -104,6 +105,18 @@ forms:
         exceptionalCircumstances: {type: string, minLength: 1, maxLength: 4000, description: Why the decision is not followed}
         discussedWithChairOn: {type: string, format: date, description: Day on which the Service Manager talked to the Head of Service who chaired}
         administratorToldOn: {type: string, format: date, description: Day on which the panel administrator was informed}
+
+derived:
+  first_unsettled_departure_on:
+    means: The day of the first departure that no form shows with every step.
+    first: date
+    of: open_departures
+    where: [{not: {member: entry, among: settled_departures}}]
+    if_unknown: ignore
+  departure_open_from:
+    means: The day from which a departure from a decision has lacked a step.
+    first_of: [{when: {fact: open_departures, at_least: 1}, fact: first_unsettled_departure_on}, open_departure_on]
+    if_unknown: ignore
 
 rules:
   # The panel's function for a request (BRA-ROUTE-02) sets the outcomes (BRA-DECISION-04).
@@ -274,9 +287,9 @@ rules:
     matter: departure_from_decision
     next_step: Talk to the Head of Service who chaired, inform the panel administrator, and record both and any exceptional reason.
     states: {recorded_in: {form: departure_from_decision}}
-    when: {all: [*child, {fact: open_departure_on, known: true}]}
+    when: {all: [*child, {fact: departure_open_from, known: true}]}
     rule:
-      threshold: {anchor: open_departure_on, limit: 0 calendar_days, comparison: at_least, flag: variation_incomplete}
+      threshold: {anchor: departure_open_from, limit: 0 calendar_days, comparison: at_least, flag: variation_incomplete}
 
   # The same if the facts are entered directly.
   - <<: *departure

@@ -64,7 +64,8 @@ clauses:
     says: An exception report is needed if a child is still in pre-proceedings more than {time_in_pre_proceedings} after the
       letter on avoiding proceedings.
     reading: The policy names this trigger in two of four places, and it is applied. The full period must have passed. If a
-      child is in pre-proceedings and the date of the letter is not recorded, the finding cannot be known.
+      child is in pre-proceedings and the date of the letter is not recorded, the finding cannot be known. An interim care
+      order, a care order or a Placement Order shows that pre-proceedings have ended. A new letter starts the period again.
   - id: BRA-EXCEPTION-07
     at: '4.11; App. 1 s3 (1d); App. 4; Terms of Reference (App. 5), Purpose'
     topic: exception
@@ -78,7 +79,7 @@ clauses:
     kind: rule
     says: The social worker writes an exception report every {time_between_reports} for as long as the trigger applies.
     reading: The first report is due on the day the trigger starts to apply. Each further report is due
-      {time_between_reports} after the last.
+      {time_between_reports} after the last. A report on the policy's form counts from the day on which it was last saved.
   - id: BRA-EXCEPTION-09
     at: App. 4
     topic: exception
@@ -151,6 +152,7 @@ recorded:
       clauses: [BRA-EXCEPTION-01, BRA-EXCEPTION-02, BRA-EXCEPTION-03, BRA-EXCEPTION-04, BRA-EXCEPTION-05, BRA-EXCEPTION-06,
         BRA-EXCEPTION-07, BRA-EXCEPTION-08]
     member: date
+  - {fact: last_completed_on, from: form, where: {form: exception_report_form}, member: date}
   - {paper: exception_report_form, from: exception_report, unless: {signed_off_on: null}}
 
 rules:
@@ -172,7 +174,7 @@ rules:
                 - any:
                     - {fact: placement_order_in_force, is: true}
                     - {fact: legal_status, is: placement_order}
-                    - {fact: legal_orders, contains: placement_order}
+                    - {fact: placement_order_is_listed, is: true}
         - {not: {fact: placement_order_revoked_on, known: true}}
         - {not: {fact: placement_order_in_force, is: false}}
         - {not: {fact: adoption_order_on, known: true}}
@@ -320,8 +322,10 @@ rules:
                 - {fact: plo_letter_sent_on, absent: true}
                 - any: [{fact: in_pre_proceedings, is: true}, {fact: legal_status, is: plo}]
         - {not: {fact: in_pre_proceedings, is: false}}
-        - {not: {fact: pre_proceedings_ended_on, yes: true}}
-        - {not: {fact: proceedings_issued_on, yes: true}}
+        # A day before the letter belongs to earlier pre-proceedings.
+        - any: [{not: {fact: pre_proceedings_ended_on, yes: true}}, {fact: pre_proceedings_ended_on, before: plo_letter_sent_on}]
+        - any: [{not: {fact: proceedings_issued_on, yes: true}}, {fact: proceedings_issued_on, before: plo_letter_sent_on}]
+        - not: {fact: legal_status, one_of: [interim_care_order, care_order, placement_order]}
     rule:
       threshold:
         anchor: plo_letter_sent_on

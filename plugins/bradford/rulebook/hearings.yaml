@@ -42,6 +42,8 @@ derived:
     first_of:
       - when: {all: [&not_stored {fact: facts_known_to, absent: true}, {fact: first_match_approval_on, known: true}]}
         fact: first_match_approval_on
+      # The child has not moved to the approved carers yet.
+      - when: {all: [{fact: placement_started_on, before: next_carers_approved_on}, {not: {fact: matched, is: true}}, {fact: request_type, absent: true}]}
       - match_approved_on
     if_unknown: ignore
 

@@ -23,25 +23,32 @@ clauses:
     kind: rule
     says: Supported lodgings are for young people aged 16 to 21 with low needs. The match with the host is assessed, and a
       living-together agreement is made.
-    reading: A young person is eligible until the day before the 22nd birthday.
+    reading: A young person is eligible until the day before the 22nd birthday. The age on the day of moving in is used, if
+      that day is known.
   - id: BRA-OPTION-13
     at: '6.6.2'
     topic: option
     kind: rule
     says: Supported tenancies are for young people aged 16 to 21. Support continues for up to {support_after_move} after the move.
-    reading: The age on the day of moving in is used, if that day is known.
+    reading: The age on the day of moving in is used, if that day is known. Without that day, no plan is flagged for the age,
+      because it may be made early.
   - id: BRA-OPTION-14
     at: '6.6.3'
     topic: option
     kind: rule
     says: Group living is for care leavers aged 16 to 19, who may stay for up to {longest_group_stay}.
-    reading: The age on the day of moving in is used. The stay does not end when the young person turns 20.
+    reading: The age on the day of moving in is used. The stay does not end when the young person turns 20. It ends on
+      the day of moving out, or with a later move to a family, to independent living or into custody.
     when:
       all:
         - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
         - {fact: option, is: leaving_care_group_living}
         # It reads the date of birth, so that it goes on after the 18th birthday.
         - not: {fact: date_of_birth, after: as_of}
+        - not:
+            all:
+              - {fact: placement_started_on, after: move_in_on}
+              - {fact: placement_type, is: [foster_placement, connected_person, with_parents, independent_living, custody]}
     due: {within: longest_group_stay, of: move_in_on, met_by: moved_out_on, earlier_counts: false}
     after_care: true
     flag: stay_exceeded
@@ -113,7 +120,7 @@ rules:
 
   - clauses: [BRA-OPTION-12]
     rule:
-      age_band: {from: 16, to: 21, returns: {eligible: age_eligible}}
+      age_band: {on: move_in_on, from: 16, to: 21, returns: {eligible: age_eligible}}
 
   - clauses: [BRA-OPTION-12]
     concerns:

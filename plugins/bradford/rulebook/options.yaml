@@ -34,6 +34,8 @@ clauses:
     kind: rule
     says: Family or friends who care for a child permanently are expected to obtain parental responsibility through a court
       order. A placement under a Care Order alone is flagged.
+    reading: A placement is permanent if the plan for these carers says so, or if it is coded as long-term. A plan that
+      seeks such an order is not flagged.
   - id: BRA-OPTION-03
     at: '6.2.1-6.2.2'
     topic: option
@@ -54,7 +56,8 @@ clauses:
     says: Early permanence must be considered whenever adoption is being considered and the council does not yet have
       authority to place the child.
     reading: Authority to place is a Placement Order in force or the parents' consent. Adoption also counts as being
-      considered if early permanence is the plan or one of the options under discussion.
+      considered if early permanence is the plan or one of the options under discussion, but not if adoption is only a
+      contingency. It is enough that one planning meeting considered early permanence.
   - id: BRA-OPTION-06
     at: '6.3.5'
     topic: option
@@ -112,13 +115,35 @@ codes:
       first_child_no_proactive_return_plan: {label: First child and no active plan to return home}
       parents_may_want_adoption_without_formal_consent: {label: The parents may want adoption but have not consented}
 
+derived:
+  placement_order_is_listed:
+    means: Whether the list of orders shows a Placement Order in force. For a child with a care history, it lists the orders sought.
+    holds:
+      all:
+        - {fact: legal_orders, contains: placement_order}
+        - not: {all: [&stored {fact: facts_known_to, absent: false}, {fact: legal_status, known: true}]}
+    if_unknown: ignore
+  meetings_on_early_permanence:
+    means: The number of planning meetings that considered early permanence.
+    count: options_at_meetings
+    where: [{member: option, is: early_permanence}, {member: considered, is: true}]
+    if_unknown: ignore
+
 rules:
   - clauses: [BRA-OPTION-02]
     responsible: social_worker
     when:
       all:
-        - {fact: placement_type, is: connected_person}
-        - any: [{fact: placement_intended_as_permanent, yes: true}, {all: [{fact: placement_intended_as_permanent, absent: true}, {fact: permanent, is: true}]}]
+        - any:
+            - {fact: placement_type, is: connected_person}
+            - all: [{fact: placement_type, absent: true}, {fact: lives_with_connected_people, is: true}]
+        - any:
+            - all:
+                - {fact: placement_intended_as_permanent, yes: true}
+                # A plan about earlier carers does not count.
+                - any: [{fact: permanence_intended_on, known: false}, {fact: permanence_with_relatives_intended_on, known: true}]
+            - all: [{fact: placement_intended_as_permanent, absent: true}, {fact: permanent, is: true}]
+            - all: [*stored, {fact: matched, is: true}, {not: {fact: placement_intended_as_permanent, is: false}}]
     rule:
       must_be_recorded:
         requires:
@@ -156,9 +181,9 @@ rules:
                           - {fact: placement_order_on, yes: true}
                           - {fact: placement_order_in_force, yes: true}
                           - {fact: legal_status, is: placement_order}
-                          - {fact: legal_orders, contains: placement_order}
+                          - {fact: placement_order_is_listed, is: true}
                       - {not: {fact: placement_order_revoked_on, known: true}}
-                - {not: {fact: parental_consent_to_adoption, yes: true}}
+                - {not: {fact: [parental_consent_to_adoption, adoption_consent_on], yes: true}}
             gives: {early_permanence_consideration_required: true}
         otherwise: {early_permanence_consideration_required: false}
 
@@ -179,7 +204,7 @@ rules:
     responsible: social_worker
     when:
       all:
-        - &stored {fact: facts_known_to, absent: false}
+        - *stored
         - *adoption_without_authority
         - not: &likely_to_return {all: [{fact: legal_status, is: section_20}, {fact: reasonable_likelihood_of_return, is: true}]}
         - not: {fact: adoption_order_on, known: true}
@@ -188,9 +213,10 @@ rules:
         requires:
           any:
             - &early_permanence_is_planned {fact: option, one_of: [early_permanence, fostering_for_adoption]}
-            - {fact: contingency_options, contains: early_permanence}
+            - {fact: [contingency_options, contingencies_of_plans], contains: early_permanence}
             - {fact: options_considered, contains: early_permanence}
             - {fact: meeting_options, contains: early_permanence}
+            - {fact: meetings_on_early_permanence, at_least: 1}
             - {fact: early_permanence_decided_on, known: true}
             - {fact: fostering_for_adoption_from, known: true}
         flag: early_permanence_not_considered

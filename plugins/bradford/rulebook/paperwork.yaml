@@ -30,7 +30,8 @@ clauses:
     kind: rule
     says: The team manager approves all papers. A Service Manager must also approve the referral to discharge a Care Order
       and the final care plan.
-    reading: The Service Manager's approval does not replace the team manager's. Any Service Manager may give it.
+    reading: The Service Manager's approval does not replace the team manager's. Any Service Manager may give it. A waived
+      paper needs no approval.
   - id: BRA-PAPERWORK-03
     at: Terms of Reference (App. 5), Documentation
     topic: paperwork
@@ -156,7 +157,8 @@ rules:
           any:
             - {fact: document, known: true}
             - {fact: documents, at_least: 1}
-            - {fact: request_type, one_of: [care_order_discharge, final_care_plan]}
+            - all: [{fact: request_type, is: care_order_discharge}, {not: {fact: waived_documents, contains: discharge_care_order_referral_form}}]
+            - all: [{fact: request_type, is: final_care_plan}, {not: {fact: waived_documents, contains: final_care_plan}}]
 
   - clauses: [BRA-PAPERWORK-03]
     concerns:

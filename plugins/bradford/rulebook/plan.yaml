@@ -21,8 +21,8 @@ clauses:
     kind: rule
     says: Planning meetings are for professionals. The social worker, the team manager and a representative of fostering or
       adoption attend, and others are invited as needed.
-    reading: One list in the policy omits the team manager, who is included because they lead the meeting. Staff who work
-      with connected carers count as fostering.
+    reading: One list in the policy omits the team manager, who is included because they lead the meeting. Any worker or
+      manager of the fostering or adoption service counts, and so do staff who work with connected carers.
     capability: plan_check
   - id: BRA-MEETING-06
     at: '7.1.1'
@@ -48,13 +48,15 @@ clauses:
     kind: rule
     says: The permanence plan is part of the Care Plan. For a child who is not looked after, it is part of the Child
       Protection Plan, which the core group reviews.
+    reading: For a child without a care history, the plan's form must say whether the child is looked after.
     capability: plan_check
   - id: BRA-MEETING-09
     at: '7.1.4; 5.3'
     topic: meeting
     kind: rule
     says: A permanence plan must include at least one contingency plan.
-    reading: A child who has no permanence plan yet is not flagged for a missing contingency plan.
+    reading: A child who has no permanence plan yet is not flagged for a missing contingency plan. A new plan needs its
+      own contingency.
     capability: plan_check
   - id: BRA-MEETING-10
     at: '7.1.4'
@@ -68,7 +70,8 @@ clauses:
     topic: meeting
     kind: rule
     says: When a planning meeting identifies the most likely option, the permanence plan and the Care Plan must be updated.
-    reading: The policy sets no time limit. The flag remains until both plans are updated.
+    reading: The policy sets no time limit. The flag remains until both plans are updated. A meeting that names the same
+      option again asks for no further update. Only the most likely option counts, and not the selected plan.
     capability: plan_check
     when:
       all:
@@ -76,9 +79,9 @@ clauses:
         - {fact: option_settled_on, recorded: true}
     requires:
       all:
-        - {fact: [plan_written_on, permanence_plan_updated_on], on_or_after: option_settled_on}
-        - {fact: care_plan_updated_on, on_or_after: option_settled_on}
-    since: option_settled_on
+        - {fact: [plan_written_on, permanence_plan_updated_on], on_or_after: option_clear_from}
+        - {fact: care_plan_updated_on, on_or_after: option_clear_from}
+    since: option_clear_from
     after_care: true
     flag: plans_not_updated
     responsible: social_worker
@@ -92,7 +95,8 @@ clauses:
     kind: rule
     says: A planning meeting must ratify any change to the permanence plan.
     reading: The meeting must have been held on or after the day of the change. A stored plan that follows a meeting which
-      chose the option puts that choice into effect, and needs no further meeting.
+      chose the option puts that choice into effect, and needs no further meeting. Recording the same option again is not a
+      change. Enter the day of any other change on the plan's form.
     capability: plan_check
 
 forms:
@@ -165,6 +169,25 @@ forms:
         changeOn: {type: string, format: date, description: Day of a change to the plan}
         ratifiedAtMeetingOn: {type: string, format: date, description: Planning meeting that ratified the change}
 
+derived:
+  last_settled_option: {means: The option that a planning meeting last found most likely., last: option, of: settled_options, dated_by: settled_on, if_unknown: ignore}
+  other_option_settled_on:
+    means: The day of the last meeting that found another option most likely.
+    last: settled_on
+    of: settled_options
+    where: [{not: {member: option, among: last_settled_option}}]
+    if_unknown: ignore
+  option_first_settled_on:
+    means: The day of the first meeting since then.
+    first: settled_on
+    of: settled_options
+    where: [{member: option, among: last_settled_option}, {not: {member: settled_on, before: other_option_settled_on}}]
+    if_unknown: ignore
+  option_clear_from:
+    means: The day from which the present option has been the most likely one.
+    first_of: [option_first_settled_on, option_settled_on]
+    if_unknown: ignore
+
 rules:
   - clauses: [BRA-MEETING-05]
     concerns: {any: [{fact: attended, absent: false}, {fact: present, absent: false}]}
@@ -177,14 +200,17 @@ rules:
           - team_manager
           - item: fostering_or_adoption
             any_of: [fostering_or_adoption, fostering_team_representative, one_adoption_representative,
-              connected_carer_supervising_social_worker, connected_carers_sgo_team]
+              connected_carer_supervising_social_worker, connected_carers_sgo_team, supervising_social_worker,
+              fostering_team_manager, fostering_family_finder, fostering_permanency_worker, family_finding_social_worker,
+              adoption_social_worker, adoption_team_manager, adoption_family_finder, adoption_link_worker,
+              one_adoption_family_finding_team_manager, service_manager_fostering_adoption, connected_persons_team_manager]
         returns: {complete: core_complete, missing: missing_core_roles}
     unmet: [{result: core_complete, flag: core_member_missing, when: &stored {fact: facts_known_to, absent: false}}]
 
   # A meeting that is recorded as a care event.
   - clauses: [BRA-MEETING-05]
     responsible: team_manager
-    when: {all: [{fact: latest_meeting_roles, absent: false}, {fact: present, absent: true}]}
+    when: {all: [{fact: latest_meeting_roles, absent: false}, {any: [{fact: present, absent: true}, {fact: meeting_form_on, before: latest_meeting_on}]}]}
     rule:
       checklist: {given: [latest_meeting_roles], required: *core_roles, flag: core_member_missing}
 
@@ -192,7 +218,8 @@ rules:
     rule:
       lookup:
         rows:
-          - when: {fact: looked_after, is: true}
+          # A form that leaves the question blank takes the answer from the care history.
+          - when: {any: [{fact: looked_after, is: true}, {all: [*stored, {fact: looked_after, absent: true}, {fact: placement_started_on, known: true}]}]}
             gives: {container: care_plan, reviewed_by: statutory_review}
           - when: {fact: looked_after, is: false}
             gives: {container: child_protection_plan, reviewed_by: core_group}
@@ -248,7 +275,7 @@ rules:
             - {fact: contingency_plan_on, known: true}
     rule:
       must_be_recorded:
-        requires: {fact: parents_informed_of_parallel_plans_on, yes: true}
+        requires: {fact: [parents_informed_of_parallel_plans_on, parents_told_of_plan_on], yes: true}
         flag: parents_not_informed
         returns: {raised: parents_not_informed}
 
@@ -266,7 +293,7 @@ rules:
           - item: permanence_plan
             met_when:
               any:
-                - {fact: plan_written_on, on_or_after: option_settled_on}
+                - {fact: plan_written_on, on_or_after: option_clear_from}
                 - {fact: permanence_plan_updated_on, on_or_after: meeting_on}
                 - all: [{fact: meeting_on, known: false}, {fact: permanence_plan_updated_on, on_or_after: meeting_date}]
                 - all:
@@ -281,7 +308,7 @@ rules:
           - item: care_plan
             met_when:
               any:
-                - {fact: care_plan_updated_on, on_or_after: option_settled_on}
+                - {fact: care_plan_updated_on, on_or_after: option_clear_from}
                 - {fact: care_plan_updated_on, on_or_after: meeting_on}
                 - all: [{fact: meeting_on, known: false}, {fact: care_plan_updated_on, on_or_after: meeting_date}]
                 - all:
@@ -342,7 +369,7 @@ rules:
         flag: plan_change_not_endorsed
         since: change_on
 
-  # A second plan among the care events is a change too.
+  # A plan with another option among the care events is a change too.
   - <<: *ratification
     when:
       all:
@@ -350,13 +377,14 @@ rules:
         - {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
         - {fact: permanence_plan_updated_on, known: true}
         - not: {fact: looked_after, is: false}
-        - not: {fact: change_on, on_or_after: permanence_plan_updated_on}
+        - {fact: option_chosen_on, after: permanence_plan_on}
+        - not: {fact: change_on, on_or_after: option_chosen_on}
     rule:
       must_be_recorded:
         requires:
           any:
-            - {fact: latest_meeting_on, on_or_after: permanence_plan_updated_on}
-            - {fact: ratified_at_meeting_on, on_or_after: permanence_plan_updated_on}
-            - {fact: option_settled_on, on_or_after: {fact: permanence_plan_updated_on, offset: -6 weeks}}
+            - {fact: latest_meeting_on, on_or_after: option_chosen_on}
+            - {fact: ratified_at_meeting_on, on_or_after: option_chosen_on}
+            - {fact: [option_settled_on, plan_selected_on], on_or_after: {fact: option_chosen_on, offset: -6 weeks}}
         flag: plan_change_not_endorsed
-        since: permanence_plan_updated_on
+        since: option_chosen_on

@@ -7,18 +7,21 @@ clauses:
     kind: rule
     says: The Legal Gateway Panel, not the Permanence Panel, deals with starting the PLO, starting care proceedings,
       requests for section 20 accommodation and every child under police protection.
-    reading: A child under police protection is listed until a decision of the Legal Gateway Panel is recorded.
+    reading: A child under police protection is listed until a decision of the Legal Gateway Panel is recorded. That
+      also holds after the protection has ended, for as long as the child stays in care.
     per: time_in_care
     when:
       all:
         - &child {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
         - &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
-        - {fact: legal_status, is: police_protection}
+        - any:
+            - {fact: legal_status, is: police_protection}
+            - all: [{fact: police_protection_on, recorded: true}, {fact: looked_after, is: true}]
     requires: {all: [{fact: gateway_decision_on, recorded: true}, {not: {fact: gateway_decision_on, before: became_looked_after_on}}]}
     after_care: true
     flag: gateway_panel_due
     responsible: social_worker
-    message: The child is under police protection and has not been to the Legal Gateway Panel.
+    message: The child was taken into police protection and has not been to the Legal Gateway Panel.
     matter: legal_gateway
     next_step: Present the child to the Legal Gateway Panel and record its decision.
     long: {if_unknown: ignore, step: once}
@@ -37,7 +40,8 @@ clauses:
     says: A foster placement is permanent only from the day on which the Permanence Panel approved the match.
     reading: The fostering panel approves carers, but only the Permanence Panel approves a long-term match. A decision that
       does not name a panel is treated as the Permanence Panel's. The first approval counts. For a stored child, it applies
-      to the current placement, or to a long-term placement that starts within three months.
+      to the current placement, or to a long-term placement that starts within three months. A match with the next carers
+      does not make the present placement permanent.
     when: {all: [*child, *tracked, {fact: matched, is: true}, {fact: placement_type, is: [foster_placement, connected_person]}]}
     requires: {fact: match_approved_on, recorded: true}
     since: match_needed_from
@@ -63,7 +67,7 @@ clauses:
     says: If a placement with a connected person cannot give the child a permanent home, the case may be referred to the
       panel.
     reading: >-
-      The referral is optional: it is offered, but never required.
+      The referral is optional: it is offered, but never required. The offer ends when the child moves.
   - id: BRA-ROUTE-06
     at: Terms of Reference (App. 5), Decision Making
     topic: route
@@ -91,7 +95,7 @@ clauses:
     says: A final care plan must come to the panel before the review that decides on it.
     reading: >-
       The panel must sit on an earlier day: a sitting on the day of the review is too late. Other types of request are not
-      checked.
+      checked. From the day of the review, a plan that was not heard, or only deferred, is flagged on the child's case.
   - id: BRA-ROUTE-08
     at: Terms of Reference (App. 5), Purpose; Documentation
     topic: route
@@ -100,8 +104,9 @@ clauses:
       A special guardianship request has two parts: the support plan and the financial package. It is complete when the
       panel has decided both.
     reading: A deferred part counts as undecided, and a part that was not agreed counts as decided. Other requests do not
-      have parts. Unless it lists its parts, a stored decision on support covers the plan, and one on the financial
-      assessment covers the package.
+      have parts. Unless it lists its parts, a stored decision on support covers both, and one on the financial
+      assessment covers the package. The other part is no longer needed once the plan changes to another kind of home. A
+      move does not end the request, because it may be the move to the guardians.
   - id: BRA-ROUTE-09
     at: Terms of Reference (App. 5), Purpose
     topic: route
@@ -386,6 +391,18 @@ rules:
         earliest: {last_before: decision_making_review_date}
         returns: {target: last_sitting_before_review_on}
 
+  - clauses: [BRA-ROUTE-07]
+    responsible: social_worker
+    message: The review that decides on the final care plan has come, and the panel has not checked the plan.
+    step: once
+    concerns: *review_is_set
+    when: {all: [*review_is_set, {fact: decision_making_review_date, on_or_before: as_of}]}
+    rule:
+      must_be_recorded:
+        requires: {fact: final_care_plan_heard_on, on_or_after: {fact: decision_making_review_date, offset: -3 calendar_months}}
+        flag: too_late_for_review
+        since: decision_making_review_date
+
   - &undecided_part
     clauses: [BRA-ROUTE-08]
     also: [exceptions]
@@ -396,7 +413,16 @@ rules:
     book_as: [special_guardianship_support]
     step: once
     repeats: {since: sgo_part_decided_on}
-    when: {all: [*child, {fact: sgo_part_decided_on, known: true}, {not: {fact: looked_after, is: false}}]}
+    when:
+      all:
+        - *child
+        - {fact: sgo_part_decided_on, known: true}
+        - not: {fact: looked_after, is: false}
+        - not:
+            all:
+              - {fact: plan_written_on, after: sgo_part_decided_on}
+              - {fact: option, known: true}
+              - not: {fact: option, one_of: [special_guardianship, family_and_friends, care_order_with_move_to_sgo_or_cao]}
     rule:
       checklist: {given: *parts, required: [sgo_support_plan], flag: sgo_part_undecided}
 

@@ -145,6 +145,12 @@ rules:
             # Every stored child has an age: the reminder waits until a scenario can be chosen.
             - any: [{fact: facts_known_to, absent: true}, {fact: has_connected_people, known: true}]
     severity: information
+    message: Adoption remains possible at any age, although it is not among the likeliest routes for this child.
+    # It is guidance for planning, so a booking and its pack do not list it.
+    unmet:
+      - result: adoption_in_outcomes_in_order
+        flag: adoption_possible_at_any_age
+        when: {any: [{fact: facts_known_to, absent: true}, {fact: request_type, absent: true}]}
     rule:
       lookup:
         rows:
@@ -171,7 +177,6 @@ rules:
               available_options: [special_guardianship, child_arrangements, care_order_with_move_to_sgo_or_cao, adoption]
               adoption_in_outcomes_in_order: false
               message: adoption_possible_at_any_age
-            flag: adoption_possible_at_any_age
           - when:
               any:
                 - {fact: scenario, is: 3}
@@ -185,7 +190,6 @@ rules:
               available_options: [special_guardianship, child_arrangements, permanent_fostering, residential, adoption]
               adoption_in_outcomes_in_order: false
               message: adoption_possible_at_any_age
-            flag: adoption_possible_at_any_age
           - when:
               any:
                 - {fact: scenario, is: 4}
@@ -199,6 +203,4 @@ rules:
               available_options: [special_guardianship, child_arrangements, care_order_with_move_to_sgo_or_cao, adoption]
               adoption_in_outcomes_in_order: false
               message: adoption_possible_at_any_age
-            flag: adoption_possible_at_any_age
           - gives: {available_options: [adoption], adoption_in_outcomes_in_order: false, message: adoption_possible_at_any_age}
-            flag: adoption_possible_at_any_age

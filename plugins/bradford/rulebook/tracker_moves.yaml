@@ -48,7 +48,7 @@ derived:
     means: The outcome of the move, unless it is refused.
     first_of:
       - when: {fact: has_tracker_meeting, is: false}
-      - when: {all: [{fact: move_wanted, is: archived}, {fact: permanence_achieved, is: false}]}
+      - when: {all: [{fact: move_wanted, is: archived}, {fact: permanence_achieved, is: false}, {fact: may_leave_tracker, is: false}]}
       - move_wanted
     if_unknown: ignore
   accepted_move_on:
@@ -61,9 +61,23 @@ derived:
     means: Whether the child is to leave the tracker. This is assumed if the question has neither an outcome nor a new section.
     holds: {any: [{fact: move_wanted, is: archived}, {all: [{fact: outcome, known: false}, {fact: section_wanted, known: false}]}]}
     if_unknown: ignore
+  may_leave_tracker:
+    means: Whether the child has permanence, or no longer needs the council to find it.
+    holds:
+      any:
+        - {fact: permanence_achieved, is: true}
+        - all:
+            - {fact: facts_known_to, absent: false}
+            - any:
+                - {fact: [fostering_permanent_from, residential_match_approved_on], known: true}
+                - {fact: date_of_birth, on_or_before: {fact: as_of, offset: -18 years}}
+                - all:
+                    - not: {fact: looked_after, is: true}
+                    - any: [{fact: care_ended_on, known: true}, {fact: pre_proceedings_ended_on, yes: true}]
+    if_unknown: ignore
   accepted_archive_on:
     means: The day on which the child leaves the tracker, unless this is refused.
-    first_of: [{when: {all: [{fact: is_to_be_archived, is: true}, {fact: permanence_achieved, is: true}]}, fact: move_decided_on}]
+    first_of: [{when: {all: [{fact: is_to_be_archived, is: true}, {fact: may_leave_tracker, is: true}]}, fact: move_decided_on}]
     if_unknown: ignore
 
   # Section E (BRA-TRACKER-07).

@@ -72,7 +72,7 @@ clauses:
     says: The software proposes every section that applies to the child, and the tracker meeting chooses one.
     reading: The sections overlap, and the policy does not rank them. The legal status plo means pre-proceedings. A child
       with an approved match counts as matched. Section J no longer applies once the Care Order ends. Early permanence
-      counts as an adoption plan (6.3.5).
+      counts as an adoption plan (6.3.5). A Placement Order that the plan only seeks does not count.
   - id: BRA-TRACKER-04
     at: App. 1 (after list J)
     topic: tracker
@@ -85,7 +85,7 @@ clauses:
     kind: rule
     says: A child may be moved to another section, or taken off the tracker, only at a tracker meeting.
     reading: A future meeting does not count. The move has the date of the meeting. If only the meeting's reference is
-      known, the day in question is used.
+      known, the day in question is used. A change of lead within a section needs no meeting.
   - id: BRA-TRACKER-06
     at: App. 1 s2.1
     topic: tracker
@@ -93,7 +93,7 @@ clauses:
     says: When the Legal Gateway Panel decides that a child will become looked after, the section's lead adds the child to
       the tracker.
     reading: If a section has several leads, any of them may add the child. If no section is named, the lead of any section
-      that applies may do so.
+      that applies may do so. The step ends if the panel reverses its decision and the child is not in care.
     when:
       all:
         # A question with a section is about an entry.
@@ -102,6 +102,7 @@ clauses:
             - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
             - {fact: section, absent: true}
         - {fact: gateway_agreed_care_on, recorded: true}
+        - not: {all: [{fact: gateway_refused_care_on, after: gateway_agreed_care_on}, {not: {fact: looked_after, is: true}}]}
     requires: {any: [{fact: on_tracker_from, recorded: true}, {fact: left_tracker_on, on_or_after: gateway_agreed_care_on}]}
     since: gateway_agreed_care_on
     after_care: true
@@ -118,7 +119,7 @@ clauses:
     says: An unmatched child under 16 with a fostering plan joins section E after the panel or after the referral for family
       finding.
     reading: The earlier of the two days is used, with the child's age on that day. A child who has since been matched is no
-      longer in the section.
+      longer in the section. Any hearing in this time in care counts, even one before fostering became the plan.
     when:
       all:
         - *not_an_entry
@@ -151,9 +152,9 @@ clauses:
     topic: tracker
     kind: rule
     says: A child is taken off the tracker only when permanence has been achieved.
-    reading: Permanence is achieved if care ends with a planned return home, adoption, special guardianship or a child
-      arrangements order. If care ends in another way, such as an unplanned return or independence, a planning meeting or
-      the tracker entry must record it.
+    reading: Permanence is achieved if the panel has approved the long-term match or the residential placement, or if a
+      planning meeting or the tracker entry records it. A child may also be taken off once care has ended in any way, or
+      once pre-proceedings have ended without care, because no section applies then.
   - id: BRA-TRACKER-09
     at: App. 1 s2.4
     topic: tracker
@@ -240,7 +241,7 @@ rules:
           - name: B
             when:
               all:
-                - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: legal_orders, contains: placement_order}]
+                - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
                 - {not: {fact: placement_order_revoked_on, known: true}}
                 - {not: {fact: adoption_order_on, known: true}}
                 - &adoption_plan {fact: option, one_of: [adoption, early_permanence, fostering_for_adoption]}
@@ -253,12 +254,12 @@ rules:
                 - {not: {fact: shobpa_decision_on, known: true}}
                 - not:
                     all:
-                      - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: legal_orders, contains: placement_order}]
+                      - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
                       - {not: {fact: placement_order_revoked_on, known: true}}
           - name: D
             when:
               all:
-                - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: legal_orders, contains: placement_order}]
+                - any: [{fact: placement_order_on, yes: true}, {fact: placement_order_in_force, yes: true}, {fact: legal_status, is: placement_order}, {fact: placement_order_is_listed, is: true}]
                 - {not: {fact: placement_order_revoked_on, known: true}}
                 - {not: {fact: adoption_order_on, known: true}}
                 - {fact: option, absent: false}
@@ -275,8 +276,8 @@ rules:
                     - *stored
                     - any: [{fact: plo_threshold_decision_on, known: true}, {fact: plo_letter_sent_on, known: true}]
                     - {fact: in_pre_proceedings, absent: true}
-                    - {fact: pre_proceedings_ended_on, yes: false}
-                    - {fact: proceedings_issued_on, yes: false}
+                    - any: [{fact: pre_proceedings_ended_on, yes: false}, {fact: pre_proceedings_ended_on, before: plo_letter_sent_on}]
+                    - any: [{fact: proceedings_issued_on, yes: false}, {fact: proceedings_issued_on, before: plo_letter_sent_on}]
                     - not: {fact: legal_status, one_of: [interim_care_order, care_order, placement_order]}
           - {name: H, when: {fact: placement_type, is: residential}}
           - {name: I, when: {fact: placement_type, is: connected_person}}
@@ -313,12 +314,12 @@ rules:
     rule:
       lookup:
         rows:
-          - when: {fact: has_tracker_meeting, is: false}
+          - when: {all: [{fact: has_tracker_meeting, is: false}, {not: {all: [*stored, {fact: section_wanted, among: section_left}]}}]}
             gives: {accepted: false, error: tracker_meeting_required}
             flag: tracker_meeting_required
             effect: block
           # BRA-TRACKER-08 raises the finding for this refusal.
-          - when: {fact: accepted_move, known: false}
+          - when: {all: [{fact: has_tracker_meeting, is: true}, {fact: accepted_move, known: false}]}
             gives: {accepted: false, error: permanence_not_achieved}
         otherwise: {accepted: true, error: null}
         repeats: {outcome: accepted_move, from: section_left, to: section_joined, date: accepted_move_on}
@@ -336,7 +337,7 @@ rules:
         rows:
           - when: {fact: is_to_be_archived, is: false}
             gives: {accepted: true, outcome: null, error: null}
-          - when: {fact: permanence_achieved, is: true}
+          - when: {fact: may_leave_tracker, is: true}
             gives: {accepted: true, outcome: archived, error: null}
           - gives: {accepted: false, outcome: null, error: permanence_not_achieved}
             flag: permanence_not_achieved

@@ -8,7 +8,7 @@ clauses:
     says: The Legal Gateway Panel decides that the threshold is met; in an urgent case the Head of Service may decide. Only
       a decision by one of these starts the {first_meeting_limit}.
     reading: An urgent decision does not need ratification. A decision by a Head of Service counts unless it is recorded as
-      not urgent. The period starts on the day of the decision. If no other day is known, the day of the Legal Gateway
+      not urgent. The period starts on the day of the first decision. If no other day is known, the day of the Legal Gateway
       Panel's decision is used.
   - id: BRA-URGENT-DECISION-02
     at: '6.3.4'
@@ -16,11 +16,13 @@ clauses:
     kind: rule
     says: When a foster carer asks to adopt the child in their care, three parties discuss the request urgently.
     reading: The policy sets no time limit, so the step is outstanding until all three have discussed it. The abbreviation
-      next to the fostering team manager is read as the carer's supervising social worker, who may attend instead.
+      next to the fostering team manager is read as the carer's supervising social worker, who may attend instead. The
+      request ends when the child leaves that carer.
     when:
       all:
         - {all: [{fact: facts_known_to, absent: false}, {fact: request_type, absent: true}]}
         - {fact: adoption_requested_on, recorded: true}
+        - not: {fact: adoption_requested_on, before: placement_started_on}
     requires:
       all:
         # A discussion before the request was about an earlier request.

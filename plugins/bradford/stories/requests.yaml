@@ -20,12 +20,12 @@ steps:
 
 - day: 2026-04-14T17:00
 - include: decided
-  with: { type: special_guardianship_support, on: 2026-04-14, outcome: agreed }
+  with: { type: sgo_financial_assessment, on: 2026-04-14, outcome: not_agreed }
 - team_manager listExceptions:
-  finds: { BRA-ROUTE-08: { code: sgo_part_undecided, evidence: { missing: [sgo_financial_package] } } }
+  finds: { BRA-ROUTE-08: { code: sgo_part_undecided, evidence: { missing: [sgo_support_plan] } } }
 - day: 2026-04-21T17:00
 - include: decided
-  with: { type: sgo_financial_assessment, on: 2026-04-21, outcome: not_agreed }
+  with: { type: special_guardianship_support, on: 2026-04-21, outcome: agreed }
 - team_manager listExceptions:
   clears: [BRA-ROUTE-08]
 - team_manager getCaseOverview:

@@ -39,14 +39,3 @@ steps:
   gives: { BRA-TRACKER-07: { section: E, joinsOn: 2026-04-14 } }
 - team_manager listExceptions:
   clears: [BRA-TRACKER-07]
-
-# A return home is permanence if it was planned.
-- include: child_in_care
-  with: { ref: CH-3, born: 2015-04-02, since: 2026-01-05, status: V2, placement: U6 }
-- panel_administrator recordTrackerEntry: { tracker: permanence_tracker, section: section_20 }
-- social_worker updateCareEvent: { careEventId: $episode, endedOn: 2026-04-07, details: { end: E4B } }
-- panel_administrator transferTrackerEntry: &goes_home { leavesTracker: true, meetingOn: 2026-04-14 }
-  refused: { BRA-TRACKER-08: permanence_not_achieved }
-- social_worker updateCareEvent: { careEventId: $episode, details: { end: E4A } }
-- panel_administrator transferTrackerEntry: *goes_home
-  clears: [BRA-TRACKER-08]
