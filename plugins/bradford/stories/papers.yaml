@@ -37,3 +37,8 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-01-20, startTime: "13:00" }
 - panel_administrator moveBooking: { reason: The last paper came late. }
   clears: [BRA-DEADLINE-02]
+# A paper that the request does not need cannot make the others late.
+- day: 2026-01-16
+- team_manager submitPaperwork: { document: care_plan, contents: *all, approvals: [team_manager] }
+- panel_administrator getBooking: {}
+  has: { papersComplete: true, findings: [] }

@@ -134,11 +134,16 @@ impl Item {
             return ask(facts).await;
         };
         let answers = ask(facts.clone()).await?;
-        if !answers.first().is_some_and(|answer| Papers::of(policy, answer).is_complete()) {
+        let papers = answers.first().map(|answer| Papers::of(policy, answer));
+        let Some(Papers { required, .. }) = papers.filter(Papers::is_complete) else {
             return Ok(answers);
-        }
-        // `submitted_at` is the time of the last paper, and is known only once the papers are complete.
-        facts.moment(fact::SUBMITTED_AT, Some(last));
+        };
+        // `submitted_at` is the time of the last required paper, and is known only once the papers are complete.
+        let needed = self
+            .papers
+            .iter()
+            .filter(|paper| required.iter().any(|entry| Papers::serves(&paper.document, entry)));
+        facts.moment(fact::SUBMITTED_AT, needed.map(|paper| paper.received_at).max().or(Some(last)));
         ask(facts).await
     }
 
