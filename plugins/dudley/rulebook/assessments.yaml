@@ -1,5 +1,15 @@
 # What a permanence assessment covers, what the plan is based on, and who considers the funding.
 
+facts:
+  present_plan_on:
+    means: The day of the first plan, or of the last change to another option.
+    first_of: [{when: &plan_changed {fact: option_chosen_on, after: permanence_plan_on}, fact: option_chosen_on}, permanence_plan_on]
+    if_unknown: ignore
+  plan_last_recorded_on:
+    means: The day of the latest record of the plan.
+    latest: [present_plan_on, permanence_plan_updated_on]
+    if_unknown: ignore
+
 clauses:
   - id: DUD-ASSESSMENT-01
     at: Outcomes for children
@@ -7,7 +17,7 @@ clauses:
     says: >-
       A permanence assessment covers outcomes and stability. Stability means long-term support for the child and family, and
       the child's links and contact with parents, siblings and the wider family. Missing elements are listed.
-    reading: An assessment dated after the date of the question does not count yet.
+    reading: The assessment with the latest date counts. One dated after the date of the question does not count yet.
     values:
       required_elements: &elements
         - outcomes
@@ -21,11 +31,14 @@ clauses:
         - links_and_contact_siblings
         - links_and_contact_wider_family
     rules:
-      - also: [plan_check, exceptions]
+      - &covers
+        also: [plan_check, exceptions]
         concerns:
-          fact: [elements, stability_elements, assessment_on, outcomes, long_term_support_needs_child_and_family,
-            links_and_contact_parents, links_and_contact_siblings, links_and_contact_wider_family]
-          absent: false
+          all:
+            - fact: [elements, stability_elements, assessment_on, outcomes, long_term_support_needs_child_and_family,
+                links_and_contact_parents, links_and_contact_siblings, links_and_contact_wider_family]
+              absent: false
+            - not: &superseded {fact: assessment_on, before: latest_assessment_on}
         responsible: social_worker
         when: {not: {fact: assessment_on, after: as_of}}
         rule:
@@ -39,10 +52,24 @@ clauses:
         next_step: Add the missing parts to the assessment.
         unmet: [{result: missing_elements, flag: assessment_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
 
+      # The same if an older assessment was entered last.
+      - <<: *covers
+        concerns: *superseded
+        when: *superseded
+        rule:
+          checklist:
+            given: [latest_assessment_elements]
+            required: *elements
+            returns: {complete: assessment_complete, missing: missing_elements}
+        otherwise: {}
+
   - id: DUD-ASSESSMENT-02
     at: Outcomes for children
     topic: assessment
     says: The plan must refer to at least one assessment dated on or before the date of the plan. Otherwise it is flagged.
+    reading: >-
+      The date of the plan is that of its latest record. After a change to another option, the plan needs its own link: an
+      assessment, new or old, that was saved as its basis no more than four weeks before the change, or since.
     values:
       minimum_linked_assessments: 1
       linked_by: social_worker
@@ -54,18 +81,28 @@ clauses:
             - {fact: permanence_plan_on, absent: true}
             - any: [{fact: linked_assessments, absent: false}, {fact: has_permanence_plan, is: true}]
     requires:
-      any:
-        - {fact: linked_assessments, on_or_before: permanence_plan_on}
-        - all: [{fact: permanence_plan_on, absent: true}, {fact: linked_assessments, on_or_before: as_of}]
+      all:
+        - any:
+            - &assessed_first {fact: linked_assessments, on_or_before: plan_last_recorded_on}
+            - all: [{fact: permanence_plan_on, absent: true}, {fact: linked_assessments, on_or_before: as_of}]
+        - not: &of_a_former_plan
+            all: [*plan_changed, {fact: assessment_linked_on, before: {fact: option_chosen_on, offset: -4 weeks}}]
     after_care: true
     flag: plan_not_linked_to_assessment
     responsible: social_worker
     message: The permanence plan is not linked to an earlier assessment.
     matter: plan_assessments
-    next_step: Name an assessment from the day of the plan or earlier. If there was none, assess now and then record the plan again.
-    since: permanence_plan_on
+    next_step: Record the assessment on which the present plan is based, and mark it as the basis of the plan. If there is none, assess now.
+    since: present_plan_on
     long:
       if_unknown: ignore
+      concerns:
+        not: &assessed_later
+          all:
+            - {fact: assessment_linked_on, none: false}
+            - {fact: linked_assessments, after: plan_last_recorded_on}
+            - not: {any: [*assessed_first, *of_a_former_plan]}
+      states: {recorded_in: {form: permanence_assessment}}
       also: [plan_check, exceptions]
       settled_by: [linked_assessments]
       certain_when: {fact: plan_recorded_on, none: false}
@@ -77,6 +114,21 @@ clauses:
       step: once
       rule:
         returns: {raised: plan_not_linked_to_assessment}
+    rules:
+      - also: [plan_check, exceptions]
+        concerns: *assessed_later
+        when: *assessed_later
+        responsible: social_worker
+        step: once
+        message: The permanence plan is older than the assessment that is marked as its basis.
+        matter: plan_assessments
+        next_step: Check the plan against the assessment, and enter the plan again with the day of that check.
+        states: {recorded_in: {care_event: permanence_plan}, plan_not_linked_to_assessment: true}
+        rule:
+          must_be_recorded:
+            requires: *assessed_first
+            flag: plan_not_linked_to_assessment
+            since: present_plan_on
 
   - id: DUD-ROUTE-01
     at: Outcomes for children

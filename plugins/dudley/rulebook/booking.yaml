@@ -9,6 +9,13 @@ facts:
     date: became_looked_after_on
     offset: early_panel_limit
     if_unknown: ignore
+  early_panel_expected_on:
+    means: The sitting that is expected to hear the child. Once a stored child is overdue, only a recorded decision counts.
+    first_of:
+      - when: {all: [{fact: has_social_worker, absent: false}, {fact: request_type, absent: true}, {fact: early_panel_last_day, before: as_of}]}
+      - panel_date
+    planned: true
+    if_unknown: ignore
 
 clauses:
   - id: DUD-DEADLINE-01
@@ -16,6 +23,9 @@ clauses:
     topic: deadline
     says: >-
       The panel hears a child's case within {early_panel_limit} of the child becoming looked after, however the panel was notified.
+    reading: >-
+      The first hearing counts, unless the panel defers the case. An overdue child stays on the weekly list until the panel's
+      decision is recorded.
     values:
       limit: {amount: early_panel_limit.amount, unit: early_panel_limit.unit, days: early_panel_limit.days}
       anchor: became_looked_after_on
@@ -42,7 +52,7 @@ clauses:
           due_date:
             from: [{fact: became_looked_after_on, offset: early_panel_limit}]
             started_when: {fact: looked_after, is: true}
-            met_by: [early_permanence_panel_on, panel_date]
+            met_by: [early_permanence_panel_on, early_panel_first_heard_on, early_panel_expected_on]
             until_held: true
             flag: early_permanence_panel_overdue
             returns: {due: panel_due_on, within: within_limit}
@@ -70,11 +80,12 @@ clauses:
     reading: >-
       The guide does not say what to do if no Monday fits, so none is offered; the coordinator may accept late papers or add
       a date. If the date of notice is unknown, the booking date is used, or otherwise the date of the question. A booking
-      on an added date within the {early_panel_limit} is not flagged if its papers can arrive in time.
+      on an added date within the {early_panel_limit} is not flagged if its papers can arrive in time. Nor is a booking for a
+      child who has already been before the panel.
     values:
       depends_on: [DUD-DEADLINE-01, DUD-SLOT-01, DUD-DEADLINE-02]
     rules:
-      - concerns: *of_an_admission
+      - concerns: {all: [*of_an_admission, {not: {all: [*stored, {fact: panel_hearings, has: early_permanence_consideration}]}}]}
         responsible: permanency_coordinator
         rule:
           coded:

@@ -19,6 +19,24 @@ facts:
       - when: {all: [{fact: review_on, none: false}, {any: [{fact: review_number, absent: true}, {fact: review_number, is: 2}]}]}
         fact: review_on
     if_unknown: ignore
+  sgo_plan_is_later:
+    means: Whether the plan was chosen more than a week after the second review, and since steps are tracked.
+    holds:
+      all:
+        - {fact: option_chosen_on, after: {fact: second_statutory_review_on, offset: 1 weeks}}
+        - not: {fact: option_chosen_on, before: steps_tracked_from}
+    if_unknown: ignore
+  sgo_later_review_on:
+    means: The review that takes the place of the second, for a plan that was chosen later.
+    first: review_on
+    of: reviews
+    where: [&later_plan {fact: sgo_plan_is_later, is: true}, {member: review_on, on_or_after: {fact: option_chosen_on, offset: -1 weeks}}]
+    if_unknown: ignore
+  sgo_review_on:
+    means: The review that is to recommend special guardianship; none if it has no date yet.
+    first_of: [sgo_later_review_on, {when: *later_plan}, second_statutory_review_on]
+    planned: true
+    if_unknown: ignore
   sgo_referral_listed_on:
     means: The day of the referral form among the papers.
     first: [completed_on, sent_on, received_on, received_at]
@@ -40,7 +58,7 @@ clauses:
       sets the date.
     reading: >-
       The date in the panel's record is only a planned date. The meeting counts as held once it is recorded as a planning
-      meeting.
+      meeting, even if that was before the panel. A second hearing does not start the time again.
     values:
       limit: {amount: first_meeting_limit.amount, unit: first_meeting_limit.unit, days: first_meeting_limit.days}
       anchor: early_permanence_panel_on
@@ -66,7 +84,8 @@ clauses:
         next_step: Hold the first permanence planning meeting.
         rule:
           due_date:
-            from:
+            from: &from_the_panel
+              - {fact: early_panel_first_heard_on, offset: first_meeting_limit}
               - {fact: early_permanence_panel_on, offset: first_meeting_limit}
               - {fact: panel_date, offset: first_meeting_limit}
             met_by: [first_planning_meeting_on, planning_meeting_on, meeting_date, meeting_on]
@@ -83,6 +102,18 @@ clauses:
             requires: {not: {fact: first_planning_meeting_on, after: {fact: panel_date, offset: first_meeting_limit}}}
             flag: permanence_planning_meeting_late
 
+      # The same for a day that is entered on the form.
+      - also: [plan_check]
+        concerns: &day_on_the_form
+          all: [{fact: request_type, absent: true}, {fact: early_panel_first_heard_on, none: false}, {fact: last_planning_meeting_on, recorded: false}]
+        when: *day_on_the_form
+        responsible: permanency_coordinator
+        message: The day set for the first planning meeting is more than {first_meeting_limit} after the panel.
+        rule:
+          must_be_recorded:
+            requires: {not: {fact: planning_meeting_set_for, after: {fact: early_panel_first_heard_on, offset: first_meeting_limit}}}
+            flag: permanence_planning_meeting_late
+
       # The date in the panel's record is only planned. A recorded meeting shows that it was held.
       - <<: *first_meeting
         concerns: {all: [*after_the_panel, &meeting_set {fact: planning_meeting_set_for, absent: false}]}
@@ -91,7 +122,7 @@ clauses:
         next_step: Hold the first permanence planning meeting.
         rule:
           due_date:
-            from: [{fact: early_permanence_panel_on, offset: first_meeting_limit}, {fact: panel_date, offset: first_meeting_limit}]
+            from: *from_the_panel
             met_by: [last_planning_meeting_on]
             flag: first_planning_meeting_overdue
             returns: {due: first_planning_meeting_due_on}
@@ -121,7 +152,8 @@ clauses:
       and sends it to the special guardianship team manager.
     reading: >-
       The day of the review is day 0, and any time on the last working day is in time. Weekends and bank holidays in
-      England and Wales do not count.
+      England and Wales do not count. If the plan is chosen more than a week after the second review, the time runs from the
+      next review, or from one in the week before the plan. The referral is due for as long as the plan is special guardianship.
     values:
       document: sgo_referral_form
       by: social_worker
@@ -135,7 +167,8 @@ clauses:
         responsible: social_worker
         settled_by: [sgo_referral_sent_on]
         certain_when: {any: [{fact: [send_sgo_referral_form, actions_done], absent: false},
-          {fact: guardianship_chosen_on, on_or_before: second_statutory_review_on}]}
+          {fact: guardianship_chosen_on, on_or_before: second_statutory_review_on}, *later_plan,
+          {all: [{fact: guardianship_chosen_on, none: false}, {fact: option_chosen_on, on_or_before: {fact: second_statutory_review_on, offset: 1 weeks}}]}]}
         drift_ends_when: {fact: sgo_referral_sent_on, yes: true}
         step: once
         message: The special guardianship referral has not gone to the team manager within {sgo_referral_limit} of the second review.
@@ -148,8 +181,10 @@ clauses:
         rule:
           due_date:
             from:
+              - {fact: sgo_later_review_on, offset: sgo_referral_limit}
               - {fact: second_statutory_review_on, offset: sgo_referral_limit}
               - {fact: second_review_held_on, offset: sgo_referral_limit}
+            ends_when: {all: [*later_plan, {fact: sgo_later_review_on, recorded: false}]}
             met_by: [sgo_referral_sent_on, send_sgo_referral_form, sgo_referral_listed_on]
             met_in: [{list: actions_done, any_of: [send_sgo_referral_form]}]
             met_when:
@@ -169,7 +204,7 @@ clauses:
       and so is one made at another review.
     reading: >-
       A missing recommendation is flagged from the day of the second review. If one is then made elsewhere, that is flagged
-      instead.
+      instead. A plan that is chosen more than a week after the second review is not flagged: its task is due at a later review.
     values:
       at_review_number: 2
     rules:
@@ -178,12 +213,13 @@ clauses:
           all:
             - {fact: [option, plan_determined], absent: false}
             - {not: {fact: current_plan, is_not: special_guardianship}}
+            - {not: *later_plan}
         responsible: social_worker
         drift_ends_when: {any: [{fact: sgo_recommendation_on, yes: true}, {fact: sgo_recommendations, at_least: 1}]}
         step: once
         message: Special guardianship is the plan, but the second review did not recommend it.
         matter: special_guardianship_recommendation
-        next_step: Ask the next review for a recommendation on special guardianship.
+        next_step: If the review recommended special guardianship, record that with the day of the review. Otherwise ask the next review to do so.
         states: { recorded_in: { tasks: [recommend_at_second_review] } }
         rule:
           coded:

@@ -24,7 +24,8 @@ clauses:
     reading: >-
       The guide gives outcomes for three plans. Any other option may be recorded as the plan, but only those three create
       actions. The guide does not name the panel's decisions, so this rulebook uses agreed, not agreed, actions set and
-      deferred. Any other outcome is recorded and flagged.
+      deferred. Any other outcome is recorded and flagged. If the panel agrees no plan, the record needs none. The records of
+      several hearings in one time in care are read together.
     values:
       outcomes: *of_the_panel
       required_fields: [options_discussed, plan_determined, next_steps, first_planning_meeting_on]
@@ -43,7 +44,10 @@ clauses:
     requires:
       all:
         - {fact: options_discussed, yes: true}
-        - any: [{fact: plan_determined, yes: true}, {fact: plan_not_agreed, none: false}]
+        - any:
+            - {fact: plan_determined, yes: true}
+            - {fact: outcome, is: not_agreed}
+            - {all: [{fact: outcome, recorded: false}, {fact: plan_not_agreed, yes: true}]}
         - {fact: next_steps, none: false}
     since: early_permanence_panel_on
     after_care: true
@@ -86,7 +90,8 @@ clauses:
       it.
     reading: >-
       The guide could mean that the Head of Service only receives it. Here both signatures are required and recorded, in
-      either order.
+      either order. A missing signature is on the weekly list while the match is booked. After that, the decision on the
+      match keeps the finding.
     values:
       document: arp_business_case
       by: social_worker
@@ -216,7 +221,8 @@ clauses:
       or before the start date.
     reading: >-
       The guide does not say which Service Manager, so either of the two on the panel is accepted. The search may not start
-      while it is unknown who gave permission, when, or whether it was in writing.
+      while it is unknown who gave permission, when, or whether it was in writing. A permission lasts until the plan changes
+      or a match is decided.
     values:
       permission_roles: &permitters
         - service_manager
@@ -281,7 +287,9 @@ clauses:
         drift_ends_when: {any: [{fact: responses_passed_on, yes: true}, {fact: match_final, is: true}]}
         responsible: social_worker
         matter: external_search
-        next_step: Pause the external search until no in-house carer is available and a Service Manager has given written permission.
+        next_step: >-
+          Pause the external search until no in-house carer is available and a Service Manager has given written permission.
+          Then record both, and give the day on which the search starts again as its first day.
         states: { recorded_in: { form: family_finding_record } }
         rule:
           requirements: {effect: flag, all: *before_a_search}

@@ -5,8 +5,8 @@ codes:
   roles:
     title: Roles
     codes:
-      placements_team: {label: The placements team}
-      commissioning_team: {label: The commissioning team}
+      placements_team: {label: Placements team}
+      commissioning_team: {label: Commissioning team}
   flags:
     title: Flags
     codes:
@@ -21,6 +21,7 @@ codes:
       matching_meeting_missing: {label: No matching meeting is arranged}
       arp_sign_off_missing: {label: The business case is not signed off}
       pen_picture_incomplete: {label: The pen picture is not made by both workers or not sent to every carer}
+      internal_search_result_missing: {label: The result of the search among the council's own carers is not recorded}
       responses_not_passed_on: {label: The responses have not reached both workers}
   actions:
     title: Actions
@@ -279,12 +280,16 @@ facts:
     type: boolean
     means: Whether the case names a social worker. Every stored case has this fact, so it distinguishes stored records from a question.
   last_left_care_on: { type: date, scope: child, means: "When the child last left care." }
-  plan_not_agreed: { type: { one_of: [{ code: options }, boolean] }, means: "The plan that the panel did not agree." }
+  plan_not_agreed: { type: { one_of: [{ code: options }, boolean] }, means: "The plan that the panel did not agree, or whether it did not agree one." }
   match_not_recommended_on: { type: date, means: "When the fostering panel made a recommendation that was not in favour of this match." }
   early_panel_booked_on: { type: date, means: "When the open booking for the early permanence panel was made." }
   early_panel_booked_for: { type: date, planned: true, means: "The sitting of the early permanence panel on which the child is listed." }
   referral_received_on: { type: date, means: "When the early permanence panel last received either of its two papers." }
   early_panel_is_history: { type: boolean, means: "Whether the last decision of the early permanence panel was imported as history." }
+  early_panel_first_heard_on: { type: date, means: "The first sitting of the early permanence panel that decided on the child in this time in care." }
+  latest_assessment_on: { type: date, means: "The latest date on any of the assessments." }
+  latest_assessment_elements: { type: { list: { code: null } }, means: "What the assessment with the latest date covers." }
+  assessment_linked_on: { type: date, means: "When an assessment was last saved as the basis of the plan." }
   planning_meeting_set_for: { type: date, planned: true, means: "The day that the panel set for the first planning meeting." }
   plan_recorded_on: { type: date, means: "The day of the first permanence plan that was entered for this time in care." }
   current_plan: { type: { code: options }, scope: plan, means: "The option of the latest plan or panel record of this time in care." }
@@ -298,5 +303,8 @@ facts:
   match_booked_on: { type: date, means: "When the open booking for the fostering panel was made." }
   match_recommended_on: { type: date, means: "When the fostering panel last recommended a match." }
   bundle_papers: { type: { list: { code: null } }, means: "The papers that were received for this match." }
+  all_explored_by: { type: { list: { code: null } }, means: "Who took part in any of the talks with the carer for this match, by role." }
+  all_topics: { type: { list: { code: null } }, means: "What was discussed in any of the talks with the carer for this match." }
+  internal_search_closed_on: { type: date, means: "When the task to record the result of the search among the council's own carers was completed." }
   matching_meeting_chair: { type: { code: null }, means: "The role that chaired the matching meeting." }
   family_finding_began_on: { type: date, means: "The first day on the record of family finding." }

@@ -5,6 +5,32 @@ facts:
     means: The earliest date given for the planning meeting; none if there is no date.
     earliest: [planning_meeting_on, first_planning_meeting_on, meeting_date, meeting_on]
     if_unknown: ignore
+  meeting_held_for_plan_on:
+    means: The first planning meeting that was held after the present option was chosen.
+    first: date
+    of: planning_meetings
+    where: [{member: date, after: option_chosen_on}]
+    if_unknown: ignore
+  meeting_for_plan_on:
+    means: The first planning meeting, held or arranged, after the present option was chosen.
+    first_of:
+      - meeting_held_for_plan_on
+      - {when: {fact: planning_meeting_on, after: option_chosen_on}, fact: planning_meeting_on}
+      - {when: {fact: planning_meeting_set_for, after: option_chosen_on}, fact: planning_meeting_set_for}
+      - {when: {fact: first_planning_meeting_on, after: option_chosen_on}, fact: first_planning_meeting_on}
+    planned: true
+    if_unknown: ignore
+  initial_sections_meeting_on:
+    means: The planning meeting for which the first sections of the report are needed.
+    first_of:
+      - meeting_for_plan_on
+      - when: &plan_dated {fact: option_chosen_on, none: false}
+      - planning_meeting_on
+      - first_planning_meeting_on
+      - meeting_date
+      - meeting_on
+    planned: true
+    if_unknown: ignore
 
 clauses:
   - id: DUD-ACTION-01
@@ -16,8 +42,9 @@ clauses:
       report.
     reading: >-
       The guide does not say which meeting these outcomes follow, so the early permanence panel is assumed. The sections are
-      due by the day before the planning meeting. The guide does not say who allocates the family finder or agrees the
-      meeting. A plan creates no actions before its date, or if the panel defers it or does not agree it.
+      due by the day before the first planning meeting after the plan was chosen. The guide does not say who allocates the
+      family finder or agrees the meeting. A plan creates no actions before its date, or if the panel's decision defers it or
+      does not agree it. A plan on the form for the panel's record always counts as chosen.
     values:
       option: permanent_fostering
       document: fostering_permanency_assessment_report
@@ -34,16 +61,18 @@ clauses:
         rule:
           create_actions:
             actions:
-              - {action: allocate_family_finder, responsible: team_manager, responsible_assumed: true, with: {role: fostering_family_finder}}
-              - {action: agree_planning_meeting}
+              # An edit of the panel's record is a new occasion, which must not bring back what was done for this plan.
+              - &finder
+                action: allocate_family_finder
+                responsible: team_manager
+                responsible_assumed: true
+                with: {role: fostering_family_finder}
+                when: {not: {fact: family_finder_allocated_on, on_or_after: option_chosen_on}}
+              - &meeting {action: agree_planning_meeting, when: {not: {fact: planning_meeting_agreed_on, on_or_after: option_chosen_on}}}
               - action: complete_initial_sections
+                when: {not: {fact: initial_sections_completed_on, on_or_after: option_chosen_on}}
                 responsible: social_worker
-                due:
-                  first_of:
-                    - {fact: planning_meeting_on, offset: &day_before -1 calendar_days}
-                    - {fact: first_planning_meeting_on, offset: *day_before}
-                    - {fact: meeting_date, offset: *day_before}
-                    - {fact: meeting_on, offset: *day_before}
+                due: {after: {fact: initial_sections_meeting_on, offset: &day_before -1 calendar_days}}
                 with: {document: fostering_permanency_assessment_report}
             returns: actions
         states: {family_finder_role: fostering_family_finder}
@@ -54,7 +83,8 @@ clauses:
         responsible: social_worker
         settled_by: [initial_sections_completed_on]
         certain_when: {any: [{fact: [complete_initial_sections, actions_done], absent: false},
-          {fact: fostering_chosen_on, before: first_planning_meeting_on}]}
+          {fact: fostering_chosen_on, before: first_planning_meeting_on},
+          {all: [{fact: fostering_chosen_on, none: false}, {fact: meeting_for_plan_on, none: false}]}]}
         drift_ends_when: {fact: initial_sections_completed_on, yes: true}
         step: once
         message: The first sections of the fostering permanency assessment report were not completed before the planning meeting.
@@ -64,12 +94,13 @@ clauses:
         rule:
           due_date:
             from:
+              - {fact: meeting_for_plan_on, offset: *day_before}
               - {fact: planning_meeting_on, offset: *day_before}
               - {fact: first_planning_meeting_on, offset: *day_before}
               - {fact: meeting_date, offset: *day_before}
               - {fact: meeting_on, offset: *day_before}
             # Nothing is due until the meeting has a date.
-            ends_when: {fact: any_planning_meeting_on, recorded: false}
+            ends_when: {any: [{fact: any_planning_meeting_on, recorded: false}, {all: [*plan_dated, {fact: meeting_for_plan_on, recorded: false}]}]}
             met_by: [initial_sections_completed_on, complete_initial_sections]
             met_in: [{list: actions_done, any_of: [complete_initial_sections]}, {list: steps_done, any_of: [complete_initial_sections]}]
             met_when:
@@ -136,8 +167,8 @@ clauses:
         rule:
           create_actions:
             actions:
-              - {action: allocate_family_finder, responsible: team_manager, responsible_assumed: true, with: {role: adoption_family_finder}}
-              - {action: agree_planning_meeting}
+              - {<<: *finder, with: {role: adoption_family_finder}}
+              - *meeting
             returns: actions
         states: {family_finder_role: adoption_family_finder}
         otherwise: {family_finder_role: null}
@@ -173,13 +204,14 @@ clauses:
         rule:
           create_actions:
             actions:
-              - {action: allocate_sgo_worker, with: {role: sgo_social_worker}}
-              - {action: recommend_at_second_review, due: {on: second_statutory_review_on}}
+              - {action: allocate_sgo_worker, with: {role: sgo_social_worker}, when: {not: {fact: sgo_worker_allocated_on, on_or_after: option_chosen_on}}}
+              - {action: recommend_at_second_review, due: {on: sgo_review_on}, when: {not: {fact: sgo_recommendation_on, on_or_after: option_chosen_on}}}
               - action: send_sgo_referral_form
+                when: {not: {fact: sgo_referral_sent_on, on_or_after: option_chosen_on}}
                 responsible: social_worker
-                due: {after: {fact: second_statutory_review_on, offset: sgo_referral_limit}}
+                due: {after: {fact: sgo_review_on, offset: sgo_referral_limit}}
                 with: {document: sgo_referral_form, sent_to: sgo_team_manager}
-              - {action: recommend_initial_assessments_and_support_plans}
+              - {action: recommend_initial_assessments_and_support_plans, when: {not: {fact: sgo_advice_given_on, on_or_after: option_chosen_on}}}
             returns: actions
 
       - concerns: *of_a_plan

@@ -3,7 +3,7 @@
 forms:
   - code: early_permanence_record
     title: Record of the early permanence panel
-    clauses: [DUD-DECISION-01, DUD-DECISION-02, DUD-CHAIR-01]
+    clauses: [DUD-DECISION-01, DUD-DECISION-02, DUD-CHAIR-01, DUD-DEADLINE-03]
     schema:
       type: object
       additionalProperties: false
@@ -14,7 +14,7 @@ forms:
           maxItems: 20
           items: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential], maxLength: 80}
           description: The options that were discussed.
-        planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential], maxLength: 80, description: The plan that the panel chose.}
+        planDetermined: {type: string, pattern: '^[a-z][a-z0-9_]*$', examples: [return_home, family_and_friends, special_guardianship, child_arrangements, adoption, permanent_fostering, residential], maxLength: 80, description: The plan that the panel chose. Leave it empty if the panel deferred the case or agreed no plan.}
         nextSteps: {type: string, minLength: 1, maxLength: 4000, description: The next steps.}
         firstPlanningMeetingOn: {type: string, format: date, description: Day of the first permanence planning meeting.}
         initialSgoAssessmentRecommendation: {type: string, maxLength: 4000, description: What is recommended on the first special guardianship assessments.}
@@ -37,7 +37,7 @@ forms:
             enum: [outcomes, long_term_support_needs_child_and_family, links_and_contact_parents, links_and_contact_siblings,
               links_and_contact_wider_family]
           description: What it covers.
-        basisOfPlan: {type: boolean, description: Whether the permanence plan is based on it.}
+        basisOfPlan: {type: boolean, description: Whether it is the basis of the permanence plan. Only then is the plan linked to it.}
 
   # The fields below are not named after facts, because a fact of a form would still count for the next match.
   - code: carer_talk

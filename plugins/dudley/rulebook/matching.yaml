@@ -48,14 +48,14 @@ facts:
     holds:
       all:
         - &not_in_future {not: {fact: carer_talk_planned_on, after: as_of}}
-        - {fact: [explored_by, by], has: social_worker}
+        - {fact: [explored_by, all_explored_by, by], has: social_worker}
     if_unknown: ignore
   carer_talk_had_permanency_worker:
     means: Whether the permanency worker took part in the discussion.
     holds:
       all:
         - *not_in_future
-        - {fact: [explored_by, by], has: fostering_permanency_worker}
+        - {fact: [explored_by, all_explored_by, by], has: fostering_permanency_worker}
     if_unknown: ignore
   carer_talk_covered_guardianship:
     means: Whether special guardianship was discussed.
@@ -63,7 +63,7 @@ facts:
       all:
         - *not_in_future
         - any:
-            - {fact: carer_topics_covered, has: special_guardianship}
+            - {fact: [carer_topics_covered, all_topics], has: special_guardianship}
             - all:
                 - {fact: special_guardianship, yes: true}
                 - not: {any: [{fact: special_guardianship, is: *not_yet}, {fact: special_guardianship, is: not_applicable}]}
@@ -74,7 +74,7 @@ facts:
       all:
         - *not_in_future
         - any:
-            - {fact: [carer_topics_covered, carer_topics_ruled_out, topics_not_applicable], has: transfer_to_council}
+            - {fact: [carer_topics_covered, all_topics, carer_topics_ruled_out, topics_not_applicable], has: transfer_to_council}
             - all: [{fact: transfer_to_council, yes: true}, {not: {fact: transfer_to_council, is: *not_yet}}]
     if_unknown: ignore
   carer_talk_as_required:
@@ -101,11 +101,11 @@ clauses:
     topic: action
     says: >-
       Special guardianship is discussed with the carer before a match. For in-house carers, the social worker does this. For
-      agency carers, the permanency worker and the social worker do it together, and also discuss a transfer to the council.
+      agency carers, the permanency worker and the social worker both do it, and also discuss a transfer to the council.
     reading: >-
       The strategy says when a transfer is possible, but it was not available, so the transfer must be marked as discussed
       or not applicable. Special guardianship must always be discussed. A discussion on or after the day of the match is too
-      late, and a planned one does not count. The clause does not apply if there is no carer.
+      late, and a planned one does not count. Several discussions add up. The clause does not apply if there is no carer.
     values:
       internal_match:
         topics: [special_guardianship]
@@ -120,6 +120,7 @@ clauses:
         matter: carer_talk
         next_step: Talk with the carer, and record who took part and what was discussed.
         states: { recorded_in: { form: carer_talk } }
+        drift_ends_when: &match_given_up {all: [{fact: current_plan, is_not: permanent_fostering}, {fact: match_booked_on, recorded: false}]}
         unmet: [{result: exploration_complete, flag: carer_talk_incomplete, when: &stored {fact: has_social_worker, absent: false}}]
         concerns: &about_the_talk
           any:
@@ -172,6 +173,7 @@ clauses:
       - also: [plan_check, routing, exceptions]
         concerns: &complex_meeting {all: [{fact: complex_case, yes: true}, {fact: matching_meeting_chair, none: false}]}
         when: *complex_meeting
+        drift_ends_when: *match_given_up
         responsible: fostering_permanency_worker
         message: The case is complex, and the fostering team manager did not chair the matching meeting.
         matter: matching_meeting
@@ -312,7 +314,7 @@ clauses:
       carer. The internal search is not complete until this is done.
     reading: >-
       The guide has no list of carers, so it means those who are active on the day of sending. The pen picture does not
-      count as written or sent before the recorded dates.
+      count as written or sent before the recorded dates. Once an in-house carer is found, the child leaves the weekly list.
     values:
       by_all: [social_worker, fostering_permanency_worker]
       to: all internal carers
@@ -320,6 +322,7 @@ clauses:
       - also: [plan_check, exceptions]
         message: The pen picture was not made by both workers, or not sent to each of the council's own carers.
         matter: pen_picture
+        drift_ends_when: {fact: internal_search_result, is: internal_carer_found}
         next_step: Make the pen picture together, and send it to each of the council's own carers.
         states: { recorded_in: { form: family_finding_record } }
         unmet: [{result: pen_picture_complete, flag: pen_picture_incomplete, when: *stored}]
@@ -352,7 +355,7 @@ clauses:
     flag: permission_not_sent_to_placements
     responsible: social_worker
     message: The external search began before the placements team had a copy of the permission.
-    matter: external_search
+    matter: permission_copy
     next_step: E-mail a copy of the permission to the placements team.
     since: search_start
     long:

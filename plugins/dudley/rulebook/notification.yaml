@@ -1,5 +1,8 @@
 # How the early permanence panel is notified of a child, and who informs whom.
 
+facts:
+  admitted_children_listed: {means: The children on the list of admissions., all: child, of: admissions, if_unknown: ignore}
+
 # Answers follow the order of the rules, so these are not under their clauses.
 rules:
   # The gateway's date applies if a child comes by both routes. A child known not to come from the gateway is on the list.
@@ -113,6 +116,9 @@ clauses:
       checked_by: permanency_coordinator
     rules:
       - also: [exceptions]
+        concerns:
+          not: &told_at_the_gateway
+            all: [{fact: has_social_worker, absent: false}, {fact: admissions, at_least: 1}, *gateway, {fact: notified_at, none: false}]
         responsible: permanency_coordinator
         matter: admissions_check
         next_step: Check the admissions reports of these weeks.
@@ -122,6 +128,14 @@ clauses:
             reads: [admissions, admissions_reports, admissions_report_on, children_with_gateway_date, report_checked_on, report_weeks,
               week_starting, from, to, period, year, month, gateway_panel_date]
             returns: [children_admitted, children_to_invite, weeks_unchecked]
+
+      # The report also asks about each stored child. One whose social worker has the date is listed, but not invited.
+      - concerns: *told_at_the_gateway
+        when: *told_at_the_gateway
+        repeats: {children_admitted: admitted_children_listed}
+        rule:
+          lookup:
+            rows: [{when: *told_at_the_gateway, gives: {children_to_invite: []}}]
 
   - id: DUD-ATTENDANCE-01
     at: Notification when a child becomes looked after; Achieving early permanence panel

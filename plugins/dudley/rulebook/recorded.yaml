@@ -2,7 +2,7 @@
 
 scopes:
   facts:
-    plan: [financial_package, carer_identified, sgo_recommendation, sgo_recommendations, sgo_recommendation_review_number]
+    plan: [financial_package, carer_identified, sgo_recommendation, sgo_recommendations, sgo_recommendation_review_number, search_start]
     prepared_plan: [arp_considered_on, internal_search_result_on, no_internal_resource, permission_on, written_permission_on, permission_oral]
   forms: {long_term_placement: [carer_talk, matching_meeting_report], plan: [family_finding_record]}
   tasks:
@@ -29,7 +29,14 @@ recorded:
   # The panel's record may come with its decision. The day that it sets for the meeting does not show that the meeting was held.
   - {from: decision, facts: {options_discussed: {}, next_steps: {}}}
   - {fact: plan_determined, from: decision, unless: &no_plan {postponed: true, outcome: not_agreed}}
+  - {fact: plan_not_agreed, from: decision, where: {request_type: early_permanence_consideration, postponed: false}, value: false}
+  - {fact: plan_not_agreed, from: decision, where: {outcome: not_agreed}, value: true}
   - {fact: plan_not_agreed, from: decision, where: {outcome: not_agreed}, member: plan_determined}
+  - fact: early_panel_first_heard_on
+    from: decision
+    where: {request_type: early_permanence_consideration, postponed: false, outside_panel: false, history: false}
+    take: first
+    member: panel_date
   - {fact: early_panel_is_history, from: decision, where: {request_type: early_permanence_consideration}, member: history}
   - {from: decision, facts: {first_planning_meeting_on: {}, planning_meeting_set_for: first_planning_meeting_on}}
   - {fact: planning_meeting_set_for, from: form, member: first_planning_meeting_on}
@@ -39,6 +46,8 @@ recorded:
   - {from: decision, unless: *no_plan, facts: {option: plan_determined, current_plan: plan_determined}}
   - {fact: plan_recorded_on, from: care_event, where: {kind: permanence_plan}, take: first, member: date}
   - {fact: linked_assessments, from: form, where: {basis_of_plan: true}, dated_by: assessment_on, take: first, member: assessment_on}
+  - {fact: assessment_linked_on, from: form, where: {basis_of_plan: true}, member: date}
+  - {from: form, dated_by: assessment_on, facts: {latest_assessment_on: assessment_on, latest_assessment_elements: elements}}
   - {fact: current_plan, from: decision, where: {history: true}, unless: *no_plan, member: option}
   - {fact: current_plan, from: care_event, where: {kind: permanence_plan, ended_on: null}, member: option}
   - {fact: fostering_chosen_on, from: decision, where: {plan_determined: permanent_fostering}, unless: *no_plan, take: first, member: date}

@@ -36,6 +36,13 @@ recorded:
      facts: {explored_by: {value: [social_worker]}, topics: {value: [special_guardianship]}}}
   - {from: follow_up, where: {code: explore_sgo_and_transfer_with_carer}, since: match_counts_from,
      facts: {explored_by: {value: [social_worker, fostering_permanency_worker]}, topics: {value: [special_guardianship, transfer_to_council]}}}
+  - {from: form, dated_by: talked_on, since: match_counts_from,
+     facts: {all_explored_by: {member: workers, take: all}, all_topics: {member: talked_about, take: all}}}
+  - {from: follow_up, where: {code: explore_sgo_with_carer}, since: match_counts_from,
+     facts: {all_explored_by: {value: [social_worker], take: all}, all_topics: {value: [special_guardianship], take: all}}}
+  - {from: follow_up, where: {code: explore_sgo_and_transfer_with_carer}, since: match_counts_from,
+     facts: {all_explored_by: {value: [social_worker, fostering_permanency_worker], take: all},
+       all_topics: {value: [special_guardianship, transfer_to_council], take: all}}}
   - {fact: matching_meeting_on, from: follow_up, where: {code: arrange_matching_meeting}, since: match_counts_from, member: date}
   - {from: form, dated_by: met_on, since: match_counts_from,
      facts: {matching_meeting_on: met_on, matching_meeting_chair: chair, complex_case: marked_complex}}
@@ -70,6 +77,7 @@ recorded:
      facts: {pen_picture_created_on: date, pen_picture_by: {value: *both}}}
   - {from: follow_up, where: {code: send_pen_picture_to_internal_carers}, since: match_counts_from,
      facts: {pen_picture_sent_on: date, pen_picture_sent_to: {value: all}}}
+  - {fact: internal_search_closed_on, from: follow_up, where: {code: record_internal_search_result}, since: match_counts_from, member: date}
   - {from: follow_up, where: {code: obtain_external_search_permission}, since: match_counts_from,
      facts: {permission_on: date, permission_form: {value: written}, given_by: {value: service_manager}}}
   - {fact: permission_emailed_to_placements_on, from: follow_up, where: {code: send_permission_to_placements_team}, since: match_counts_from, member: date}

@@ -11,6 +11,7 @@ clauses:
       Family finding applies only if it is known that there is no carer. No route is given if nothing is known about carers,
       if the plan is different or not single-track, or before the date of the plan. For a stored child, the carers are those
       of the current placement, unless a family finding record is open. The steps start again after a decision on a match.
+      A plan counts as single-track, even with a contingency plan, unless staff record that it is not.
     values:
       routes:
         - {route: internal_match, when: provider_type = in_house}
@@ -111,7 +112,7 @@ clauses:
                 or_when: &talked_of_guardianship
                   any:
                     - {fact: special_guardianship_explored_on, yes: true}
-                    - &talk_recorded {all: [*stored, {fact: explored_by, has: social_worker}, {fact: topics, has: special_guardianship}]}
+                    - &talk_recorded {all: [*stored, {fact: [explored_by, all_explored_by], has: social_worker}, {fact: [topics, all_topics], has: special_guardianship}]}
               - {step: arrange_matching_meeting, by: [fostering_permanency_worker], responsible: fostering_permanency_worker, or_when: &meeting_set_up {fact: matching_meeting_on, yes: true}}
               - step: schedule_fostering_panel
                 by: [fostering_permanency_worker]
@@ -197,8 +198,8 @@ clauses:
                 or_when: &talked_of_both
                   all:
                     - *talk_recorded
-                    - {fact: explored_by, has: fostering_permanency_worker}
-                    - {fact: [topics, topics_not_applicable], has: transfer_to_council}
+                    - {fact: [explored_by, all_explored_by], has: fostering_permanency_worker}
+                    - {fact: [topics, all_topics, topics_not_applicable], has: transfer_to_council}
               - {step: arrange_matching_meeting, by: [fostering_permanency_worker], responsible: fostering_permanency_worker, or_when: *meeting_set_up}
               - {step: request_fee_reduction, by: [social_worker], responsible: social_worker, or_when: &lower_fee_asked {fact: fee_reduction_requested_on, yes: true}}
               - step: complete_and_send_arp_referral
@@ -242,7 +243,7 @@ clauses:
       in writing and carried out, followed by the steps for agency carers.
     reading: >-
       The guide does not say what happens if an in-house carer is found. The case then follows the steps for in-house
-      carers.
+      carers. If the search among them is marked as done without its result, this is flagged.
     values:
       steps:
         - create_pen_picture
@@ -365,7 +366,8 @@ clauses:
     says: After the external search, the case follows the steps for agency carers from the beginning.
     reading: >-
       The first step, discussing special guardianship, is always required. The responses must have been passed to both
-      workers. A carer is assumed to have been chosen unless it is known that none was.
+      workers. A carer is assumed to have been chosen unless it is known that none was. With a record of family finding, the
+      steps always begin once the responses are passed on.
     values:
       from: family_finding
       to: ifa_match

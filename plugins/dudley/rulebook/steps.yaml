@@ -8,9 +8,9 @@ rules:
           all:
             - {fact: match_work_on, none: false}
             - {fact: request_type, absent: true}
-            - not: {any: [{fact: match_final, is: true}, {fact: single_track, is: false}]}
+            - not: {any: [{fact: match_final, is: true}, {all: [{fact: single_track, is: false}, {not: &booked {fact: match_booked_on, none: false}}]}]}
             - any:
-                - &booked {fact: match_booked_on, none: false}
+                - *booked
                 - {all: [{fact: current_plan, is: permanent_fostering}, {not: {fact: matched, is: true}}]}
                 - {all: [{fact: match_final, is: false}, {not: {fact: current_plan, is_not: permanent_fostering}}]}
         - &own_carers
@@ -30,7 +30,7 @@ rules:
         actions:
           - action: explore_sgo_with_carer
             responsible: social_worker
-            when: {not: &talked {all: [{fact: explored_by, has: social_worker}, {fact: topics, has: special_guardianship}]}}
+            when: {not: &talked {all: [{fact: [explored_by, all_explored_by], has: social_worker}, {fact: [topics, all_topics], has: special_guardianship}]}}
           - &meeting {action: arrange_matching_meeting, responsible: fostering_permanency_worker, when: {not: &met {fact: matching_meeting_on, yes: true}}}
           - {action: schedule_fostering_panel, responsible: fostering_permanency_worker, responsible_assumed: true, when: {all: [*talked, *met, {not: *booked}]}}
           - &bundle
@@ -61,8 +61,8 @@ rules:
               not: &talked_together
                 all:
                   - *talked
-                  - {fact: explored_by, has: fostering_permanency_worker}
-                  - {fact: [topics, topics_not_applicable], has: transfer_to_council}
+                  - {fact: [explored_by, all_explored_by], has: fostering_permanency_worker}
+                  - {fact: [topics, all_topics, topics_not_applicable], has: transfer_to_council}
           - *meeting
           - action: request_fee_reduction
             responsible: social_worker
@@ -115,6 +115,23 @@ rules:
             when: {all: [*copied, {not: &gathered {fact: responses_collated_on, yes: true}}]}
           - {action: pass_responses_to_workers, responsible: placements_team, when: *gathered}
 
+  # The next task depends on the result, which a completed task does not give.
+  - clauses: [DUD-ROUTE-07]
+    also: [exceptions]
+    concerns: &search_closed {all: [*searching, {fact: internal_search_closed_on, none: false}]}
+    when: *search_closed
+    responsible: fostering_permanency_worker
+    step: once
+    message: The search among the council's own carers is marked as done, but its result is not recorded.
+    matter: internal_search
+    next_step: Record whether one of the council's own carers was found.
+    states: {recorded_in: {form: family_finding_record}}
+    rule:
+      must_be_recorded:
+        requires: {fact: internal_search_result, none: false}
+        flag: internal_search_result_missing
+        since: internal_search_closed_on
+
   - clauses: [DUD-ACTION-05]
     also: [routing, exceptions]
     concerns: &agency_match_booked
@@ -134,22 +151,41 @@ rules:
         requires: {any: [*fee_asked, {fact: steps_done, has: request_fee_reduction}]}
         flag: fee_reduction_not_requested
 
-  - clauses: [DUD-DECISION-03]
+  # One rule for each stage, so that the row names an open task and a person who may complete it.
+  - &sign_off
+    clauses: [DUD-DECISION-03]
     also: [routing, exceptions]
-    concerns: *agency_match_booked
-    when: *agency_match_booked
+    concerns: &not_sent {all: [*agency_match_booked, {not: *sent}]}
+    when: *not_sent
     responsible: social_worker
-    message: The business case for the agency's carers lacks the signature of the Head of Service or of the Chief Officer.
+    message: The business case for the agency's carers has not been sent for sign-off.
     matter: arp_business_case
-    next_step: Send the referral with the business case. The Head of Service and then the Chief Officer sign it off.
-    states: {recorded_in: {tasks: [request_fee_reduction, complete_and_send_arp_referral, head_of_service_lac_sign_off, chief_officer_sign_off]}}
+    next_step: Send the referral with the business case to the Head of Service.
+    states: {recorded_in: {tasks: [complete_and_send_arp_referral]}}
     rule:
       must_be_recorded:
         requires:
           all:
-            - {any: [*head_signed, {fact: signatures, has: head_of_service_lac}]}
+            - &by_the_head {any: [*head_signed, {fact: signatures, has: head_of_service_lac}]}
             - {any: [*chief_signed, {fact: signatures, has: chief_officer}]}
         flag: arp_sign_off_missing
+
+  - <<: *sign_off
+    concerns: &with_the_head {all: [*agency_match_booked, *sent, {not: *by_the_head}]}
+    when: *with_the_head
+    responsible: head_of_service
+    message: The business case for the agency's carers lacks the signature of the Head of Service.
+    next_step: Sign off the business case.
+    states: {recorded_in: {tasks: [head_of_service_lac_sign_off]}}
+
+  # A Chief Officer may have no access to the case, and the administrator may record the signature.
+  - <<: *sign_off
+    concerns: &with_the_chief {all: [*agency_match_booked, *sent, *by_the_head]}
+    when: *with_the_chief
+    responsible: panel_administrator
+    message: The business case for the agency's carers lacks the signature of the Chief Officer.
+    next_step: Ask the Chief Officer to sign off the business case, and record the signature.
+    states: {recorded_in: {tasks: [chief_officer_sign_off]}}
 
   # The other steps that come before the booking have clauses, and so findings, of their own.
   - &meeting_first

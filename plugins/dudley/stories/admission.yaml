@@ -42,6 +42,8 @@ steps:
     reason: The team manager came late.
 - panel_chair getBooking: {}
   clears: [DUD-ATTENDANCE-01]
+- team_manager listExceptions: {}
+  finds: { DUD-DEADLINE-01: early_permanence_panel_overdue }
 - panel_chair recordDecision: { outcome: actions_set, rationale: Relatives are still being assessed. }
 - team_manager listExceptions: {}
   clears: [DUD-DEADLINE-01]

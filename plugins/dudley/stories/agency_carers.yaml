@@ -15,6 +15,7 @@ steps:
     DUD-ACTION-05: fee_reduction_not_requested
     DUD-DECISION-03: arp_sign_off_missing
     DUD-ROUTE-06: matching_meeting_missing
+  has: { items: [{ step: { responsibleRole: social_worker, taskCodes: [complete_and_send_arp_referral] } }] }
 - day: 2026-04-15
 - social_worker submitForm:
     form: carer_talk
@@ -24,6 +25,8 @@ steps:
 - panel_administrator completeAction: { actionId: $arrange_matching_meeting }
 - social_worker completeAction: { actionId: $request_fee_reduction }
 - social_worker completeAction: { actionId: $complete_and_send_arp_referral }
+- team_manager listExceptions: {}
+  has: { items: [{ step: { responsibleRole: head_of_service, taskCodes: [head_of_service_lac_sign_off] } }] }
 - head_of_service listTasks: { mine: true }
   gives: { DUD-ROUTE-06: { code: head_of_service_lac_sign_off } }
 - social_worker completeTask: { followUpId: $head_of_service_lac_sign_off }
@@ -34,6 +37,7 @@ steps:
 - team_manager listExceptions: {}
   finds: { DUD-DECISION-03: arp_sign_off_missing }
   clears: [DUD-ACTION-04, DUD-ACTION-05, DUD-ROUTE-06]
+  has: { items: [{ step: { responsibleRole: panel_administrator, taskCodes: [chief_officer_sign_off] } }] }
 - panel_administrator completeAction: { actionId: $chief_officer_sign_off }
 - team_manager listExceptions: {}
   clears: [DUD-DECISION-03]

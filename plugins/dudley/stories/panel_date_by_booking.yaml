@@ -11,3 +11,5 @@ steps:
 - panel_administrator createBooking: { requestType: early_permanence_consideration }
 - panel_administrator listTasks: {}
   lacks: { items: [{ followUp: { code: give_panel_date } }] }
+- panel_administrator getReport: { report: weekly_admissions_report }
+  gives: { DUD-REPORT-01: [{ code: childrenAdmitted, count: 1 }, { code: childrenToInvite, count: 0 }] }

@@ -13,3 +13,9 @@ steps:
   clears: [DUD-DECISION-01, DUD-DEADLINE-03]
 - panel_administrator listTasks: {}
   gives: { DUD-ACTION-02: [{ code: allocate_family_finder }, { code: agree_planning_meeting }] }
+# An edit of the record does not bring back what was done.
+- team_manager completeAction: { actionId: $allocate_family_finder }
+- day: 2026-03-25
+- panel_administrator updateFormSubmission: { content: { firstPlanningMeetingOn: 2026-04-16 } }
+- panel_administrator listTasks: {}
+  lacks: { items: [{ followUp: { code: allocate_family_finder } }] }
