@@ -5,7 +5,10 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 5"
   topic: deadline
   says: The panel ratifies a Special Guardianship assessment, support plan and financial assessment before the final court date.
-  reading: A panel on the court date is too late. The latest suitable sitting is the last one planned before that date, if any.
+  reading: >-
+    A panel on the court date is too late. The latest suitable sitting is the last one planned before that date, if any.
+    A hearing counts only if the panel ratified the request, and it covers the financial assessment too. A court date
+    from before the present plan was chosen does not count.
   values: { request_types: special_guardianship_requests, anchor: final_court_date }
   about: booking
   when:
@@ -14,6 +17,7 @@ clauses:
         any: [{ fact: request_type, recorded: false }, &special_guardianship { fact: request_type, is: special_guardianship_requests }]
       - { fact: final_court_date, none: false }
       - { fact: panel_date, none: false }
+      - &of_this_plan { not: { fact: final_court_date, before: option_chosen_on } }
   requires: { fact: panel_date, before: final_court_date }
   since: final_court_date
   flag: after_final_court_date
@@ -37,9 +41,10 @@ clauses:
           - { fact: request_type, absent: true }
           - not: { fact: special_guardianship_order_on, yes: true }
           - not: { fact: final_court_date, before: became_looked_after_on }
+          - *of_this_plan
       drift_ends_when: { fact: special_guardianship_panels, on_or_before: as_of }
       responsible: social_worker
-      message: The plan is special guardianship, and it is not booked for a panel before the final court date.
+      message: The plan is special guardianship, and it is neither ratified nor booked for a panel before the final court date.
       matter: special_guardianship
       next_step: Book the assessment and the support plan onto a panel before the final court date.
       book_as: [special_guardianship_support]
@@ -61,7 +66,10 @@ clauses:
     sent_to: invited_staff
   rules:
     - when: &not_routine_tracking
-        not: { all: [{ fact: request_type, is: permanence_plan_tracking }, { not: { fact: concerns_identified, is: true } }] }
+        not:
+          all:
+            - { fact: request_type, is: permanence_plan_tracking }
+            - any: [{ not: { fact: concerns_identified, is: true } }, { fact: concerns_open_since, on_or_after: panel_date }]
       otherwise: { sent_to: [] }
       states: { sent_by: panel_administrator, sent_to: invited_staff }
       responsible: panel_administrator
@@ -145,6 +153,16 @@ clauses:
 recorded:
   - fact: special_guardianship_panels
     from: booking
-    where: { request_type: special_guardianship_support }
+    where: { request_type: special_guardianship_support, status: listed }
+    take: all
+    member: panel_date
+  - fact: special_guardianship_panels
+    from: decision
+    where: { request_type: special_guardianship_support, outcome: ratified, outside_panel: false }
+    take: all
+    member: panel_date
+  - fact: special_guardianship_panels
+    from: decision
+    where: { request_type: special_guardianship_support, outcome: return_for_review, linked_outcome: ratified, outside_panel: false }
     take: all
     member: panel_date

@@ -21,11 +21,14 @@ clauses:
   at: "4. Outcomes of the Permanence Panel, bullet 1"
   topic: decision
   says: When the panel ratifies a request, it sets a date for completing the action plan.
-  reading: If there are no actions, it is enough to record that (action_plan none).
+  reading: >-
+    If there are no actions, it is enough to record that (action_plan none). The timescale is for the whole plan, so the
+    due dates of single actions do not replace it. If the panel ratifies and also asks for a review, a missing timescale
+    is flagged.
   values: { outcome: ratified, field: action_plan_timescale }
   about: decision
   when: { fact: outcome, is: ratified }
-  requires:
+  requires: &has_a_timescale
     any:
       - { fact: action_plan_timescale, none: false }
       - { fact: action_plan, absent: false, recorded: false }
@@ -35,6 +38,15 @@ clauses:
   flag: action_plan_timescale_missing
   message: A ratified request needs a timescale for the action plan, or a record that there is no action plan.
   long: &verdict { if_unknown: ignore, rule: { returns: { accepted: accepted, error: error } } }
+  rules:
+    - when:
+        all:
+          - { fact: outcome, is: return_for_review }
+          - { fact: linked_outcome, contains: ratified }
+          - { fact: has_social_worker, absent: false }
+      message: The panel ratified the request, and the timescale for the action plan is not recorded. Correct the decision.
+      rule:
+        must_be_recorded: { requires: *has_a_timescale, flag: action_plan_timescale_missing }
 
 - id: SOM-DECISION-03
   at: "4. Outcomes of the Permanence Panel, bullet 2"

@@ -61,6 +61,19 @@ rules:
     rule:
       must_be_recorded: { requires: *carers_approved, flag: carers_approval_not_confirmed }
 
+  # The day of an approval does not say whose approval it is.
+  - clauses: [SOM-CHECKPOINT-03]
+    also: [booking]
+    concerns: &after_another_match
+      all: [*a_match, { fact: carers_approved_long_term_on, on_or_before: last_match_decided_on }]
+    when: *after_another_match
+    responsible: supervising_social_worker
+    message: The recorded approval is from before an earlier match. Confirm that these carers are approved for permanent placements.
+    rule:
+      must_be_recorded:
+        requires: { fact: [carers_approval_confirmed, carers_approved_long_term], is: true }
+        flag: carers_approval_not_confirmed
+
 clauses:
 - id: SOM-MINUTES-02
   at: "10. Panel Records, para 2"
@@ -123,7 +136,7 @@ clauses:
   says: An emergency decision is presented to the next panel.
   reading: >-
     A decision made on a panel day goes to the following panel. It is flagged once that panel has passed without
-    hearing it. A late hearing ends the flag.
+    hearing it. A late hearing ends the flag. A second emergency decision does not give the first more time.
   values: { target: first sitting strictly after decided_on }
   rules:
     - also: [urgent_decision, booking]
@@ -168,7 +181,8 @@ clauses:
         target_sitting: { earliest: { after: decided_on }, flag: retrospective_item_missing, flag_after_target: true }
 
     # The same for a stored decision. Neither a hearing of something else nor ticking off the task is enough.
-    - also: [checkpoints, exceptions]
+    - &not_presented
+      also: [checkpoints, exceptions]
       concerns: &of_the_child { all: [{ fact: emergency_decided_on, known: true }, { fact: request_type, absent: true }] }
       when:
         all:
@@ -183,6 +197,13 @@ clauses:
       rule:
         target_sitting: { earliest: { after: emergency_decided_on }, flag: retrospective_item_missing, flag_after_target: true }
 
+    # The same for an earlier decision that the panel has still not heard.
+    - <<: *not_presented
+      concerns: &an_earlier_one { all: [*of_the_child, { fact: unheard_emergency_on, before: emergency_decided_on }] }
+      when: *an_earlier_one
+      rule:
+        target_sitting: { earliest: { after: unheard_emergency_on }, flag: retrospective_item_missing, flag_after_target: true }
+
 - id: SOM-CHECKPOINT-03
   at: "7. Panel Administration, note"
   topic: checkpoint
@@ -193,11 +214,37 @@ clauses:
     supervising social worker first asks the Fostering Panel to change the approval.
   reading: >-
     The match can still be booked. No decision on it is accepted, with any outcome, if the approval is unconfirmed or
-    was changed after the panel date. A confirmation on the form is valid for one match.
+    was changed after the panel date. A confirmation on the form is valid for one match. If only the day of an approval
+    is recorded, and it is from before an earlier match, the booking is flagged.
   values:
     request_type: permanent_fostering_match
     action: present_carers_to_fostering_panel
     responsible: supervising_social_worker
+
+facts:
+  last_decisions: { means: The last decision on each type of request., entries: requests_decided, one_per: request_type, if_unknown: ignore }
+  first_unheard_request_on:
+    means: The earliest emergency decision on a type of request that the panel has not heard since.
+    first: decided_on
+    of: last_decisions
+    where: [&for_the_panel { all: [{ member: outside_panel, is: true }, { member: request_type, one_of: panel_business }] }]
+    if_unknown: ignore
+  last_panel_decision_on:
+    means: Day of the panel's last decision on the child.
+    last: decided_on
+    of: requests_decided
+    where: [{ member: outside_panel, is: false }]
+    if_unknown: ignore
+  first_emergency_since_panel_on:
+    means: The earliest emergency decision since the panel last heard the child.
+    first: decided_on
+    of: requests_decided
+    where: [*for_the_panel, { not: { member: decided_on, on_or_before: last_panel_decision_on } }]
+    if_unknown: ignore
+  unheard_emergency_on:
+    means: Day of the earliest emergency decision that the panel has not heard.
+    earliest: [first_unheard_request_on, first_emergency_since_panel_on]
+    if_unknown: ignore
 
 forms:
 - code: carers_approval
@@ -210,6 +257,7 @@ forms:
     required: [approvedForPermanence]
     properties:
       approvedForPermanence: { type: boolean, description: Whether the carers are approved for permanent placements }
+      formFFinishedOn: { type: string, format: date, description: Day on which these carers' Form F was finished }
       comment: { type: string, maxLength: 4000, description: When and how the Fostering Panel approved them }
 
 recorded:
@@ -217,6 +265,11 @@ recorded:
   - { fact: emergency_heard_on, from: decision, where: { outside_panel: false }, since: emergency_decided_on, member: date }
   - { fact: emergency_settled_on, from: follow_up, where: { code: ratify_urgent_decision }, since: emergency_decided_on, member: date }
   - { fact: emergency_settled_on, from: decision, where: { outside_panel: false, postponed: true }, since: emergency_decided_on, member: date }
+  - fact: requests_decided
+    from: decision
+    where: { history: false }
+    take: all
+    members: { decided_on: date, request_type: request_type, outside_panel: outside_panel }
   - { fact: carers_approval_confirmed, from: form, where: { form: carers_approval }, member: approved_for_permanence }
   # The next match is with other carers.
   - fact: carers_approval_confirmed

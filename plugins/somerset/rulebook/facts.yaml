@@ -5,6 +5,7 @@ codes:
   flags:
     carers_approval_not_confirmed: The carers' approval for a lasting placement is not confirmed
     concerns_not_booked: Concerns about the plan are not booked for panel
+    form_f_date_not_confirmed: The date of the Form F may be that of other carers
     special_guardianship_not_booked: Special guardianship is not booked for panel before the final court date
   actions:
     provide_deferred_information: Provide the information for which the panel deferred
@@ -44,7 +45,7 @@ facts:
   special_guardianship_panels:
     type: { list: date }
     planned: true
-    means: The sittings on which the child's special guardianship is or was booked.
+    means: The sittings on which the child's special guardianship is booked, or was ratified.
 
   # Adoption
   adoption_reviewed_on: { type: date, scope: adoptive_placement, means: "Day on which the panel last reviewed the adoption plan." }
@@ -95,6 +96,12 @@ facts:
     means: Whether tracking raised a concern about permanence.
   tracking_form_on: { type: date, means: "Day on which the tracking form was last filled in." }
   concerns_raised_on: { type: date, means: "Day on which concerns about permanence were last recorded." }
+  concerns_open_since: { type: date, means: "Day on which the concerns that the panel has not yet heard were first recorded." }
+  tracking_decided_on: { type: date, means: "Day of the last sitting that finished looking at the child's plan." }
+  gateway_timescales:
+    type: { list: date }
+    planned: true
+    means: The agreed dates of the Legal Gateway decisions that are not yet carried out.
   tracking_panels:
     type: { list: date }
     planned: true
@@ -172,6 +179,9 @@ facts:
   emergency_decided_on: { type: date, means: "Day of the child's last emergency decision." }
   emergency_heard_on: { type: date, means: "Day on which the panel last heard the child's case since then." }
   emergency_settled_on: { type: date, means: "Day on which the task to ratify it was completed, or the case was deferred." }
+  requests_decided:
+    type: { list: { record: { decided_on: date, request_type: { code: request_types }, outside_panel: boolean } } }
+    means: The child's decisions, each with its day, its type of request, and whether it was made outside panel.
   urgent_decision_on: { type: date, means: "Day of the emergency decision that a booked item presents." }
   carers_approval_confirmed:
     scope: long_term_placement
@@ -181,6 +191,8 @@ facts:
     scope: long_term_placement
     type: date
     means: "Day on which it was recorded that the carers are not approved for permanent placements."
+  confirmed_form_f_on: { type: date, means: "When the Form F was finished, as given with the carers' approval for this match." }
+  last_match_decided_on: { scope: child, type: date, means: "Day on which the panel last decided on a match for the child." }
   carers_approved_long_term_on:
     scope: child
     type: date

@@ -7,7 +7,9 @@ clauses:
   says: >-
     If a child has a permanence plan and complex needs that require other agencies' support, they are referred to the
     Complex Cases Panel directly after this panel. That panel considers joint support and funding.
-  reading: The policy does not say who refers, so the social worker is assumed. The referral is due on the day of the hearing.
+  reading: >-
+    The policy does not say who refers, so the social worker is assumed. The referral is due on the day of the hearing.
+    Each decision on the child gives this task, which can be cancelled if no new referral is needed.
   values: { action: refer_to_complex_cases_panel, responsible: social_worker, responsible_assumed: true, due: panel_date }
   rules:
     - concerns:
@@ -41,8 +43,9 @@ clauses:
   topic: minutes
   says: The Panel Administrator writes a summary of every meeting.
   reading: >-
-    This applies to each meeting that was held. A missing summary is flagged from the next day. A summary by another
-    author is accepted, and the author is recorded.
+    This applies to each meeting that was held. A question about a meeting flags a missing summary from the next day.
+    For a stored sitting the task is overdue after {notes_limit}, and the child's checkpoints show only their last
+    hearing. A summary by another author is accepted, and the author is recorded.
   values: { minute_taker: panel_administrator, required_for: every meeting }
   rules:
     - when: { not: { fact: meeting_held, is: false } }
@@ -124,7 +127,8 @@ clauses:
   says: The notes are added to the child's record on LCS, in the panel's meeting form under the forms tab.
   reading: >-
     The policy does not say who files them, so the Panel Administrator is assumed. They are filed once the Chair has
-    approved them, for every child on the agenda, including those who are only tracked.
+    approved them, for every child on the agenda, including those who are only tracked. Each recorded decision gives
+    one task, so tracking needs a decision too. Corrected notes give no second task.
   values:
     action: add_minutes_to_child_file
     responsible: panel_administrator

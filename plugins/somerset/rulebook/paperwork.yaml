@@ -9,7 +9,8 @@ clauses:
   reading: >-
     Papers that arrive on the due date are in time, and that date does not move for a bank holiday. The policy does not
     say what happens to late papers, so they are flagged and the case stays on the agenda. The limit does not apply when
-    an emergency decision is presented to the panel.
+    an emergency decision is presented to the panel. Once the required papers have come in time, a newer version or a
+    further paper on a stored booking is not late.
   values:
     deadline: { anchor: panel_date, offset: -papers_notice.amount, unit: papers_notice.unit }
     sent_to: [panel_administrator]
@@ -22,7 +23,9 @@ clauses:
             - { fact: decided_outside_panel, is: true }
             - { fact: urgent_decision_on, known: true }
             - &routine_tracking
-              all: [{ fact: request_type, is: permanence_plan_tracking }, { not: { fact: concerns_identified, is: true } }]
+              all:
+                - { fact: request_type, is: permanence_plan_tracking }
+                - any: [{ not: { fact: concerns_identified, is: true } }, { fact: concerns_open_since, on_or_after: panel_date }]
       otherwise: { paperwork_due_on: null }
       states: { sent_to: [panel_administrator] }
       responsible: social_worker
@@ -32,17 +35,24 @@ clauses:
           returns: { due: paperwork_due_on, non_working_day: non_working_day }
 
     # A paper is late if it arrived after the due date, or is still missing then.
-    - also: [checkpoints]
-      when: *has_a_due_date
+    - &lateness
+      also: [checkpoints]
+      when: { all: [*has_a_due_date, { not: &stored { all: [{ fact: has_social_worker, absent: false }, { fact: documents, absent: false }] } }] }
       responsible: social_worker
       rule:
-        late_papers:
+        late_papers: &late_papers
           sitting: panel_date
           papers: documents
           received: [document_received_on, submitted_at]
           missing: missing_documents
           required_by: [SOM-PAPERWORK-13]
           flag: paperwork_late
+
+    # A stored booking keeps every version of a paper, so only the checklist counts.
+    - <<: *lateness
+      when: { all: [*has_a_due_date, *stored] }
+      rule:
+        late_papers: { <<: *late_papers, only_required: true }
   examples:
     - as_of: 2025-10-10
       facts: { panel_date: 2025-10-16, document_received_on: 2025-10-02 }
@@ -168,7 +178,7 @@ clauses:
                 - &recent_form_f
                   item: form_f_assessment
                   when: &form_f_is_recent
-                    fact: form_f_completed_on
+                    fact: form_f_on
                     on_or_after: { fact: panel_date, offset: -form_f_age_limit }
                 - carer_capacity_to_offer_permanence
               staying_put: staying_put_papers
@@ -183,7 +193,8 @@ clauses:
   says: A match needs the carers' Form F if it was completed in the {form_f_age_limit} before the panel.
   reading: >-
     The period is counted back from the panel date, and a Form F that is exactly {form_f_age_limit} old is required.
-    A Form F without a recorded date is not required.
+    A Form F without a recorded date is not required. A date on the confirmation of the carers' approval is valid for
+    one match, and is used first. Otherwise the date on the case is used, and is queried if it is from before an earlier match.
   values:
     document: form_f_assessment
     request_type: permanent_fostering_match
@@ -202,7 +213,7 @@ clauses:
           rows:
             - { when: *form_f_is_recent, gives: { form_f_required: true } }
             # Without the panel date, the age of a Form F is unknown.
-            - when: { all: [{ fact: form_f_completed_on, known: true }, { fact: panel_date, known: false }] }
+            - when: { all: [{ fact: form_f_on, known: true }, { fact: panel_date, known: false }] }
               gives: { form_f_required: null }
           otherwise: { form_f_required: false }
 
@@ -210,9 +221,22 @@ clauses:
     - concerns: *a_match
       when: { all: [*may_be_a_match, { any: [{ fact: documents, absent: false }, { fact: form_f_assessment, absent: false }] }] }
       responsible: social_worker
-      message: The carers' Form F is missing. The match needs it because it is no more than {form_f_age_limit} old.
+      message: >-
+        The carers' Form F is missing. The match needs it because it is no more than {form_f_age_limit} old. If the
+        recorded date is that of other carers, give the right one with the confirmation of the carers' approval.
       rule:
         checklist: { given: [documents], required: [*recent_form_f], flag: paperwork_incomplete }
+
+    # The date on the case does not say whose Form F it is.
+    - concerns: &after_another_match { all: [*a_match, { fact: form_f_completed_on, on_or_before: last_match_decided_on }] }
+      when: *after_another_match
+      severity: information
+      responsible: social_worker
+      message: >-
+        The recorded date of the Form F is from before an earlier match. Give the date for these carers with the
+        confirmation of their approval.
+      rule:
+        must_be_recorded: { requires: { fact: confirmed_form_f_on, known: true }, flag: form_f_date_not_confirmed }
   examples:
     - as_of: 2025-10-01
       facts: { request_type: permanent_fostering_match, panel_date: 2025-10-16, form_f_completed_on: 2023-10-16 }
@@ -247,3 +271,20 @@ clauses:
           required_by: *papers_by_request
           flag: paperwork_incomplete
           returns: { missing: missing_documents }
+
+facts:
+  form_f_on:
+    means: When the Form F of the carers in this match was finished.
+    first_of: [{ when: { fact: confirmed_form_f_on, known: true }, fact: confirmed_form_f_on }, form_f_completed_on]
+    if_unknown: ignore
+
+# A Form F is usually older than the placement, so its date cannot have the scope of the match. The form has that scope.
+scopes:
+  forms: { long_term_placement: [carers_approval] }
+
+recorded:
+  - fact: last_match_decided_on
+    from: decision
+    where: { request_type: permanent_fostering_match, postponed: false, outside_panel: false }
+    member: date
+  - { fact: confirmed_form_f_on, from: form, where: { form: carers_approval }, since: last_match_decided_on, member: form_f_finished_on }

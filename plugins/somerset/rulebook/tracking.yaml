@@ -63,14 +63,16 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1"
   topic: tracker
   says: From the second looked-after review, the panel tracks each child's permanence plan.
-  reading: Tracking starts on the day of the review. The policy gives no end, so it ends when the child is no longer looked after.
+  reading: >-
+    Tracking starts on the day of the review. The policy gives no end, so it ends when the child is no longer looked
+    after. A child is tracked while they are on the panel's tracker: a booking or a tracking form alone is not enough.
   values: { request_type: permanence_plan_tracking }
   when: *since_second_review
   requires: { fact: tracked, yes: true }
   since: second_statutory_review_on
   flag: not_on_tracker
   responsible: panel_administrator
-  message: The child has had the second statutory review, and the panel does not track the plan.
+  message: The child has had the second statutory review, and is not on the panel's tracker.
   matter: panel_tracking
   next_step: Add the child to the panel's tracker.
   long:
@@ -151,7 +153,7 @@ clauses:
   at: "3. The Purpose of the Permanence Panel, item 1, questions"
   topic: tracker
   says: The panel answers every tracking question for each child that it tracks.
-  reading: '"No" and "not applicable" both count as answers.'
+  reading: '"No" and "not applicable" both count as answers. Each form is checked by itself, and its own check names what is missing.'
   values: { questions: questions_to_answer }
   rules:
     - concerns:
@@ -189,7 +191,8 @@ clauses:
   reading: >-
     Section 7 expects the social worker at every booked case. Tracking counts as a booked case only if there are
     concerns. If none are recorded, it is assumed that there are none. Recorded concerns are flagged until the plan is
-    booked for a later sitting.
+    booked for a later sitting. The sitting that finds them is still routine. Concerns on a form end when a later
+    sitting ratifies, refuses or sets another course, and those on the tracker when staff clear them.
   values: { request_type: permanence_plan_tracking, with_concerns: invited_staff, without_concerns: [] }
   # Invitations are sent for a booking (SOM-BOOKING-01), so concerns need one.
   when:
@@ -202,7 +205,7 @@ clauses:
   flag: concerns_not_booked
   responsible: panel_administrator
   message: Tracking found concerns about the plan, and the social worker and Team Manager have not been invited to the panel.
-  matter: panel_tracking
+  matter: tracking_concerns
   next_step: Book the plan onto the next panel, so that both are invited.
   book_as: permanence_plan_tracking
   long: { if_unknown: ignore }
@@ -212,7 +215,8 @@ clauses:
       rule:
         lookup:
           rows:
-            - { when: { fact: concerns_identified, is: true }, gives: { invited_roles: invited_staff } }
+            - when: { all: [{ fact: concerns_identified, is: true }, { not: { fact: concerns_open_since, on_or_after: panel_date } }] }
+              gives: { invited_roles: invited_staff }
             - { gives: { invited_roles: [] } }
 
 - id: SOM-TRACKER-11
@@ -223,7 +227,9 @@ clauses:
     the decision is carried out by the agreed date.
   reading: >-
     The policy does not say how often. A decision with an agreed date needs an update at panel by that date. It is
-    flagged while no update is scheduled, and again if the date passes before the decision is carried out.
+    flagged while no update is scheduled, and again if the date passes before the decision is carried out. Each
+    decision needs its own entry on the tracker. If several are open, the earliest agreed date counts, and one update
+    covers them all. Once that date has passed, a later update is enough.
   values:
     request_type: legal_gateway_decision_review
     deadline: { anchor: agreed_timescale_on, offset: 0, unit: calendar_days }
@@ -244,15 +250,16 @@ clauses:
       responsible: panel_administrator
       step: once
       message: No update on this Legal Gateway decision is scheduled for a panel by the agreed date.
-      matter: legal_gateway_decision
+      matter: legal_gateway_update
       next_step: Timetable an update at panel.
       book_as: [legal_gateway_decision_review]
       rule:
         must_be_recorded:
           requires:
             any:
-              - { fact: update_timetabled_on, on_or_before: agreed_timescale_on }
+              - { fact: update_timetabled_on, on_or_before: gateway_due_on }
               - { fact: update_timetabled_on, is: true }
+              - all: [*stored, { fact: gateway_due_on, before: as_of }, { fact: update_timetabled_on, after: gateway_due_on }]
               # The next sitting of a stored child may be about something else.
               - all: [{ not: *stored }, { fact: panel_date, on_or_before: agreed_timescale_on }]
           flag: gateway_update_not_timetabled
@@ -267,11 +274,24 @@ clauses:
       responsible: team_manager
       message: The Legal Gateway decision was not carried out by the agreed date.
       matter: legal_gateway_decision
-      next_step: Carry out the decision and update the panel.
-      book_as: [legal_gateway_decision_review]
+      next_step: Carry out the decision, and note the day on which that was done.
+      states: { recorded_in: { tracker_entry: legal_gateway_decisions } }
       rule:
         due_date:
-          from: [{ fact: agreed_timescale_on, offset: 0 calendar_days }]
+          from: [{ fact: gateway_due_on, offset: 0 calendar_days }]
           met_by: [progressed_on]
           flag: gateway_timescale_missed
           returns: { due: due_date, status: status, non_working_day: non_working_day }
+
+facts:
+  first_gateway_timescale:
+    means: The earliest agreed date on the tracker.
+    first: date
+    of: gateway_timescales
+    planned: true
+    if_unknown: ignore
+  gateway_due_on:
+    means: The day by which the most urgent Legal Gateway decision is to be carried out.
+    first_of: [{ when: { fact: gateway_timescales, at_least: 2 }, fact: first_gateway_timescale }, agreed_timescale_on]
+    planned: true
+    if_unknown: ignore

@@ -7,6 +7,9 @@ forms:
   clauses: [SOM-TRACKER-10, SOM-ATTENDANCE-01]
   schema:
     type: object
+    description: >-
+      The panel's answers about one child. If the child is on the agenda, record the panel's decision too: the form alone
+      does not end the booking, and the notes are not filed without a decision.
     additionalProperties: false
     required: [panelDate]
     properties:
@@ -60,6 +63,7 @@ trackers:
   clauses: [SOM-TRACKER-11]
   schema:
     type: object
+    description: One decision. Add a new entry for each further decision.
     additionalProperties: false
     properties:
       gatewayDecisionOn: { type: string, format: date, description: Day of the decision }
@@ -75,15 +79,20 @@ recorded:
   # The answers are the form's fields, so a question without one is known to be unanswered.
   - { fact: tracking_answers, from: form, where: { form: permanence_tracking }, value: [] }
 
+  - fact: tracking_decided_on
+    from: decision
+    where: { request_type: permanence_plan_tracking, postponed: false, outside_panel: false }
+    member: date
   - { fact: concerns_identified, from: tracker_entry, where: *tracked }
   - { fact: concerns_identified, from: tracker_entry, where: *tracked, dated_by: last_looked_at_on }
-  - { fact: concerns_identified, from: form, where: { form: permanence_tracking } }
+  # A later form may leave the question out, so a form's yes counts only until the panel has heard the concerns.
+  - { fact: concerns_identified, from: form, where: { form: permanence_tracking, concerns_identified: [true, false] }, value: false }
+  - { fact: concerns_identified, from: form, where: &found { form: permanence_tracking, concerns_identified: true }, since: tracking_decided_on }
   - { fact: concerns_raised_on, from: tracker_entry, where: &concerns { <<: *tracked, concerns_identified: true }, member: date }
   - { fact: concerns_raised_on, from: tracker_entry, where: *concerns, dated_by: last_looked_at_on, member: last_looked_at_on }
-  - fact: concerns_raised_on
-    from: form
-    where: { form: permanence_tracking, concerns_identified: true }
-    member: date
+  - { fact: concerns_raised_on, from: form, where: *found, member: date }
+  - { fact: concerns_open_since, from: tracker_entry, where: *concerns, take: first, member: date }
+  - { fact: concerns_open_since, from: form, where: *found, since: tracking_decided_on, take: first, member: date }
   - { fact: tracking_panels, from: booking, where: { request_type: permanence_plan_tracking }, take: all, member: panel_date }
 
   # A Gateway decision is followed until it is carried out.
@@ -92,6 +101,7 @@ recorded:
     where: &open_decision { tracker: legal_gateway_decisions, left_on: null, progressed_on: null }
     take: first
   - { fact: agreed_timescale_on, from: tracker_entry, where: *open_decision, take: first }
+  - { fact: gateway_timescales, from: tracker_entry, where: *open_decision, take: all, member: agreed_timescale_on }
   - { fact: update_timetabled_on, from: tracker_entry, where: *open_decision, take: all }
   - fact: update_timetabled_on
     from: booking

@@ -33,3 +33,8 @@ steps:
 - panel_administrator createSitting: { heldOn: 2026-02-05 }
 - panel_administrator moveBooking: { reason: The support plan came late. }
   clears: [SOM-PAPERWORK-01]
+
+# The papers are complete in time, so a newer version is not late.
+- day: 2026-01-29
+- social_worker submitPaperwork: { document: care_plan }
+  lacks: { findings: [{ code: paperwork_late }] }
