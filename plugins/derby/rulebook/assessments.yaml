@@ -34,7 +34,8 @@ clauses:
   reading: >-
     There are two conditions: the supervising social worker makes the approach, and has discussed it with the carers by
     that date. The rule does not apply if the carers raise it themselves. If the record lacks who made the approach, its
-    date or the date of the discussion, the flag is raised as uncertain.
+    date or the date of the discussion, the flag is raised as uncertain. A stored record of that discussion alone is not
+    an approach.
   values:
     approach_allowed_by: [supervising_social_worker]
 
@@ -59,7 +60,7 @@ clauses:
   says: >-
     When a permanent fostering case transfers from Locality to Children in Care, that service allocates it for a Single
     Assessment of whether the placement can become permanent.
-  reading: The policy gives no deadline, so the task has no due date.
+  reading: The policy gives no deadline, so the task has no due date. A plan that is agreed after the transfer creates no task.
 
 - id: DER-ASSESSMENT-06
   at: "Assessing and Planning for Permanence, para 7"
@@ -68,7 +69,7 @@ clauses:
   says: >-
     For a child who lives with a connected person, permanence is discussed in both the viability assessment and the
     fostering assessment.
-  reading: Only completed assessments are checked.
+  reading: Only completed assessments are checked. Those from the time with one connected person do not count for the next.
   values:
     required_stages: [viability_assessment, fostering_assessment]
 
@@ -317,7 +318,15 @@ rules:
     responsible: team_manager
     matter: carer_approach
     next_step: Ask the supervising social worker to discuss it with the carers, and record that approach.
-    concerns: &stored_approach { all: [*stored, *approached] }
+    concerns: &stored_approach
+      all:
+        - *stored
+        - *approached
+        - not:
+            all:
+              - { fact: supervising_social_worker_discussion_on, known: true }
+              - { fact: approach_on, known: false }
+              - { fact: approached_by, known: false }
     when: *stored_approach
 
   # An action without a date: the policy gives none.
@@ -335,6 +344,7 @@ rules:
         - not: { fact: option, is_not: permanent_fostering }
         # A stored child without a plan has no plan of permanent fostering.
         - any: [{ not: *stored }, { fact: option, known: true }]
+        - not: { fact: option_chosen_on, after: transferred_on }
         - not: { fact: transferred_on, after: as_of }
         - any:
             - { fact: transferred_on, absent: true }

@@ -34,7 +34,7 @@ clauses:
   topic: booking
   kind: rule
   says: The allocated social worker makes the booking by email to the panel's mailbox.
-  reading: A booking by anyone else is accepted and flagged.
+  reading: The allocated social worker may be in Children in Care or Locality. A booking by anyone else is accepted and flagged.
   values:
     requested_by: [social_worker]
     channel: email
@@ -175,7 +175,7 @@ rules:
     rule:
       closed_list:
         fact: requested_by
-        allowed: [social_worker]
+        allowed: [social_worker, children_in_care_social_worker, locality_social_worker]
         error: booked_by_other_role
         effect: flag
         returns: { accepted: accepted }
@@ -202,7 +202,8 @@ rules:
             special_guardianship_support:
               - baaf_form_c
               - sgo_support_plan
-              - { item: sgo_financial_form_hos_approved, when: { fact: provider_type, is: ifa } }
+              - item: sgo_financial_form_hos_approved
+                when: { all: [{ fact: provider_type, is: ifa }, { not: { fact: hearing_about, is: next_carers } }] }
             staying_put: [living_together_agreement, staying_put_proposal, latest_pathway_plan]
         returns: { required: documents_requested }
 
@@ -235,6 +236,7 @@ rules:
           - supervising_social_worker
           - adoption_social_worker
           - any_of: [children_in_care_social_worker, locality_social_worker]
+            when: { not: { all: [*stored, { fact: [attended, present], contains: social_worker }] } }
         flag: required_attendee_missing
         returns: { missing: missing_roles }
 
@@ -254,7 +256,9 @@ rules:
     rule:
       checklist:
         given: [attended, present]
-        required: [social_worker]
+        required:
+          - item: social_worker
+            when: { not: { fact: [attended, present], has: [children_in_care_social_worker, locality_social_worker] } }
         flag: required_attendee_missing
         returns: { missing: missing_roles }
 

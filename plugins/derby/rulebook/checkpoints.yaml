@@ -19,7 +19,8 @@ clauses:
     suitable time.
   reading: >-
     The policy does not say how long that is, so there is no grace period. The flag is raised from the date of the
-    decision until there is a plan dated on or before the day in question.
+    decision until there is a plan dated on or before the day in question. A plan to return home does not count if it
+    is older than the decision.
   when: { fact: decision_cannot_live_with_family_on, known: true }
   requires: { any: [{ fact: permanence_plan_on, known: true }, { fact: has_permanence_plan, is: true }] }
   since: decision_cannot_live_with_family_on
@@ -33,6 +34,24 @@ clauses:
     if_unknown: ignore
     settled_by: [permanence_plan_on]
     certain_when: { fact: has_permanence_plan, is: false }
+  rules:
+    - also: [exceptions]
+      concerns: &still_going_home
+        all:
+          - { fact: option, is: return_home }
+          - { fact: return_home_planned_on, known: true }
+          - { fact: decision_cannot_live_with_family_on, known: true }
+      when: *still_going_home
+      responsible: social_worker
+      message: It was decided that the child cannot live with the family, and the plan is still to return home.
+      matter: permanence_plan
+      next_step: Agree a new permanence plan.
+      states: { recorded_in: { care_event: permanence_plan } }
+      rule:
+        must_be_recorded:
+          requires: { fact: return_home_planned_on, on_or_after: decision_cannot_live_with_family_on }
+          flag: permanence_plan_missing
+          since: decision_cannot_live_with_family_on
 
 - id: DER-CHECKPOINT-01
   at: "Assessing and Planning for Permanence, para 4"
@@ -43,8 +62,10 @@ clauses:
     explored with the carers and discussed at looked-after reviews.
   reading: >-
     The flag is raised from the day after that time ends. Once the exploration is recorded, a review on or after
-    that date must record the discussion, even if the start of the placement is not known. The rule does not apply once
-    the order is made, or to a child who lives with a connected person, unless that person is their long-term foster carer.
+    that date must record the discussion, even if the start of the placement is not known. The child is not listed as
+    overdue until a later review has been held. A visit to carers who showed interest counts as exploring it. The rule
+    does not apply once the order is made, or to a child who lives with a connected person, unless that person is their
+    long-term foster carer.
   values:
     anchor: placement_started_on
     threshold: { offset: time_before_exploration.amount, unit: time_before_exploration.unit, comparison: more_than }
@@ -95,11 +116,16 @@ clauses:
           - *with_foster_carers
           - { fact: special_guardianship_order_on, yes: false }
       settled_by: [placement_started_on, guardianship_discussions_if_needed, explorations_after_discussion]
+      drift_ends_when:
+        all:
+          - &stored { fact: has_social_worker, absent: false }
+          - { fact: special_guardianship_explored_on, on_or_before: as_of }
+          - not: { fact: reviews, after: special_guardianship_explored_on }
       step: once
       responsible: independent_reviewing_officer
       message: Special Guardianship was explored, but no review has discussed it since.
       matter: special_guardianship_exploration
-      next_step: Discuss Special Guardianship at the next review.
+      next_step: Note the review that discussed Special Guardianship, or discuss it at the next one.
       states: { recorded_in: { fact: statutory_reviews_where_discussed } }
       rule:
         must_be_recorded:
@@ -213,6 +239,7 @@ clauses:
   topic: deadline
   kind: rule
   says: Carers who express an interest in Special Guardianship are visited and given information within {time_for_the_visit}.
+  reading: The time counts from the latest interest that is recorded. It ends if the carers withdraw or the child moves.
   values:
     deadline: { anchor: interest_expressed_on, offset: time_for_the_visit.amount, unit: time_for_the_visit.unit }
   due: { within: time_for_the_visit, of: interest_expressed_on, met_by: information_visit_on, earlier_counts: true }
@@ -226,7 +253,7 @@ clauses:
   long:
     if_unknown: ignore
     settled_by: [information_visit_on]
-    certain_when: &stored { fact: has_social_worker, absent: false }
+    certain_when: *stored
     rule: { returns: { due: due_date, status: status, non_working_day: non_working_day } }
 
 - id: DER-ACTION-01
@@ -253,6 +280,9 @@ clauses:
   topic: deadline
   kind: rule
   says: The Special Guardianship assessment is completed within {time_for_the_assessment} of the carers' request.
+  reading: >-
+    A request belongs to the placement in which it was made. Its timetable ends if the carers withdraw or the child
+    moves, even to the relatives who made it.
   values:
     deadline: { anchor: formal_request_received_on, offset: time_for_the_assessment.days, unit: calendar_days }
   rules:
@@ -431,7 +461,7 @@ clauses:
     Service.
   reading: >-
     The policy gives no period. The flag is raised from the date of the application until that service holds the case
-    and a social worker is allocated.
+    and a social worker is allocated. A later transfer out of that service does not raise it again.
   when: { fact: revocation_application_on, known: true }
   requires:
     any:
@@ -439,6 +469,7 @@ clauses:
       - { fact: children_in_care_social_worker, yes: true }
       - { fact: allocated_roles, contains: children_in_care_social_worker }
       - all: [{ fact: service, is: children_in_care }, { fact: has_social_worker, is: true }]
+      - all: [{ fact: transferred_from, is: children_in_care }, { fact: transferred_on, after: revocation_application_on }]
   since: revocation_application_on
   after_care: true
   flag: children_in_care_social_worker_not_allocated
@@ -461,7 +492,8 @@ clauses:
   reading: >-
     It is unclear whether the {time_after_revocation} apply to the assessment or to the panel. The stricter reading is used: the
     sitting must be within them. The policy gives no period for "sooner", so the answer only says that an earlier panel
-    is expected.
+    is expected. A hearing about these carers counts from the decision to ask for the revocation, but a deferral does
+    not. If the child moves after the revocation, DER-DEADLINE-06 applies instead.
   values:
     deadline: { anchor: placement_order_revoked_on, offset: time_after_revocation.amount, unit: time_after_revocation.unit }
   rules:
@@ -472,6 +504,7 @@ clauses:
       when:
         all:
           - not: *has_bookings
+          - not: &moved_since_revocation { all: [*stored, { fact: placement_started_on, after: placement_order_revoked_on }] }
           - &carers_offer
             all:
               - not: { fact: current_carer_offers_permanence, is: false }
@@ -488,17 +521,23 @@ clauses:
       rule:
         due_date: &after_revocation
           from: [{ fact: placement_order_revoked_on, offset: time_after_revocation }]
-          met_by: [presented_at_panel_on]
+          met_by: [presented_at_panel_on, permanence_heard_on]
           since_start: true
           flag: revocation_panel_overdue
           returns: { due: due_date, latest_sitting: latest_panel_on, status: status, non_working_day: non_working_day }
     - <<: *same_carers
       concerns: *has_bookings
-      when: { all: [*has_bookings, *carers_offer] }
+      when: { all: [*has_bookings, { not: *moved_since_revocation }, *carers_offer] }
       otherwise: *left_to_another_rule
       settled_by: [current_carer_offers_permanence]
       rule:
-        due_date: { <<: *after_revocation, met_by: [permanence_heard_on] }
+        due_date:
+          <<: *after_revocation
+          met_by: [permanence_heard_on]
+          met_when:
+            all:
+              - { fact: permanence_heard_on, on_or_after: placement_started_on }
+              - { fact: [placement_order_revocation_decided_on, revocation_application_on], on_or_before: permanence_heard_on }
     - when: *carers_offer
       otherwise: { sooner_expected: null }
       rule:
@@ -516,8 +555,9 @@ clauses:
     If the current carers do not offer permanence or cannot meet the child's needs, a matched placement is found. Its
     permanence plan goes to panel within {time_after_the_move} of the move.
   reading: >-
-    The {time_after_the_move} run from the start of the new placement. Unless another date is recorded, this is the family with
-    whom the child has lived since the earlier carers were ruled out. A Staying Put hearing does not count.
+    The {time_after_the_move} run from the start of the new placement. Unless another date is recorded, this is the family to
+    whom the child last moved after the revocation, unless they have been ruled out too. It does not apply if the panel
+    approved a match or guardianship between the revocation and that move. A Staying Put hearing does not count.
   values:
     deadline: { anchor: alternative_placement_started_on, offset: time_after_the_move.amount, unit: time_after_the_move.unit }
   rules:
@@ -528,14 +568,22 @@ clauses:
         not: &move_on_record
           any:
             - all: [*has_bookings, { fact: alternative_placement_started_on, known: true }]
-            # The episodes show the move: to a family, after the revocation and after the carers were ruled out.
+            # The episodes show the move: to a family, after the revocation.
             - all:
                 - *stored
-                - not: *carers_offer
                 - { fact: alternative_placement_started_on, absent: true }
                 - { fact: placement_type, one_of: [foster_placement, connected_person] }
                 - { fact: placement_started_on, on_or_after: placement_order_revoked_on }
-                - not: { fact: placement_started_on, before: long_term_needs_assessed_on }
+                - not: { fact: permanence_approved_on, on_or_after: placement_order_revoked_on, before: placement_started_on }
+                - any:
+                    # The answers are about the earlier carers, and were entered after the move.
+                    - all: [{ not: *carers_offer }, { not: { fact: placement_started_on, before: long_term_needs_assessed_on } }]
+                    # Answers from before the move ended with it. DER-ROUTE-04 covers a placement that is already long-term.
+                    - &with_new_carers
+                      all:
+                        - *moved_since_revocation
+                        - *carers_offer
+                        - any: [{ not: { fact: matched, is: true } }, { fact: permanence_approved_on, on_or_after: placement_started_on }]
       when:
         all:
           - not: *move_on_record
@@ -555,13 +603,13 @@ clauses:
       rule:
         due_date: &after_the_move
           from: [{ fact: alternative_placement_started_on, offset: time_after_the_move }]
-          met_by: [presented_at_panel_on]
+          met_by: [presented_at_panel_on, permanence_heard_on]
           since_start: true
           flag: alternative_placement_panel_overdue
           returns: { due: due_date, latest_sitting: latest_panel_on, status: status, non_working_day: non_working_day }
     - <<: *new_carers
       concerns: *move_on_record
-      when: { all: [*move_on_record, *carers_ruled_out] }
+      when: { all: [*move_on_record, { any: [*carers_ruled_out, *with_new_carers] }] }
       otherwise: *left_to_another_rule
       settled_by: []
       rule:
@@ -694,9 +742,8 @@ derived:
     planned: true
     if_unknown: ignore
   guardianship_discussions:
-    means: The number of reviews with a yes for Special Guardianship; unknown if the records do not say.
-    count: [reviews, statutory_reviews_where_discussed]
-    where: [{ member: special_guardianship_discussed, is: true }]
+    means: The number of reviews that are noted as having discussed Special Guardianship; unknown if nothing is noted.
+    count: statutory_reviews_where_discussed
     planned: true
   guardianship_discussions_if_needed:
     means: The same number, if there may have been reviews and none of their subjects are recorded.

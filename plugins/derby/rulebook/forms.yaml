@@ -384,6 +384,7 @@ clauses:
   says: >-
     If mandatory training is not complete, the report says what is outstanding, what action is being taken and when it
     will be completed.
+  reading: The policy's form has one row for this, so one text that gives the details is enough.
   values:
     required_fields: [outstanding_items, remedial_action, completion_on]
 
@@ -562,7 +563,10 @@ rules:
       checklist: &training_details
         given: [answered_fields, mandatory_training_outstanding]
         no_is_an_answer: true
-        required: [outstanding_items, remedial_action, completion_on]
+        required:
+          - { item: outstanding_items, when: &not_in_one_text { fact: training_details_in_one_text, known: false } }
+          - { item: remedial_action, when: *not_in_one_text }
+          - { item: completion_on, when: *not_in_one_text }
         flag: form_incomplete
         returns: { missing: missing_fields }
 
@@ -616,3 +620,10 @@ rules:
                   - { member: children_in_placement, known: true }
                   - not: { member: children_looked_after, at_most: children_in_placement }
         flag: form_inconsistent
+
+derived:
+  training_details_in_one_text:
+    means: The details of the outstanding training, if they are given as one text.
+    first: text
+    of: mandatory_training_outstanding
+    if_unknown: ignore

@@ -122,6 +122,7 @@ rules:
       all:
         - not: { fact: request_type, is_not: permanent_fostering_match }
         - { fact: provider_type, is: ifa }
+        - not: { fact: hearing_about, is: next_carers }
     otherwise: { prompts: [] }
     rule:
       lookup:

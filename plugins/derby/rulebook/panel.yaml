@@ -98,7 +98,8 @@ clauses:
   reading: >-
     Appendix 3 differs from the general list of members. People named in Appendix 3 are required, and people who are
     only on the general list are expected. An absence is reported but never blocks a decision. If no session is given, a
-    match or a Staying Put case is checked against the only session that can hear it.
+    match or a Staying Put case is checked against the only session that can hear it. A substitute can represent the
+    IRO Service, but cannot stand in for a named post.
   values:
     quorum_number: null
     sessions:
@@ -317,6 +318,13 @@ clauses:
         - deputy_head_of_service_fieldwork
       assumed: true
 
+derived:
+  substitutes_for_iro_service:
+    means: Those who attend in place of the representative of the IRO Service.
+    entries: [present, attended]
+    where: [{ member: substitute_for, is: iro_representative }, { member: attendance_type, is: substitute }]
+    if_unknown: ignore
+
 rules:
   # Who must be there, by session. An absence does not block a decision.
   - clauses: [DER-QUORUM-01]
@@ -334,11 +342,15 @@ rules:
         required_by:
           fact: session
           lists:
-            permanent_fostering: &fostering_required [head_of_service_specialist_services,
-              deputy_head_of_service_specialist_services, iro_representative]
-            sgo_morning: [deputy_head_of_service_fieldwork, iro_representative]
+            permanent_fostering: &fostering_required
+              - head_of_service_specialist_services
+              - deputy_head_of_service_specialist_services
+              - &from_the_iro_service
+                item: iro_representative
+                when: { fact: substitutes_for_iro_service, known: false }
+            sgo_morning: [deputy_head_of_service_fieldwork, *from_the_iro_service]
             sgo_afternoon:
-              - iro_representative
+              - *from_the_iro_service
               - any_of: [head_of_service_specialist_services, deputy_head_of_service_specialist_services]
             staying_put: &staying_put_required
               - any_of: [head_of_service_specialist_services, deputy_head_of_service_specialist_services,

@@ -9,6 +9,7 @@ clauses:
   says: Papers are due {papers_notice} before panel, for every permanence option.
   reading: >-
     Papers that arrive on the due date are on time. "Within 1 week of panel" in Appendix 3 is read as the same deadline.
+    On a stored booking, a newer version or an extra paper is not late if the required papers came in time.
   values:
     deadline: { anchor: panel_date, offset: -papers_notice.amount, unit: papers_notice.unit }
 
@@ -195,7 +196,9 @@ clauses:
   topic: paperwork
   kind: rule
   says: If the prospective special guardians are agency carers, the approved financial form is a required paper.
-  reading: A form that was approved below Head of Service level counts as missing.
+  reading: >-
+    A form that was approved below Head of Service level counts as missing. It is not needed if the booking is about the
+    child's next carers, such as relatives.
   values:
     document: sgo_financial_form_hos_approved
     approved_by: [head_of_service, head_of_service_specialist_services]
@@ -209,6 +212,7 @@ clauses:
     The Single Assessment for a match covers whether the placement is suitable in the long term, and the child's voice,
     wishes and feelings. It also gives the views of the carers, the independent reviewing officer and other significant
     people.
+  reading: If several versions are handed in, their subjects are added together.
   values:
     document: updated_single_assessment
     required_contents: &required_contents
@@ -298,12 +302,13 @@ rules:
         returns: { due: paperwork_due_on, non_working_day: non_working_day }
 
   # Papers are late if they arrived after the due date, or are still missing after it.
-  - clauses: [DER-PAPERWORK-01]
+  - &late
+    clauses: [DER-PAPERWORK-01]
     also: [checkpoints]
-    when: { fact: panel_date, known: true }
+    when: { all: [{ fact: panel_date, known: true }, { not: &stored { fact: has_social_worker, absent: false } }] }
     responsible: social_worker
     rule:
-      late_papers:
+      late_papers: &late_papers
         sitting: panel_date
         papers: documents
         received: [document_received_on]
@@ -312,6 +317,11 @@ rules:
         required_by: [DER-PAPERWORK-13, DER-PAPERWORK-15]
         optional: [life_story_work]
         flag: paperwork_late
+  # A stored booking lists every version of a paper.
+  - <<: *late
+    concerns: *stored
+    when: { all: [{ fact: panel_date, known: true }, *stored] }
+    rule: { late_papers: { <<: *late_papers, only_required: true } }
 
   - clauses: [DER-PAPERWORK-13]
     when: { fact: request_type, known: true }
@@ -362,7 +372,7 @@ rules:
         name: papers_complete
         reads: [panel_date, request_type, provider_type, documents, document, document_received_on, approved_by,
           missing_documents, paperwork_complete, item_status, maintained_by_chair, service, session, chair, requested_by,
-          decided_by, agreed, chair_consent, chair_decision, sgo_financial_form_hos_approved]
+          decided_by, agreed, chair_consent, chair_decision, sgo_financial_form_hos_approved, hearing_about]
         returns: [paperwork_complete, item_status]
     complete: [paperwork_complete]
 
@@ -372,6 +382,7 @@ rules:
       all:
         - not: { fact: request_type, is_not: special_guardianship_support }
         - { fact: provider_type, is: ifa }
+        - not: { fact: hearing_about, is: next_carers }
     otherwise: { missing_documents: [] }
     responsible: social_worker
     message: For agency carers the financial form, approved by the Head of Service, is still missing.
@@ -430,7 +441,7 @@ rules:
         name: removal_from_list
         reads: [panel_date, request_type, provider_type, documents, document, document_received_on, approved_by,
           missing_documents, paperwork_complete, item_status, maintained_by_chair, service, session, chair, requested_by,
-          decided_by, agreed, chair_consent, chair_decision]
+          decided_by, agreed, chair_consent, chair_decision, hearing_about]
         returns: [item_status, notifications, maintained_by_chair]
 
   - clauses: [DER-REMOVAL-02]

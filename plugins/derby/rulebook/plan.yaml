@@ -313,7 +313,8 @@ clauses:
   says: A Special Guardianship Order needs a thorough support plan, and access to support after the order is made.
   reading: >-
     Both are required once there is such an order, or a plan for one. If a question about this clause mentions no order,
-    a Special Guardianship Order is assumed.
+    a Special Guardianship Order is assumed. Both count for the whole time in care, so enter them again if other carers
+    apply.
   values:
     requires: [sgo_support_plan, post_order_support_access]
 

@@ -6,6 +6,8 @@
 
 facts:
   has_social_worker: { type: boolean, means: "Whether the stored case has a social worker." }
+  return_home_planned_on: { type: date, scope: plan, means: "When the plan to return home was last agreed." }
+  meeting_after_gateway_on: { type: date, means: "The first permanence planning meeting since the Gateway Panel's decision." }
   last_booked_on: { type: date, means: "When the child was last booked onto the panel, for any request." }
   fostering_plan_counts_from:
     type: date
@@ -29,7 +31,8 @@ facts:
   delay_reason_noted_on: { type: date, means: "When a supervision record last gave a reason for a delay." }
   delay_reasons: { type: { list: text }, means: "The reasons for delay on the Special Guardianship tracker." }
   long_term_needs_assessed_on: { type: date, means: "When the child's long-term placement needs were last assessed." }
-  permanence_heard_on: { type: date, scope: time_in_care, means: "When the panel last approved or rejected a match or a Special Guardianship case." }
+  permanence_heard_on: { type: date, scope: time_in_care, means: "When a match or a Special Guardianship case was last approved or rejected." }
+  permanence_approved_on: { type: date, scope: time_in_care, means: "When a match or a Special Guardianship case was last approved." }
   minuted_panel_on: { type: date, scope: time_in_care, means: "The last sitting whose decision on the child has to be minuted." }
   minutes_finished_for_chair_on: { type: date, scope: time_in_care, means: "When the minutes of that sitting reached the Chair." }
 
@@ -43,12 +46,22 @@ derived:
 
 # The panel hears a child together with their carers.
 scopes:
-  facts: { placement: [presented_at_panel_on, current_carer_assessed_unable, current_carer_offers_permanence, meets_long_term_needs] }
-  forms: { placement: [carer_exploration, sgo_interest, supervision_record], long_term_placement: [agency_ssw_report] }
+  facts:
+    placement: [presented_at_panel_on, current_carer_assessed_unable, current_carer_offers_permanence, meets_long_term_needs]
+    connected_placement: [viability_assessment_completed_on, viability_assessment_permanence_discussed,
+      fostering_assessment_completed_on, fostering_assessment_permanence_discussed]
+  forms:
+    placement: [carer_exploration, sgo_interest, supervision_record]
+    long_term_placement: [agency_ssw_report]
+    connected_placement: [connected_person_discussions]
   requests: { placement: [special_guardianship_support] }
 
 recorded:
   - { fact: last_booked_on, from: booking, member: date }
+
+  # The routes to a plan
+  - { fact: return_home_planned_on, from: care_event, where: { kind: permanence_plan, option: return_home }, member: date }
+  - { fact: meeting_after_gateway_on, from: care_event, where: { kind: planning_meeting }, since: gateway_decision_on, take: first, member: date }
 
   # Permanent fostering
   - &decided { fact: fostering_plan_counts_from, from: decision, where: { request_type: permanent_fostering_match, postponed: false }, member: date }
@@ -63,6 +76,7 @@ recorded:
   - fact: match_first_booked_on
     from: booking
     where: { request_type: permanent_fostering_match }
+    unless: { hearing_about: next_carers }
     take: first
     member: date
   - { fact: match_booked_for, from: booking, where: { request_type: permanent_fostering_match, status: listed }, member: panel_date }
@@ -79,6 +93,7 @@ recorded:
     dated_by: exploration_on
     member: exploration_on
   - { fact: special_guardianship_explored_on, from: tracker_entry, where: { exploration_on: null, left_on: null }, value: false }
+  - { fact: special_guardianship_explored_on, from: form, where: { form: sgo_interest }, dated_by: visited_on, member: visited_on }
   - { fact: statutory_reviews_where_discussed, from: tracker_entry }
   - fact: statutory_reviews_where_discussed
     from: tracker_entry
@@ -120,6 +135,14 @@ recorded:
     from: decision
     where: { request_type: [permanent_fostering_match, special_guardianship_support], postponed: false }
     member: panel_date
+  - fact: permanence_heard_on
+    from: decision
+    where: { request_type: special_guardianship_support, outside_panel: true, postponed: false }
+    member: date
+  - fact: permanence_approved_on
+    from: decision
+    where: { request_type: [permanent_fostering_match, special_guardianship_support], outcome: approved }
+    member: date
 
   # Minutes
   - fact: minuted_panel_on

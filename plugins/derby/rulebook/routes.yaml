@@ -40,9 +40,9 @@ clauses:
     Route 2: the Gateway Panel agrees to care proceedings. A permanence planning meeting is then held in line with their
     timetable.
   reading: >-
-    The policy gives no period. The meeting counts as missing until a held or planned meeting has a date. It is late
-    only if it is after a recorded deadline for the proceedings. The rule does not apply if the Gateway Panel refuses,
-    or agrees to something other than proceedings.
+    The policy gives no period. The meeting counts as missing until a held or planned meeting has a date; one in the
+    care history counts once it is held. The first meeting is late only if it is after a recorded deadline for the
+    proceedings. The rule does not apply if the Gateway Panel refuses, or agrees to something other than proceedings.
   values:
     route: gateway_care_proceedings
   when:
@@ -63,7 +63,7 @@ clauses:
   responsible: social_worker
   message: The Gateway Panel agreed to proceedings and no permanence planning meeting has a date yet.
   matter: planning_meeting
-  next_step: Arrange the permanence planning meeting.
+  next_step: Hold the permanence planning meeting.
   long:
     if_unknown: ignore
     settled_by: [gateway_outcome, planning_meeting_on]
@@ -79,6 +79,7 @@ clauses:
           - not: { fact: gateway_decision_on, after: as_of }
           - { fact: planning_meeting_on, known: true }
           - { fact: proceedings_deadline_on, known: true }
+          - not: { fact: meeting_after_gateway_on, on_or_before: proceedings_deadline_on }
       settled_by: [gateway_outcome]
       drift_ends_when: { fact: planning_meeting_on, before: as_of }
       step: once
@@ -86,6 +87,7 @@ clauses:
       message: The permanence planning meeting comes after the deadline of the proceedings.
       matter: planning_meeting
       next_step: Bring the permanence planning meeting forward.
+      states: { recorded_in: { fact: planning_meeting_on } }
       rule:
         must_be_recorded:
           requires: { fact: planning_meeting_on, on_or_before: proceedings_deadline_on }

@@ -38,3 +38,10 @@ steps:
       signatoryRole: Supervising social worker
       signedOn: 2026-03-02
   clears: [DER-FORM-29, DER-FORM-30, DER-FORM-31]
+# One text may give all the details of the training.
+- { include: fostered_child, with: { reference: CH-2 } }
+- social_worker submitForm: { form: agency_ssw_report, content: { mandatoryTrainingUpToDate: false } }
+  finds: { DER-FORM-30: form_incomplete }
+- social_worker updateFormSubmission:
+    content: { mandatoryTrainingUpToDate: false, mandatoryTrainingOutstanding: First aid is booked for 14 April. }
+  clears: [DER-FORM-30]

@@ -7,6 +7,10 @@ steps:
 - team_manager listExceptions:
   finds: { DER-CHECKPOINT-01: { code: sgo_exploration_due, ranOutOn: 2025-11-02 } }
 - team_manager updateTrackerEntry: { content: { explorationOn: 2025-12-01 } }
+# No review has had the chance to discuss it.
+- team_manager listExceptions:
+  clears: [DER-CHECKPOINT-01]
+- social_worker createCareEvent: { kind: review, startedOn: 2025-12-15 }
 - team_manager listExceptions:
   finds: { DER-CHECKPOINT-01: sgo_exploration_not_in_review }
 - team_manager updateTrackerEntry: { content: { explorationOn: 2025-12-01, statutoryReviewsWhereDiscussed: [2025-12-15] } }
