@@ -143,7 +143,8 @@ impl Item {
             .papers
             .iter()
             .filter(|paper| required.iter().any(|entry| Papers::serves(&paper.document, entry)));
-        facts.moment(fact::SUBMITTED_AT, needed.map(|paper| paper.received_at).max().or(Some(last)));
+        facts
+            .moment(fact::SUBMITTED_AT, needed.map(|paper| paper.received_at).max().or(Some(last)));
         ask(facts).await
     }
 

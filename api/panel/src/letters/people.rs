@@ -3,12 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use permanence_cases::child::child_load;
+use chrono::NaiveDate;
+use permanence_cases::child::{Child, child_load};
 use permanence_cases::service::visible;
 use permanence_core::code::camel;
-use permanence_core::contract::code::PANEL_CHAIR;
+use permanence_core::contract::code::{PANEL_CHAIR, is_favourable};
 use permanence_core::contract::{Output, fact};
 use permanence_core::facts::{Dictionary, FactValue};
+use permanence_core::rulebook::Policy;
 use permanence_core::{Code, Facts};
 use permanence_service::case_people::{self, CasePerson};
 use permanence_service::fact_sheet::FactSheet;
@@ -48,7 +50,7 @@ impl People {
         let all = CaseScope::all();
         let mut people = Self::default();
         let mut by_role: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        let (case, facts) = if let Some(id) = decision.booking_id {
+        let (case, facts, on) = if let Some(id) = decision.booking_id {
             let item = Item::load(context, &all, id).await?;
             let item = item.with_siblings(context, policy).await?.unwrap_or(item);
             let names = attendee_names(context, &item.attendance).await?;
@@ -75,15 +77,17 @@ impl People {
                 let known = by_role.entry(entry.role.to_string()).or_default();
                 known.extend(names.get(&entry.id).cloned());
             }
-            let facts = item.facts(policy, today)?.into_facts();
-            (item.child.case, facts)
+            let on = day_of_carers(&item.child, decision, policy, today)?;
+            let facts = item.facts(policy, on)?.into_facts();
+            (item.child.case, facts, on)
         } else {
             let id = decision.case_id;
             let read =
                 context.read(async |conn, council| child_load(conn, council, &all, id).await);
             let child = read.await?.ok_or(ServiceError::NotFound)?;
-            let facts = child.facts(policy.dictionary(), today)?;
-            (child.case, facts)
+            let on = day_of_carers(&child, decision, policy, today)?;
+            let facts = child.facts(policy.dictionary(), on)?;
+            (child.case, facts, on)
         };
         for (role, name) in policy.rulebook.letter(code).into_iter().flat_map(|it| &it.names) {
             let found = named(&facts, name.as_str());
@@ -98,7 +102,10 @@ impl People {
             [Output::Addressees, Output::Copies].into_iter().flat_map(|it| roles_in(details, it))
         {
             let mut named = case_people::in_role(&case, role.as_str(), today);
-            named.retain(|one| !one.is_former_carer(placed_on));
+            named.retain(|one| {
+                !one.is_former_carer(placed_on)
+                    && (!one.ends_with_placement() || one.from <= Some(on))
+            });
             let name = |one: CasePerson| {
                 one.name.or_else(|| Some(known.by_reference(&one.person?)?.to_owned()))
             };
@@ -161,6 +168,20 @@ impl People {
         sheet.read(&self.facts(), dictionary);
         sheet.into_facts()
     }
+}
+
+/// The day whose carers a letter is for. A child may move to the carers whom the panel approved, but any other outcome is not for
+/// those who took the child afterwards.
+fn day_of_carers(
+    child: &Child,
+    decision: &Decision,
+    policy: &Policy,
+    today: NaiveDate,
+) -> Result<NaiveDate, ServiceError> {
+    let (dictionary, decided_on) = (policy.dictionary(), decision.decided_on);
+    let has_moved = !is_favourable(dictionary, &decision.outcome)
+        && child.facts(dictionary, today)?.date(fact::PLACEMENT_STARTED_ON) > Some(decided_on);
+    Ok(if has_moved { decided_on } else { today })
 }
 
 /// Takes the names that are on record off the list of what the letters of a new decision lack.
