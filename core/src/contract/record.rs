@@ -114,7 +114,7 @@ impl RecordKind {
                 "relationship",
                 "lives_with_child",
             ],
-            Self::Form => &["form"],
+            Self::Form => &["form", FIRST_SAVED_ON],
             Self::Booking => &["status"],
             Self::Paper => &["document", "approved_by", "contents"],
             Self::LegalAdvice => &["kind", "given_by", "confirmed_on"],

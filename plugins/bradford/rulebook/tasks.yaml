@@ -9,8 +9,8 @@ facts:
 recorded:
   - {fact: last_report_signed_off_on, from: exception_report, where: &report {accepted_until: null}, member: signed_off_on}
   - {fact: signed_report_written_on, from: exception_report, where: *report, unless: {signed_off_on: null}, member: date}
-  - {fact: last_report_signed_off_on, from: form, where: &form {form: exception_report_form}, unless: &unsigned {team_manager_signature: null}, member: date}
-  - {fact: signed_report_written_on, from: form, where: *form, unless: *unsigned, member: date}
+  - {fact: last_report_signed_off_on, from: form, where: &form {form: exception_report_form}, unless: &unsigned {team_manager_signature: null}, member: first_saved_on}
+  - {fact: signed_report_written_on, from: form, where: *form, unless: *unsigned, member: first_saved_on}
   - {fact: signed_form_saved_on, from: form, where: *form, unless: *unsigned, member: date}
   - {fact: last_report_booked_on, from: booking, where: {request_type: exception_report}, member: date}
   - {completes: [book_exception_report], from: booking, where: {request_type: exception_report}}

@@ -18,6 +18,9 @@ steps:
 - day: 2026-03-09
 - panel_administrator getReport: { report: weekly_admissions_report }
   finds: { DUD-REPORT-01: weeks_unchecked }
+# The week that ends the report counts too.
+- panel_administrator getReport: { report: weekly_admissions_report, periodFrom: 2026-03-02, periodTo: 2026-03-08 }
+  finds: { DUD-REPORT-01: weeks_unchecked }
 - panel_administrator listActions: { code: [check_weekly_admissions], overdue: true }
   name: late
   gives: { DUD-REPORT-01: { dueOn: 2026-03-08, responsibleRole: permanency_coordinator } }

@@ -133,7 +133,8 @@ pub struct ExceptionView {
     #[rule(items(0, 50))]
     #[schema(value_type = Vec<String>, example = json!(["createExceptionReport"]))]
     pub operations: Operations,
-    /// What to do, who does it, and with which operation: the same step as in `listOverdueChildren`. Null if the finding only
+    /// What to do, who does it, and with which operation: the same step as in `listOverdueChildren`. Findings of one
+    /// `matter` share it, and its `findingCode` names the one that comes first. Null if the finding only
     /// informs, or the case is closed.
     pub step: Option<NextStep>,
 }
@@ -311,7 +312,10 @@ pub fn view(
     policy: &Policy,
 ) -> ExceptionView {
     if let Some(step) = &step {
-        exception.finding.next_step = Some(step.text.clone());
+        // A matter has one step at a time. Another finding of that matter keeps the sentence of its own rule.
+        if step.code == exception.finding.code || exception.finding.next_step.is_none() {
+            exception.finding.next_step = Some(step.text.clone());
+        }
         exception.request_types.clone_from(&step.to_book);
     }
     let case = exception.case;

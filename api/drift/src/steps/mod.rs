@@ -35,7 +35,7 @@ pub struct Step {
     /// The post that the owner asks to take it, because a restriction keeps the row from that post.
     colleague: Option<String>,
     /// The code of the finding. A stage takes it over with the step.
-    code: Code,
+    pub code: Code,
     /// Whether a manager can accept the delay.
     can_be_accepted: bool,
     /// A fact that ends the row too, without the action.

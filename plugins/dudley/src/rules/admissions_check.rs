@@ -143,8 +143,11 @@ pub(super) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
     let checks = checks(context);
     let checked: BTreeSet<NaiveDate> = checks.iter().copied().filter_map(monday).collect();
+    // The server asks a report as of the last day of its period, and that day belongs to it.
+    let is_of_report = context.facts().date("to") == Some(context.as_of());
     let over = |week: &NaiveDate| {
-        week.checked_add_days(Days::new(6)).is_some_and(|sunday| context.as_of() > sunday)
+        let sunday = week.checked_add_days(Days::new(6));
+        sunday.is_some_and(|it| context.as_of() > it || (is_of_report && context.as_of() == it))
     };
     let unchecked: Vec<NaiveDate> = weeks(context, &checks)
         .into_iter()

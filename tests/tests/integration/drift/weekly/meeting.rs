@@ -79,7 +79,7 @@ fn six_weeks_of_three_managers_lose_no_typed_value() {
     hand_back(
         &folder,
         "west",
-        &[(WAITING, "K4", "Note", "Plan the return."), (MISSING, "K3", "Value", "soon")],
+        &[(WAITING, "K4", "Note", "Plan the return."), (MISSING, "K3", "Value", "in spring")],
     );
     let (printed, book) = monday(&folder, "2026-03-09", "");
     let notes = [
@@ -91,10 +91,10 @@ fn six_weeks_of_three_managers_lose_no_typed_value() {
     assert_eq!(answers(&book), ["K3 | -", "K2 | 2026-06-01"]);
     assert!(
         printed.contains("child K3, Value of proceedingsExtendedTo: Expected")
-            && !printed.contains("soon"),
+            && !printed.contains("in spring"),
         "{printed}"
     );
-    assert_eq!(book.lines("Not carried on", &["Child", "What was typed"]), ["K3 | soon"]);
+    assert_eq!(book.lines("Not carried on", &["Child", "What was typed"]), ["K3 | in spring"]);
 
     // One changes a note, and the untouched copies do not bring the old one back. The west hands nothing back.
     hand_back(&folder, "north", &[(WAITING, "K1", "Note", "Ask the uncle.")]);
@@ -230,7 +230,7 @@ fn a_workbook_of_version_1_2_keeps_all_its_notes() {
     book.0.iter_mut().find(|it| it.name == "Accepted").unwrap().rows = vec![
         row("K1|||Ask the lawyer.||statutory_review|2026-02-23|"),
         row(
-            "K4|||It is agreed.|2026-06-01|long_wait_to_go_home, long_without_permanent_home|2026-02-23|2026-06-01",
+            "K4|||It is agreed.|2026-06-01|plan_and_placement_disagree, permanent_home|2026-02-23|2026-06-01",
         ),
     ];
     book.save(&folder);

@@ -69,7 +69,13 @@ fn a_placement_in_doubt_is_named_but_not_called_unlawful() {
     report(&folder, "--as-of 2026-03-02 --out week.html");
     assert!(is_in_order(
         first_sheet(&html(&folder)),
-        &["Unlawful accommodation: 1", "may be unlawful: 1", ">K3<", ">Z1<", "may be unlawful. <"]
+        &[
+            "Unlawful accommodation: 1",
+            "may be unlawful: 1",
+            ">K3<",
+            ">Z1<",
+            "may be unlawful, for 8 weeks. <"
+        ]
     ));
 }
 
