@@ -40,7 +40,8 @@ clauses:
     says: Legally privileged material is kept in the restricted part of the child's record, and only certain roles may read
       it.
     reading: The policy does not say who may read it. Panel members and support staff may, and so may the three people who
-      receive written advice, for their own cases only.
+      receive written advice, for their own cases only. The server keeps the advice apart itself, and has no task to copy
+      it into the case system.
   - id: BRA-RECORD-04
     at: App. 3; App. 4; Terms of Reference (App. 5)
     topic: record

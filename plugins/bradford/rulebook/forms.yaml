@@ -188,6 +188,7 @@ clauses:
     topic: form
     kind: rule
     says: Unfinished actions are carried forward to the next meeting. Completed actions are removed.
+    reading: The actions are those on the latest form, so an unfinished action must be copied onto each new one.
 
 derived:
   # A question has the table of possible carers, or the facts of one carer.

@@ -82,3 +82,14 @@ rules:
       seats:
         <<: *seats
         present: attended
+
+  # The quorum counts who could chair. The attendance list may name someone else.
+  - clauses: [BRA-CHAIR-01]
+    also: [decision]
+    concerns: &chair_is_named {all: [{fact: chair, known: true}, {fact: present, absent: false}]}
+    when: *chair_is_named
+    message: The person in the chair is neither a Head of Service nor the Through Care Service Manager.
+    rule:
+      must_be_recorded:
+        requires: {fact: chair, one_of: [head_of_service, head_of_service_lac, head_of_service_specialist_services, through_care_service_manager]}
+        flag: chair_not_as_policy

@@ -78,7 +78,8 @@ clauses:
     topic: tracker
     kind: rule
     says: The leads of sections D to J report to the Senior Leadership Group every {time_between_feedback}.
-    reading: Bi-monthly is read as {time_between_feedback} after the last report on that section.
+    reading: Bi-monthly is read as {time_between_feedback} after the last report on that section. The task counts from
+      that report. A child's entry counts from the last feedback on that child.
   - id: BRA-TRACKER-05
     at: App. 1 (after list J); s2.3
     topic: tracker

@@ -280,12 +280,10 @@ rules:
           not:
             any:
               - { fact: attended, has_entry: [social_worker, in_person] }
-              - { fact: attended, has_entry: [social_worker, conference_call] }
               - { fact: attended, has_entry: [social_worker, email] }
               - { fact: present, has_entry: [social_worker, in_person] }
-              - { fact: present, has_entry: [social_worker, conference_call] }
               - { fact: present, has_entry: [social_worker, email] }
-              - { fact: attendance_mode, is_not: remote }
+              - all: [{ fact: attendance_mode, is_not: remote }, { fact: attendance_mode, is_not: conference_call }]
         flag: attendance_mode_differs
 
   - clauses: [DER-ATTENDANCE-03]

@@ -341,6 +341,7 @@ clauses:
     topic: action
     says: Before the external search starts, the social worker e-mails a copy of the permission to the placements team.
     reading: An e-mail on the day the search starts is in time. Nothing is flagged until the search has started.
+      An e-mail from before this round of family finding began does not count.
     values:
       by: social_worker
       to: placements_team
@@ -349,7 +350,9 @@ clauses:
     when: {fact: search_start, on_or_before: as_of}
     requires:
       any:
-        - {fact: [permission_emailed_to_placements_on, send_permission_to_placements_team], on_or_before: search_start}
+        - all:
+            - {fact: [permission_emailed_to_placements_on, send_permission_to_placements_team], on_or_before: search_start}
+            - &not_for_an_earlier_search {not: {fact: permission_emailed_to_placements_on, before: family_finding_began_on}}
         - {fact: send_permission_to_placements_team, is: true}
     after_care: true
     flag: permission_not_sent_to_placements
@@ -363,7 +366,7 @@ clauses:
       concerns: {fact: search_start, absent: false}
       settled_by: [permission_emailed_to_placements_on]
       certain_when: {any: [{fact: send_permission_to_placements_team, absent: false}, {fact: family_finding_began_on, none: false}]}
-      drift_ends_when: {fact: [permission_emailed_to_placements_on, send_permission_to_placements_team], yes: true}
+      drift_ends_when: {all: [{fact: [permission_emailed_to_placements_on, send_permission_to_placements_team], yes: true}, *not_for_an_earlier_search]}
       step: once
       rule:
         returns: {raised: permission_not_sent_to_placements}

@@ -35,23 +35,36 @@ clauses:
     - also: [exceptions]
       when:
         all:
-          - { fact: option, is: special_guardianship }
-          - { fact: final_court_date, known: true }
-          - { fact: special_guardianship_panels, absent: false }
-          - { fact: request_type, absent: true }
-          - not: { fact: special_guardianship_order_on, yes: true }
-          - not: { fact: final_court_date, before: became_looked_after_on }
-          - *of_this_plan
+          - &awaits_the_court
+            all:
+              - { fact: option, is: special_guardianship }
+              - { fact: final_court_date, known: true }
+              - { fact: special_guardianship_panels, absent: false }
+              - { fact: request_type, absent: true }
+              - not: { fact: special_guardianship_order_on, yes: true }
+              - not: { fact: final_court_date, before: became_looked_after_on }
+              - *of_this_plan
+          - not: &booked_too_late
+              all: [{ fact: special_guardianship_panels, on_or_after: final_court_date }, { fact: final_court_date, after: as_of }]
       drift_ends_when: { fact: special_guardianship_panels, on_or_before: as_of }
       responsible: social_worker
       message: The plan is special guardianship, and it is neither ratified nor booked for a panel before the final court date.
       matter: special_guardianship
       next_step: Book the assessment and the support plan onto a panel before the final court date.
       book_as: [special_guardianship_support]
-      rule:
+      rule: &in_time_for_court
         must_be_recorded:
           requires: { fact: special_guardianship_panels, before: final_court_date }
           flag: special_guardianship_not_booked
+
+    # Waiting for a sitting that is too late would break the rule.
+    - also: [exceptions]
+      when: { all: [*awaits_the_court, *booked_too_late] }
+      responsible: panel_administrator
+      message: The plan is special guardianship, and it is booked for a panel on or after the final court date.
+      matter: special_guardianship_sitting
+      next_step: Move the booking to a sitting before the final court date.
+      rule: *in_time_for_court
 
 - id: SOM-BOOKING-01
   at: "7. Panel Administration, last para"

@@ -200,7 +200,10 @@ clauses:
       - { fact: concerns_identified, is: true }
       - { fact: concerns_raised_on, none: false }
       - { not: *no_longer_looked_after }
-  requires: { fact: tracking_panels, after: concerns_raised_on }
+  requires:
+    any:
+      - { fact: tracking_panels, after: concerns_raised_on }
+      - all: [{ fact: request_type, known: true }, { fact: request_type, is: permanence_plan_tracking }, { fact: panel_date, after: concerns_raised_on }]
   since: concerns_raised_on
   flag: concerns_not_booked
   responsible: panel_administrator

@@ -18,6 +18,7 @@ steps:
 - panel_administrator createBooking: { requestType: permanence_plan_tracking }
   finds: { SOM-PAPERWORK-13: paperwork_incomplete }
   gives: { SOM-ATTENDANCE-01: { invitedRoles: [social_worker, team_manager] } }
+  lacks: { findings: [{ code: concerns_not_booked }] }
 - day: 2026-02-19
 - include: all_present
 - panel_administrator submitForm: { form: permanence_tracking, content: { panelDate: 2026-02-19 } }

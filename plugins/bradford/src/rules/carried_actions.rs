@@ -17,7 +17,9 @@ fn finished(context: &Context<'_>, action: &FactValue) -> bool {
     let stated = member(action, &["status", "completed_or_updated"])
         .and_then(text)
         .map(str::to_lowercase)
-        .is_some_and(|status| status.starts_with("completed") || status == "done");
+        .is_some_and(|status| {
+            status.starts_with("completed") || ["done", "yes"].contains(&&*status)
+        });
     // The column on the form accepts a yes or a description of the action's status.
     let ticked = action.member("completed_or_updated") == Some(&FactValue::Boolean(true));
     says || dated || stated || ticked
