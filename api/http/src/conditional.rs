@@ -28,7 +28,10 @@ impl ETag {
 
     /// The tag for the version of a row and its computed members, which can change from day to day.
     pub fn computed(version: i64, body: &impl serde::Serialize) -> Self {
-        let digest = Sha256::digest(serde_json::to_vec(body).unwrap_or_default());
+        // PostgreSQL and SQLite return the members of a stored document in different orders.
+        let mut body = serde_json::to_value(body).unwrap_or_default();
+        body.sort_all_objects();
+        let digest = Sha256::digest(body.to_string());
         let hex: String = digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
         Self(format!("\"v{version}-{hex}\""))
     }

@@ -201,6 +201,9 @@ pub fn restore(
         return record_recovery(config, out);
     };
     let database = file_of(config)?;
+    if let Some(message) = permanence_store::moving::has_moved(&database) {
+        return Err(message.into());
+    }
     in_use::refuse_shared_folder(config)?;
     let decrypt = || encrypted::decrypt(given, options.identity.as_deref(), config);
     let plain = given.is_file().then(decrypt).transpose()?;

@@ -1,12 +1,13 @@
 //! `permanence database move`: moves a stopped SQLite installation into an empty PostgreSQL database.
 
-use std::io::{Write, stderr, stdin};
+use std::io::{IsTerminal as _, Write, stderr, stdin};
 use std::path::Path;
 
 use clap::{Args, Subcommand};
 use indicatif::ProgressBar;
 use permanence_service::config::Config;
-use permanence_store::moving::{Progress, Source, set_aside};
+use permanence_store::causes::with_causes;
+use permanence_store::moving::{Progress, Source, has_moved, set_aside};
 use permanence_store::{Location, Store, contents};
 
 use super::backup::explain;
@@ -37,7 +38,12 @@ enum Command {
 pub(super) fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let Command::Move { to } = &options.command;
     let url = match to.as_str() {
-        "-" => stdin().lines().next().transpose()?.unwrap_or_default(),
+        "-" => {
+            if stdin().is_terminal() {
+                write!(stderr(), "URL of the PostgreSQL database: ")?;
+            }
+            stdin().lines().next().transpose()?.unwrap_or_default()
+        }
         url => url.to_owned(),
     };
     move_to(url.trim(), config, out)
@@ -55,31 +61,36 @@ pub fn move_to(url: &str, config: &Config, out: &mut impl Write) -> Result<(), F
     if !matches!(Location::parse(url), Ok(Location::Postgres(_))) {
         return Err("--to: expected a URL such as `postgres://user:password@host/name`".into());
     }
-    let is_new =
-        runtime()?.block_on(contents::is_missing(url)).map_err(|it| explain("--to", &it))?;
-    match (file.exists(), set_aside(&file).exists()) {
-        (true, false) => {}
-        (false, true) if !is_new => return say_what_is_left(&file, config, out),
-        (false, true) => {
-            return Err(format!(
-                "the database has moved already; to move it once more, rename {} back",
-                set_aside(&file).display()
-            )
-            .into());
-        }
-        (true, true) => {
-            return Err(format!(
-                "{} is left from an earlier move; put it elsewhere first",
-                set_aside(&file).display()
-            )
-            .into());
-        }
-        (false, false) => return Err(Location::Sqlite(file).missing().into()),
+    let is_new = runtime()?.block_on(contents::is_missing(url));
+    let is_new = is_new.map_err(|it| about_target(&explain("--to", &it)))?;
+    if has_moved(&file).is_some() {
+        return match is_new {
+            false => say_what_is_left(&file, config, out),
+            true => Err("the database has moved to another PostgreSQL database already, and the SQLite file lacks all later \
+                changes; copy that one with pg_dump"
+                .into()),
+        };
+    }
+    if !file.exists() {
+        return Err(Location::Sqlite(file).missing().into());
+    }
+    if set_aside(&file).exists() {
+        let left = set_aside(&file);
+        return Err(format!(
+            "{} is left from an earlier move; put it elsewhere first",
+            left.display()
+        )
+        .into());
     }
     let not_moved = |cause: Failure| explain("the database has not moved", cause.as_ref());
     let source = copy(&file, url, config, out).map_err(not_moved)?;
     source.set_aside().map_err(|cause| not_moved(cause.into()))?;
     say_what_is_left(&file, config, out)
+}
+
+/// The store's hints name the server's settings, which still describe SQLite.
+fn about_target(message: &str) -> String {
+    message.replace("`database.migration_url`", "--to").replace("`database.url`", "--to")
 }
 
 /// Returns the source, which is still locked.
@@ -112,7 +123,7 @@ fn copy(file: &Path, url: &str, config: &Config, out: &mut impl Write) -> Result
         drop(bar.suspend(|| writeln!(stderr(), "  {line}")));
     });
     bar.finish_and_clear();
-    copied?;
+    copied.map_err(|it| about_target(&with_causes(&it)))?;
     writeln!(
         out,
         "All {rows} rows are the same in PostgreSQL, with the heads of the audit logs. Verifying the copy ..."
@@ -138,11 +149,11 @@ fn say_what_is_left(file: &Path, config: &Config, out: &mut impl Write) -> Resul
         out,
         "The database has moved to PostgreSQL. Before you start the server:\n\
         1. Set `database.url` to the new database, and `database.migration_url` if another role owns the tables.{reads} Keep all \
-        other settings, folders and keys.\n\
+        other settings, folders and keys. Then run `permanence config check`.\n\
         2. The nightly backup works only for SQLite. Run `systemctl disable --now permanence-backup.timer`, and schedule pg_dump; \
         see docs/restoring.md.\n\
-        The SQLite file is now {}. Later redactions and disposals will not reach it, so delete it once you have a backup of \
-        PostgreSQL. There is no way back.",
+        The SQLite file is now {}. Later redactions and disposals will not reach it, so delete it and the old backups \
+        once you have a backup of PostgreSQL. There is no way back.",
         set_aside(file).display()
     )?)
 }

@@ -12,7 +12,7 @@ use permanence_service::config::Config;
 use permanence_service::destruction_log::ENDING;
 use permanence_service::destruction_log::lineage::{Database, Lineage};
 use permanence_store::audit::audit_councils;
-use permanence_store::moving::set_aside;
+use permanence_store::moving::has_moved;
 use permanence_store::{Conn, Location, Store, contents};
 
 use super::backup::explain;
@@ -44,7 +44,7 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
     let mut logs = logs.into_iter().flatten().flatten().map(|entry| entry.path());
     let log = logs
         .find(|it| [ENDING, ".checkpoints"].iter().any(|end| it.to_string_lossy().ends_with(end)));
-    if matches!(Location::parse(url)?, Location::Sqlite(file) if set_aside(&file).exists()) {
+    if matches!(Location::parse(url)?, Location::Sqlite(file) if has_moved(&file).is_some()) {
         return require_database(url);
     }
     let Some(sign) = log.or_else(|| in_use::signs(config).next()) else { return Ok(()) };

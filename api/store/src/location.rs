@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::StoreError;
-use super::moving::set_aside;
+use super::moving::has_moved;
 
 /// Names in the connection strings of database programs, such as `host=db password=…`.
 const KEYWORDS: [&str; 10] = [
@@ -42,13 +42,10 @@ impl Location {
     #[must_use]
     pub fn missing(&self) -> String {
         let place = match self {
-            Self::Sqlite(file) if set_aside(file).exists() => {
-                return format!(
-                    "the database {} has moved to PostgreSQL; set `database.url` to its new place",
-                    file.display()
-                );
-            }
-            Self::Sqlite(file) => format!("the disk of {} is mounted", file.display()),
+            Self::Sqlite(file) => match has_moved(file) {
+                Some(message) => return message,
+                None => format!("the disk of {} is mounted", file.display()),
+            },
             Self::Postgres(_) => "`database.url` is right".to_owned(),
         };
         format!(

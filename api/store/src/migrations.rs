@@ -52,6 +52,9 @@ mod applied_versions {
 pub fn run(url: &str) -> Result<Vec<String>, StoreError> {
     match Location::parse(url)? {
         Location::Sqlite(path) => {
+            if let Some(message) = crate::moving::has_moved(&path) {
+                return Err(StoreError::SchemaBehind(message));
+            }
             private::create_folder(folder_of(&path))?;
             let _alone = alone_in(folder_of(&path));
             // SQLite gives its log and its index the mode of this file. If it cannot be created, SQLite reports why.

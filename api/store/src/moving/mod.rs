@@ -14,10 +14,13 @@ use diesel::connection::SimpleConnection as _;
 use self::tables::Table;
 use crate::migrations::{self, Migrating, folder_of};
 use crate::sqlite::{self, SqliteConn};
-use crate::{StoreError, copies};
+use crate::{StoreError, copies, private};
 
 /// What the name of a file ends with once its records have moved.
 const MOVED: &str = ".moved-to-postgres";
+
+/// The same for an empty file that stays when the operator deletes the moved one.
+const MARK: &str = ".is-now-in-postgres";
 
 /// Why nothing was copied. No text has the content of a row.
 #[derive(Debug, thiserror::Error)]
@@ -25,7 +28,8 @@ pub enum MoveError {
     #[error("a program uses the SQLite database; stop the server first")]
     InUse,
     #[error(
-        "the PostgreSQL database has other records already, such as in the table {0}. Two databases cannot be merged: create an \
+        "the PostgreSQL database has other records already, such as in the table {0}, and two databases cannot be merged. If \
+        it is the copy of an interrupted move and staff have used it since, keep it: see docs/restoring.md. Otherwise create an \
         empty one"
     )]
     NotEmpty(String),
@@ -70,6 +74,18 @@ pub enum Progress<'a> {
 #[must_use]
 pub fn set_aside(file: &Path) -> PathBuf {
     copies::beside(&copies::target(file), MOVED)
+}
+
+/// Why no database may be created or restored as this file, if its records have moved.
+#[must_use]
+pub fn has_moved(file: &Path) -> Option<String> {
+    let mark = copies::beside(&copies::target(file), MARK);
+    (!file.exists() && (mark.exists() || set_aside(file).exists())).then(|| {
+        format!(
+            "the database {} has moved to PostgreSQL; set `database.url` to its new place",
+            file.display()
+        )
+    })
 }
 
 impl Source {
@@ -139,6 +155,11 @@ impl Source {
     /// Renames the file to [`set_aside`], so that no server opens it by mistake.
     pub fn set_aside(self) -> Result<PathBuf, StoreError> {
         let (file, aside) = (copies::target(&self.file), set_aside(&self.file));
+        private::file()
+            .write(true)
+            .create(true)
+            .truncate(false)
+            .open(copies::beside(&file, MARK))?;
         // Windows cannot rename an open file.
         let renamed = std::fs::rename(&file, &aside);
         drop(self.conn);

@@ -45,10 +45,16 @@ async fn protections_hold_after_the_move_and_after_a_later_restore() {
         assert!(said.contains(hint), "{hint}: {said}");
     }
     assert!(Path::new(&aside(&site)).is_file() && !Path::new(site.database.url()).exists());
-    for command in ["serve", "migrate", "verify"] {
-        assert!(site.run(&[command], false).contains("has moved to PostgreSQL"), "{command}");
-    }
     assert!(move_to(&site, &target, true).contains("has moved to PostgreSQL"));
+    let refusal = move_to(&site, &TestDatabase::empty_postgres(), false);
+    assert!(refusal.contains("lacks all later changes"), "{refusal}");
+    // The old settings give no database, also once the operator has deleted the file.
+    std::fs::remove_file(aside(&site)).expect("it is deleted");
+    for command in
+        [&["serve"][..], &["migrate"], &["migrate", "--new"], &["verify"], &["restore", "old"]]
+    {
+        assert!(site.run(command, false).contains("has moved to PostgreSQL"), "{command:?}");
+    }
 
     site.database = target;
     site.run(&["verify", "--checkpoint", "kept"], true);
