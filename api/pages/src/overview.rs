@@ -13,7 +13,7 @@ const BOLD: f32 = 1.07;
 /// What padding takes from the width of a cell.
 const GUTTER: f32 = 7.0;
 /// The widths of a table with three columns, as shares of the sheet.
-const COLUMNS: [f32; 3] = [0.2, 0.53, 0.27];
+const COLUMNS: [f32; 3] = [0.24, 0.51, 0.25];
 const CUT: &str = "…";
 
 /// A paragraph of the first sheet, cut to this many lines.

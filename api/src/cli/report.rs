@@ -143,6 +143,10 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
         let warning = "is open in another program; notes that are not saved yet are not read";
         writeln!(std::io::stderr(), "{} {warning}.", file.display())?;
     }
+    for other in earlier.iter().flat_map(|it| &it.unread) {
+        let remedy = "--since reads only the .xlsx files that lie directly in its folder";
+        writeln!(std::io::stderr(), "{} was not read: {remedy}.", other.display())?;
+    }
     for output in options.out.iter().filter(|it| matches!(it.format, Format::Workbook)) {
         earlier::keep_notes(&output.path, earlier.as_ref())?;
     }
@@ -173,7 +177,8 @@ pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<()
     for (output, file) in files {
         file.persist(&output.path).map_err(|failed| output.unwritable(&failed.error))?;
     }
-    let of_notes = report.not_carried().map(|it| format!("  {it}"));
+    let heading = (!report.typed.dropped.is_empty()).then(|| "Not carried on:".to_owned());
+    let of_notes = heading.into_iter().chain(report.not_carried().map(|it| format!("  {it}")));
     for line in
         report.warnings().into_iter().chain(first_problems(&report.problems)).chain(of_notes)
     {

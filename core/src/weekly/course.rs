@@ -191,13 +191,14 @@ impl Course<'_> {
         statuses.rfind(|it| it.status == LegalStatus::InterimCareOrder)?.ended_on
     }
 
-    /// The day on which the plan was chosen or given up. A list shows it only if an earlier list had another plan.
+    /// The day on which the plan was chosen or given up. A list shows it only if an earlier list had another plan, or none.
     pub(super) fn planned_on(&self) -> Option<NaiveDate> {
         let (last, earlier) = self.timeline.plans().split_last()?;
         if last.ended_on.is_some() || !last.entries.first().is_some_and(is_listed) {
             return last.ended_on.or(Some(last.started_on));
         }
-        known_end(earlier.last()?, Some(last))
+        let after_none = last.entries.first().and_then(|it| it.none_until?.succ_opt());
+        earlier.last().and_then(|it| known_end(it, Some(last))).max(after_none)
     }
 
     /// The day on which adoption ceased to be the plan. Later plans do not move it.

@@ -25,15 +25,30 @@ impl Child {
     /// Those of imports first, and then in the order in which they were recorded.
     pub(super) fn plan_entries(&self, dictionary: &Dictionary, as_of: NaiveDate) -> Vec<PlanEntry> {
         let mut entries: Vec<(DateTime<Utc>, PlanEntry)> = Vec::new();
+        let mut none_until = None;
         for span in self.earlier_spans() {
-            if let EarlierSpan::Plan { started_on, ended_on, option } = span {
-                let mut entry =
-                    PlanEntry::new(PlanSource::Undated, Teller::AnnexA, started_on, Some(&option));
-                entry.ended_on = ended_on.succ_opt();
-                entries.push((DateTime::UNIX_EPOCH, entry));
+            match span {
+                EarlierSpan::Plan { started_on, ended_on, option } => {
+                    let mut entry = PlanEntry::new(
+                        PlanSource::Undated,
+                        Teller::AnnexA,
+                        started_on,
+                        Some(&option),
+                    );
+                    entry.ended_on = ended_on.succ_opt();
+                    entries.push((DateTime::UNIX_EPOCH, entry));
+                }
+                EarlierSpan::NoPlan { ended_on } if ended_on < as_of => {
+                    none_until = none_until.max(Some(ended_on));
+                }
+                _ => {}
             }
         }
-        entries.extend(self.listed.iter().filter_map(|it| Some((it.recorded_at, of_list(it)?))));
+        for list in &self.listed {
+            let Some(mut entry) = of_list(list) else { continue };
+            entry.none_until = none_until;
+            entries.push((list.recorded_at, entry));
+        }
         entries.extend(self.events.iter().filter_map(|it| Some((it.created_at, of_event(it)?))));
         let records = self.stored_records();
         entries.extend(

@@ -45,6 +45,7 @@ impl LastRow {
             fact::PLACEMENT_STARTED_ON,
             fact::PLACEMENT_TYPE,
             fact::MATCHED,
+            fact::HAS_PERMANENCE_PLAN,
             fact::OPTION,
             EARLIER,
         ];
@@ -86,6 +87,10 @@ pub fn remember(
         && find(new, fact::OPTION).is_some()
     {
         spans.push(EarlierSpan::Plan { started_on, ended_on: seen_on, option });
+    }
+    let has_plan = |row: &[SourceFact]| find(row, fact::HAS_PERMANENCE_PLAN)?.value.as_bool();
+    if seen_on < known_on && has_plan(old) == Some(false) && has_plan(new) == Some(true) {
+        spans.push(EarlierSpan::NoPlan { ended_on: seen_on });
     }
     // A span that the present one overlaps was a mistake.
     spans.retain(|span| match span {

@@ -27,6 +27,8 @@ const TOPICS: [(Topic, &str); 3] = [
     (Topic::Question, "Questions about the record"),
 ];
 
+const OTHER_SPREADSHEETS: [&str; 5] = ["ods", "xls", "xlsb", "xlsm", "numbers"];
+
 /// Stands for the reason of a delay on a page without names.
 const WITHHELD: &str = "The reason is in an earlier workbook.";
 
@@ -37,6 +39,8 @@ pub(super) struct Earlier {
     pub before: Option<Snapshot>,
     pub copies: Vec<Copy>,
     pub files: Vec<PathBuf>,
+    /// The folders and other spreadsheets that lie among the workbooks.
+    pub unread: Vec<PathBuf>,
     /// The number of typed values that the newest report lacks, because it is a page.
     pub withheld: usize,
 }
@@ -95,10 +99,14 @@ pub(super) fn data(report: &Report) -> serde_json::Result<String> {
 
 /// The newest of some reports, with what was typed into all. A folder stands for its workbooks.
 pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<Earlier>, Failure> {
-    let mut files = Vec::new();
+    let (mut files, mut unread) = (Vec::new(), Vec::new());
     for path in paths {
-        files.extend(if path.is_dir() { workbooks(path)? } else { vec![path.clone()] });
+        let (own, others) =
+            if path.is_dir() { workbooks(path)? } else { (vec![path.clone()], Vec::new()) };
+        files.extend(own);
+        unread.extend(others);
     }
+    unread.retain(|it| !paths.contains(it));
     let mut all: Vec<Earlier> = files.iter().map(|it| read(it)).try_collect()?;
     let newest = all.iter().position_max_by_key(|it| it.copies.first().map(Copy::age));
     let mut copies = Vec::new();
@@ -107,7 +115,7 @@ pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<Earlier>, Failure> {
         copies.extend(earlier.copies.drain(..).map(|it| Copy { name: name.clone(), ..it }));
     }
     let newest = newest.and_then(|at| all.into_iter().nth(at));
-    Ok(newest.map(|it| Earlier { copies, files, ..it }))
+    Ok(newest.map(|it| Earlier { copies, files, unread, ..it }))
 }
 
 impl Earlier {
@@ -130,21 +138,23 @@ impl Earlier {
     }
 }
 
-fn workbooks(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
+/// The workbooks of a folder, and what else in it may have notes.
+fn workbooks(folder: &Path) -> Result<(Vec<PathBuf>, Vec<PathBuf>), Failure> {
     let unreadable = |cause| format!("--since: {} cannot be read: {cause}", folder.display());
     let entries = std::fs::read_dir(folder).map_err(unreadable)?;
     let mut files: Vec<PathBuf> =
         entries.map_ok(|it| it.path()).try_collect().map_err(unreadable)?;
-    files.retain(|it| {
-        // Excel keeps such a file beside an open workbook.
-        let is_lock = it.file_name().is_some_and(|it| it.as_encoded_bytes().starts_with(b"~$"));
-        it.extension().is_some_and(|it| it.eq_ignore_ascii_case("xlsx")) && !is_lock
-    });
+    // Excel keeps such a file beside an open workbook.
+    files.retain(|it| it.file_name().is_none_or(|it| !it.as_encoded_bytes().starts_with(b"~$")));
     files.sort();
+    let ends =
+        |file: &Path, end: &str| file.extension().is_some_and(|it| it.eq_ignore_ascii_case(end));
+    let (files, mut others): (Vec<_>, Vec<_>) = files.into_iter().partition(|it| ends(it, "xlsx"));
+    others.retain(|it| it.is_dir() || OTHER_SPREADSHEETS.iter().any(|end| ends(it, end)));
     if files.is_empty() {
         return Err(format!("--since: {} has no .xlsx file", folder.display()).into());
     }
-    Ok(files)
+    Ok((files, others))
 }
 
 fn read(path: &Path) -> Result<Earlier, Failure> {
@@ -153,7 +163,7 @@ fn read(path: &Path) -> Result<Earlier, Failure> {
         format!("--since: {} cannot be read: {why}", path.display())
     })?;
     let earlier = of_page(&bytes).or_else(|| of_workbook(&bytes));
-    Ok(earlier.ok_or_else(|| format!("--since: the file is not a report as .html or .xlsx that has the children who wait longest, or someone has edited a sheet that is only for the next report: {}", path.display()))?)
+    Ok(earlier.ok_or_else(|| format!("--since: the file is not a report as .html or .xlsx that has the children who wait longest, or someone has deleted a sheet or edited one that is only for the next report: {}", path.display()))?)
 }
 
 /// Refuses to replace a workbook with typed values that this report does not read.
@@ -203,6 +213,7 @@ fn of_page(bytes: &[u8]) -> Option<Earlier> {
         before: data.before,
         copies: vec![copy],
         files: Vec::new(),
+        unread: Vec::new(),
         withheld: data.withheld,
     })
 }
@@ -245,6 +256,7 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
         before,
         copies: vec![Copy { on, name: String::new(), written, rows, is_workbook: true }],
         files: Vec::new(),
+        unread: Vec::new(),
         withheld: 0,
     })
 }

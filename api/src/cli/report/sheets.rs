@@ -84,6 +84,13 @@ const WAIT: [Column; 3] = [
     }),
 ];
 
+/// Whether the report itself writes a column with this heading into a list of children.
+pub(super) fn is_heading(text: &str) -> bool {
+    let single = [REASON, CLAUSES, BASIS, DUE, DAYS, CERTAINTY, STEP, OWNER, FURTHER, KNOWN_TO];
+    let columns = CHILD.iter().chain(&single).chain(&PROGRESS).chain(&WAIT).map(|it| it.0);
+    columns.chain(["New", "Rank", KNOWN_AS, FACT, "Expected form"]).any(|it| it == text)
+}
+
 pub(super) fn all(report: &Report, page: &PageOne<'_>) -> serde_json::Result<Vec<Sheet>> {
     let (lists, [_, longest, asked]) = (&report.lists, NAMED);
     let list = |name, rows: &[Row<'_>], columns: &[&[Column]]| {

@@ -50,6 +50,9 @@ pub struct PlanEntry {
     pub by: Teller,
     /// The details of a care event, such as `orders` and `contingency`.
     pub details: Value,
+    /// For an entry of a list: the day of the last list which said that there was no plan.
+    #[doc(hidden)]
+    pub none_until: Option<NaiveDate>,
 }
 
 /// An unbroken time with one permanence option.
@@ -68,7 +71,7 @@ impl PlanEntry {
     /// An entry without an end or details.
     pub fn new(source: PlanSource, by: Teller, on: NaiveDate, option: Option<&str>) -> Self {
         let option = option.map(str::to_owned);
-        Self { on, ended_on: None, option, source, by, details: Value::Null }
+        Self { on, ended_on: None, option, source, by, details: Value::Null, none_until: None }
     }
 
     fn is_written(&self) -> bool {

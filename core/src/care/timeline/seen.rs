@@ -18,9 +18,24 @@ use crate::scope::Scope;
 #[non_exhaustive]
 #[allow(missing_docs, reason = "the members are those of the timeline")]
 pub enum EarlierSpan {
-    TimeInCare { started_on: NaiveDate, ended_on: NaiveDate },
-    Placement { started_on: NaiveDate, kind: Option<String>, is_long_term: bool },
-    Plan { started_on: NaiveDate, ended_on: NaiveDate, option: String },
+    TimeInCare {
+        started_on: NaiveDate,
+        ended_on: NaiveDate,
+    },
+    Placement {
+        started_on: NaiveDate,
+        kind: Option<String>,
+        is_long_term: bool,
+    },
+    Plan {
+        started_on: NaiveDate,
+        ended_on: NaiveDate,
+        option: String,
+    },
+    #[doc(hidden)]
+    NoPlan {
+        ended_on: NaiveDate,
+    },
 }
 
 impl Timeline {

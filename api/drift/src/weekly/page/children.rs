@@ -136,7 +136,10 @@ impl PageOne<'_> {
                 false => plain(format!("By {}. ", on.format(format))),
             }
         });
-        let typed = [&note.who, &note.text].map(|it| it.split_whitespace().join(" "));
+        // Each line can be from another manager's copy.
+        let one_line =
+            |text: &str| text.lines().map(|it| it.split_whitespace().join(" ")).join(" / ");
+        let typed = [&note.who, &note.text].map(|it| one_line(it));
         let words = match self.names {
             Some(_) => typed.iter().filter(|it| !it.is_empty()).join(": "),
             None => "Text shown only with names.".to_owned(),
@@ -146,8 +149,12 @@ impl PageOne<'_> {
 
     /// The child in a row of the first sheet.
     pub(super) fn child_and_team(&self, child: &Entry, above: Option<&Entry>) -> Text {
-        let team = child.case.team.as_ref().map(plain);
-        Text(self.child(child, above).into_iter().chain(team).collect())
+        let mut runs = self.child(child, above);
+        // The team stands before the sibling, so that it is not cut.
+        let at = runs.iter().position(|it| *it == Run::Break).map_or(runs.len(), |at| at + 1);
+        let end = if at < runs.len() { ". " } else { "" };
+        runs.splice(at..at, child.case.team.as_ref().map(|it| plain(format!("{it}{end}"))));
+        Text(runs)
     }
 
     pub(super) fn label(&self, code: &Code) -> String {

@@ -19,9 +19,10 @@ impl PageOne<'_> {
             let more = all.len().saturating_sub(NAMED);
             let more = (more > 0).then(|| vec![plain(format!("and {more} more"))]);
             let names = all.iter().take(NAMED).map(|it| self.changed_child(it)).chain(more);
-            let mut runs = vec![bold(format!("{}: {}", cause.label(), all.len())), plain(". ")];
+            let unit = if all.len() == 1 { " child. " } else { " children. " };
+            let mut runs = vec![bold(format!("{}: {}", cause.label(), all.len())), plain(unit)];
             runs.extend(joined(names, &plain("; ")));
-            page.paragraph(paragraph_within(Text(runs), 2));
+            page.paragraph(paragraph_within(Text(runs), 3));
         }
         let counts =
             others.iter().map(|(it, all)| plain(format!("{}: {}. ", it.label(), all.len())));

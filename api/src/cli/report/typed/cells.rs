@@ -7,8 +7,9 @@ use permanence_core::Code;
 use permanence_drift::weekly::notes::Delay;
 use permanence_returns::plain::Dates;
 
-use super::sheets::NOT_CARRIED;
+use super::sheets::{LATE, NOT_CARRIED};
 use super::{BY, FACT, FORMER_DATE, MATTER, NOTE, NOTED_ON, REFERENCE, UNTIL, VALUE, WHO};
+use crate::cli::report::sheets::is_heading;
 
 /// A row of a sheet that takes notes or answers. A cell is `None` if the sheet lacks its column.
 pub(in crate::cli::report) struct Row {
@@ -22,6 +23,8 @@ pub(in crate::cli::report) struct Row {
     pub(super) by: Option<String>,
     /// The fact and its value.
     pub(super) answer: Option<(String, String)>,
+    /// The texts in columns that someone has added on the right.
+    pub(super) added: Vec<String>,
     /// The day of the report in which its delay was accepted.
     noted_on: Option<NaiveDate>,
     former_until: Option<String>,
@@ -59,6 +62,11 @@ pub(in crate::cli::report) fn rows(name: &str, sheet: &Range<Data>) -> Vec<Row> 
     let Some((head, _)) = rows.find(|(row, _)| name != NOT_CARRIED && is_head(row)) else {
         return Vec::new();
     };
+    // Every version ends such a sheet with one of these columns, though a person may have moved others behind it.
+    let last = [NOTE, UNTIL, MATTER, WHO, BY, VALUE, NOTED_ON, FORMER_DATE, LATE];
+    let width = last.iter().filter_map(|it| place(head, it)).max().map_or(usize::MAX, |at| at + 1);
+    let is_added = |at: &usize| head.get(*at).is_none_or(|it| !is_heading(&text(it)));
+    let added: Vec<usize> = (width..head.len()).filter(is_added).collect();
     let read = |(row, number): (&[Data], u32)| {
         let cell = |heading| row.get(place(head, heading)?);
         let [reference, matters] =
@@ -72,6 +80,12 @@ pub(in crate::cli::report) fn rows(name: &str, sheet: &Range<Data>) -> Vec<Row> 
             who: cell(WHO).map(text),
             by: cell(BY).map(day_or_text),
             answer: cell(FACT).map(text).zip(cell(VALUE).map(day_or_text)),
+            added: added
+                .iter()
+                .filter_map(|at| row.get(*at))
+                .map(text)
+                .filter(|it| !it.is_empty())
+                .collect(),
             noted_on: cell(NOTED_ON).and_then(day),
             former_until: cell(FORMER_DATE).map(day_or_text),
         }

@@ -9,6 +9,8 @@ use super::cells::Row;
 use super::merge::Copy;
 use super::{Dropped, Field, Key};
 
+const FORMULA_ERRORS: [&str; 4] = ["#VALUE!", "#NAME?", "#REF!", "#N/A"];
+
 /// A cell that differs from what the report wrote.
 pub(super) struct Edit {
     pub key: Key,
@@ -64,8 +66,15 @@ fn fields<'a>(
 ) -> Vec<(Field, &'a str, Option<&'static str>)> {
     let mut all = Vec::new();
     if let Some((fact, value)) = &row.answer {
-        all.push((Field::Answer(fact.clone()), value.as_str(), None));
+        // An import reads such a cell as empty.
+        let is_blank = !value.is_empty()
+            && permanence_returns::plain::cell(value).is_empty()
+            && !value.eq_ignore_ascii_case("none");
+        let fault = is_blank.then_some("This is no answer. Give the value, or type none.");
+        all.push((Field::Answer(fact.clone()), value.as_str(), fault));
     }
+    let fault = Some("The report reads no column that was added or renamed. Type it under Note.");
+    all.extend(row.added.iter().map(|it| (Field::Note, it.as_str(), fault)));
     all.extend(row.who.as_deref().map(|it| (Field::Who, it, None)));
     all.extend(row.by.as_deref().map(|it| {
         let is_day = it.is_empty() || it.parse::<NaiveDate>().is_ok();
@@ -79,7 +88,10 @@ fn fields<'a>(
     let is_of_delay = !written.is_empty() || (!until.is_empty() && fault.is_none());
     all.push((delay, until, fault));
     let field = if is_of_delay { Field::Reason(row.matters.clone()) } else { Field::Note };
-    all.extend(row.note.as_deref().map(|it| (field, it, None)));
+    all.extend(row.note.as_deref().map(|it| {
+        let why = "The spreadsheet took the note for a formula. Begin it with a letter.";
+        (field, it, FORMULA_ERRORS.contains(&it).then_some(why))
+    }));
     all
 }
 

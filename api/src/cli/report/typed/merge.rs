@@ -94,7 +94,7 @@ fn apply(typed: &mut Typed, edits: &[Edit]) {
         Field::Note | Field::Who | Field::Reason(_) => (all_lines(all), None),
         Field::By => (
             filled.min().unwrap_or_default().to_owned(),
-            Some("Another copy has an earlier date, which counts."),
+            Some("Another cell has an earlier date for this child, and that counts."),
         ),
         Field::Until(_) => (
             all.min().unwrap_or_default().to_owned(),

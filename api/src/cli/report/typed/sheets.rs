@@ -13,6 +13,7 @@ use crate::cli::report::Report;
 /// The last columns of each list that takes notes.
 pub(in crate::cli::report) const HEAD: [&str; 5] = [NOTE, UNTIL, MATTER, WHO, BY];
 pub(in crate::cli::report) const NOT_CARRIED: &str = "Not carried on";
+pub(super) const LATE: &str = "Late";
 pub(in crate::cli::report) const KNOWN_AS: &str = "Known as";
 
 /// The cells under [`HEAD`] of a row that is about these reasons.
@@ -68,7 +69,7 @@ pub(in crate::cli::report) fn notes(report: &Report) -> Sheet {
         ]
     };
     let all = report.notes.iter().sorted_by_key(|(_, it)| (it.by.is_none(), it.by));
-    let head = vec![REFERENCE, KNOWN_AS, "Team", NOTE, WHO, BY, "Late"];
+    let head = vec![REFERENCE, KNOWN_AS, "Team", NOTE, WHO, BY, LATE];
     Sheet { name: "Notes", head, rows: all.map(row).collect() }
 }
 

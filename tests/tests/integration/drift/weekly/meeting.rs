@@ -115,7 +115,9 @@ fn six_weeks_of_three_managers_lose_no_typed_value() {
     assert!(book.lines(WAITING, &["Reference", "Note"]).contains(&"K3 | =Ask <Legal>.".to_owned()));
     let sheet = html(&folder).split_once("<div class=\"page\">").unwrap().0.to_owned();
     assert!(
-        sheet.contains("<strong>Late: due 20 March. </strong>Sam Example: Assess the uncle."),
+        sheet.contains(
+            "<strong>Late: due 20 March. </strong>Sam Example: Assess the uncle. / Visit the uncle."
+        ),
         "{sheet}"
     );
     assert!(sheet.contains("=Ask &lt;Legal&gt;."), "{sheet}");
@@ -188,6 +190,32 @@ fn an_answer_can_be_taken_back_and_gives_way_to_a_source() {
         "{printed}"
     );
     assert_eq!(Workbook::open(&folder).lines("Action now", &["Reference"]), ["K2"]);
+}
+
+#[test]
+fn what_cannot_be_read_is_named() {
+    let folder = first_week();
+    let typed = [(MISSING, "K2", "Value", "n/a"), (WAITING, "K1", "Note", "#VALUE!")];
+    hand_back(&folder, "north", &typed);
+    let mut book = Workbook::open(&folder);
+    let sheet = book.0.iter_mut().find(|it| it.name == WAITING).unwrap();
+    sheet.head.push("Comments");
+    sheet.rows[0].push("Ring the school.".into());
+    let copies = folder.path().join("copies");
+    std::fs::write(copies.join("south.xlsx"), permanence_pages::workbook(&book.0).unwrap())
+        .unwrap();
+    std::fs::write(copies.join("west.ods"), "").unwrap();
+    std::fs::create_dir(copies.join("east")).unwrap();
+    let printed = report(&folder, "--as-of 2026-03-03 --since copies --out week.xlsx");
+    for part in ["west.ods was not read", "east was not read", "as written: 3."] {
+        assert!(printed.contains(part), "{part}: {printed}");
+    }
+    let book = Workbook::open(&folder);
+    let mut dropped = book.lines("Not carried on", &["What was typed"]);
+    dropped.sort();
+    assert_eq!(dropped, ["#VALUE!", "Ring the school.", "n/a"]);
+    assert_eq!(answers(&book).len(), 2);
+    assert!(answers(&book).iter().all(|it| it.ends_with("| -")));
 }
 
 #[test]
@@ -288,6 +316,26 @@ on_both_databases!(
             let row = &page(&day, Role::HeadOfService, "list=tracker").await["items"][0];
             let since = Workbook::open(&folder).lines("Tracker", &["In stage since"]);
             assert_eq!(since, [row["stageSince"].as_str().unwrap()]);
+        }
+    }
+
+    async fn the_wait_of_a_first_plan_begins_after_the_last_list_without_one(
+        database: &TestDatabase,
+    ) {
+        let without = "K1 | 2014-05-01 | No plan | 2024-05-01 S C2 U6";
+        let folder = folder_of(without);
+        report(&folder, "--as-of 2026-03-02 --out week.xlsx");
+        import(&on(database, "2026-03-02").await, without, "2026-02-27").await;
+        let planned = without.replace("No plan", "Fostering");
+        for (drawn_on, today) in [("2026-03-06", "2026-03-09"), ("2026-03-13", "2026-03-16")] {
+            export(&folder, &planned, drawn_on);
+            report(&folder, &format!("--as-of {today} --since week.xlsx --out week.xlsx"));
+            let since = Workbook::open(&folder).lines("Tracker", &["In stage since"]);
+            assert_eq!(since, ["2026-02-28"]);
+            let day = on(database, today).await;
+            import(&day, &planned, drawn_on).await;
+            let row = &page(&day, Role::HeadOfService, "list=tracker").await["items"][0];
+            assert_eq!(row["stageSince"], "2026-02-28");
         }
     }
 
