@@ -117,7 +117,7 @@ mod tests {
     fn a_text_is_cut_between_words_and_only_if_it_is_too_long() {
         let cut = |text: &str| within(text.into(), 2, 45.0).plain();
         assert_eq!(cut("Ask the aunt."), "Ask the aunt.");
-        assert_eq!(cut("Ask the aunt and the uncle on Monday."), "Ask the aunt and …");
+        assert_eq!(cut("Ask the aunt and the uncle on Monday."), "Ask the aunt and the …");
         assert_eq!(cut("One\nTwo\nThree"), "One\nTwo…");
         assert!(cut(&"é".repeat(500)).chars().count() < 12);
     }

@@ -188,6 +188,10 @@ facts:
   endorsed_by_role: { type: { code: null }, scope: early_permanence_placement, means: "Who endorsed the placement." }
   endorsed_on: { type: date, means: "Day on which the placement was endorsed." }
   approved_prospective_adopter: { type: answer, scope: early_permanence_placement, means: "Whether the carers are approved as adopters." }
+  named_child: { type: answer, means: "Whether the approval is for one named child." }
+  in_childs_best_interests: { type: answer, means: "Whether the placement is in the child's best interests." }
+  suitability_assessed: { type: answer, means: "Whether the carers were assessed as suitable to foster the child." }
+  arrangements_safeguard_and_meet_care_plan: { type: answer, means: "Whether the arrangements safeguard the child and meet the care plan." }
   requirements_met: { type: { list: { code: null } }, means: "Requirements of the placement that are met." }
   decision_source: { type: { code: null }, means: "Who decided that the threshold for the PLO is met." }
   urgent: { type: boolean, means: "Whether the decision was taken as an urgent one." }

@@ -273,6 +273,10 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
         r#"/operations: "ratifyUrgentDecision" is now null"#,
         r#"/operations: "completeDistribution" is now null"#,
     ];
+    // Derby's booking about the next carers no longer counts as one for the present carers.
+    found.retain(|line| {
+        !line.ends_with(r#""matchFirstBookedOn"/knownOn: "2026-04-08" is now "2026-04-01""#)
+    });
     if release.format < 23 {
         found.retain(|line| line != r#"/decisions?kind=recommendation/items/0/operations: "withdrawDecision" is now null"#);
     }

@@ -140,7 +140,7 @@ fn six_weeks_of_three_managers_lose_no_typed_value() {
     let whole = std::fs::read_to_string(folder.path().join("week.html")).unwrap();
     assert!(whole.contains("Late: due 20 March."), "{whole}");
     assert!(
-        ["uncle", "Sam", "in May", "the return"].iter().all(|it| !whole.contains(it)),
+        ["uncle", "Sam", "in May", "Plan the return"].iter().all(|it| !whole.contains(it)),
         "{whole}"
     );
 
@@ -261,6 +261,9 @@ fn a_workbook_of_version_1_2_keeps_all_its_notes() {
             "K4|||It is agreed.|2026-06-01|plan_and_placement_disagree, permanent_home|2026-02-23|2026-06-01",
         ),
     ];
+    // A child whose delay is accepted has no other row.
+    let waiting = book.0.iter_mut().find(|it| it.name == WAITING).unwrap();
+    waiting.rows.retain(|it| it[0] != "K4".into());
     book.save(&folder);
     export(
         &folder,

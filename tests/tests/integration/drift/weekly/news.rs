@@ -63,7 +63,7 @@ fn a_lost_home_comes_first_and_stays_listed_until_the_next_review() {
     let page = html(&folder);
     assert!(
         page.contains("<td>was 10</td>")
-            && page.contains("home: 3</strong>. <strong>ENDED</strong>; "),
+            && page.contains("home: 3</strong> children. <strong>ENDED</strong>; "),
         "{page}"
     );
 

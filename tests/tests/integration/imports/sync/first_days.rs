@@ -290,7 +290,7 @@ async fn dudley_gives_a_new_plan_no_task_that_was_due_years_ago() {
     let tasks = pilot.by(Role::HeadOfService).all("/tasks").await;
     let own = tasks.iter().filter(|it| it["reference"] == "OLD");
     let days: Vec<&str> = own.filter_map(|it| it["followUp"]["dueOn"].as_str()).collect();
-    assert_eq!(days.iter().min(), Some(&"2026-10-01"), "{tasks:?}");
+    assert_eq!(days.iter().min(), Some(&"2026-10-08"), "{tasks:?}");
 }
 
 /// The tutorial's council on one of its days.

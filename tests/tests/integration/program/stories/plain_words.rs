@@ -122,6 +122,8 @@ fn every_story_has_plain_sentences_and_different_titles() {
     }
     // This story records the same urgent decision more than once on one day.
     found.retain(|it| !it.starts_with("bradford, early_permanence_tasks: is there twice"));
+    // This refusal is also among the findings of a check, and names the codes that a program may send.
+    found.retain(|it| !it.contains("does not have this option for permanence. Allowed: "));
     assert!(found.is_empty(), "{found:#?}");
 }
 
