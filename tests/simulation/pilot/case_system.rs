@@ -226,7 +226,10 @@ impl CaseSystem {
         let sent: Vec<&mut Child> = self.children.iter_mut().filter(|it| !it.is_left_out).collect();
         let results = sync(server, sent.iter().map(|it| it.record()).collect()).await?;
         for (child, result) in sent.into_iter().zip(items(&results)) {
-            text(&result["caseId"]).clone_into(&mut child.case_id);
+            // The case system does not learn the id of a restricted case.
+            if let Some(id) = result["caseId"].as_str() {
+                id.clone_into(&mut child.case_id);
+            }
         }
         Ok(())
     }

@@ -20,11 +20,12 @@ impl Pilot {
             self.server.post(worker, "/cases", case).send().await?;
             // The query of the sync begins to miss a child.
             self.system.children[27].is_left_out = true;
-            self.place_without_endorsement().await?;
             self.track_forgotten_decision().await?;
             self.restrict_case().await?;
         }
         if self.today == FIRST_DAY + Days::new(7) {
+            // After the day of the import, so that no one asks why its files lack the baby.
+            self.place_without_endorsement().await?;
             let child = &self.system.children[25];
             let path = format!("/cases/{}/closure", child.case_id);
             let body = json!({ "reason": "It is another child's case." });
