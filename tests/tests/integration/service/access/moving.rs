@@ -28,7 +28,7 @@ async fn reads(world: &World, spec: &Spec) -> BTreeMap<String, Value> {
             for request in &requests {
                 let answer = world.app.get(&request.address).token(&token).send().await;
                 let mut body = serde_json::from_str(&answer.text).unwrap_or(json!(answer.text));
-                body.as_object_mut().map(|it| it.remove("requestId"));
+                body.as_object_mut().map(|it| it.remove("instance"));
                 let etag = answer.headers.get("etag").map(|it| it.to_str().unwrap().to_owned());
                 let name = format!("{} as {}: {}", operation.id, role.as_str(), request.address);
                 all.insert(name, json!([answer.status, etag, body]));
