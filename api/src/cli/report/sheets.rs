@@ -22,6 +22,7 @@ pub(super) const AGE: &str = "Age";
 pub(super) const ABOUT: &str = "About";
 pub(super) const AS_OF: &str = "As of";
 pub(super) const DATA_UP_TO: &str = "Data up to";
+pub(super) const EXPECTED_FORM: &str = "Expected form";
 pub(super) const PLANS: [&str; 4] = ["Text in the files", "Read as", "How", "Rows"];
 
 /// A column of a list of children: its heading, and the cell of a row.
@@ -84,11 +85,11 @@ const WAIT: [Column; 3] = [
     }),
 ];
 
-/// Whether the report itself writes a column with this heading into a list of children.
-pub(super) fn is_heading(text: &str) -> bool {
+/// The headings of the columns that the report itself fills in a list of children.
+pub(super) fn headings() -> impl Iterator<Item = &'static str> {
     let single = [REASON, CLAUSES, BASIS, DUE, DAYS, CERTAINTY, STEP, OWNER, FURTHER, KNOWN_TO];
-    let columns = CHILD.iter().chain(&single).chain(&PROGRESS).chain(&WAIT).map(|it| it.0);
-    columns.chain(["New", "Rank", KNOWN_AS, FACT, "Expected form"]).any(|it| it == text)
+    let columns = CHILD.into_iter().chain(single).chain(PROGRESS).chain(WAIT).map(|it| it.0);
+    columns.chain(["New", "Rank", KNOWN_AS, FACT, EXPECTED_FORM])
 }
 
 pub(super) fn all(report: &Report, page: &PageOne<'_>) -> serde_json::Result<Vec<Sheet>> {
@@ -242,7 +243,7 @@ fn missing_by_child(report: &Report) -> Sheet {
         |rows: &[Row<'_>]| children(report, "Missing data by child", rows, &[REASON, DUE, CLAUSES]);
     let mut sheet = table(&[]);
     // With these columns the sheet can be filled in and imported.
-    sheet.head.extend([FACT, "Expected form", VALUE]);
+    sheet.head.extend([FACT, EXPECTED_FORM, VALUE]);
     for fact in &report.lists.missing {
         let mut rows = report.lists.lacking(ListKind::MissingData, &fact.name);
         let is_open = |row: &Row<'_>| {

@@ -9,7 +9,11 @@ use permanence_returns::plain::Dates;
 
 use super::sheets::{LATE, NOT_CARRIED};
 use super::{BY, FACT, FORMER_DATE, MATTER, NOTE, NOTED_ON, REFERENCE, UNTIL, VALUE, WHO};
-use crate::cli::report::sheets::is_heading;
+use crate::cli::report::sheets::{EXPECTED_FORM, headings};
+
+/// Any of these pairs shows the headings of a sheet for typing, also if someone has renamed one column.
+const PAIRS: [[&str; 2]; 5] =
+    [[NOTE, MATTER], [NOTE, WHO], [WHO, BY], [FACT, VALUE], [EXPECTED_FORM, REFERENCE]];
 
 /// A row of a sheet that takes notes or answers. A cell is `None` if the sheet lacks its column.
 pub(in crate::cli::report) struct Row {
@@ -23,7 +27,7 @@ pub(in crate::cli::report) struct Row {
     pub(super) by: Option<String>,
     /// The fact and its value.
     pub(super) answer: Option<(String, String)>,
-    /// The texts in columns that someone has added on the right.
+    /// The texts in columns that someone has added or renamed.
     pub(super) added: Vec<String>,
     /// The day of the report in which its delay was accepted.
     noted_on: Option<NaiveDate>,
@@ -55,18 +59,17 @@ pub(in crate::cli::report) fn rows(name: &str, sheet: &Range<Data>) -> Vec<Row> 
         })
     };
     let is_head = |row: &[Data]| {
-        let all: [&[&str]; 4] = [&[UNTIL], &[NOTE, MATTER], &[NOTE, WHO], &[FACT, VALUE]];
-        all.iter().any(|headings| headings.iter().all(|it| place(row, it).is_some()))
+        let has = |heading: &&str| place(row, heading).is_some();
+        has(&UNTIL) || PAIRS.iter().any(|pair| pair.iter().all(has))
     };
     let mut rows = sheet.rows().zip(sheet.start().map_or(0, |(row, _)| row) + 1..);
     let Some((head, _)) = rows.find(|(row, _)| name != NOT_CARRIED && is_head(row)) else {
         return Vec::new();
     };
-    // Every version ends such a sheet with one of these columns, though a person may have moved others behind it.
-    let last = [NOTE, UNTIL, MATTER, WHO, BY, VALUE, NOTED_ON, FORMER_DATE, LATE];
-    let width = last.iter().filter_map(|it| place(head, it)).max().map_or(usize::MAX, |at| at + 1);
-    let is_added = |at: &usize| head.get(*at).is_none_or(|it| !is_heading(&text(it)));
-    let added: Vec<usize> = (width..head.len()).filter(is_added).collect();
+    // Of two columns with one heading, only the first is read.
+    let typed = [NOTE, UNTIL, MATTER, WHO, BY, VALUE, NOTED_ON, FORMER_DATE, LATE];
+    let known: Vec<usize> = headings().chain(typed).filter_map(|it| place(head, it)).collect();
+    let added: Vec<usize> = (0..head.len()).filter(|at| !known.contains(at)).collect();
     let read = |(row, number): (&[Data], u32)| {
         let cell = |heading| row.get(place(head, heading)?);
         let [reference, matters] =

@@ -73,8 +73,14 @@ fn fields<'a>(
         let fault = is_blank.then_some("This is no answer. Give the value, or type none.");
         all.push((Field::Answer(fact.clone()), value.as_str(), fault));
     }
-    let fault = Some("The report reads no column that was added or renamed. Type it under Note.");
-    all.extend(row.added.iter().map(|it| (Field::Note, it.as_str(), fault)));
+    let why = "The report reads no column that was added or renamed. Type it under the report's own heading.";
+    // A renamed column still has what the report wrote there, and that is carried on.
+    let is_typed = |text: &&String| {
+        [Field::Note, Field::Who]
+            .into_iter()
+            .all(|it| copy.written.text(&row.reference, it) != *text)
+    };
+    all.extend(row.added.iter().filter(is_typed).map(|it| (Field::Note, it.as_str(), Some(why))));
     all.extend(row.who.as_deref().map(|it| (Field::Who, it, None)));
     all.extend(row.by.as_deref().map(|it| {
         let is_day = it.is_empty() || it.parse::<NaiveDate>().is_ok();

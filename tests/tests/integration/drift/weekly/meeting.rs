@@ -219,6 +219,37 @@ fn what_cannot_be_read_is_named() {
 }
 
 #[test]
+fn text_in_a_renamed_or_inserted_column_is_named() {
+    let folder = first_week();
+    hand_back(&folder, "north", &[(WAITING, "K1", "Note", "Ask the aunt.")]);
+    report(&folder, "--as-of 2026-03-03 --since copies --out week.xlsx");
+    let mut book = Workbook::open(&folder);
+    book.set(WAITING, "K4", "Note", "Ring the school.");
+    book.set("Notes", "K1", "Note", "Ask the uncle.");
+    book.set(MISSING, "K2", "Value", "By June");
+    for sheet in book.0.iter_mut().filter(|it| [WAITING, "Notes", MISSING].contains(&it.name)) {
+        let typed = sheet.head.iter_mut().find(|it| ["Note", "Value"].contains(it)).unwrap();
+        *typed = "Agreed";
+        sheet.head.insert(1, if sheet.name == WAITING { "Who" } else { "Mine" });
+        sheet.rows.iter_mut().for_each(|it| it.insert(1, "".into()));
+    }
+    let waiting = book.0.iter_mut().find(|it| it.name == WAITING).unwrap();
+    let second = waiting.head.iter().rposition(|it| *it == "Who").unwrap();
+    waiting.rows[0][second] = "The lawyer".into();
+    book.0.iter_mut().find(|it| it.name == MISSING).unwrap().rows[0][1] = "See the file.".into();
+    let copy = folder.path().join("changed.xlsx");
+    std::fs::write(copy, permanence_pages::workbook(&book.0).unwrap()).unwrap();
+
+    report(&folder, "--as-of 2026-03-04 --since changed.xlsx --out week.xlsx");
+    let book = Workbook::open(&folder);
+    let mut dropped = book.lines("Not carried on", &["What was typed"]);
+    dropped.sort();
+    let typed = ["Ask the uncle.", "By June", "Ring the school.", "See the file.", "The lawyer"];
+    assert_eq!(dropped, typed);
+    assert_eq!(book.lines("Notes", &["Note"]), ["Ask the aunt."]);
+}
+
+#[test]
 fn the_workbook_can_lie_among_the_files() {
     let folder = folder_of(CHILDREN);
     report(&folder, "--as-of 2026-03-02 --out week.xlsx");
