@@ -51,12 +51,8 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
     if !runtime()?.block_on(contents::is_missing(url))? {
         return Ok(());
     }
-    Err(format!(
-        "the database is missing or has no tables, but {} shows that there was one. Check `database.url` and its disk, or restore \
-        a backup and {TO_REVIEW}; see docs/restoring.md. To begin again without any records, run `permanence migrate --new`",
-        sign.display()
-    )
-    .into())
+    let missing = Location::parse(url)?.missing();
+    Err(format!("{missing}. But {} shows that there was a database", sign.display()).into())
 }
 
 /// Applies whatever protects before the first request, and fails if removed data may be back, unless it is to `repair` that.
