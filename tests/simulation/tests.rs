@@ -114,7 +114,7 @@ fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test --all"]
+#[ignore = "needs PostgreSQL: run ./test --release"]
 fn a_run_goes_on_after_a_move_to_postgres() {
     let rare = RARE_STEPS
         .replace("BackUp; Hold(A);", "Hold(A); Restrict(C); MoveDatabase; Unrestrict(C); BackUp;");

@@ -111,7 +111,7 @@ async fn a_database_in_doubt_is_not_moved() {
 }
 
 #[tokio::test]
-#[ignore = "needs PostgreSQL: run ./test --all"]
+#[ignore = "needs PostgreSQL: run ./test --release"]
 async fn ten_kills_and_a_lost_connection_lose_nothing() {
     let site = Site::on(&TestDatabase::sqlite());
     let server = site.start();
