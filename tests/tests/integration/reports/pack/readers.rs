@@ -31,18 +31,17 @@ async fn seat_member(derby: &Derby<'_>, sitting: &str) {
 
 with_poppler!(
     async fn guidance_is_not_among_the_findings(database: &TestDatabase) {
-        const GUIDANCE: &str = "Adoption possible at any age";
+        const GUIDANCE: &str = "Age band gap";
         let app = TestApp::with(database.clone(), councils(), NOW, &[]).await;
         let clerk = app.client("bradford", ADMINISTRATOR).any_version();
-        let case = clerk.case("CH-1").set("dateOfBirth", "2021-05-04").id().await;
+        let case = clerk.case("CH-1").set("dateOfBirth", "2018-05-04").id().await;
         let details = json!({ "start": "S", "legalStatus": "C2", "placement": "U3" });
         let episode = json!({ "kind": "episode", "startedOn": "2025-01-06", "details": details });
         clerk.post(&format!("/cases/{case}/care-events"), episode).created().await;
         let sitting = clerk.sitting("2026-03-24").id().await;
         let booking = clerk.booking(&case, &sitting, "special_guardianship_support").id().await;
         let judged = clerk.get(&format!("/bookings/{booking}")).ok().await;
-        let drift = clerk.get(&format!("/cases/{case}/overview")).ok().await;
-        assert!(format!("{judged}{drift}").contains(GUIDANCE));
+        assert!(judged.to_string().contains(GUIDANCE), "{judged}");
 
         let request = clerk.get(&format!("/sittings/{sitting}/pack"));
         let (_, pack) = request.header("accept", "application/pdf").download().await;

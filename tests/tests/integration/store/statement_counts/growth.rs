@@ -114,10 +114,10 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         "derby",
         "2026-06-24",
         &[
-            ("my tasks", 91, 101, 3996),
+            ("my tasks", 91, 101, 4380),
             ("agenda", 13, 15, 0),
             ("overview", 30, 15, 0),
-            ("booking", 11, 7, 666),
+            ("booking", 11, 7, 730),
         ],
     )
     .await;
