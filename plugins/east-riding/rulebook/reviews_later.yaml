@@ -237,7 +237,7 @@ clauses:
     review can be considered.
   reading: >-
     The procedure sets no time limit. The flag is raised from the day of the event until the reviewing officer is informed.
-    A notification dated before the event does not count.
+    A notification dated before the event does not count. Records with the same kind of event and the same day are about one event.
   values:
     events: [significant_event, setback]
     responsible: social_worker

@@ -64,3 +64,11 @@ steps:
   finds: { ERY-RECORD-02: review_record_incomplete }
 - team_manager listExceptions:
   clears: [ERY-CHECKPOINT-03, ERY-DECISION-01]
+
+# The message is in a second record of the event.
+- social_worker submitForm: { form: plan_event, content: { eventKind: setback, happenedOn: 2026-11-09, officerToldOn: 2026-11-23 } }
+- team_manager listExceptions:
+  finds: { ERY-ACTION-04: independent_reviewing_officer_not_informed }
+- social_worker submitForm: { form: plan_event, content: { eventKind: plan_not_achievable, happenedOn: 2026-11-09, officerToldOn: 2026-11-23 } }
+- team_manager listExceptions:
+  clears: [ERY-ACTION-04]

@@ -43,10 +43,14 @@ impl Informed {
 
 pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     let mut answer = ClauseAnswer::default();
-    let uninformed: Vec<Event<'_>> = events(context)
-        .into_iter()
-        .filter(|event| event.on.is_none_or(|on| on <= context.as_of()))
-        .filter(|event| !was_informed(context, event))
+    let all = events(context);
+    // The message may be in a second record of the same event.
+    let is_told = |event: &Event<'_>| {
+        all.iter().any(|it| (it.what, it.on) == (event.what, event.on) && was_informed(context, it))
+    };
+    let uninformed: Vec<&Event<'_>> = all
+        .iter()
+        .filter(|event| event.on.is_none_or(|on| on <= context.as_of()) && !is_told(event))
         .collect();
     let listed: Vec<Value> = uninformed
         .iter()
@@ -56,14 +60,14 @@ pub(crate) fn answer(context: &Context<'_>, rule: &Rule) -> ClauseAnswer {
     if !uninformed.is_empty()
         && let Some(mut finding) = flag(context, rule, "independent_reviewing_officer_not_informed")
     {
-        let known = |event: &Event<'_>| !matches!(event.informed, Informed::NotKnown);
+        let known = |event: &&Event<'_>| !matches!(event.informed, Informed::NotKnown);
         if !uninformed.iter().any(known)
             && !is_stored(context)
             && let Ok(name) = FactName::new(INFORMED)
         {
             context.unsettled(&mut finding, &[name]);
         }
-        let undated = |event: &Event<'_>| {
+        let undated = |event: &&Event<'_>| {
             event.on.is_none()
                 && matches!(event.informed, Informed::On(informed) if informed <= context.as_of())
         };
