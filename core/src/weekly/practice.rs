@@ -252,7 +252,7 @@ fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course
         }
         "long_wait_after_match" if !child.is_for_adoption() => {
             finding.matter = Code::new("long_term_match").ok();
-            finding.next_step = Some("Make the placement long-term, or end the match.".to_owned());
+            finding.next_step = Some("Make the placement long-term, as a new episode with the same carers, or end the match.".to_owned());
             "Matched with long-term carers {stage_since} ago, but the placement is not recorded as long-term."
         }
         "long_wait_for_family"

@@ -27,7 +27,7 @@ test("each kind of step leads to its screen, whatever its sentence says", async 
     update_case: [{ operation: "updateCase" }, "Change details or carers"],
     reopen_case: [{ operation: "reopenCase" }, "Reopen the case"],
     close_case: [{ operation: "closeCase" }, "Close the case"],
-    complete_task: [{ operation: "completeTask" }, "Child"],
+    complete_task: [{ operation: "listTasks" }, "Child"],
     record_tracker_entry: [{ operation: "recordTrackerEntry", tracker: section.tracker }, "Add to a tracker, or update it"],
     update_tracker_entry: [{ operation: "updateTrackerEntry", tracker: section.tracker }, "Add to a tracker, or update it"],
     write_report: [{ operation: "createExceptionReport" }, "Write an exception report"],

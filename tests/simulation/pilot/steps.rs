@@ -241,7 +241,7 @@ impl Pilot {
     /// The colleague takes the step that has this operation.
     async fn ask_colleague(&mut self, row: &Row) -> Outcome<Taken> {
         let kind = match text(&row.step()["operation"]) {
-            "completeTask" => "complete_task",
+            "listTasks" => "complete_task",
             "confirmRecords" => "confirm_records",
             "createExceptionReport" => "accept_delay",
             "recordDecision" => "record_decision",

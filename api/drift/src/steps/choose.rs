@@ -3,6 +3,7 @@
 
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::Code;
+use permanence_core::contract::code::REQUEST_OVERDUE;
 use permanence_core::contract::record::Record;
 use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 
@@ -52,7 +53,17 @@ fn under_way(reason: &Reason, source: Option<Source<'_>>, work: Work<'_>) -> Opt
     if let Some((written, post)) = written.zip(report.as_ref().and_then(|it| it.awaits.clone())) {
         return Some(Action::SignReport(written, post));
     }
-    let requests = work.given.policy.requests_to_book(&reason.clauses, Some(&reason.matter));
+    if let Some(action) = source.and_then(|it| of_postponed(it, work)) {
+        return Some(action);
+    }
+    let of_rule = match source.and_then(|it| it.action(work.given)) {
+        Some(Action::Book(requests, _)) => requests,
+        _ => Vec::new(),
+    };
+    let requests = match work.given.policy.requests_to_book(&reason.clauses, Some(&reason.matter)) {
+        [] => &of_rule[..],
+        stated => stated,
+    };
     let needs_report = requests.iter().any(|it| *it == *REPORT);
     let booked = work.booked(|it| is_among(it, requests));
     if let Some(booked) = booked.filter(|_| report.is_some() || !needs_report) {
@@ -69,6 +80,16 @@ fn under_way(reason: &Reason, source: Option<Source<'_>>, work: Work<'_>) -> Opt
             next.map_or(Action::AcceptDelay(Some(heard)), |it| at_panel(it, work))
         }
         None => Action::Book(requests.to_vec(), WhyBook::Report(written)),
+    })
+}
+
+/// For a request that its sitting left undecided. `None` if its booking has left the agenda: a task then asks to move it.
+fn of_postponed(source: Source<'_>, work: Work<'_>) -> Option<Action> {
+    let held_on = source.finding.since.filter(|_| source.finding.code == REQUEST_OVERDUE)?;
+    let (booked, record) = work.left_open_on(held_on)?;
+    Some(match record.text("status")? {
+        "listed" => at_panel(booked, work),
+        _ => Action::Book(vec![Code::new(record.text("requestType")?).ok()?], WhyBook::Rule),
     })
 }
 

@@ -12,7 +12,7 @@ use permanence_core::rulebook::{Policy, RecordedIn, Rule, Step};
 use permanence_core::weekly::Reason;
 use permanence_core::{Certainty, Code, FactName, Finding, statute};
 
-use super::place::{Place, is_set_by_name};
+use super::place::{Place, is_set_by_name, panel_giving};
 use super::work::REPORT;
 use super::{Action, Given, WhyBook};
 
@@ -96,7 +96,8 @@ fn stated(place: RecordedIn, given: &Given<'_>) -> Option<Action> {
     }))
 }
 
-/// The first record that gives one of the facts that meet the rule; otherwise those of them that are set by name.
+/// The first record that gives one of the facts that meet the rule; otherwise a hearing of any request, or the facts that are
+/// set by name.
 fn derived(rule: &Rule, given: &Given<'_>) -> Option<Action> {
     let policy = given.policy;
     let ways = ways_to_meet(rule, policy);
@@ -104,12 +105,18 @@ fn derived(rule: &Rule, given: &Given<'_>) -> Option<Action> {
     if all.clone().any(|name| is_from_reports(name, policy)) {
         return Some(Action::WriteReport);
     }
+    let heard_as = || {
+        let requests = ways.iter().flatten().find_map(|name| panel_giving(name, policy))?;
+        let requests = requests.iter().filter(|it| **it != *REPORT).cloned().collect::<Vec<_>>();
+        (!requests.is_empty()).then_some(Action::Book(requests, WhyBook::Rule))
+    };
     let by_name = || {
         let mut ways = ways.iter().filter(|it| !it.is_empty());
         let way = ways.find(|way| way.iter().all(|it| is_set_by_name(it, policy)))?;
-        Some(Place::Facts(way.iter().copied().cloned().collect()))
+        Some(Action::Record(Place::Facts(way.iter().copied().cloned().collect())))
     };
-    all.find_map(|name| Place::of_record(name, given)).or_else(by_name).map(Action::Record)
+    let record = all.find_map(|name| Place::of_record(name, given));
+    record.map(Action::Record).or_else(heard_as).or_else(by_name)
 }
 
 fn is_from_reports(name: &FactName, policy: &Policy) -> bool {

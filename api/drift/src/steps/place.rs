@@ -63,6 +63,18 @@ impl Place {
     }
 }
 
+/// The types of request of the panel from whose hearings a fact is read, if a hearing of any of them gives it.
+pub(super) fn panel_giving<'a>(name: &FactName, policy: &'a Policy) -> Option<&'a [Code]> {
+    let is_of_hearings = |it: &&Recorded| {
+        (it.from, it.fact.as_ref()) == (RecordKind::Decision, Some(name))
+            && it.only.get("outside_panel") == Some(&Value::Bool(false))
+            && codes(it, "request_type").is_empty()
+    };
+    let named = codes(policy.rulebook.recorded.iter().find(is_of_hearings)?, "panel");
+    let panel = policy.rulebook.panels.iter().find(|it| named.contains(&it.code))?;
+    Some(&panel.request_types)
+}
+
 /// Whether nothing gives a fact unless staff set it by name.
 pub(super) fn is_set_by_name(name: &FactName, policy: &Policy) -> bool {
     let dictionary = policy.dictionary();

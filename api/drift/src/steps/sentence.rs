@@ -5,6 +5,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::weekly::long_date;
 use permanence_core::{Code, FactName};
 use permanence_service::codes::{in_sentence, label};
+use permanence_service::rights::Role;
 
 use super::owner::Owner;
 use super::place::Place;
@@ -20,7 +21,7 @@ pub(super) fn of(action: &Action, own: &str, owner: &Owner, policy: &Policy) -> 
             true => format!("{text} Ask the {post} to do this."),
             false => format!("{text} Work with the {post} on this."),
         };
-        if owner.may_be_hidden {
+        if owner.may_be_hidden && owner.with.as_deref() != Some(Role::HeadOfService.as_str()) {
             text +=
                 " If they cannot open this restricted case, ask the head of service for access.";
         }

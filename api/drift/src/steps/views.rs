@@ -29,7 +29,7 @@ pub enum StepKind {
     ReopenCase,
     /// Close the case.
     CloseCase,
-    /// Do the child's open task with one of `taskCodes`, by the task's own `nextOperation`.
+    /// Find the child's open task with one of `taskCodes`, and call its `nextOperation`.
     CompleteTask,
     /// Add the child to `tracker`.
     RecordTrackerEntry,
@@ -290,7 +290,7 @@ impl StepKind {
             Self::UpdateCase => "updateCase",
             Self::ReopenCase => "reopenCase",
             Self::CloseCase => "closeCase",
-            Self::CompleteTask => "completeTask",
+            Self::CompleteTask => "listTasks",
             Self::RecordTrackerEntry => "recordTrackerEntry",
             Self::UpdateTrackerEntry => "updateTrackerEntry",
             Self::WriteReport | Self::AcceptDelay => "createExceptionReport",

@@ -116,6 +116,25 @@ impl<'a> Work<'a> {
         all.min_by_key(|it| (it.held_on < as_of, (it.held_on - as_of).abs()))
     }
 
+    /// The latest booking that the sitting of this day did not settle.
+    pub(super) fn left_open_on(self, held_on: NaiveDate) -> Option<(Booked, &'a Record)> {
+        let is_postponed = |booking: &Named| {
+            let mut decisions = self.of_panels(RecordKind::Decision);
+            decisions.any(|it| it.booking_id == booking.booking_id && self.postpones(&it.record))
+        };
+        let is_open = |it: &&Named| it.record.text("status") == Some("listed") || is_postponed(it);
+        let of_day = self
+            .of_panels(RecordKind::Booking)
+            .filter(|it| it.record.members.get("panelDate").and_then(day) == Some(held_on));
+        let latest = of_day.filter(is_open).max_by_key(|it| it.booking_id)?;
+        Some((Booked { id: latest.booking_id?, held_on }, &latest.record))
+    }
+
+    fn postpones(self, decision: &Record) -> bool {
+        let outcome = decision.text("outcome").and_then(|code| Code::new(code).ok());
+        outcome.is_some_and(|it| postpones(self.given.policy.dictionary(), &it))
+    }
+
     pub(super) fn is_recommended(self, booking: Booked) -> bool {
         self.of_panels(RecordKind::Recommendation).any(|it| it.booking_id == Some(booking.id))
     }
@@ -147,10 +166,7 @@ impl<'a> Work<'a> {
     /// The panel's last hearing of an exception report since this one was written.
     pub(super) fn hearing_of(self, report: Written) -> Option<Decided> {
         let settles = |it: &Record| {
-            let outcome = it.text("outcome").and_then(|code| Code::new(code).ok());
-            it.text("requestType") == Some(REPORT)
-                && it.date >= report.on
-                && outcome.is_some_and(|it| !postpones(self.given.policy.dictionary(), &it))
+            it.text("requestType") == Some(REPORT) && it.date >= report.on && !self.postpones(it)
         };
         let all = self.of_panels(RecordKind::Decision).filter(|it| settles(&it.record));
         all.max_by_key(|it| it.record.date).map(Decided::from)

@@ -247,7 +247,7 @@ impl Request<'_> {
             BookingStatus::Decided => {
                 (SOCIAL_WORKER, "Book the case again, unless the request has ended.")
             }
-            BookingStatus::Deferred => (
+            BookingStatus::Deferred | BookingStatus::RemovedFromList => (
                 PANEL_ADMINISTRATOR,
                 "Move the booking to a sitting, unless the request has ended.",
             ),

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers, Day, TestApp, councils, text};
+use crate::support::{Callers, Day, TestApp, councils, text, tutorial};
 
 const AT_HOME: &str = "placed_with_parents_over_12_months";
 const NOT_HEARD: &str = "must_be_heard_at_panel";
@@ -253,6 +253,86 @@ on_both_databases!(
             .await
             .expect(201);
         assert!(summary_on(&day).await.starts_with("wait_for_panel"));
+    }
+
+    async fn a_request_that_was_left_open_names_the_operation_that_ends_it(
+        database: &TestDatabase,
+    ) {
+        const OVERDUE: &str = "postponed_request_overdue";
+        let day = on(database, "derby", "2026-03-02").await;
+        let case = child(&day).await;
+        let (_, id) = book(&day, &case, "2026-03-25", MATCH).await;
+        let booking = format!("/bookings/{id}");
+        day.by(PanelAdministrator).sitting("2026-04-29").id().await;
+        let last = day.by(PanelAdministrator).sitting("2026-05-27").id().await;
+        let why = json!({ "reason": "The carers are away." });
+        day.change(HeadOfService, &booking, &format!("{booking}/deferral"), &why).await.expect(200);
+
+        let day = on(database, "derby", "2026-05-04").await;
+        let deferred = step(&day, HeadOfService, &case, OVERDUE).await;
+        assert_eq!(summary(&deferred), "complete_task listTasks panel_administrator");
+        let tasks = day.get(PanelAdministrator, "/tasks?mine=true").items().await;
+        let codes = deferred["taskCodes"].as_array().unwrap();
+        let task = tasks.iter().find(|it| codes.contains(&it["followUp"]["code"])).unwrap();
+        assert_eq!(
+            (&task["nextOperation"], &task["followUp"]["bookingId"]),
+            (&json!("moveBooking"), &json!(id))
+        );
+        let to = json!({ "sittingId": last, "reason": "They are back." });
+        day.change(PanelAdministrator, &booking, &format!("{booking}/relocation"), &to)
+            .await
+            .expect(200);
+        assert_eq!(row(&day, HeadOfService, "overdue", OVERDUE).await, Value::Null);
+        for paper in day.get(SocialWorker, &booking).ok().await["checklist"].as_array().unwrap() {
+            let paper = json!({ "document": text(&paper["document"]).split('|').next() });
+            day.post(SocialWorker, &format!("{booking}/papers"), paper).created().await;
+        }
+
+        let day = on(database, "derby", "2026-09-01").await;
+        let unheard = step(&day, HeadOfService, &case, OVERDUE).await;
+        assert_eq!(summary(&unheard), "record_decision recordDecision panel_administrator");
+        let outcome = json!({ "outcome": "deferred", "rationale": "A report is missing.", "onBehalfOf": "Robin Example" });
+        day.change(PanelAdministrator, &booking, &format!("{booking}/decision"), &outcome)
+            .await
+            .expect(201);
+        let postponed = step(&day, HeadOfService, &case, OVERDUE).await;
+        assert_eq!(summary(&postponed), "book createBooking social_worker");
+        assert_eq!(postponed["requestTypes"], json!([MATCH]));
+        book(&day, &case, "2026-09-30", MATCH).await;
+        assert_eq!(row(&day, HeadOfService, "overdue", OVERDUE).await, Value::Null);
+    }
+
+    async fn a_clause_that_any_hearing_meets_offers_the_panels_requests(database: &TestDatabase) {
+        const UNHEARD: &str = "not_heard_at_permanence_panel";
+        let on = async |day: &str| {
+            let (now, strict) = (format!("{day}T17:00:00Z"), [("PERMANENCE__STRICT", "true")]);
+            Day {
+                app: TestApp::with(database.clone(), tutorial(), &now, &strict).await,
+                council: "anytown",
+            }
+        };
+        let day = on("2026-05-05").await;
+        let case = child(&day).await;
+        for (start, from, to) in [
+            ("S", "2026-04-06", Some("2026-04-20")),
+            ("P", "2026-04-20", Some("2026-05-04")),
+            ("P", "2026-05-04", None),
+        ] {
+            let details = json!({ "start": start, "legalStatus": "C2", "placement": "U6", "end": to.map(|_| "X1") });
+            let body =
+                json!({ "kind": "episode", "startedOn": from, "endedOn": to, "details": details });
+            day.post(SocialWorker, &format!("/cases/{case}/care-events"), body).created().await;
+        }
+
+        let day = on("2026-06-22").await;
+        let open = step(&day, SocialWorker, &case, UNHEARD).await;
+        assert_eq!(summary(&open), "book createBooking social_worker");
+        let (_, booking) = book(&day, &case, "2026-07-21", &text(&open["requestTypes"][0])).await;
+        let booked = step(&day, SocialWorker, &case, UNHEARD).await;
+        assert_eq!(
+            (&booked["kind"], &booked["bookingId"]),
+            (&json!("wait_for_panel"), &json!(booking))
+        );
     }
 
     async fn a_child_who_lives_at_home_is_asked_about_by_a_label(database: &TestDatabase) {
