@@ -2,11 +2,13 @@
 //!
 //! After a change of the code, `PERMANENCE_WRITE_PAGES=1 cargo test -p permanence-tests tables` writes them again.
 
+use std::fmt::Debug;
+
 use permanence_api::auth::{Reach, Right, Role, reach};
 use permanence_api::problem::ProblemCode;
 use permanence_core::life_cycle::{
-    BookingState, DecisionState, ExceptionReportState, FollowUpState, MinutesState, PaperState,
-    drawn,
+    BookingState, DecisionState, ExceptionReportState, FollowUpState, LifeCycle, MinutesState,
+    PaperState, drawn,
 };
 
 use super::root;
@@ -81,17 +83,35 @@ fn the_documented_permissions_are_those_of_the_code() {
     assert_generated("docs/permissions.md", "permissions", &table);
 }
 
+/// A table, because the manual at `/docs/` draws no diagrams.
+fn life_cycle<S: LifeCycle<Move: Debug> + Debug>() -> String {
+    let rows = S::TABLE.iter().map(|(change, from, to)| {
+        let from: Vec<String> = from.iter().map(|it| format!("`{it:?}`")).collect();
+        format!("| `{change:?}` | {} | `{to:?}` |\n", from.join(", "))
+    });
+    format!(
+        "A new record is `{:?}`.\n\n| Change | From | To |\n| --- | --- | --- |\n{}",
+        S::FIRST,
+        rows.collect::<String>()
+    )
+}
+
 #[test]
 fn the_documented_life_cycles_are_those_of_the_code() {
-    for (name, drawn) in [
-        ("booking", drawn::<BookingState>()),
-        ("paper", drawn::<PaperState>()),
-        ("decision", drawn::<DecisionState>()),
-        ("minutes", drawn::<MinutesState>()),
-        ("follow-up", drawn::<FollowUpState>()),
-        ("exception report", drawn::<ExceptionReportState>()),
+    for (name, table) in [
+        ("booking", life_cycle::<BookingState>()),
+        ("paper", life_cycle::<PaperState>()),
+        ("decision", life_cycle::<DecisionState>()),
+        ("minutes", life_cycle::<MinutesState>()),
+        ("follow-up", life_cycle::<FollowUpState>()),
+        ("exception report", life_cycle::<ExceptionReportState>()),
     ] {
-        let diagram = format!("```mermaid\n{drawn}```\n");
-        assert_generated("docs/life-cycles.md", name, &diagram);
+        assert_generated("docs/life-cycles.md", name, &table);
     }
+}
+
+#[test]
+fn released_code_can_still_draw_a_life_cycle() {
+    let diagram = "stateDiagram-v2\n    [*] --> Received\n    Received --> Withdrawn : Withdraw\n";
+    assert_eq!(drawn::<PaperState>(), diagram);
 }
