@@ -266,7 +266,9 @@ clauses:
     settled_by: [sent_to]
     certain_when: { fact: adoption_plan_sent_to, absent: false }
     drift_ends_when: *no_plan_on_record
-    creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients, occasion: adoption_plan_on }
+    # A hearing of the child does not create the task again.
+    creates: { kind: distribution, code: adoption_plan, if_given: missing_recipients, occasion: adoption_plan_on,
+      when: { any: [ { fact: facts_known_to, absent: true }, { fact: request_type, absent: true } ] } }
     repeats: { missing_recipients: people_without_adoption_plan }
     otherwise: { missing_recipients: [] }
 

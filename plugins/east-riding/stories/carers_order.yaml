@@ -27,7 +27,11 @@ steps:
 - panel_chair recordDecision: { bookingId: $allowance, outcome: advice_given, rationale: An allowance is due. }
 - team_manager listExceptions:
   finds: { ERY-ROUTE-02: permanence_panel_presentation_missing }
+- social_worker submitForm: { form: adoption_plan, content: { writtenOn: 2026-05-13 } }
 - panel_chair recordRecommendation: { bookingId: $application, outcome: recommend_support, rationale: Wren is settled there. }
+- social_worker listTasks: { code: adoption_plan }
+  has: { items: [{ followUp: { bookingId: null } }] }
+  lacks: { items: [{ followUp: { bookingId: $application } }] }
 - team_manager listExceptions:
   clears: [ERY-ROUTE-02]
 - head_of_service listTasks: { mine: true }
