@@ -132,6 +132,14 @@ impl Child {
         has_close_reviews || self.oddity.is_some_and(|it| it != Oddity::OldOverlap)
     }
 
+    pub fn has_review_before(&self, day: NaiveDate) -> bool {
+        self.reviews.iter().any(|on| *on < day)
+    }
+
+    pub fn was_reviewed_last_week(&self, today: NaiveDate) -> bool {
+        self.reviews.iter().any(|on| (1..=7).contains(&(today - *on).num_days()))
+    }
+
     fn lives_with_relatives(&self) -> bool {
         self.invented.episodes().last().is_some_and(|it| it.placement == Some(Placement::Relative))
     }

@@ -106,6 +106,8 @@ impl Pilot {
             if day.weekday() == Weekday::Mon {
                 for case in self.system.live_on(day, &mut self.random) {
                     self.matched.remove(&case);
+                    // A breakdown, for example, brings back a row that last week's step has ended.
+                    self.taken.retain(|row| !row.contains(&case));
                 }
             }
             self.system.sync(&self.server).await?;

@@ -286,6 +286,12 @@ impl Pilot {
         }
         let (turns, is_quick): (&[Turn], bool) =
             match (text(&row.step()["eventKinds"][0]), row.code()) {
+                // The server takes two reviews within a week for one.
+                ("review", _) if child.was_reviewed_last_week(today) => (&[], true),
+                ("review", "second_review_overdue") if !child.has_review_before(today) => {
+                    child.take(Turn::Review, today);
+                    (&[], true)
+                }
                 ("review", _) => (&[Turn::Review], true),
                 ("permanence_plan", _) if child.has_plan(Plan::Fostering) => {
                     (&[Turn::Plan(Plan::Home)], true)
