@@ -25,7 +25,7 @@ facts:
   adoption_contingency_on: { type: date, scope: plan, means: "The day on which the present plan first named adoption as its contingency." }
   adoption_endorsed_on: { type: date, scope: plan, means: "The day of the first review that endorsed it." }
   adoption_plan_sent_to: { type: { list: { code: null } }, scope: plan, means: "Who was sent the latest adoption plan, by role." }
-  plan_to_send_on: { type: date, means: "The day of the latest plan, or of the latest consultation if that is later." }
+  plan_to_send_on: { type: date, means: "The day of the latest plan, endorsement or consultation." }
   child_views_not_obtained: { type: boolean, means: "Whether a reason is recorded why the child's views could not be obtained." }
   planning_forms: { type: { list: { code: null } }, means: "The Care Plans and review records on this server, by the code of their form." }
   contingency_named: { type: boolean, means: "Whether a plan of this time in care named a contingency." }
@@ -157,7 +157,7 @@ recorded:
 - <<: &endorsing { from: form, where: { form: review_record }, unless: { endorsed_option: null }, dated_by: held_on,
     member: held_on }
   facts: { endorsing_review_on: held_on, option_endorsed: endorsed_option, option: endorsed_option,
-    first_endorsed_on: { take: first, since: second_statutory_review_on }, plan_reviewed_on: held_on }
+    first_endorsed_on: { take: first, since: second_statutory_review_on }, plan_reviewed_on: held_on, plan_to_send_on: held_on }
 - { fact: plan_reviewed_on, <<: *endorsing, where: { form: review_record, discussed_plan: true }, unless: {} }
 - { fact: adoption_plan_reviewed_on, <<: *endorsing, where: { form: review_record, discussed_adoption_plan: true }, unless: {} }
 - { fact: carers_plan_endorsements, take: all, <<: *endorsing,

@@ -40,3 +40,13 @@ steps:
 - social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [previous_carer] }
 - team_manager listExceptions:
   clears: [ERY-DISTRIBUTION-01]
+
+# Everyone is informed again if a review endorses another option.
+- day: 2026-03-23
+- include: endorsed
+  with: { on: 2026-03-23, option: return_home }
+- team_manager listExceptions:
+  finds: { ERY-DISTRIBUTION-01: consultee_not_notified }
+- social_worker completeDistribution: { distributionId: $proposed_plan, sentTo: [child, mother, father, current_carer, previous_carer] }
+- team_manager listExceptions:
+  clears: [ERY-DISTRIBUTION-01]
