@@ -209,6 +209,7 @@ impl Pilot {
                 let term = json!({ "panel": details["subject"], "role": details["role"], "name": name(chair), "personRef": chair.subject() });
                 self.attempt(owner, "/members", term).await?
             }
+            "grantCaseAccess" => self.grant_access(owner, task).await?,
             "moveBooking" => self.move_booking(owner, &booking).await?,
             "withdrawBooking" => {
                 self.attempt(
@@ -247,6 +248,18 @@ impl Pilot {
             }
             _ => return Ok(None),
         }))
+    }
+
+    /// Gives the holder of each post that a task names access to its case.
+    async fn grant_access(&self, owner: Person, task: &Value) -> Outcome<Attempt> {
+        let path = format!("/cases/{}/access", text(&task["caseId"]));
+        let posts = items(&task["details"]["posts"]).iter();
+        let mut last = Ok(Value::Null);
+        for holder in posts.filter_map(|post| self.holder(post, &task["caseId"])) {
+            let grant = json!({ "person": holder.subject(), "reason": "Works with the child." });
+            last = last.and(self.attempt(owner, &path, grant).await?);
+        }
+        Ok(last)
     }
 
     /// The type of request that a task asks to book: its own, or that of its earlier booking.
