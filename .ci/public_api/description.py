@@ -66,7 +66,7 @@ class Description:
     def fields(self, item: Item, path: str, syntax: Syntax) -> None:
         shape, ids = field_ids(item)
         public = [item.other(id) for id in ids if id is not None]
-        for one in public:
+        for one in (one for one in public if item.inner[0] == "variant" or self.names.is_offered(one)):
             self.add(f"{path}.{one.name}", "field", syntax.type(one.inner[1]))
         # Callers can construct it, and match it without `..`.
         if None not in ids and UNNAMED not in path and "non_exhaustive" not in item.json["attrs"]:
@@ -112,7 +112,7 @@ class Description:
             syntax, members = Syntax(self.names, item, target), map(item.other, inner["items"])
             header = words(target != path and f"for {target}", syntax.generics(inner))
             if not inner["trait"]:
-                for member in (one for one in members if one.is_public):
+                for member in filter(self.names.is_offered, members):
                     self.describe(member, f"{path}::{member.name}", syntax)
                     if header:
                         self.add(f"{path}::{member.name}", "in impl", header)
@@ -124,7 +124,7 @@ class Description:
         """Whether no part of an impl's trait or type is private or internal."""
         inner = impl.inner[1]
         parts = (self.names.resolve(impl.other(id)) for id in mentioned([inner["trait"], inner["for"]]))
-        return not any(part.is_ours and (not part.is_public or self.names.is_internal(part)) for part in parts)
+        return not any(part.is_ours and (not self.names.is_offered(part) or self.names.is_internal(part)) for part in parts)
 
 
 def mentioned(value: Json) -> Iterator[int]:

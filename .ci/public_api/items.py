@@ -44,6 +44,10 @@ class Item:
         return bool(self.json["visibility"] == "public")
 
     @property
+    def is_hidden(self) -> bool:
+        return {"other": "#[doc(hidden)]"} in self.json["attrs"]
+
+    @property
     def definition(self) -> tuple[str, ...]:
         """Its kind and the path of its definition, which are the same in every document."""
         summary = self.crate["paths"][str(self.id)]

@@ -30,6 +30,7 @@ class Names:
 
     def __init__(self, workspace: Workspace, released: Api) -> None:
         self.workspace = workspace
+        self.is_new_list = not released
         items = (Item(name, int(id), crate) for name, crate in workspace.crates.items() for id in crate["paths"])
         self.defined = {item.definition: item for item in items if item.is_ours}
         self.paths: dict[Item, list[str]] = defaultdict(list)
@@ -52,6 +53,10 @@ class Names:
 
     def is_of_server(self, path: str) -> bool:
         return path.startswith(f"{self.workspace.server}::")
+
+    def is_offered(self, item: Item) -> bool:
+        """A new list leaves out what is `#[doc(hidden)]`. An item on an earlier list is still compared."""
+        return item.is_public and not (self.is_new_list and item.is_hidden)
 
     def is_internal(self, item: Item) -> bool:
         """Whether it is an item of the server without a released path."""
@@ -85,7 +90,7 @@ class Names:
         from_globs: list[tuple[str, Item]] = []
         for item in map(module.other, content.get("items", content.get("variants"))):
             kind, inner = item.inner
-            if kind != "variant" and not item.is_public:
+            if kind != "variant" and not self.is_offered(item):
                 continue
             if kind == "use":
                 target = self.resolve(item.other(inner["id"]))
