@@ -4,7 +4,7 @@
 //! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
-//! target/release/examples/imports --database "$(.ci/postgres start --durable)" [--children 15000] [--years 5] [--dry-run]
+//! target/installed/release/examples/imports --database "$(.ci/postgres start --durable)" [--children 15000] [--years 5] [--dry-run]
 //! ```
 //!
 //! `--database FILE` uses SQLite. The server is the release binary in its own process; the other caller creates cases

@@ -3,7 +3,7 @@
 //! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
-//! target/release/examples/load --database "$(.ci/postgres start --durable)" [--seconds 3] [--rounds 3] [--clients 16] [--only NAME]
+//! target/installed/release/examples/load --database "$(.ci/postgres start --durable)" [--seconds 3] [--rounds 3] [--clients 16] [--only NAME]
 //! ```
 //!
 //! The server is the release binary, with token checks, scope checks and audited reads. Callers, server, reference

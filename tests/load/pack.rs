@@ -3,7 +3,7 @@
 //! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
-//! target/release/examples/pack --database "$(.ci/postgres start --durable)" [--children 12] [--megabytes 100]
+//! target/installed/release/examples/pack --database "$(.ci/postgres start --durable)" [--children 12] [--megabytes 100]
 //! ```
 //!
 //! `--database FILE` uses SQLite. Each child has five papers of ten pages, with a picture on each page.

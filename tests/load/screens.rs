@@ -3,7 +3,7 @@
 //! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
-//! target/release/examples/screens --database "$(.ci/postgres start --durable)" [--children 1400]
+//! target/installed/release/examples/screens --database "$(.ci/postgres start --durable)" [--children 1400]
 //! ```
 //!
 //! `--database FILE` uses SQLite. For each call it prints the response time of the first one, the median of 21, and the

@@ -3,7 +3,7 @@
 //! `tests/bench/run` builds and runs it. With other options:
 //!
 //! ```text
-//! target/release/examples/sync --database "$(.ci/postgres start --durable)" [--children 1400] [--events 6]
+//! target/installed/release/examples/sync --database "$(.ci/postgres start --durable)" [--children 1400] [--events 6]
 //! ```
 //!
 //! `--database FILE` uses SQLite. The server is the release binary in its own process.
