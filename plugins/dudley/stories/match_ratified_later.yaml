@@ -11,7 +11,11 @@ steps:
   has: { items: [{ nextOperation: recordDecision, followUp: { code: obtain_decision } }] }
 - social_worker listOverdueChildren: { list: tracker }
   says: [Wait for the decision on the panel's recommendation of 12 May 2026]
+- day: 2026-05-20
+- panel_administrator listOverdueChildren: { list: tracker }
+  says: [Obtain the decision on the panel's recommendation of 12 May 2026]
+  has: { items: [{ reason: { step: { kind: complete_task, responsibleRole: panel_administrator, taskCodes: [obtain_decision] } } }] }
 - head_of_service recordDecision: { outcome: ratified, rationale: A good match. }
-  has: { decidedOn: 2026-05-18 }
+  has: { decidedOn: 2026-05-20 }
 - head_of_service listTasks: { mine: true }
   lacks: { items: [{ followUp: { code: obtain_decision } }] }

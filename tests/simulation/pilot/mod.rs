@@ -114,13 +114,18 @@ impl Pilot {
             let jobs = self.server.app.run_jobs().await;
             jobs.map_err(|cause| Symptom::Failed.of(None, "daily work", cause))?;
             self.hold_sittings().await?;
-            if is_office_day {
+            // In some weeks the list comes first, so that its steps are also taken where a task asks for the same.
+            let is_list_first = day.weekday() == Weekday::Mon && day.iso_week().week() % 2 == 0;
+            if is_office_day && !is_list_first {
                 self.do_tasks().await?;
             }
             if day.weekday() == Weekday::Mon {
                 self.make_mistakes().await?;
                 self.do_rows().await?;
                 self.make_requests().await?;
+            }
+            if is_list_first {
+                self.do_tasks().await?;
             }
         }
         Ok(())

@@ -143,12 +143,11 @@ impl Pilot {
 
     /// The child's own screen has the step of the list.
     async fn check_overview(&mut self, row: &Row) -> Outcome {
-        if row.list != "overdue" {
-            return Ok(());
-        }
         let path = format!("/cases/{}/overview", text(&row.case_id));
         let overview = self.server.get(Head, &path).send().await?;
-        if !items(&overview["exceptions"]).iter().any(|it| it["step"] == *row.step()) {
+        let mut shown =
+            items(&overview["exceptions"]).iter().chain(items(&overview["otherReasons"]));
+        if !shown.any(|it| it["step"] == *row.step()) {
             self.report.add(
                 Problem::WrongStep,
                 row.code(),

@@ -9,6 +9,7 @@ use permanence_core::weekly::Stage;
 use permanence_drift::exception_reports::views::ExceptionReportView;
 use permanence_drift::exceptions::routes::ExceptionView;
 use permanence_drift::trackers::views::TrackerEntryView;
+use permanence_drift::weekly::views::OverdueReason;
 use permanence_panel::bookings::views_summary::BookingSummary;
 use permanence_panel::decisions::views::DecisionSummary;
 use permanence_panel::follow_ups::views::FollowUpView;
@@ -68,4 +69,7 @@ pub struct CaseOverview {
     pub stage: Option<Stage>,
     /// The first day of that stage on record.
     pub stage_since: Option<NaiveDate>,
+    /// The warnings of long waits and the gaps in the records, as in `listOverdueChildren`. They are not among `exceptions`.
+    #[rule(items(0, 200))]
+    pub other_reasons: Option<Vec<OverdueReason>>,
 }

@@ -20,6 +20,7 @@ use permanence_drift::steps::sight::Sight;
 use permanence_drift::trackers::lists as trackers;
 use permanence_drift::trackers::record::EntryFilter;
 use permanence_drift::trackers::views::TrackerEntryView;
+use permanence_drift::weekly::views::OverdueReason;
 use permanence_http::Reply;
 use permanence_panel::bookings::lists as bookings;
 use permanence_panel::bookings::record::BookingFilter;
@@ -70,6 +71,7 @@ struct DriftPart {
     has_nothing_to_report: bool,
     progress: Option<Progress>,
     exceptions: Option<Vec<ExceptionView>>,
+    other_reasons: Option<Vec<OverdueReason>>,
     assessments: [Option<Assessment>; 3],
     reports: Option<Vec<ExceptionReportView>>,
     entries: Option<Vec<TrackerEntryView>>,
@@ -111,6 +113,7 @@ pub(super) async fn overview(
         decisions: panel.decisions,
         tasks: panel.tasks,
         exceptions: drift.exceptions,
+        other_reasons: drift.other_reasons,
         route,
         plan,
         tracking,
@@ -186,7 +189,10 @@ async fn drift_part(readers: &Readers, sheet: &Sheet<'_>) -> Result<DriftPart, S
     let policy = context.policy(today)?;
     Ok(DriftPart {
         has_nothing_to_report: !found.is_reportable,
-        progress: found.progress,
+        progress: found.listed.as_ref().and_then(|it| it.tracked.progress.clone()),
+        other_reasons: found
+            .listed
+            .map(|it| OverdueReason::without_finding(&it, &sight, today, policy)),
         assessments: answers.map(|answer| Some(Assessment::of(&[&answer]))),
         exceptions: Some(
             found.exceptions.into_iter().map(|one| exception_view(one, today, policy)).collect(),

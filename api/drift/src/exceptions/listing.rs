@@ -6,7 +6,6 @@ use std::sync::Arc;
 use chrono::{Datelike as _, NaiveDate};
 use permanence_cases::child::Child;
 use permanence_core::Finding;
-use permanence_core::weekly::Progress;
 use permanence_host::plugins::Council;
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_panel::people::names::Names;
@@ -64,8 +63,8 @@ pub struct ChildDrift {
     pub exceptions: Vec<Found>,
     /// Whether an exception report can be made on the child.
     pub is_reportable: bool,
-    /// `None` unless the child is in care.
-    pub progress: Option<Progress>,
+    /// The child as the weekly list has them.
+    pub listed: Option<Arc<Entry>>,
 }
 
 /// The first page for a child who was loaded within the caller's scope, after their due work.
@@ -76,11 +75,10 @@ pub async fn exceptions_of_child(
     sight: &Sight,
 ) -> Result<ChildDrift, ServiceError> {
     let cases = Selection::of_children(context, vec![child], question.as_of).await?;
-    let is_reportable = cases.groups.iter().flat_map(|it| it.entries()).any(|it| it.is_reportable);
-    let progress =
-        cases.groups.iter().flat_map(|it| it.entries()).find_map(|it| it.tracked.progress.clone());
+    let listed = cases.groups.iter().find_map(|it| it.entries().next().cloned());
+    let is_reportable = listed.as_ref().is_some_and(|it| it.is_reportable);
     let (exceptions, _) = page_of(context, &cases, question, sight).await?;
-    Ok(ChildDrift { exceptions, is_reportable, progress })
+    Ok(ChildDrift { exceptions, is_reportable, listed })
 }
 
 async fn page_of(

@@ -4,10 +4,13 @@
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::Code;
 use permanence_core::contract::code::REQUEST_OVERDUE;
+use permanence_core::contract::code::task::{OBTAIN_DECISION, SEND_RECOMMENDATION};
 use permanence_core::contract::record::Record;
+use permanence_core::tasks::A_WEEK;
 use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 
 use super::of_rule::Source;
+use super::place::Place;
 use super::work::{Booked, REPORT, Work, Written, is_among};
 use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
 
@@ -102,10 +105,19 @@ fn before_finding(reason: &Reason, given: &Given<'_>) -> Option<Action> {
 
 fn at_panel(booked: Booked, work: Work<'_>) -> Action {
     match booked.held_on >= work.given.as_of {
-        _ if work.is_recommended(booked) => Action::WaitForDecision(booked),
+        _ if work.is_recommended(booked) => after_recommendation(booked, work.given),
         true => Action::WaitForPanel(booked),
         false if work.needs_recommendation(booked) => Action::RecordRecommendation(booked),
         false => Action::RecordDecision(booked),
+    }
+}
+
+fn after_recommendation(booked: Booked, given: &Given<'_>) -> Action {
+    match booked.held_on.checked_add_days(A_WEEK) >= Some(given.as_of) {
+        true => Action::WaitForDecision(booked),
+        false => {
+            Action::ObtainDecision(booked, Place::tasks(&[SEND_RECOMMENDATION, OBTAIN_DECISION]))
+        }
     }
 }
 

@@ -69,6 +69,8 @@ enum Action {
     WaitForPanel(Booked),
     /// The panel has made a recommendation, on which another person decides.
     WaitForDecision(Booked),
+    /// The same, over a week after the sitting. The place has the tasks that lead to the decision.
+    ObtainDecision(Booked, Place),
     /// The sitting is past, and the item has no decision.
     RecordDecision(Booked),
     /// The same where the policy wants the panel's recommendation before the decision.
@@ -165,6 +167,7 @@ impl Step {
             Action::Book(requests, _) => requests,
             Action::WaitForPanel(_)
             | Action::WaitForDecision(_)
+            | Action::ObtainDecision(..)
             | Action::RecordDecision(_)
             | Action::RecordRecommendation(_)
             | Action::AcceptDelay(Some(_)) => &[],

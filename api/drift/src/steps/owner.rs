@@ -23,7 +23,9 @@ pub(super) struct Owner {
 pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
     let named = match action {
         Action::SignReport(_, post) => post.as_str(),
-        Action::RecordDecision(_) | Action::RecordRecommendation(_) => PANEL_ADMINISTRATOR,
+        Action::RecordDecision(_)
+        | Action::RecordRecommendation(_)
+        | Action::ObtainDecision(..) => PANEL_ADMINISTRATOR,
         // The administrator also has the task when a sync stops.
         _ if action.place() == Some(&Place::Feed) => PANEL_ADMINISTRATOR,
         Action::Confirm | Action::AcceptDelay(Some(_)) => TEAM_MANAGER,
@@ -55,7 +57,7 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         Action::Supply(_) => is_hidden,
         _ => true,
     };
-    let is_task = matches!(action, Action::Record(Place::Tasks(_)));
+    let is_task = matches!(action.place(), Some(Place::Tasks(_)));
     Owner {
         only_asks: is_hidden && (is_of_post || is_task || !may_take(Role::SocialWorker, action)),
         role: role.to_owned(),
@@ -94,7 +96,10 @@ impl Action {
     /// Where the step is recorded, if it is a record.
     pub(super) fn place(&self) -> Option<&Place> {
         match self {
-            Self::Record(place) | Self::Correct(place) | Self::CorrectOption(place) => Some(place),
+            Self::Record(place)
+            | Self::Correct(place)
+            | Self::CorrectOption(place)
+            | Self::ObtainDecision(_, place) => Some(place),
             Self::Supply(supply) => Some(&supply.place),
             _ => None,
         }

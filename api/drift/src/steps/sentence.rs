@@ -60,6 +60,14 @@ fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
             "Wait for the decision on the panel's recommendation of {}.",
             long_date(booked.held_on)
         ),
+        Action::ObtainDecision(booked, place) => {
+            let on = long_date(booked.held_on);
+            at(
+                &format!("Obtain the decision on the panel's recommendation of {on}."),
+                "Do this",
+                place,
+            )
+        }
         Action::RecordDecision(booked) => format!(
             "Record the decision of the panel on {}, or move the item to another sitting.",
             long_date(booked.held_on)

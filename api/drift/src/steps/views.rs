@@ -213,6 +213,7 @@ impl NextStep {
             }
             Action::WaitForPanel(booked)
             | Action::WaitForDecision(booked)
+            | Action::ObtainDecision(booked, _)
             | Action::RecordDecision(booked)
             | Action::RecordRecommendation(booked) => {
                 self.booking_id = Some(booked.id.into());
@@ -245,9 +246,10 @@ impl StepKind {
     fn of(action: &Action) -> Self {
         match action {
             Action::AsTheRuleSays => Self::AsTheRuleSays,
-            Action::Record(place) | Action::Correct(place) | Action::CorrectOption(place) => {
-                Self::of_place(place)
-            }
+            Action::Record(place)
+            | Action::Correct(place)
+            | Action::CorrectOption(place)
+            | Action::ObtainDecision(_, place) => Self::of_place(place),
             Action::Supply(supply) => Self::of_place(&supply.place),
             Action::Confirm => Self::ConfirmRecords,
             Action::ReopenCase => Self::ReopenCase,

@@ -24,7 +24,7 @@ pub(crate) mod store;
 mod store_refused;
 mod tracked;
 pub(crate) mod unchecked;
-mod views;
+pub mod views;
 mod views_answer;
 pub(crate) mod views_summary;
 pub mod words;

@@ -4,6 +4,7 @@ use permanence_core::evaluation::Severity;
 use permanence_core::weekly::{Assessment, Basis, Practice, Reason};
 use permanence_core::{Certainty, Effect, Finding};
 
+use super::lists::ListKind;
 use super::tracked::Tracked;
 use crate::steps::{Given, Part, Step};
 
@@ -46,6 +47,19 @@ impl<'a> Reasons<'a> {
         let own = unknown.chain(overdue).chain(accepted).find(|it| it.matter == *matter);
         let asks = finding.severity != Severity::Information && finding.effect != Effect::Reason;
         own.or(self.not_in_files.first()).filter(|_| asks)
+    }
+
+    /// The warnings and the gaps in the records, each with its list. No finding of the law or the policy stands for them.
+    pub(super) fn without_finding(self) -> impl Iterator<Item = (&'a Reason, ListKind)> {
+        let Self { now, tracked, not_in_files } = self;
+        let gaps = now.unknown.iter().filter(|it| it.basis == Basis::Records);
+        let asked = tracked.questions.iter().filter(|it| it.matter == Practice::SAME_CARER);
+        let waiting = tracked.waiting.iter().map(|it| (it, ListKind::WaitingLongest));
+        waiting
+            .chain(not_in_files.iter().map(|it| (it, ListKind::NotInFiles)))
+            .chain(gaps.map(|it| (it, ListKind::MissingData)))
+            .chain(asked.map(|it| (it, ListKind::Questions)))
+            .chain(tracked.accepted.iter().map(|it| (it, ListKind::Accepted)))
     }
 
     /// The stage is last, because its step can be that of another reason.

@@ -13,9 +13,11 @@ use permanence_panel::people::names::Names;
 use permanence_service::rights::Right;
 use uuid::Uuid;
 
+use super::caseload::entry::Entry;
 use super::lists::{ListKind, Row, Weekly};
 use super::words::Basis;
 use crate::steps::Step;
+use crate::steps::sight::Sight;
 use crate::steps::views::NextStep;
 
 /// A child on the weekly list.
@@ -143,6 +145,21 @@ pub struct OverdueReason {
     /// What to do, who does it, and with which operation; null on the list `resolved`.
     #[value(step.map(|it| NextStep::new(it, policy)))]
     pub step: Option<NextStep>,
+}
+
+impl OverdueReason {
+    /// The reasons of a child that `listExceptions` does not have, as their lists show them.
+    #[must_use]
+    pub fn without_finding(
+        child: &Entry,
+        sight: &Sight,
+        as_of: NaiveDate,
+        policy: &Policy,
+    ) -> Vec<Self> {
+        let view =
+            |(reason, list)| Self::new(reason, child.step(reason, sight), list, as_of, policy);
+        child.reasons().without_finding().map(view).collect()
+    }
 }
 
 impl OverdueChild {

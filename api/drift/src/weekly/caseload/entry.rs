@@ -83,7 +83,7 @@ impl Entry {
         self.step(self.reasons().of_finding(finding)?, sight)
     }
 
-    fn reasons(&self) -> Reasons<'_> {
+    pub(in crate::weekly) fn reasons(&self) -> Reasons<'_> {
         Reasons { now: &self.now, tracked: &self.tracked, not_in_files: &self.not_in_files }
     }
 

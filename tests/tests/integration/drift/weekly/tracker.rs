@@ -70,6 +70,10 @@ on_both_databases!(
             assert_eq!([&overview["stage"], &overview["stageSince"]], [code, since], "{child}");
             let for_lawyer = day.get(Role::LegalAdviser, &path).await.expect(200).json();
             assert_eq!(for_lawyer["stage"], Value::Null, "{child}");
+            assert_eq!(for_lawyer["otherReasons"], Value::Null, "{child}");
+            if !warning.is_empty() {
+                assert_eq!(overview["otherReasons"][0], row(&waiting, child)["reason"], "{child}");
+            }
             assert_eq!(own["lastReviewOn"], "2026-02-02", "{child}");
             let found = codes(row(&waiting, child));
             assert!(

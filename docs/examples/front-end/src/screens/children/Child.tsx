@@ -34,6 +34,7 @@ export function Child(): ReactElement {
     body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } })),
   );
   const { case: child, exceptions, bookings, decisions, tasks, exceptionReports, formSubmissions } = overview;
+  const otherReasons = overview.otherReasons ?? [];
   // Only a fact that was set by name has no such date.
   const entered = overview.facts.filter(({ knownOn }) => knownOn === null);
   const outsidePanel = decisions?.filter(({ bookingId }) => !bookingId) ?? [];
@@ -61,9 +62,12 @@ export function Child(): ReactElement {
       {exceptions && (
         <section>
           <h2>What needs action</h2>
-          {exceptions.length === 0 && <p>Nothing is overdue.</p>}
+          {exceptions.length + otherReasons.length === 0 && <p>Nothing is overdue.</p>}
           {byMatter(exceptions).map(({ finding, step }, index) => (
             <Reason key={index} caseId={caseId} reason={finding} step={step} />
+          ))}
+          {otherReasons.map((reason, index) => (
+            <Reason key={index} caseId={caseId} reason={reason} step={reason.step} />
           ))}
         </section>
       )}
