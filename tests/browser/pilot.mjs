@@ -1,11 +1,14 @@
-// Takes one step of docs/pilot.md on the screens, for .ci/pilot, and prints the name of each link, button and heading that it used.
-// Usage: pilot.mjs ORIGIN PROVIDER STEP DAY_OF_THE_SITTING
+// Takes the steps of docs/pilot.md on the screens, for .ci/pilot. It reads the name of a step from each line of its input, and answers
+// with one line: the links, buttons and headings that it used.
+// Usage: pilot.mjs ORIGIN PROVIDER DAY_OF_THE_SITTING [FOLDER_FOR_SCREENSHOTS]
 // @ts-check
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { createInterface } from "node:readline";
 import { launchChromium } from "./front-end/tools.mjs";
 import { User } from "./front-end/user.mjs";
 
-const [origin, issuer, step, sittingDay] = process.argv.slice(2);
+const [origin, issuer, sittingDay, screenshots] = process.argv.slice(2);
 
 /** The posts in Derby's rulebook, and the staff of the page who hold them. */
 const MEMBERS = [
@@ -13,9 +16,61 @@ const MEMBERS = [
   [/^IRO representative/i, /^Toni Brook/],
 ];
 
+const CHILD = "Robin Sample";
+const REQUEST = "Permanent fostering match";
+const PAPER = "An invented paper.";
+const DISCUSSION = "The carer described the last year.";
+
+const browser = await launchChromium();
+/** The staff who are signed in, by their placeholder on the page. @type {Map<string, User>} */
+const users = new Map();
+/** @type {string[]} */
+const usedNames = [];
+let pictures = 0;
+
+/** Saves a picture of each screen and of each completed form. */
+class PicturedUser extends User {
+  async #picture() {
+    await this.page.screenshot({ path: `${screenshots}/${String(++pictures).padStart(2, "0")}.png`, fullPage: true });
+  }
+
+  /** @override */
+  async settled() {
+    await super.settled();
+    await this.#picture();
+  }
+
+  /** @override @param {string} button */
+  async save(button) {
+    await this.#picture();
+    return super.save(button);
+  }
+}
+
+/** @param {string} person */
+async function signIn(person) {
+  const known = users.get(person);
+  if (known) return known;
+  // The proxy and the stand-in for the provider have the test's own certificate.
+  const context = await browser.newContext({ ignoreHTTPSErrors: true, locale: "en-GB", timezoneId: "Europe/London" });
+  context.setDefaultTimeout(120_000);
+  await context.addCookies([{ name: "person", value: person, url: issuer }]);
+  const user = new (screenshots ? PicturedUser : User)(await context.newPage(), { origin, issuer, council: "derby" });
+  users.set(person, user);
+  await load(user);
+  return user;
+}
+
+/** @param {User} user */
+async function load(user) {
+  await user.page.goto(origin, { waitUntil: "commit" });
+  await user.page.getByRole("navigation", { name: "Menu" }).waitFor();
+  await user.settled();
+}
+
 /** @param {string} name */
 function used(name) {
-  console.log(name);
+  usedNames.push(name);
   return name;
 }
 
@@ -25,7 +80,24 @@ async function pick(user, question, answer) {
   await user.choose(question, (await field.getByText(answer).textContent()) ?? "");
 }
 
-/** @type {Record<string, (user: User) => Promise<void>>} */
+/** @param {User} user */
+async function openChild(user) {
+  await user.follow(used("Find a child"));
+  await user.main.getByLabel("Reference").fill("7001");
+  await user.press(used("Search"));
+  await user.follow(CHILD);
+}
+
+/** @param {User} user */
+async function openSitting(user) {
+  await user.follow(used("Sittings"));
+  await user.follow(user.main.getByRole("row").getByRole("link"));
+}
+
+/** @type {(pdf: { content: Buffer }) => string} */
+const textOf = ({ content }) => execFileSync("pdftotext", ["-", "-"], { input: content, encoding: "utf8" }).replace(/\s+/g, " ");
+
+/** Each step is given the panel's administrator. @type {Record<string, (user: User) => Promise<void>>} */
 const STEPS = {
   async "sign-in"(user) {
     assert.equal(await user.page.locator("h1").innerText(), used("My work"));
@@ -34,7 +106,18 @@ const STEPS = {
 
   async "weekly-list"(user) {
     await user.follow(used("Weekly list"));
-    assert.match(await user.main.innerText(), /[1-9]\d children checked/);
+    assert.match(await user.main.innerText(), /\b12 children checked.*Team: Children in Care 1.*Ash Sample.*Sam Birch/s);
+    await user.follow(user.main.getByRole("link", { name: used("Missing data") }));
+    await user.follow(user.main.getByRole("row", { name: "Fern Sample" }).getByRole("link", { name: /extend|extension/i }));
+    assert.equal(await user.page.locator("h1").innerText(), "Enter a fact");
+  },
+
+  async "own-children"() {
+    for (const [person, count] of Object.entries({ WORKER_ID: 3, MANAGER_ID: 6 })) {
+      const user = await signIn(person);
+      await user.follow(used("Weekly list"));
+      assert.match(await user.main.innerText(), new RegExp(` ${count} children checked.*Ash Sample`, "s"));
+    }
   },
 
   async members(user) {
@@ -57,33 +140,85 @@ const STEPS = {
     await user.save(used("Schedule"));
   },
 
-  async booking(user) {
-    await user.follow(used("Find a child"));
-    await user.main.getByLabel("Reference").fill("CH-25230");
-    await user.press(used("Search"));
-    await user.follow("Wren Example");
+  async booking() {
+    const user = await signIn("WORKER_ID");
+    await openChild(user);
     await user.follow(user.main.getByText(used("Book a panel"), { exact: true }));
-    await pick(user, "What is the panel asked to consider?", /^Permanent fostering match$/);
+    await user.choose("What is the panel asked to consider?", REQUEST);
     assert.equal(await user.save(used("Book")), "The child is booked.");
+  },
+
+  async papers() {
+    const paper = await browser.newPage();
+    await paper.setContent(PAPER);
+    const buffer = await paper.pdf();
+    await paper.close();
+    const worker = await signIn("WORKER_ID");
+    await openChild(worker);
+    await worker.follow(REQUEST);
+    const missing = worker.main.getByRole("row").filter({ has: worker.page.getByText("Missing", { exact: true }) });
+    for (let left = await missing.count(); left > 0; left--) {
+      await worker.follow(missing.getByRole("link", { name: used("Send") }));
+      await worker.main.getByLabel(used("File"), { exact: true }).setInputFiles({ name: "paper.pdf", mimeType: "application/pdf", buffer });
+      assert.equal(await worker.save(used("Send the paper")), "The paper and its file are saved.");
+    }
+    assert.match(await worker.main.innerText(), /All the required papers are in/);
+  },
+
+  async attendance(user) {
+    // It is now the day of the sitting.
+    await load(user);
+    await openSitting(user);
+    await user.follow(used("Record attendance"));
+    for (const member of await user.main.getByRole("group", { name: "Members who are present" }).getByRole("checkbox").all()) await member.press("Space");
+    await user.save(used("Save the attendance"));
+    assert.match(await user.main.innerText(), /panel may decide/);
+  },
+
+  async decision() {
+    const chair = await signIn("CHAIR_ID");
+    await openSitting(chair);
+    const pack = textOf(await chair.download(used("Pack (PDF)")));
+    assert(pack.includes(CHILD) && pack.includes(PAPER), pack);
+    await chair.follow(used("Record the decision"));
+    await chair.choose("What was decided?", "Approved");
+    await chair.fillIn(sittingDay);
+    assert.equal(await chair.save("Record the decision"), "The decision is recorded.");
+  },
+
+  async minutes(user) {
+    await user.follow(used("Minutes"));
+    await user.save(used("Start the minutes"));
+    await user.follow(user.main.getByRole("link", { name: used("Write what was said") }));
+    await user.main.getByLabel("What was said").fill(DISCUSSION);
+    await user.save(used("Save the minutes"));
+    await user.follow(user.main.getByText(used("Send the draft to the chair")));
+    await user.save("Send the draft to the chair");
+
+    const chair = await signIn("CHAIR_ID");
+    await openSitting(chair);
+    await chair.follow("Minutes");
+    await chair.follow(used("Approve the minutes"));
+    assert.equal(await chair.save(used("Approve")), "The minutes are approved.");
+
+    await openSitting(user);
+    await user.follow("Minutes");
+    assert(textOf(await user.download(used("Download the minutes (PDF)"))).includes(DISCUSSION));
+    await user.follow(used("Send out the minutes"));
+    await user.main.getByRole("checkbox", { name: "Social worker", exact: true }).check();
+    await user.save(used("Record as sent"));
   },
 };
 
-const browser = await launchChromium();
 try {
-  // The proxy and the stand-in for the provider have the test's own certificate.
-  const context = await browser.newContext({ ignoreHTTPSErrors: true, locale: "en-GB", timezoneId: "Europe/London" });
-  context.setDefaultTimeout(120_000);
-  const user = new User(await context.newPage(), { origin, issuer, council: "derby" });
-  await user.page.goto(origin, { waitUntil: "commit" });
-  try {
-    await user.page.getByRole("navigation", { name: "Menu" }).waitFor();
-    await user.settled();
-    await STEPS[step](user);
-  } catch (error) {
-    console.error(await user.page.locator("body").innerText(), user.faults);
-    throw error;
+  for await (const step of createInterface({ input: process.stdin })) {
+    await STEPS[step](await signIn("ADMINISTRATOR_ID"));
+    for (const user of users.values()) assert.deepEqual(user.faults, []);
+    console.log(JSON.stringify(usedNames.splice(0)));
   }
-  await user.leave();
+} catch (error) {
+  for (const [person, user] of users) console.error(person, await user.page.locator("body").innerText(), user.faults);
+  throw error;
 } finally {
   await browser.close();
 }

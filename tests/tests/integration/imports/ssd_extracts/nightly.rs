@@ -1,4 +1,4 @@
-//! The script at the top of docs/integration.md turns Liquidlogic's tables into the weekly list.
+//! The script `permanence-ssd` of docs/pilot.md turns Liquidlogic's tables into the weekly list.
 
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
@@ -11,10 +11,11 @@ use serde_json::{Value, json};
 use crate::support::{Process, build_folder, text};
 
 const PAGE: &str = include_str!("../../../../../docs/integration.md");
+const PILOT: &str = include_str!("../../../../../docs/pilot.md");
 
-/// Stands in for `sqlcmd`: prints the file of the table that the query names, and fails if there is none.
+/// Stands in for `sqlcmd`: prints the file of the first table that the query names, and fails if there is none.
 const SQLCMD: &str = r#"#!/bin/bash
-[[ "$*" =~ ^-b\ -W\ -s\ \|\ -Q\ .*FROM\ ([a-z_]+)$ ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
+[[ "$*" =~ ^-b\ -r0\ -W\ -s\ \|\ -Q\ .*FROM\ SSD_SCHEMA\.([a-z_]+) ]] && exec cat "$TABLES/${BASH_REMATCH[1]}"
 "#;
 
 /// The headings, and each child's rows. `#` is the child's id, and `@N` the day N days ago.
@@ -99,16 +100,21 @@ fn fill_tables(folder: &Path, planned: usize) {
 }
 
 fn run(server: &Process, home: &Path) -> Output {
-    let script = PAGE.split("```").nth(1).unwrap().split_once('\n').unwrap().1;
+    let block = PILOT.split_once("```sh /usr/local/sbin/permanence-ssd\n").unwrap().1;
+    let script = block.split_once("```").unwrap().0;
+    let script = script
+        .replace("/opt/mssql-tools18/bin:", "")
+        .replace("/usr/local/sbin/permanence-token", "printenv TOKEN")
+        .replace("http://127.0.0.1:8080", "$URL");
     let folders = [home.display().to_string(), build_folder().display().to_string()];
     Command::new("bash")
-        .args(["-c", script])
+        .args(["-c", script.as_str()])
         .env("PATH", format!("{}:{}", folders.join(":"), std::env::var("PATH").unwrap()))
         .env("TZ", "UTC")
         .env("TABLES", home)
         .env("TMPDIR", home.join("exports"))
-        .env("PERMANENCE_URL", server.url())
-        .env("PERMANENCE_TOKEN", server.token(Role::IntegrationClient))
+        .env("URL", server.url())
+        .env("TOKEN", server.token(Role::IntegrationClient))
         .output()
         .unwrap()
 }
