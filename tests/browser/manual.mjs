@@ -42,6 +42,10 @@ async function readManual(docs) {
     await page.getByRole("link", { name: "strict mode" }).click();
     await isInView("strict-mode");
 
+    // In the page's source, this sentence directly follows a comment.
+    await page.goto(`${docs}?guide=life-cycles`);
+    await page.getByText("A new record is Listed.", { exact: true }).waitFor();
+
     await page.goto(`${docs}?guide=glossary`);
     await page.getByRole("heading", { name: "How it works" }).waitFor();
     assert.deepEqual(faults, []);

@@ -163,7 +163,8 @@ function grouping(groups, search, searchManual) {
  * @param {string} name
  */
 function guideOf(guides, name) {
-  const [title, ...lines] = guides[name].split("\n");
+  // Swagger UI does not format the lines that directly follow a comment.
+  const [title, ...lines] = guides[name].replace(/^<!--.*-->$/gm, "").split("\n");
   const text = lines.join("\n").replace(/\[([^\]]+)\]\((?!https?:)([^)]+)\)/g, (_, label, target) => {
     const { pathname, hash } = new URL(target, `file:///${name === "CHANGELOG" ? "" : "docs/"}${name}.md`);
     const other = pathname.replace(/^\/(?:docs\/|(?=CHANGELOG))(.*)\.md$/, "$1");
