@@ -620,7 +620,7 @@ rules:
           - {fact: last_annual_meeting_on, offset: time_between_yearly_meetings}
           - {fact: meeting_held_on, offset: time_between_yearly_meetings}
           - {fact: match_approved_on, offset: time_between_yearly_meetings}
-          - {fact: placement_started_on, offset: time_between_yearly_meetings}
+          - {fact: match_needed_from, offset: time_between_yearly_meetings}
         latest: true
         flag: annual_meeting_overdue
 
