@@ -260,8 +260,12 @@ fn adapt(finding: &mut Finding, progress: &Progress, wait: &Wait, child: &Course
                 && child.lives_in(&RESIDENTIAL)
                 && child.placed_on().and_then(|on| child.age_on(on)).is_some() =>
         {
-            finding.next_step = Some("Review whether the child can live in a family.".to_owned());
+            finding.next_step = Some("Review whether the child can live in a family. Then change the plan, or accept the delay.".to_owned());
             "In residential care for {with_carer_since}, since before the age of 11."
+        }
+        "long_wait_for_family" if !progress.may_plan_fostering() => {
+            finding.next_step = Some("Find and assess the home that the plan names, and accept the delay until then. Or change the plan.".to_owned());
+            return;
         }
         "repeated_moves" if child.listed_moves().is_some() => {
             "{recent_moves} moves in the last twelve months."

@@ -175,6 +175,13 @@ impl Progress {
         })
     }
 
+    /// Whether the plan is long-term fostering, or the records do not say what it is.
+    #[doc(hidden)]
+    pub fn may_plan_fostering(&self) -> bool {
+        !self.plans_order_for_carers
+            && self.option.as_ref().is_none_or(|it| it == "permanent_fostering")
+    }
+
     /// What usually comes next, and the role that sees to it.
     pub(super) const fn next_step(&self) -> (&'static str, &'static str) {
         match self.is_settling {
@@ -182,6 +189,9 @@ impl Progress {
                 "Check at the next review that this home will last.",
                 "independent_reviewing_officer",
             ),
+            false if self.is_for_adoption && matches!(self.stage, Stage::Matched) => {
+                ("Place the child with the adopters.", "social_worker")
+            }
             false => self.stage.next_step(),
         }
     }

@@ -14,7 +14,7 @@ steps:
 - day: 2026-05-20
 - panel_administrator listOverdueChildren: { list: tracker }
   says: [Obtain the decision on the panel's recommendation of 12 May 2026]
-  has: { items: [{ reason: { step: { kind: complete_task, responsibleRole: panel_administrator, taskCodes: [obtain_decision] } } }] }
+  has: { items: [{ reason: { step: { kind: record_decision, responsibleRole: panel_administrator } } }] }
 - head_of_service recordDecision: { outcome: ratified, rationale: A good match. }
   has: { decidedOn: 2026-05-20 }
 - head_of_service listTasks: { mine: true }

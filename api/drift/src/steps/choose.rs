@@ -1,20 +1,20 @@
 //! Chooses the action of a step. Work that is under way comes first: write the report, sign it, book it, wait for the sitting,
 //! act on the decision.
 
+use chrono::Days;
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_core::Code;
 use permanence_core::contract::code::REQUEST_OVERDUE;
-use permanence_core::contract::code::task::{OBTAIN_DECISION, SEND_RECOMMENDATION};
 use permanence_core::contract::record::Record;
 use permanence_core::tasks::A_WEEK;
 use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 
 use super::of_rule::Source;
-use super::place::Place;
 use super::work::{Booked, REPORT, Work, Written, is_among};
 use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
 
 const MATCH: &str = "permanent_fostering_match";
+const REVIEW_AFTER_RETURN: &str = "statutory_review_after_return_overdue";
 const DISCHARGE: &str = "care_order_discharge";
 
 /// The warnings that end when a family is found.
@@ -35,7 +35,7 @@ pub(super) fn choose(
         Part::DueSoon => match under_way(reason, source, work).or_else(by_rule) {
             // A report needs a finding.
             Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, given),
-            action => action,
+            action => before_review(reason, given).or(action),
         },
         Part::Unknown if reason.basis == Basis::Records => Some(of_server::of_gap(reason, given)),
         Part::Unknown if reason.code == UNLISTED_PLACEMENT => by_rule(),
@@ -103,21 +103,20 @@ fn before_finding(reason: &Reason, given: &Given<'_>) -> Option<Action> {
     }
 }
 
+/// The review after a return from adopters counts only in the last two weeks of its time.
+fn before_review(reason: &Reason, given: &Given<'_>) -> Option<Action> {
+    let from = reason.due_on?.checked_sub_days(Days::new(14))?;
+    (reason.code == REVIEW_AFTER_RETURN && from > given.as_of).then_some(Action::WaitToReview(from))
+}
+
 fn at_panel(booked: Booked, work: Work<'_>) -> Action {
+    let is_late = booked.held_on.checked_add_days(A_WEEK) < Some(work.given.as_of);
     match booked.held_on >= work.given.as_of {
-        _ if work.is_recommended(booked) => after_recommendation(booked, work.given),
+        _ if work.is_recommended(booked) && is_late => Action::ObtainDecision(booked),
+        _ if work.is_recommended(booked) => Action::WaitForDecision(booked),
         true => Action::WaitForPanel(booked),
         false if work.needs_recommendation(booked) => Action::RecordRecommendation(booked),
         false => Action::RecordDecision(booked),
-    }
-}
-
-fn after_recommendation(booked: Booked, given: &Given<'_>) -> Action {
-    match booked.held_on.checked_add_days(A_WEEK) >= Some(given.as_of) {
-        true => Action::WaitForDecision(booked),
-        false => {
-            Action::ObtainDecision(booked, Place::tasks(&[SEND_RECOMMENDATION, OBTAIN_DECISION]))
-        }
     }
 }
 
@@ -128,10 +127,9 @@ fn after_refusal(requests: &[Code], work: Work<'_>) -> Option<Action> {
 
 /// For a warning of drift whose step needs the panel's agreement under this policy.
 fn for_panel(warning: &Reason, work: Work<'_>) -> Option<Action> {
-    let option = work.given.progress.and_then(|it| it.option.as_ref());
     let (request, why) = match warning.code.as_str() {
         "long_with_same_carer" => (MATCH, WhyBook::SameCarers),
-        "long_wait_for_family" if *option? == *"permanent_fostering" => {
+        "long_wait_for_family" if work.given.progress?.may_plan_fostering() => {
             (MATCH, WhyBook::NoCarersYet)
         }
         "long_at_home_under_care_order" => (DISCHARGE, WhyBook::AtHome),

@@ -69,8 +69,8 @@ enum Action {
     WaitForPanel(Booked),
     /// The panel has made a recommendation, on which another person decides.
     WaitForDecision(Booked),
-    /// The same, over a week after the sitting. The place has the tasks that lead to the decision.
-    ObtainDecision(Booked, Place),
+    /// The same, over a week after the sitting.
+    ObtainDecision(Booked),
     /// The sitting is past, and the item has no decision.
     RecordDecision(Booked),
     /// The same where the policy wants the panel's recommendation before the decision.
@@ -79,6 +79,8 @@ enum Action {
     AcceptDelay(Option<Decided>),
     /// An exception report will be needed, and can be written from this day.
     WaitToReport(NaiveDate),
+    /// A review will be needed, and counts from this day.
+    WaitToReview(NaiveDate),
     /// The delay is accepted until this day.
     LookAgain(NaiveDate),
 }
@@ -167,7 +169,7 @@ impl Step {
             Action::Book(requests, _) => requests,
             Action::WaitForPanel(_)
             | Action::WaitForDecision(_)
-            | Action::ObtainDecision(..)
+            | Action::ObtainDecision(_)
             | Action::RecordDecision(_)
             | Action::RecordRecommendation(_)
             | Action::AcceptDelay(Some(_)) => &[],

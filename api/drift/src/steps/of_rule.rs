@@ -58,7 +58,9 @@ impl Source<'_> {
     /// `None` if nothing says what ends the finding.
     pub(super) fn action(self, given: &Given<'_>) -> Option<Action> {
         if self.finding.code == REQUEST_OVERDUE {
-            return Some(Action::Record(Place::tasks(&[BOOK_AGAIN, FIND_SITTING, NOT_REACHED])));
+            let codes = [BOOK_AGAIN, FIND_SITTING, NOT_REACHED].into_iter();
+            let codes = codes.filter_map(|it| Code::new(it).ok());
+            return Some(Action::Record(Place::Tasks(codes.collect())));
         }
         let rule = self.rule?;
         match &rule.book_as {

@@ -52,11 +52,7 @@ pub(super) fn of_warning(warning: &Reason, given: &Given<'_>) -> Option<Action> 
             let application = FactName::new(fact::REVOCATION_APPLICATION_ON).ok()?;
             Some(Action::Record(Place::Facts(vec![application])))
         }
-        "long_wait_for_family"
-            if progress.option.as_ref().is_some_and(|it| it == "residential") =>
-        {
-            None
-        }
+        "long_wait_for_family" if !progress.may_plan_fostering() => Some(Action::AcceptDelay(None)),
         "long_wait_after_match" | "long_wait_for_family" | "long_with_same_carer" => {
             record(Episode)
         }

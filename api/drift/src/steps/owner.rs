@@ -23,9 +23,9 @@ pub(super) struct Owner {
 pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
     let named = match action {
         Action::SignReport(_, post) => post.as_str(),
-        Action::RecordDecision(_)
-        | Action::RecordRecommendation(_)
-        | Action::ObtainDecision(..) => PANEL_ADMINISTRATOR,
+        Action::RecordDecision(_) | Action::RecordRecommendation(_) | Action::ObtainDecision(_) => {
+            PANEL_ADMINISTRATOR
+        }
         // The administrator also has the task when a sync stops.
         _ if action.place() == Some(&Place::Feed) => PANEL_ADMINISTRATOR,
         Action::Confirm | Action::AcceptDelay(Some(_)) => TEAM_MANAGER,
@@ -53,11 +53,12 @@ pub(super) fn of(action: &Action, reason: &Reason, given: &Given<'_>) -> Owner {
         Action::WaitForPanel(_)
         | Action::WaitForDecision(_)
         | Action::WaitToReport(_)
+        | Action::WaitToReview(_)
         | Action::LookAgain(_) => false,
         Action::Supply(_) => is_hidden,
         _ => true,
     };
-    let is_task = matches!(action.place(), Some(Place::Tasks(_)));
+    let is_task = matches!(action, Action::Record(Place::Tasks(_)));
     Owner {
         only_asks: is_hidden && (is_of_post || is_task || !may_take(Role::SocialWorker, action)),
         role: role.to_owned(),
@@ -82,7 +83,10 @@ fn may_take(role: Role, action: &Action) -> bool {
         (_, Some(Place::Forms(_))) => Right::FormsWrite,
         (_, Some(Place::Tasks(_))) => Right::ActionsWrite,
         (_, Some(Place::Tracker(_) | Place::TrackerEntry(_))) => Right::TrackersWrite,
-        (Action::RecordDecision(_) | Action::RecordRecommendation(_), _)
+        (
+            Action::RecordDecision(_) | Action::RecordRecommendation(_) | Action::ObtainDecision(_),
+            _,
+        )
         | (_, Some(Place::Decision(_))) => Right::PanelRecord,
         (Action::WriteReport | Action::SignReport(..), _) => Right::ExceptionsWrite,
         (Action::AcceptDelay(_) | Action::Confirm, _) => Right::ExceptionsAccept,
@@ -96,10 +100,7 @@ impl Action {
     /// Where the step is recorded, if it is a record.
     pub(super) fn place(&self) -> Option<&Place> {
         match self {
-            Self::Record(place)
-            | Self::Correct(place)
-            | Self::CorrectOption(place)
-            | Self::ObtainDecision(_, place) => Some(place),
+            Self::Record(place) | Self::Correct(place) | Self::CorrectOption(place) => Some(place),
             Self::Supply(supply) => Some(&supply.place),
             _ => None,
         }

@@ -36,11 +36,6 @@ pub(super) enum Place {
 }
 
 impl Place {
-    /// The server's own tasks with these codes.
-    pub(super) fn tasks(codes: &[&str]) -> Self {
-        Self::Tasks(codes.iter().filter_map(|it| Code::new(*it).ok()).collect())
-    }
-
     /// The record from which a fact is read; `None` if there is none that staff could simply add, as for an order of the court.
     pub(super) fn of_record(name: &FactName, given: &Given<'_>) -> Option<Self> {
         let policy = given.policy;

@@ -103,7 +103,7 @@ impl Remedies {
             fact::REVIEWS | fact::FIRST_STATUTORY_REVIEW_ON | fact::SECOND_STATUTORY_REVIEW_ON => {
                 self.for_reviews()
             }
-            fact::OPTION_CHOSEN_ON => RECORD_PLAN,
+            fact::OPTION_CHOSEN_ON => self.for_dated_plan(),
             fact::PERMANENCE_PLAN_ON | fact::HAS_PERMANENCE_PLAN | fact::OPTION => self.for_plan(),
             fact::DATE_OF_BIRTH => ("Record the date of birth on the case.", Place::Case),
             "legal_status" => in_episode(
@@ -162,16 +162,25 @@ impl Remedies {
                 "Record the plan in the child's care history, or import Annex A list 8 with this child's permanence plan."
             }
             Source::Sync if !is_synced(plans) => return SYNC_PLANS,
-            _ => return RECORD_PLAN,
+            _ => return self.for_dated_plan(),
         };
         (sentence, Place::CareEvent(PermanencePlan))
     }
-}
 
-const RECORD_PLAN: Remedy = (
-    "Record the plan with its day and its option in the child's care history.",
-    Place::CareEvent(PermanencePlan),
-);
+    /// No file has the day on which an option was chosen.
+    fn for_dated_plan(self) -> Remedy {
+        match is_synced(self.complete.plans) {
+            true => (
+                "Record the plan with its day and its option in the case system.",
+                Place::CaseSystem(Some(PermanencePlan)),
+            ),
+            false => (
+                "Record the plan with its day and its option in the child's care history.",
+                Place::CareEvent(PermanencePlan),
+            ),
+        }
+    }
+}
 
 fn is_synced(kind: Option<Current>) -> bool {
     kind.is_some_and(|it| it.source == Source::Sync)

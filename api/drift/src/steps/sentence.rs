@@ -60,14 +60,10 @@ fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
             "Wait for the decision on the panel's recommendation of {}.",
             long_date(booked.held_on)
         ),
-        Action::ObtainDecision(booked, place) => {
-            let on = long_date(booked.held_on);
-            at(
-                &format!("Obtain the decision on the panel's recommendation of {on}."),
-                "Do this",
-                place,
-            )
-        }
+        Action::ObtainDecision(booked) => format!(
+            "Obtain the decision on the panel's recommendation of {}, and record it on the booking.",
+            long_date(booked.held_on)
+        ),
         Action::RecordDecision(booked) => format!(
             "Record the decision of the panel on {}, or move the item to another sitting.",
             long_date(booked.held_on)
@@ -83,6 +79,7 @@ fn of_action(action: &Action, own: &str, policy: &Policy) -> String {
         Action::WaitToReport(from) => {
             format!("{own} The report can be written from {}.", long_date(*from))
         }
+        Action::WaitToReview(from) => format!("{own} The first day is {}.", long_date(*from)),
         Action::LookAgain(on) => format!("Look at this delay again on {}.", long_date(*on)),
     }
 }

@@ -58,7 +58,7 @@ impl Sight {
             }
             Action::WaitForPanel(booked)
             | Action::WaitForDecision(booked)
-            | Action::ObtainDecision(booked, _)
+            | Action::ObtainDecision(booked)
             | Action::RecordDecision(booked)
             | Action::RecordRecommendation(booked) => {
                 hides(Some(booked.id.untyped()), booked.held_on)

@@ -55,7 +55,7 @@ pub enum StepKind {
     AskColleague,
     /// Nothing, until the booking `bookingId` is heard and decided.
     WaitForPanel,
-    /// Nothing, until the day `on`: the review date of an accepted delay, or the first day for an exception report.
+    /// Nothing, until the day `on`: the review date of an accepted delay, or the first day for an exception report or a review.
     LookAgain,
     /// Record or correct something in the case system. The row goes with the next sync or import.
     CorrectCaseSystem,
@@ -213,13 +213,15 @@ impl NextStep {
             }
             Action::WaitForPanel(booked)
             | Action::WaitForDecision(booked)
-            | Action::ObtainDecision(booked, _)
+            | Action::ObtainDecision(booked)
             | Action::RecordDecision(booked)
             | Action::RecordRecommendation(booked) => {
                 self.booking_id = Some(booked.id.into());
                 self.on = Some(booked.held_on);
             }
-            Action::WaitToReport(on) | Action::LookAgain(on) => self.on = Some(*on),
+            Action::WaitToReport(on) | Action::WaitToReview(on) | Action::LookAgain(on) => {
+                self.on = Some(*on)
+            }
             _ => {}
         }
     }
@@ -246,10 +248,9 @@ impl StepKind {
     fn of(action: &Action) -> Self {
         match action {
             Action::AsTheRuleSays => Self::AsTheRuleSays,
-            Action::Record(place)
-            | Action::Correct(place)
-            | Action::CorrectOption(place)
-            | Action::ObtainDecision(_, place) => Self::of_place(place),
+            Action::Record(place) | Action::Correct(place) | Action::CorrectOption(place) => {
+                Self::of_place(place)
+            }
             Action::Supply(supply) => Self::of_place(&supply.place),
             Action::Confirm => Self::ConfirmRecords,
             Action::ReopenCase => Self::ReopenCase,
@@ -258,10 +259,12 @@ impl StepKind {
             Action::SignReport(..) => Self::SignReport,
             Action::Book(..) => Self::Book,
             Action::WaitForPanel(_) | Action::WaitForDecision(_) => Self::WaitForPanel,
-            Action::RecordDecision(_) => Self::RecordDecision,
+            Action::RecordDecision(_) | Action::ObtainDecision(_) => Self::RecordDecision,
             Action::RecordRecommendation(_) => Self::RecordRecommendation,
             Action::AcceptDelay(_) => Self::AcceptDelay,
-            Action::WaitToReport(_) | Action::LookAgain(_) => Self::LookAgain,
+            Action::WaitToReport(_) | Action::WaitToReview(_) | Action::LookAgain(_) => {
+                Self::LookAgain
+            }
         }
     }
 

@@ -253,6 +253,15 @@ on_both_databases!(
             .await
             .expect(201);
         assert!(summary_on(&day).await.starts_with("wait_for_panel"));
+
+        let day = on(database, "dudley", "2026-03-26").await;
+        assert_eq!(summary_on(&day).await, "record_decision recordDecision panel_administrator");
+        let mut decision = advice;
+        decision["decidedBy"] = json!("head_of_service");
+        day.change(PanelAdministrator, &booking, &format!("{booking}/decision"), &decision)
+            .await
+            .expect(201);
+        assert!(summary_on(&day).await.starts_with("record_event"));
     }
 
     async fn a_request_that_was_left_open_names_the_operation_that_ends_it(
