@@ -20,11 +20,13 @@ on_both_databases!(
         assert!(tasks(&day.head, "check_case_access").await.is_empty());
 
         let day = Derby::on(database, "2026-03-02").await;
-        for worker in ["second", "third"] {
+        day.clerk.person("second", "Sam Birch").id().await;
+        for (worker, name) in [("second", "Sam Birch"), ("third", "third")] {
             day.sync("Wren", json!({ "socialWorker": worker })).await;
             day.worker(worker).get(&format!("/cases/{case}")).ok().await;
             let task = &tasks(&day.head, "check_case_access").await[0];
             assert_eq!(task["details"]["readers"], json!([worker]));
+            assert!(task["details"]["description"].as_str().unwrap().contains(name), "{task}");
             let done =
                 day.head.post(&format!("/follow-ups/{}/completion", id(task)), json!({})).await;
             assert!(!done.expect(200).text.contains("Example"));

@@ -37,7 +37,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Vec<Wanted> {
     if !new.is_empty() {
         let text = format!(
             "These people were named on this restricted case, and can now read it: {}. Complete this task if that is right, or exclude them.",
-            new.iter().join(", ")
+            new.iter().map(|id| file.panel.person(id).map_or(*id, |it| &it.name)).join(", ")
         );
         wanted.extend(task(CHECK_ACCESS, "completeTask", text, Returns::AtOnce).map(|mut it| {
             it.details.insert(READERS.to_owned(), json!(new));
