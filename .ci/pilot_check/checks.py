@@ -22,7 +22,8 @@ def seen_by(machine: Machine, person: str) -> set[str]:
 def check_records(machine: Machine) -> None:
     """The SSD tables have created cases, and staff see only what concerns them."""
     for person, expected in {
-        "ADMINISTRATOR_ID": ssd.CHILDREN,
+        "HEAD_ID": ssd.CHILDREN,
+        "ADMINISTRATOR_ID": [it for it in ssd.CHILDREN if it != ssd.RESTRICTED],
         "MANAGER_ID": ssd.OF_TEAM,
         "WORKER_ID": ssd.OF_WORKER,
         "CHAIR_ID": [ssd.BOOKED],

@@ -21,6 +21,7 @@ STAFF = {
     "CHAIR_ID": ("Rowan Ashdown", ["Permanence.Chair"]),
     "MEMBER_ID": ("Toni Brook", ["Permanence.PanelMember"]),
     "ADMINISTRATOR_ID": ("Alex Reed", ["Permanence.PanelAdministrator"]),
+    "HEAD_ID": ("Kim Alder", ["Permanence.HeadOfService"]),
 }
 
 

@@ -18,6 +18,7 @@ PLACEHOLDERS = {
 NAMES = "Robin Ash Fern Heath Ivy Lark Moss Reed Sage Teal Vale Zoë".split()
 CHILDREN = [str(7001 + index) for index in range(len(NAMES))]
 BOOKED, OF_WORKER, OF_TEAM = CHILDREN[0], CHILDREN[:3], CHILDREN[:6]
+RESTRICTED = CHILDREN[-1]
 
 # The prefix of each table's columns, and the columns.
 TABLES = {

@@ -81,11 +81,11 @@ async function pick(user, question, answer) {
 }
 
 /** @param {User} user */
-async function openChild(user) {
+async function openChild(user, reference = "7001", name = CHILD) {
   await user.follow(used("Find a child"));
-  await user.main.getByLabel("Reference").fill("7001");
+  await user.main.getByLabel("Reference").fill(reference);
   await user.press(used("Search"));
-  await user.follow(CHILD);
+  await user.follow(name);
 }
 
 /** @param {User} user */
@@ -104,9 +104,26 @@ const STEPS = {
     assert.match(await user.page.getByRole("banner").innerText(), /Alex Reed/);
   },
 
+  async restriction() {
+    const head = await signIn("HEAD_ID");
+    await openChild(head, "7012", "Zoë Sample");
+    await head.follow(used("Who can see this child"));
+    await head.follow(used("Restrict the case"));
+    await head.main.getByLabel("Reason").fill("Restricted in the case system.");
+    await head.save("Restrict the case");
+    await head.follow(used("Give access, or exclude someone"));
+    await pick(head, "Member of staff", /^Kim Alder/);
+    await head.main.getByLabel("Reason").fill("Oversees the child.");
+    await head.save("Give access");
+    await head.follow(used("Access to cases"));
+    await head.follow("7012");
+    await head.follow("Open the child's page");
+    assert.equal(await head.page.locator("h1").innerText(), "Zoë Sample");
+  },
+
   async "weekly-list"(user) {
     await user.follow(used("Weekly list"));
-    assert.match(await user.main.innerText(), /\b12 children checked.*Team: Children in Care 1.*Ash Sample.*Sam Birch/s);
+    assert.match(await user.main.innerText(), /\b11 children checked.*Team: Children in Care 1.*Ash Sample.*Sam Birch/s);
     await user.follow(user.main.getByRole("link", { name: used("Missing data") }));
     await user.follow(user.main.getByRole("row", { name: "Fern Sample" }).getByRole("link", { name: /extend|extension/i }));
     assert.equal(await user.page.locator("h1").innerText(), "Enter a fact");

@@ -161,6 +161,71 @@ async function visitPanel({ call, signIn, moveClock }) {
   await user.leave();
 }
 
+/** A head of service restricts a case, answers the tasks that follow, and corrects a wrong grant. @param {Stage} stage */
+async function visitAccess({ call, signIn }) {
+  const [{ caseId, reference }] = (await call("social_worker", "GET", "/overdue-children")).items;
+  const access = `/access/${caseId}`;
+  /** @type {(role: string) => Promise<boolean>} */
+  const sees = async (role) => (await call(role, "GET", "/cases?limit=200")).items.some((/** @type {{ id: string }} */ it) => it.id === caseId);
+  const head = await signIn("head_of_service");
+  /** @type {(way: string, userId: string) => Promise<void>} */
+  const name = async (way, userId) => {
+    await visit(head, `${access}/person`);
+    await head.choose("What do you want to do?", way);
+    await head.main.getByLabel("User id").fill(userId);
+  };
+  const GRANT = "Give access to someone whose role covers the child";
+
+  await visit(head, "/access", "-empty");
+  await head.open(`/children/${caseId}`);
+  await head.follow("Who can see this child");
+  await visit(head, access, "-open");
+  await saveAll(head, access, { "/restriction": /is restricted/ });
+  assert.match(await head.main.innerText(), /To open it, give yourself access/);
+  assert.deepEqual(await Promise.all(["social_worker", "team_manager", ADMINISTRATOR].map(sees)), [true, false, false]);
+
+  const [oversee] = (await call("head_of_service", "GET", "/tasks?mine=true&code=oversee_restricted_child")).items;
+  await head.follow("My work");
+  await head.follow(oversee.title);
+  assert(head.page.url().endsWith(access), "the task does not lead to the child's access");
+  await name(GRANT, "legal_adviser");
+  await save(head, /access is given/);
+  await head.follow(/^End it now: /);
+  await saveAll(head, new URL(head.page.url()).pathname.replace("/derby", ""), { "": /access has ended/ });
+  assert.equal(await sees("legal_adviser"), false);
+  await name(GRANT, "team_manager");
+  await save(head, /access is given/);
+  assert.equal(await sees("team_manager"), true);
+  await head.follow("My work");
+  assert(!(await head.main.innerText()).includes(oversee.title), "the task stays");
+
+  const user = await signIn(ADMINISTRATOR);
+  await visit(user, "/emergency-access");
+  await user.main.getByLabel("The child's reference").fill("mistyped");
+  await user.main.getByLabel("What is the emergency?").fill("The court sits today.");
+  await user.press("Open the case");
+  await user.page.locator(".govuk-error-summary").getByText(/No case that you may open/).waitFor();
+  await user.main.getByLabel("The child's reference").fill(reference);
+  await save(user, /for 24 hours/);
+  assert(user.page.url().endsWith(caseId));
+  await user.leave();
+
+  const [check] = (await call("head_of_service", "GET", "/tasks?mine=true&code=check_case_access")).items;
+  await head.open(`/follow-ups/${check.id}`);
+  await head.follow(reference);
+  assert.match(await head.main.innerText(), /Emergency access\s+The court sits today/);
+  await name("Hide the case from someone", ADMINISTRATOR);
+  await save(head, /is excluded/);
+  await name("Lend the case to someone else, for reading", "panel_member");
+  await save(head, /access is given/);
+  assert.equal(await sees("panel_member"), true);
+  await visitAll(head, "", [access, "/access"]);
+  await head.follow(reference);
+  await saveAll(head, access, { "/restriction": /is lifted/ });
+  assert.deepEqual(await Promise.all(["head_of_service", ADMINISTRATOR].map(sees)), [true, false]);
+  await head.leave();
+}
+
 test("each screen is accessible, fits a phone and shows no codes", async (context) => {
   await context.test("for children", async (context) => {
     const stage = await startStage(program, "bradford");
@@ -172,6 +237,12 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
     const stage = await startStage(program, "derby", "--with-work");
     context.after(() => stage.stop());
     await visitPanel(stage);
+  });
+
+  await context.test("for a restricted case", async (context) => {
+    const stage = await startStage(program, "derby");
+    context.after(() => stage.stop());
+    await visitAccess(stage);
   });
 
   await context.test("with a new council", async (context) => {

@@ -4,6 +4,12 @@ import { BrowserRouter, Route, Routes } from "react-router";
 import { council } from "./api/council";
 import { Layout } from "./components/Layout";
 import { Page } from "./components/Page";
+import { AccessList } from "./screens/access/AccessList";
+import { CaseAccess } from "./screens/access/CaseAccess";
+import { EndAccess } from "./screens/access/EndAccess";
+import { GiveAccess } from "./screens/access/GiveAccess";
+import { Restrict } from "./screens/access/Restrict";
+import { TakeEmergencyAccess } from "./screens/access/TakeEmergencyAccess";
 import { Booking } from "./screens/bookings/Booking";
 import { CorrectPaper } from "./screens/bookings/CorrectPaper";
 import { Decide } from "./screens/bookings/Decide";
@@ -111,6 +117,12 @@ export default function App(): ReactElement {
           <Route path="members" element={<Members />} />
           <Route path="members/new" element={<AppointMember />} />
           <Route path="members/:id" element={<ChangeMember />} />
+          <Route path="access" element={<AccessList />} />
+          <Route path="access/:id" element={<CaseAccess />} />
+          <Route path="access/:id/restriction" element={<Restrict />} />
+          <Route path="access/:id/person" element={<GiveAccess />} />
+          <Route path="access/:id/end/:part" element={<EndAccess />} />
+          <Route path="emergency-access" element={<TakeEmergencyAccess />} />
           <Route path="*" element={<Page title="Page not found">Check the address, or use the menu.</Page>} />
         </Route>
       </Routes>

@@ -23,6 +23,7 @@ const SCREENS: Record<string, [name: string, permission: string, address: string
   createExceptionReport: ["Write an exception report", "exceptions.write", "/children/{caseId}/report"],
   distributeMinutes: ["Open the minutes", "panel.record", "/sittings/{sittingId}/minutes"],
   draftMinutes: ["Write the minutes", "panel.record", "/sittings/{sittingId}/minutes"],
+  grantCaseAccess: ["Give access", "access.manage", "/access/{caseId}"],
   listTasks: ["See the child's tasks", "panel.read", "/children/{caseId}"],
   moveBooking: ["Move to another sitting", "panel.manage", "/bookings/{bookingId}/move"],
   putCaseFact: ["Enter a fact", "cases.write", "/children/{caseId}/fact"],
@@ -32,6 +33,7 @@ const SCREENS: Record<string, [name: string, permission: string, address: string
   recordTrackerEntry: ["Add to a tracker", "trackers.write", "/children/{caseId}/tracker"],
   recordUrgentDecision: ["Record the decision", "panel.record", "/children/{caseId}/decision"],
   reopenCase: ["Reopen the case", "cases.write", "/children/{caseId}/status"],
+  setCaseRestriction: ["Restrict the case", "access.manage", "/access/{caseId}/restriction"],
   signOffExceptionReport: ["Sign the report", "exceptions.write", "/exception-reports/{exceptionReportId}"],
   submitForm: ["Fill in a form", "forms.write", "/children/{caseId}/form"],
   submitPaperwork: ["Send papers", "panel.book", "/bookings/{bookingId}"],
@@ -60,6 +62,13 @@ export function wayOfTask({ nextOperation, followUp }: Api["TaskView"]): Way | u
   const details = followUp.details as { exceptionReportId?: string; requestType?: string };
   const way = wayOf(nextOperation, { ...followUp, exceptionReportId: details.exceptionReportId });
   return way && { ...way, choice: nextOperation === "createBooking" ? details.requestType : undefined };
+}
+
+const ABOUT_ACCESS = new Set(["give_case_access", "check_case_access", "oversee_restricted_child"]);
+
+/** The page of a task's child. A task about access reaches people from whom the child is hidden. */
+export function pageOfChild({ code, caseId }: Api["FollowUpView"]): string {
+  return ABOUT_ACCESS.has(code) && can("access.manage") ? `/access/${caseId}` : `/children/${caseId}`;
 }
 
 type Step = Api["NextStep"];

@@ -13,6 +13,7 @@ const MENU = [
   { to: "/children", name: "Find a child", permission: "cases.read" },
   { to: "/sittings", name: "Sittings", permission: "panel.read" },
   { to: "/members", name: "Panel members", permission: "panel.read" },
+  { to: "/access", name: "Access to cases", permission: "access.manage" },
 ];
 
 export function Layout(): ReactElement {

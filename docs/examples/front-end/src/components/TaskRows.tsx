@@ -6,7 +6,7 @@ import { type Pages, usePages } from "../api/read";
 import type { operations } from "../api/schema";
 import type { Api } from "../api/types";
 import { day, nameOf, prose } from "../format";
-import { wayOfTask } from "../steps";
+import { pageOfChild, wayOfTask } from "../steps";
 import { Table } from "./Table";
 import { WayLink } from "./WayLink";
 
@@ -53,7 +53,7 @@ function title(task: Api["TaskView"]): ReactElement {
 }
 
 function child(task: Api["TaskView"]): ReactElement | null {
-  return task.followUp.caseId ? <Link to={`/children/${task.followUp.caseId}`}>{nameOf(task)}</Link> : null;
+  return task.followUp.caseId ? <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link> : null;
 }
 
 function due({ followUp: { status, dueOn, completedOn } }: Api["TaskView"]): ReactElement | string {

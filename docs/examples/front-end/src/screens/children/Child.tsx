@@ -57,6 +57,11 @@ export function Child(): ReactElement {
           <li>
             <Link to="history">See the history</Link>
           </li>
+          {child.operations.includes("setCaseRestriction") && (
+            <li>
+              <Link to={`/access/${caseId}`}>Who can see this child</Link>
+            </li>
+          )}
         </ul>
       </div>
       {exceptions && (

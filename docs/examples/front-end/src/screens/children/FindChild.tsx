@@ -40,6 +40,9 @@ export function FindChild(): ReactElement {
           <Suspense fallback={<p aria-busy>Searching…</p>}>{search && <Results {...search} />}</Suspense>
         </Failure>
       </div>
+      <p>
+        <Link to="/emergency-access">Open a restricted case in an emergency</Link>
+      </p>
     </Page>
   );
 }

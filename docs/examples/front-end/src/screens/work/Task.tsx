@@ -14,7 +14,7 @@ import { WayLink } from "../../components/WayLink";
 import { day, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf } from "../../forms/schema";
-import { hasScreen, wayOfTask } from "../../steps";
+import { hasScreen, pageOfChild, wayOfTask } from "../../steps";
 
 const MINUTES_TASKS = ["minutes", "approve_minutes", "correct_minutes"];
 
@@ -31,7 +31,7 @@ export function Task(): ReactElement {
       <Summary
         rows={[
           ["What to do", description && description !== task.title && prose(description)],
-          ["Child", caseId && <Link to={`/children/${caseId}`}>{nameOf(task)}</Link>],
+          ["Child", caseId && <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link>],
           [
             "Panel",
             (bookingId || sittingId) && (

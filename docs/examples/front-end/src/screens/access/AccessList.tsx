@@ -1,0 +1,41 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { all, api } from "../../api/client";
+import { usePages, useRead } from "../../api/read";
+import { Page } from "../../components/Page";
+import { Table } from "../../components/Table";
+import { count, joined } from "../../format";
+import { readRestriction } from "./AccessPage";
+
+const PAGE_SIZE = 25;
+
+export function AccessList(): ReactElement {
+  const entries = useRead("access", () => all((query) => api.GET("/case-access", { params: { query } })));
+  const caseIds = [...new Set(entries.toReversed().map(({ caseId }) => caseId))];
+  const cases = usePages("cases", async (cursor) => {
+    const [start, end] = [Number(cursor ?? 0), Number(cursor ?? 0) + PAGE_SIZE];
+    const items = await Promise.all(caseIds.slice(start, end).map(readRestriction));
+    return { data: { items, nextCursor: end < caseIds.length ? String(end) : null } };
+  });
+  return (
+    <Page title="Access to cases">
+      <p>
+        On these cases, someone was given access or was excluded. The latest is first. To restrict or lend another case,{" "}
+        <Link to="/children">find the child</Link>, and choose “Who can see this child”.
+      </p>
+      <Table
+        rows={cases}
+        empty="No one has been given access to a case, or been excluded from one."
+        columns={{
+          Reference: ({ caseId, reference }) => <Link to={caseId}>{reference}</Link>,
+          Case: ({ restricted }) => (restricted ? "Restricted" : "Not restricted"),
+          Today: ({ access, exclusions }) =>
+            joined([
+              `${count(access.length, "person", "people")} given access`,
+              exclusions.length > 0 && `${exclusions.length} excluded`,
+            ]),
+        }}
+      />
+    </Page>
+  );
+}

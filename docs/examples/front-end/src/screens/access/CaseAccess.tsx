@@ -1,0 +1,82 @@
+import type { ReactElement } from "react";
+import { Link } from "react-router";
+import { label, me } from "../../api/council";
+import type { Api } from "../../api/types";
+import { Button } from "../../components/Button";
+import { Findings } from "../../components/Findings";
+import { Page } from "../../components/Page";
+import { Table } from "../../components/Table";
+import { day, joined } from "../../format";
+import { useRestriction } from "./AccessPage";
+import { kindOf, useEntries, useNames } from "./entries";
+
+export function CaseAccess(): ReactElement {
+  const { caseId, reference, restricted, access, exclusions, openTo } = useRestriction();
+  const entries = useEntries();
+  const nameOf = useNames();
+  const current = [...access, ...exclusions];
+  const isCurrent = ({ id }: Api["CaseAccessView"]): boolean => current.some((one) => one.id === id);
+  const isHidden = restricted && !openTo.some(({ person }) => person === me.subject);
+  return (
+    <Page title="Who can see this child" caption={`Reference ${reference}`} back={["/access", "Access to cases"]}>
+      <p>
+        {restricted ? "The case is restricted." : "The case is not restricted."}{" "}
+        {isHidden ? "To open it, give yourself access." : <Link to={`/children/${caseId}`}>Open the child's page</Link>}
+      </p>
+      <div className="govuk-button-group">
+        <Button to="restriction" isMain={!restricted}>
+          {restricted ? "Lift the restriction" : "Restrict the case"}
+        </Button>
+        <Button to="person" isMain={restricted}>
+          Give access, or exclude someone
+        </Button>
+      </div>
+      <h2>Who can open the case today</h2>
+      <Table
+        rows={openTo}
+        empty="No one can open the case."
+        columns={{
+          Who: ({ person, post }) => (person ? nameOf(person) : post ? label("roles", post) : "Another child's worker"),
+          Why: ({ basis, person, post }) => joined([BASES[basis] ?? basis, person && label("roles", post)], ": "),
+          Until: ({ toOn }) => day(toOn),
+        }}
+      />
+      <h2>Access and exclusions</h2>
+      <Table
+        rows={entries}
+        empty="No one has been given access, or been excluded."
+        columns={{
+          Who: ({ person }) => nameOf(person),
+          What: kindOf,
+          Reason: ({ reason, createdAt }) => `${reason} (${day(createdAt)})`,
+          End: (entry) =>
+            isCurrent(entry) ? (
+              <span className="inline">
+                {day(entry.untilAt)}
+                <Link to={`end/${entry.id}`} aria-label={`End it now: ${nameOf(entry.person)}`}>
+                  End it now
+                </Link>
+              </span>
+            ) : (
+              joined(["Ended", day(entry.revokedAt ?? entry.untilAt)], " on ")
+            ),
+        }}
+      />
+      <Findings findings={current.flatMap(({ findings }) => findings)} />
+    </Page>
+  );
+}
+
+const BASES: Record<string, string> = {
+  post: "The case names them",
+  seat: "They are on the panel that hears the child",
+  grant: "They were given access",
+  emergency: "They took access in an emergency",
+  team: "Those of the child's team",
+  role: "Everyone in this role",
+  chair: "They chair the panel that hears the child",
+  weekly_list: "They read the weekly list",
+  papers: "They read the papers of a past sitting",
+  loan: "The case is lent to them",
+  cover: "They cover for a colleague",
+};

@@ -1,0 +1,34 @@
+import type { ReactElement } from "react";
+import { useParams } from "react-router";
+import { api } from "../../api/client";
+import type { Api } from "../../api/types";
+import { Offered } from "../../components/Offered";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { longText, object } from "../../forms/schema";
+import { AccessPage, useRestriction } from "./AccessPage";
+import { kindOf, useNames } from "./entries";
+
+const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
+
+export function EndAccess(): ReactElement {
+  const { part: accessId = "" } = useParams();
+  const { caseId, access, exclusions } = useRestriction();
+  const nameOf = useNames();
+  const entry = [...access, ...exclusions].find(({ id }) => id === accessId);
+  const to = `/access/${caseId}`;
+  const what = entry?.excluded ? "exclusion" : "access";
+
+  async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
+    await api.POST("/case-access/{accessId}/revocation", { params: { path: { accessId }, header }, body });
+    return { to, message: `The ${what} has ended.` };
+  }
+
+  return (
+    <AccessPage title={`End the ${what}`}>
+      <Offered by={entry ?? { operations: [] }} operation="revokeCaseAccess">
+        <p>{entry && `${kindOf(entry)}: ${nameOf(entry.person)}`}</p>
+        <Form schema={SCHEMA} etag={entry?.etag} button={`End the ${what}`} cancel={to} save={save} />
+      </Offered>
+    </AccessPage>
+  );
+}

@@ -1,0 +1,67 @@
+import type { ReactElement } from "react";
+import { api, body } from "../../api/client";
+import { useStaff } from "../../api/read";
+import { mistake } from "../../api/refusal";
+import { Choice } from "../../forms/Choice";
+import { Form, type Guards, type Saved } from "../../forms/Form";
+import { type Choices, date, longText, object, oneOf, text } from "../../forms/schema";
+import { AccessPage, useRestriction } from "./AccessPage";
+
+const WAYS: Choices = [
+  ["grant", "Give access to someone whose role covers the child"],
+  ["read", "Lend the case to someone else, for reading"],
+  ["write", "Lend the case to someone else, for reading and writing"],
+  ["exclude", "Hide the case from someone"],
+];
+
+interface Answers {
+  person?: string;
+  userId?: string;
+  untilAt?: string;
+  reason: string;
+}
+
+export function GiveAccess(): ReactElement {
+  const { caseId, restricted } = useRestriction();
+  const staff = useStaff();
+  const to = `/access/${caseId}`;
+
+  function form(way: string): ReactElement {
+    const loan = way === "read" || way === "write" ? way : undefined;
+    const excluded = way === "exclude";
+    const schema = object(
+      {
+        person: oneOf("Member of staff", staff),
+        userId: text("User id, if the person is not in that list"),
+        untilAt: date("Last day"),
+        reason: longText("Reason"),
+      },
+      loan ? ["untilAt", "reason"] : ["reason"],
+    );
+
+    async function save(answers: Answers, header: Guards): Promise<Saved> {
+      const person = answers.person ?? answers.userId;
+      if (!person || (answers.person && answers.userId))
+        throw mistake("/person", "Choose a member of staff, or type a user id below, but not both.");
+      const untilAt = answers.untilAt && new Date(`${answers.untilAt}T23:59:59`).toJSON();
+      if (untilAt === null) throw mistake("/untilAt", "The year must have four digits.");
+      const grant = { person, untilAt, loan, excluded, reason: answers.reason };
+      const params = { path: { caseId }, header };
+      const { findings } = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
+      return { to, message: excluded ? "The person is excluded." : "The access is given.", warnings: findings };
+    }
+
+    const button = excluded ? "Exclude the person" : "Give access";
+    return <Form name={way} schema={schema} button={button} cancel={to} save={save} />;
+  }
+
+  // A grant has no effect on a case that is not restricted.
+  const ways = WAYS.filter(([way]) => restricted || way !== "grant");
+  return (
+    <AccessPage title="Give access, or exclude someone">
+      <Choice title="What do you want to do?" choices={ways} suggested={restricted ? "grant" : undefined} empty="">
+        {form}
+      </Choice>
+    </AccessPage>
+  );
+}
