@@ -223,6 +223,9 @@ async function visitAccess({ call, signIn }) {
   await head.follow(reference);
   await saveAll(head, access, { "/restriction": /is lifted/ });
   assert.deepEqual(await Promise.all(["head_of_service", ADMINISTRATOR].map(sees)), [true, false]);
+  await head.follow(head.main.getByRole("row", { name: "Exclusion" }).getByRole("link"));
+  await save(head, /exclusion has ended/);
+  assert.equal(await sees(ADMINISTRATOR), true);
   await head.leave();
 }
 

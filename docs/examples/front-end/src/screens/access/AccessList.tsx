@@ -1,17 +1,16 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
-import { all, api } from "../../api/client";
-import { usePages, useRead } from "../../api/read";
+import { usePages } from "../../api/read";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { count, joined } from "../../format";
 import { readRestriction } from "./AccessPage";
+import { useEntries } from "./entries";
 
 const PAGE_SIZE = 25;
 
 export function AccessList(): ReactElement {
-  const entries = useRead("access", () => all((query) => api.GET("/case-access", { params: { query } })));
-  const caseIds = [...new Set(entries.toReversed().map(({ caseId }) => caseId))];
+  const caseIds = [...new Set(useEntries().map(({ caseId }) => caseId))];
   const cases = usePages("cases", async (cursor) => {
     const [start, end] = [Number(cursor ?? 0), Number(cursor ?? 0) + PAGE_SIZE];
     const items = await Promise.all(caseIds.slice(start, end).map(readRestriction));

@@ -12,7 +12,7 @@ import { kindOf, useEntries, useNames } from "./entries";
 
 export function CaseAccess(): ReactElement {
   const { caseId, reference, restricted, access, exclusions, openTo } = useRestriction();
-  const entries = useEntries();
+  const entries = useEntries(caseId);
   const nameOf = useNames();
   const current = [...access, ...exclusions];
   const isCurrent = ({ id }: Api["CaseAccessView"]): boolean => current.some((one) => one.id === id);

@@ -1,16 +1,17 @@
 // The grants, loans and exclusions of a case, in words.
 import { all, api } from "../../api/client";
-import { useId, useRead, useStaff } from "../../api/read";
+import { useRead, useStaff } from "../../api/read";
 import type { Api } from "../../api/types";
 
 type Entry = Api["CaseAccessView"];
 
-/** Those of the case in the address, also those that have ended. The latest is first. */
-export function useEntries(): Entry[] {
-  const caseId = useId();
-  const read = (): Promise<Entry[]> =>
-    all((page) => api.GET("/case-access", { params: { query: { ...page, caseId } } }));
-  return useRead("access", read).toReversed();
+/** Those of one case or of all cases, also those that have ended. The latest is first. */
+export function useEntries(caseId?: string): Entry[] {
+  const list = (excluded: boolean): Promise<Entry[]> =>
+    all((page) => api.GET("/case-access", { params: { query: { ...page, caseId, excluded } } }));
+  const lists = useRead("access", () => Promise.all([list(false), list(true)]));
+  // Ids are in the order of creation.
+  return lists.flat().toSorted((one, other) => other.id.localeCompare(one.id));
 }
 
 /** Gives the name of a member of staff, or the user id of anyone else. */
