@@ -120,6 +120,12 @@ const LISTS: &[List] = &[
     List {
         name: SERVER.0,
         title: SERVER.1,
+        codes: "adoption_match long_proceedings permanent_home plan_and_legal_status_disagree plan_and_placement_disagree same_carer
+            stage unregistered_accommodation wait_for_adopters",
+    },
+    List {
+        name: SERVER.0,
+        title: SERVER.1,
         codes: "accept_delay as_the_rule_says ask_colleague book close_case complete_task confirm_records correct_case_system look_again
             record_decision record_event record_fact record_recommendation record_tracker_entry record_urgent_decision reopen_case send_data
             sign_report submit_form update_case update_tracker_entry wait_for_panel write_report",

@@ -82,7 +82,8 @@ async fn every_code_has_a_label() {
     }
     found.extend(in_files("docs/codes.md", r"(?m)^\| `(\w+)` \|"));
     found.extend(in_files("core/src/care/state/doubt.rs", r#"=> \(\s*"(\w+)""#));
-    found.extend(in_files("core/src/weekly/practice.json", r#""flag": "(\w+)""#));
+    found.extend(in_files("core/src/weekly/practice.json", r#""(?:flag|matter)": "(\w+)""#));
+    found.extend(in_files("core/src/statute/england.json", r#""matter": "(\w+)""#));
     found.extend(in_files("api", r#"Finding::new\(Code::new\("(\w+)"\)"#));
     let mail = in_files("api/panel/src/mail/text.rs", r#"\("([a-z_]+)", "[A-Z]"#);
     found.extend(mail.into_iter().map(|(code, place)| (format!("permanence.mail.{code}"), place)));
