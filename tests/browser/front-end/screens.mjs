@@ -199,7 +199,8 @@ async function visitAccess({ call, signIn }) {
   await head.follow("My work");
   assert(!(await head.main.innerText()).includes(oversee.title), "the task stays");
 
-  const user = await signIn(ADMINISTRATOR);
+  const user = await signIn(ADMINISTRATOR, "/weekly-list");
+  assert.match(await user.main.innerText(), /only the children that you have access to/);
   await visit(user, "/emergency-access");
   await user.main.getByLabel("The child's reference").fill("mistyped");
   await user.main.getByLabel("What is the emergency?").fill("The court sits today.");
@@ -226,6 +227,9 @@ async function visitAccess({ call, signIn }) {
   await head.follow(head.main.getByRole("row", { name: "Exclusion" }).getByRole("link"));
   await save(head, /exclusion has ended/);
   assert.equal(await sees(ADMINISTRATOR), true);
+  await name("Hide the case from someone", "head_of_service");
+  await save(head, /hidden from you/);
+  assert.equal(await head.page.locator("h1").innerText(), "Access to cases");
   await head.leave();
 }
 

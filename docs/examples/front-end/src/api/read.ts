@@ -80,11 +80,13 @@ export function useMinutes(): Api["MinutesView"] | null {
 }
 
 /** The staff who have a user id, as choices for a field. */
-export function useStaff(): [userId: string, name: string][] {
+export function useStaff(
+  describe = (person: Api["PersonView"]): string => person.name,
+): [userId: string, name: string][] {
   const staff = useRead("staff", () =>
     all((page) => api.GET("/people", { params: { query: { ...page, kind: ["staff"] } } })),
   );
-  return staff.flatMap(({ reference, name }) => (reference ? [[reference, name]] : []));
+  return staff.flatMap((person) => (person.reference ? [[person.reference, describe(person)]] : []));
 }
 
 /** The facts that the policy uses, with their labels. */

@@ -3,7 +3,6 @@ import { Link } from "react-router";
 import { label, me } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
-import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day, joined } from "../../format";
@@ -16,6 +15,10 @@ export function CaseAccess(): ReactElement {
   const nameOf = useNames();
   const current = [...access, ...exclusions];
   const isCurrent = ({ id }: Api["CaseAccessView"]): boolean => current.some((one) => one.id === id);
+  const isUnknown = (person: string): boolean =>
+    current.some((one) => one.person === person && one.findings.some(({ code }) => code === "person_unknown"));
+  // A chair has the same reason once for each sitting.
+  const readers = new Map(openTo.map((one) => [joined([one.person, one.post, one.basis, one.toOn]), one]));
   const isHidden = restricted && !openTo.some(({ person }) => person === me.subject);
   return (
     <Page title="Who can see this child" caption={`Reference ${reference}`} back={["/access", "Access to cases"]}>
@@ -33,7 +36,7 @@ export function CaseAccess(): ReactElement {
       </div>
       <h2>Who can open the case today</h2>
       <Table
-        rows={openTo}
+        rows={[...readers.values()]}
         empty="No one can open the case."
         columns={{
           Who: ({ person, post }) => (person ? nameOf(person) : post ? label("roles", post) : "Another child's worker"),
@@ -46,7 +49,7 @@ export function CaseAccess(): ReactElement {
         rows={entries}
         empty="No one has been given access, or been excluded."
         columns={{
-          Who: ({ person }) => nameOf(person),
+          Who: ({ person }) => joined([nameOf(person), isUnknown(person) && "(unknown user id)"], " "),
           What: kindOf,
           Reason: ({ reason, createdAt }) => `${reason} (${day(createdAt)})`,
           End: (entry) =>
@@ -62,7 +65,6 @@ export function CaseAccess(): ReactElement {
             ),
         }}
       />
-      <Findings findings={current.flatMap(({ findings }) => findings)} />
     </Page>
   );
 }
@@ -70,7 +72,7 @@ export function CaseAccess(): ReactElement {
 const BASES: Record<string, string> = {
   post: "The case names them",
   seat: "They are on the panel that hears the child",
-  grant: "They were given access",
+  grant: "They were given access, which works if their role covers the child",
   emergency: "They took access in an emergency",
   team: "Those of the child's team",
   role: "Everyone in this role",

@@ -27,6 +27,12 @@ export function EndAccess(): ReactElement {
     <AccessPage title={`End the ${what}`}>
       <Offered by={entry ?? { operations: [] }} operation="revokeCaseAccess">
         <p>{entry && `${kindOf(entry)}: ${nameOf(entry.person)}`}</p>
+        {entry?.endsWithPost && (
+          <p className="govuk-inset-text">
+            The case names this person. They will no longer see the child or the child's tasks, so give the work to
+            someone else.
+          </p>
+        )}
         <Form schema={SCHEMA} etag={entry?.etag} button={`End the ${what}`} cancel={to} save={save} />
       </Offered>
     </AccessPage>

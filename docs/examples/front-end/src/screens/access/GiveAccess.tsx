@@ -1,7 +1,10 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
+import { label, me } from "../../api/council";
 import { useStaff } from "../../api/read";
 import { mistake } from "../../api/refusal";
+import type { Api } from "../../api/types";
+import { joined } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, longText, object, oneOf, text } from "../../forms/schema";
@@ -14,6 +17,11 @@ const WAYS: Choices = [
   ["exclude", "Hide the case from someone"],
 ];
 
+const HINTS: Record<string, string> = {
+  grant: "This only lifts the restriction for them. Another team's social worker or manager needs a loan instead.",
+  exclude: "If you choose yourself, only another head of service can undo it.",
+};
+
 interface Answers {
   person?: string;
   userId?: string;
@@ -23,7 +31,7 @@ interface Answers {
 
 export function GiveAccess(): ReactElement {
   const { caseId, restricted } = useRestriction();
-  const staff = useStaff();
+  const staff = useStaff(withPosts);
   const to = `/access/${caseId}`;
 
   function form(way: string): ReactElement {
@@ -31,7 +39,7 @@ export function GiveAccess(): ReactElement {
     const excluded = way === "exclude";
     const schema = object(
       {
-        person: oneOf("Member of staff", staff),
+        person: oneOf("Member of staff", staff, HINTS[way]),
         userId: text("User id, if the person is not in that list"),
         untilAt: date("Last day"),
         reason: longText("Reason"),
@@ -47,8 +55,12 @@ export function GiveAccess(): ReactElement {
       if (untilAt === null) throw mistake("/untilAt", "The year must have four digits.");
       const grant = { person, untilAt, loan, excluded, reason: answers.reason };
       const params = { path: { caseId }, header };
-      const { findings } = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
-      return { to, message: excluded ? "The person is excluded." : "The access is given.", warnings: findings };
+      const saved = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
+      if (excluded && saved.person === me.subject)
+        return { to: "/access", message: "The case is now hidden from you." };
+      const message = "No member of staff has this user id. If it is mistyped, choose “End it now” beside it.";
+      const warnings = saved.findings.map((it) => (it.code === "person_unknown" ? { message } : it));
+      return { to, message: excluded ? "The person is excluded." : "The access is given.", warnings };
     }
 
     const button = excluded ? "Exclude the person" : "Give access";
@@ -64,4 +76,9 @@ export function GiveAccess(): ReactElement {
       </Choice>
     </AccessPage>
   );
+}
+
+function withPosts({ reference, name, roles, team }: Api["PersonView"]): string {
+  const about = joined([reference === me.subject && "you", ...roles.map((role) => label("roles", role)), team]);
+  return about ? `${name} (${about})` : name;
 }

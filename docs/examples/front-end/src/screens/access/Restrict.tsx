@@ -23,7 +23,7 @@ export function Restrict(): ReactElement {
       <p>
         {restricted
           ? "Everyone whose role covers the child will see the case again. Exclusions stay."
-          : "Only the staff whom the case names, such as the social worker, will still see the child. Everyone else will need to be given access, including the team's manager and you."}
+          : "Only the staff whom the case names, such as the social worker, will still see the child. Everyone else will need to be given access, including the team's manager and you. Brothers and sisters have their own cases: restrict each one that must be hidden."}
       </p>
       <Form name={title} schema={SCHEMA} etag={etag} button={title} cancel={to} save={save} />
     </AccessPage>

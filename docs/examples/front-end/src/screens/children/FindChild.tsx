@@ -41,6 +41,7 @@ export function FindChild(): ReactElement {
         </Failure>
       </div>
       <p>
+        A restricted case is found only by those who have access to it.{" "}
         <Link to="/emergency-access">Open a restricted case in an emergency</Link>
       </p>
     </Page>

@@ -22,7 +22,7 @@ export function WeeklyList(): ReactElement {
   const [search] = useSearchParams();
   const list = LISTS.find(([code]) => code === search.get("list"))?.[0] ?? "overdue";
   const team = search.get("team");
-  const { items, summary } = useRead("rows", () => readList(list, team));
+  const { items, summary, complete } = useRead("rows", () => readList(list, team));
   const teams = [...new Set(items.map((row) => row.team))].toSorted();
   const rowsOf = (name: string | null): Api["OverdueChild"][] => items.filter((row) => row.team === name);
   const address = (code: string, name: string | null): string =>
@@ -72,6 +72,7 @@ export function WeeklyList(): ReactElement {
           <ChildRows rows={rowsOf(name)} empty="" />
         </section>
       ))}
+      {!complete && <p>You see only the children that you have access to.</p>}
       {summary.notChecked && <p className="govuk-inset-text">{prose(summary.notChecked)}</p>}
     </Page>
   );
