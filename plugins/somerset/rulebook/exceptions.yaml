@@ -9,7 +9,8 @@ clauses:
     The last day of the {match_limit} is still in time, and the child is flagged from the next day. If the last month is
     too short, the period ends on its last day. The recorded date of the match is used; a child who lives with adopters
     counts as matched without it. An order that was revoked, or ended by adoption, no longer counts. An item is proposed
-    for the next sitting. After the panel's review the child stays on the weekly list until there is a match.
+    for the next sitting. After the panel's review the child stays on the weekly list until there is a match or the
+    order ends.
   values:
     deadline: { anchor: placement_order_on, offset: match_limit.amount, unit: match_limit.unit }
     met_by: matched_on
@@ -47,11 +48,28 @@ clauses:
 
     # After the panel's review, the same rule has another next step.
     - <<: *no_match
-      concerns: *match_reviewed
-      when: *match_reviewed
+      concerns: &still_for_adoption
+        all:
+          - *match_reviewed
+          - not: &other_plan
+              all:
+                - { fact: shobpa_decision, known: true }
+                - { fact: shobpa_decision, is: false }
+                - { fact: option, known: true }
+                - { fact: option, is_not: adoption }
+      when: *still_for_adoption
       otherwise: { status: null }
       message: The panel has reviewed the delay, and the child has still not been matched with adopters.
       next_step: Take the further steps that the panel set. Unless the placement order ends, note the day of the match.
+      book_as: []
+
+    - <<: *no_match
+      concerns: &no_longer_for_adoption { all: [*match_reviewed, *other_plan] }
+      when: *no_longer_for_adoption
+      otherwise: { status: null }
+      message: The panel has reviewed the delay. The plan is no longer adoption, but the Placement Order stands.
+      next_step: Have the court revoke the placement order, and note the child's new legal status.
+      states: { recorded_in: { care_event: episode } }
       book_as: []
 
     # The proposed item and its sitting.
