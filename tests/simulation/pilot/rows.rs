@@ -72,8 +72,10 @@ impl Pilot {
             if earlier.contains(&row.key()) {
                 let why = row.describe();
                 self.report.add(Problem::Stays, row.code(), &row.key(), why);
-            } else if !self.is_put_off() && self.has_row(&row).await? {
-                self.check_overview(&row).await?;
+            } else if !self.is_put_off()
+                && let Some(present) = self.read_again(&row).await?
+            {
+                self.check_overview(&present).await?;
                 self.work_on(&row).await?;
             }
         }
@@ -134,26 +136,28 @@ impl Pilot {
 
     /// Whether its list still has the row with this step. An earlier step of the day can have ended it.
     pub(super) async fn has_row(&self, row: &Row) -> Outcome<bool> {
+        Ok(self.read_again(row).await?.is_some())
+    }
+
+    /// The row as it reads now. An earlier step of the day can have changed its words.
+    async fn read_again(&self, row: &Row) -> Outcome<Option<Row>> {
         let all = self.server.list(Head, &path_of(row.list)).await?;
-        let mut own = all.iter().filter(|it| it["caseId"] == row.case_id);
-        let is_same =
-            |child: &Value, reason| Row::new(row.list, child, reason, Head).key() == row.key();
-        Ok(own.any(|child| reasons(child).any(|it| is_same(child, it))))
+        let own = all.iter().filter(|it| it["caseId"] == row.case_id);
+        let mut rows =
+            own.flat_map(|child| reasons(child).map(|it| Row::new(row.list, child, it, row.owner)));
+        Ok(rows.find(|it| it.key() == row.key()))
     }
 
     /// The child's own screen has the step of the list.
     async fn check_overview(&mut self, row: &Row) -> Outcome {
         let path = format!("/cases/{}/overview", text(&row.case_id));
         let overview = self.server.get(Head, &path).send().await?;
-        let mut shown =
-            items(&overview["exceptions"]).iter().chain(items(&overview["otherReasons"]));
-        if !shown.any(|it| it["step"] == *row.step()) {
-            self.report.add(
-                Problem::WrongStep,
-                row.code(),
-                &row.key(),
-                "the overview has another step",
-            );
+        let shown = items(&overview["exceptions"]).iter().chain(items(&overview["otherReasons"]));
+        let steps: Vec<&Value> = shown.map(|it| &it["step"]).collect();
+        if !steps.contains(&row.step()) {
+            let why =
+                format!("{} has {}, but the overview has {}", row.list, row.step(), json!(steps));
+            self.report.add(Problem::WrongStep, row.code(), &row.key(), why);
         }
         Ok(())
     }
