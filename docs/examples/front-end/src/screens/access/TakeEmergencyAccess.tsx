@@ -25,8 +25,8 @@ export function TakeEmergencyAccess(): ReactElement {
   return (
     <Page title="Open a restricted case in an emergency" back={["/children", "Find a child"]}>
       <p>
-        If only a restriction keeps you out of a case, you can read it for 24 hours. The head of service is told, and
-        checks your reason.
+        If only a restriction keeps you out of a case, you can read it for 24 hours. The head of service gets a task to
+        check your reason.
       </p>
       <Form schema={SCHEMA} button="Open the case" cancel="/children" save={save} />
     </Page>
