@@ -31,6 +31,8 @@ async fn labelled() -> BTreeSet<String> {
             codes.iter().any(|it| it["code"] == "L3" && it["label"] == "Child assessment order")
         );
         let codes = lists.iter().flat_map(|it| it["codes"].as_array().expect("codes"));
+        let decision = codes.clone().find(|it| it["code"] == "placed_for_adoption");
+        assert_eq!(decision.expect("a kind of event")["label"], "Decision to place for adoption");
         all.extend(codes.filter(|it| it["label"] != "").map(|it| text(&it["code"])));
     }
     all
