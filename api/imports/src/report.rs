@@ -211,6 +211,18 @@ pub(crate) fn unlinked(table: Table, children: u32) -> Line {
         .saying("episode_not_linked", &message)
 }
 
+/// A table of an SSD extract has a change that the open episodes of these children lack.
+pub(crate) fn outdated(table: Table, children: u32) -> Line {
+    let what = if table == Table::SsdClaPlacement { "placement" } else { "legal status" };
+    let name = table.name();
+    let message = format!(
+        "Children whose {what} in {name} has changed since their open episode began: {children}. The change is not used until ssd_cla_episodes has an episode that begins with it."
+    );
+    let issue = Issue::of_file("", Rule::ChildNotLinked, Action::ValueNotUsed);
+    Line::from(Issue { table: Some(table), severity: Severity::Warning, ..issue })
+        .saying("episode_out_of_date", &message)
+}
+
 /// A complete SSD extract cannot show a missing plan.
 pub(crate) fn plan_doubt(doubt: PlanDoubt, file: &str) -> Line {
     let (rule, message) = match doubt {

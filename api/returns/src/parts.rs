@@ -5,6 +5,7 @@
 //!   counts, as in the return; otherwise the one that began last.
 //! - The placement is the one that the episode names. If it names none, it is the one in progress on the first day.
 //!   If it names one that is missing, it is never that of another episode, whose end may be missing too.
+//! - A later status or placement begins no episode. If the open episode lacks it, the import warns.
 
 use std::collections::BTreeSet;
 
@@ -104,14 +105,15 @@ impl Parts {
     pub(super) fn history(self, ledger: &mut Ledger) -> CareHistory {
         let named: BTreeSet<String> = self.episodes.iter().filter_map(|it| it.2.clone()).collect();
         let has_ids = self.homes.iter().any(|(id, _)| id.is_some());
-        let mut unlinked = BTreeSet::new();
+        let (mut unlinked, mut outdated) = (BTreeSet::new(), BTreeSet::new());
         let whole = self.episodes.into_iter().map(|(at, mut episode, name)| {
             episode.legal_status =
                 episode.legal_status.or_else(|| status_on(&self.statuses, episode.started_on));
             let by_id = self.homes.iter().find(|(id, _)| name.is_some() && *id == name);
             let is_free = |id: &String| name.is_none() || !named.contains(id);
             let free = self.homes.iter().filter(|(id, _)| id.as_ref().is_none_or(is_free));
-            let home = by_id.map(|it| &it.1.what).or_else(|| home_on(free, episode.started_on));
+            let home =
+                by_id.map(|it| &it.1.what).or_else(|| home_on(free.clone(), episode.started_on));
             if ledger.table(&at) == Some(Table::SsdClaEpisodes) {
                 let lasts = episode.ended_on != Some(episode.started_on);
                 let lacks_home = match name {
@@ -122,6 +124,15 @@ impl Parts {
                     lasts && episode.legal_status.is_none() && ledger.has(Table::SsdLegalStatus);
                 unlinked.extend(lacks_home.then_some(Table::SsdClaPlacement));
                 unlinked.extend(lacks_status.then_some(Table::SsdLegalStatus));
+                if episode.ended_on.is_none() {
+                    let day = ledger.drawn_on(&at).unwrap_or(ledger.today).max(episode.started_on);
+                    let statuses = episode.legal_status.zip(status_on(&self.statuses, day));
+                    let has_changed = statuses.is_some_and(|(first, present)| first != present);
+                    let has_moved = by_id.is_some_and(|(_, home)| !home.holds_on(day))
+                        && home_on(free, day).is_some();
+                    outdated.extend(has_changed.then_some(Table::SsdLegalStatus));
+                    outdated.extend(has_moved.then_some(Table::SsdClaPlacement));
+                }
             }
             if let Some(home) = home {
                 episode.placement = episode.placement.or(home.placement);
@@ -136,6 +147,7 @@ impl Parts {
         });
         let whole = whole.collect();
         unlinked.into_iter().for_each(|table| ledger.note_unlinked(table));
+        outdated.into_iter().for_each(|table| ledger.note_outdated(table));
         CareHistory {
             episodes: merged(whole, ledger),
             reviews: merged(self.reviews, ledger),

@@ -211,6 +211,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     for (table, children) in reader.unlinked() {
         writer.line(crate::report::unlinked(*table, *children)).await?;
     }
+    for (table, children) in reader.outdated() {
+        writer.line(crate::report::outdated(*table, *children)).await?;
+    }
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();
     sections.extend(plain::import(writer, &context, reader, sheets).await?);

@@ -19,7 +19,8 @@ fn with_placements() -> Extract {
 
 /// The table and the first sentence of each warning.
 fn warnings(report: &Report) -> Vec<String> {
-    let lines = report.lines.iter().filter(|it| it["rule"] == "episode_not_linked");
+    let rules = ["episode_not_linked", "episode_out_of_date"];
+    let lines = report.lines.iter().filter(|it| rules.iter().any(|rule| it["rule"] == *rule));
     let sentence = |line: &Value| {
         assert_eq!(line["severity"], "warning");
         text(&line["message"]).split('.').next().unwrap().to_owned()
@@ -56,6 +57,23 @@ on_both_databases! {
             "Children with an episode whose legal status on its first day is not in ssd_legal_status: 2",
         ];
         assert_eq!(warnings(&report), expected);
+    }
+
+    async fn a_change_that_the_open_episode_lacks_is_reported_until_an_episode_begins_with_it(database: &TestDatabase) {
+        let council = Council::empty(database, &[]).await;
+        let changed = with_placements()
+            .replace("S1,V2,2025-12-01,", "S1,V2,2025-12-01,2026-02-20\nS1,C1,2026-02-20,")
+            .replace("11.0,c1,2025-12-01,U6,", "11,c1,2025-12-01,U6,2026-02-20\n12,c1,2026-02-20,U3,");
+        let expected = [
+            "Children whose legal status in ssd_legal_status has changed since their open episode began: 1",
+            "Children whose placement in ssd_cla_placement has changed since their open episode began: 1",
+        ];
+        assert_eq!(warnings(&council.partial(&changed, 2).await), expected);
+
+        let corrected = changed.replace("2025-12-01,S,,,11", "2025-12-01,S,2026-02-20,X1,11\ne12,S1,c1,2026-02-20,B,,,12");
+        assert_eq!(warnings(&council.partial(&corrected, 3).await), [""; 0]);
+        let details = &council.events("S1", "episode").await[1]["details"];
+        assert_eq!([&details["legalStatus"], &details["placement"]], ["C1", "U3"]);
     }
 
     async fn a_review_of_a_period_that_two_children_have_is_given_to_neither(database: &TestDatabase) {
