@@ -55,6 +55,11 @@ export function useCase(): Api["CaseView"] {
   return useRead("case", () => body(api.GET("/cases/{caseId}", { params: { path: { caseId } } })));
 }
 
+export function useOverview(): Api["CaseOverview"] {
+  const caseId = useId();
+  return useRead("overview", () => body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } })));
+}
+
 export function useBooking(): Api["BookingView"] {
   const bookingId = useId();
   return useRead("booking", () => body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })));

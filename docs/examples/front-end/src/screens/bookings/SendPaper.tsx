@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
 import { api, body } from "../../api/client";
-import { choices } from "../../api/council";
+import { choices, label } from "../../api/council";
 import { useBooking } from "../../api/read";
 import { mistake, Refusal } from "../../api/refusal";
 import type { Api } from "../../api/types";
@@ -42,7 +42,8 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
   const to = `/bookings/${bookingId}`;
   const file = useUpload();
   // An approval is about a paper that is already in.
-  const isApproval = checklist.some(({ document, awaits }) => document === code && awaits);
+  const awaits = checklist.find(({ document }) => document === code)?.awaits;
+  const isApproval = Boolean(awaits);
   const schema = { ...form, properties: { ...form.properties, ...(!isApproval && { reference: PLACE }) } };
 
   // If the upload fails, the same idempotency key makes the next attempt return the same paper.
@@ -66,8 +67,15 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
   }
 
   return (
-    <Form name={code} schema={schema} button="Send the paper" cancel={to} save={save}>
-      {file.field}
-    </Form>
+    <>
+      {isApproval && (
+        <p className="govuk-inset-text">
+          The paper is in. To approve it, tick "{label("roles", awaits)}" under "Approved by". You need no file.
+        </p>
+      )}
+      <Form name={code} schema={schema} button="Send the paper" cancel={to} save={save}>
+        {file.field}
+      </Form>
+    </>
   );
 }

@@ -4,11 +4,14 @@ import { choices, council, panelName } from "../../api/council";
 import { useId, useRead, useSitting } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
-import { day } from "../../format";
+import { day, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { formFor, without } from "../../forms/schema";
+import { type Choices, fieldsOf, formFor, type Schema, without } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
+
+const ALONE = "alone";
+const SAME_CARERS: Schema = { type: "boolean", title: "Is the request about the same carers for both children?" };
 
 export function Book(): ReactElement {
   // A panel without a list of its own hears every type of request.
@@ -24,9 +27,37 @@ export function Book(): ReactElement {
         choices={requests}
         empty="The council's policy has no panel."
       >
-        {(requestType) => <Sittings requestType={requestType} />}
+        {(requestType) => <Siblings requestType={requestType} />}
       </Choice>
     </ChildPage>
+  );
+}
+
+/** Siblings share one place, so a child can join a sibling on a sitting that is full. */
+function Siblings({ requestType }: { requestType: string }): ReactElement {
+  const caseId = useId();
+  const others = useRead("bookings", () =>
+    all((page) => api.GET("/bookings", { params: { query: { ...page, status: ["listed"] } } })),
+  ).filter((booking) => booking.caseId !== caseId);
+  const alone = <Sittings requestType={requestType} />;
+  if (others.length === 0) return alone;
+  const siblings: Choices = others.map(({ id, child, heldOn }) => [id, `With ${nameOf(child)} on ${day(heldOn)}`]);
+
+  function details(code: string): ReactElement {
+    const sibling = others.find(({ id }) => id === code);
+    return sibling ? <Details requestType={requestType} sittingId={sibling.sittingId} withBookingId={code} /> : alone;
+  }
+
+  return (
+    <Choice
+      name="sibling"
+      title="Is the child heard together with a brother or sister?"
+      choices={[[ALONE, "No, or they are not booked yet"], ...siblings]}
+      suggested={ALONE}
+      empty=""
+    >
+      {details}
+    </Choice>
   );
 }
 
@@ -53,13 +84,15 @@ function Sittings({ requestType }: { requestType: string }): ReactElement {
   );
 }
 
-function Details({ requestType, sittingId }: { requestType: string; sittingId: string }): ReactElement {
+function Details(request: Pick<Api["BookingCreate"], "requestType" | "sittingId" | "withBookingId">): ReactElement {
   const caseId = useId();
-  const { sitting, forms, notOffered } = useSitting(sittingId);
+  const { sitting, forms, notOffered } = useSitting(request.sittingId);
+  const form = without(formFor(forms, "createBooking") ?? {}, "caseId", "sittingId", "requestType");
+  const schema = request.withBookingId ? { ...form, properties: { sameCarers: SAME_CARERS, ...fieldsOf(form) } } : form;
 
   async function save(answers: Api["BookingCreate"], header: Guards): Promise<Saved> {
     const { id, booking } = await body(
-      api.POST("/bookings", { params: { header }, body: { ...answers, caseId, sittingId, requestType } }),
+      api.POST("/bookings", { params: { header }, body: { ...answers, ...request, caseId } }),
     );
     return {
       to: `/bookings/${id}`,
@@ -70,7 +103,7 @@ function Details({ requestType, sittingId }: { requestType: string; sittingId: s
   return (
     <Offered by={{ ...sitting, notOffered }} operation="createBooking">
       <Form
-        schema={without(formFor(forms, "createBooking") ?? {}, "caseId", "sittingId", "requestType")}
+        schema={schema}
         uiSchema={{ "ui:options": { folded: ["requestedBy", "about", "waitIfFull"] } }}
         button="Book"
         cancel={`/children/${caseId}`}

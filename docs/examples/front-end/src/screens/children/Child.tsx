@@ -1,8 +1,8 @@
 import type { ReactElement } from "react";
 import { Link } from "react-router";
-import { all, api, body } from "../../api/client";
+import { all, api } from "../../api/client";
 import { label } from "../../api/council";
-import { useId, useRead } from "../../api/read";
+import { useId, useOverview, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Page } from "../../components/Page";
@@ -30,9 +30,7 @@ const BUTTONS = [
 
 export function Child(): ReactElement {
   const caseId = useId();
-  const overview = useRead("overview", () =>
-    body(api.GET("/cases/{caseId}/overview", { params: { path: { caseId } } })),
-  );
+  const overview = useOverview();
   const { case: child, exceptions, bookings, decisions, tasks, exceptionReports, formSubmissions } = overview;
   const otherReasons = overview.otherReasons ?? [];
   // Only a fact that was set by name has no such date.

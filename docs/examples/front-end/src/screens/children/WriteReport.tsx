@@ -1,6 +1,6 @@
 import type { ReactElement } from "react";
-import { all, api, body } from "../../api/client";
-import { useId, useRead } from "../../api/read";
+import { api, body } from "../../api/client";
+import { useId, useOverview } from "../../api/read";
 import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { prose } from "../../format";
@@ -8,6 +8,9 @@ import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { date, longText, object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
+
+/** An overdue step, or a long wait. */
+type Delay = Api["Finding"] | NonNullable<Api["CaseOverview"]["otherReasons"]>[number];
 
 const FIELDS = { reasons: longText("Why is there a delay?"), plan: longText("What will be done, and by when?") };
 const acceptedUntil = date(
@@ -20,22 +23,19 @@ const ACCEPTANCE = object({ ...FIELDS, acceptedUntil }, ["reasons", "plan", "acc
 /** A manager accepts a delay with a report that has a date. */
 export function WriteReport({ accepts }: { accepts?: boolean }): ReactElement {
   const caseId = useId();
-  const exceptions = useRead("findings", () =>
-    all((page) => api.GET("/exceptions", { params: { query: { ...page, caseId } } })),
-  );
-  const findings = exceptions
-    .filter(
-      ({ finding, operations }) =>
-        operations.includes("createExceptionReport") && finding.certainty !== "cannot_be_known",
-    )
+  const { exceptions, otherReasons } = useOverview();
+  const overdue = (exceptions ?? [])
+    .filter(({ operations }) => operations.includes("createExceptionReport"))
     .map(({ finding }) => finding);
+  const waits = (otherReasons ?? []).filter(({ step }) => step?.canAcceptDelay || step?.kind === "accept_delay");
+  const findings: Delay[] = [...overdue, ...waits].filter(({ certainty }) => certainty !== "cannot_be_known");
   // The clause tells apart findings that have one code.
-  const keyOf = (finding: Api["Finding"]): string =>
+  const keyOf = (finding: Delay): string =>
     findings.find(({ code }) => code === finding.code) === finding
       ? finding.code
       : `${finding.code}/${finding.clauses[0]}`;
 
-  function form(finding: Api["Finding"]): ReactElement {
+  function form(finding: Delay): ReactElement {
     async function save(answers: Api["ExceptionReportCreate"], header: Guards): Promise<Saved> {
       if (accepts && !answers.acceptedUntil) throw mistake("/acceptedUntil", "Give a date.");
       const report = { ...answers, code: finding.code, clause: finding.clauses[0] };

@@ -69,7 +69,8 @@ export function Attendance(): ReactElement {
       <Offered by={{ ...sitting, notOffered }} operation="recordAttendance">
         <p className="narrow">
           Before the day, record who is expected, to check the quorum. To declare a member's interest, save the list,
-          and then open their name on it.
+          and then open their name on it. Add the social workers and managers who present a child under "Others who are
+          present": your policy may require them.
         </p>
         <Form schema={schema} uiSchema={UI} etag={etag} button="Save the attendance" cancel={to} save={save} />
       </Offered>

@@ -1,0 +1,66 @@
+// Staff do what the sandbox's own rows say, and book siblings together. Usage: rows.mjs PROGRAM
+// @ts-check
+import assert from "node:assert/strict";
+import { after, beforeEach, test } from "node:test";
+import { startStage } from "./stage.mjs";
+
+const MANAGER = "team_manager";
+const WORKER = "social_worker";
+const REQUEST = "Permanent fostering match";
+
+const stage = await startStage(process.argv[2], "bradford", "--with-work");
+after(() => stage.stop());
+beforeEach(() => stage.reset());
+
+/** @type {(list: string) => Promise<any[]>} */
+const rowsOf = async (list) => (await stage.call(MANAGER, "GET", `/overdue-children?list=${list}`)).items;
+
+test("each link of a row opens a form", async () => {
+  const user = await stage.signIn(MANAGER);
+  const links = user.main.locator(".reason").getByRole("link", { name: /^(?!See )/ });
+  let followed = 0;
+  for (const list of ["overdue", "due_soon", "waiting_longest", "missing_data", "questions"]) {
+    await user.open(`/weekly-list?list=${list}`);
+    for (const name of new Set(await links.allInnerTexts())) {
+      await user.follow(links.filter({ hasText: name }));
+      assert((await user.main.locator("form, select, input").count()) > 0, `${list}, ${name}: ${await user.main.innerText()}`);
+      await user.open(`/weekly-list?list=${list}`);
+      followed++;
+    }
+  }
+  assert(followed >= 3);
+  await user.leave();
+});
+
+test("a long wait leaves the list once a manager accepts it", async () => {
+  const row = (await rowsOf("waiting_longest")).find(({ reason }) => reason.step.canAcceptDelay || reason.step.kind === "accept_delay");
+  const user = await stage.signIn(MANAGER, "/weekly-list?list=waiting_longest");
+  await user.follow(user.main.getByRole("row", { name: row.reference }).getByRole("link", { name: "Accept the delay" }));
+  await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
+  await user.fillIn("2026-06-01");
+  assert.equal(await user.save("Accept the delay"), "The delay is accepted.");
+  assert(!(await rowsOf("waiting_longest")).some(({ caseId, reason }) => caseId === row.caseId && reason.code === row.reason.code));
+  await user.leave();
+});
+
+test("a social worker books a child together with a sibling", async () => {
+  const user = await stage.signIn(WORKER);
+  const bookings = [];
+  for (const givenName of ["Wren", "Lark"]) {
+    const details = { reference: givenName, givenName, familyName: "Example", dateOfBirth: "2016-05-04", socialWorker: WORKER, team: "north" };
+    const { id } = await stage.call("panel_administrator", "POST", "/cases", details);
+    await user.open(`/children/${id}/book`);
+    await user.choose("What is the panel asked to consider?", REQUEST);
+    if (bookings.length > 0) {
+      await user.choose("brother or sister", await user.main.getByText(/^With Wren Example on /).innerText());
+      await user.choose("same carers", "Yes");
+    }
+    assert.equal(await user.save("Book"), "The child is booked.");
+    bookings.push((await stage.call(WORKER, "GET", `/bookings?caseId=${id}`)).items[0]);
+  }
+  const [first, second] = await Promise.all(bookings.map(({ id }) => stage.call(WORKER, "GET", `/bookings/${id}`)));
+  assert(first.booking.itemId);
+  assert.equal(second.booking.itemId, first.booking.itemId);
+  assert(!JSON.stringify(second.findings).includes("same_carers_unknown"));
+  await user.leave();
+});
