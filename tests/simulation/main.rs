@@ -57,12 +57,20 @@ struct Options {
     /// Runs pilots of so many weeks in place of the steps: staff do what their lists say.
     #[arg(long, value_name = "WEEKS", conflicts_with_all = ["steps", "length", "trace"])]
     pilot: Option<u16>,
+    /// Runs each pilot twice, by a sync and by SSD tables, and compares the rows and tasks.
+    #[arg(long, requires = "pilot")]
+    both_ways: bool,
 }
 
 impl Options {
     /// Runs a pilot and prints its report. Returns whether it has found nothing.
     fn run_pilot(&self, seed: u64, council: &'static Council, weeks: u16) -> bool {
         let council = if council.code == "law" { &TUTORIAL } else { council };
+        if self.both_ways {
+            let comparison = pilot::twins::run(council, seed, weeks, self.postgres);
+            println!("pilot {seed}, {}: {comparison}", council.code);
+            return comparison.is_clean();
+        }
         let report = pilot::run(council, seed, weeks, self.postgres);
         println!("pilot {seed}, {}: {report}", council.code);
         report.is_clean()

@@ -66,6 +66,29 @@ fn short_pilots_take_the_kinds_of_step_and_find_nothing() {
     assert_eq!(taken.chain(by_task).collect::<BTreeSet<_>>(), kinds);
 }
 
+fn assert_both_ways_agree(council: &str) {
+    let comparison = crate::pilot::twins::run(Council::named(council).unwrap(), 1, 13, false);
+    assert!(comparison.is_clean(), "{comparison}");
+    let [both, lacking, _] = comparison.counts();
+    assert!(both >= 10 && both >= 5 * lacking, "{comparison}");
+}
+
+#[test]
+fn ssd_tables_and_a_sync_agree_in_derby() {
+    assert_both_ways_agree("derby");
+}
+
+#[test]
+fn ssd_tables_and_a_sync_agree_in_east_riding() {
+    assert_both_ways_agree("east-riding");
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn ssd_tables_and_a_sync_agree_under_the_other_rulebooks() {
+    ["bradford", "dudley", "somerset", "anytown"].into_iter().for_each(assert_both_ways_agree);
+}
+
 #[test]
 fn a_seed_passes_under_the_law_alone() {
     assert_seed_passes(&simulation("law"), 0);

@@ -41,6 +41,7 @@ const HISTORIES: [History; 10] = {
     ]
 };
 
+#[derive(Clone)]
 pub struct Child {
     pub reference: String,
     /// The id of the case, from the first sync on.
@@ -48,10 +49,10 @@ pub struct Child {
     pub worker: u8,
     /// Whether the sync fails to send the child.
     pub is_left_out: bool,
-    born: NaiveDate,
-    invented: InventedChild,
-    reviews: Vec<NaiveDate>,
-    plans: Vec<(NaiveDate, Plan)>,
+    pub born: NaiveDate,
+    pub invented: InventedChild,
+    pub reviews: Vec<NaiveDate>,
+    pub plans: Vec<(NaiveDate, Plan)>,
     oddity: Option<Oddity>,
 }
 
@@ -67,9 +68,8 @@ enum Oddity {
 }
 
 impl Child {
-    fn invent(number: usize, random: &mut Random) -> Self {
-        let (age, months, turns) = HISTORIES[number % HISTORIES.len()];
-        let entered = FIRST_DAY - Months::new(months) - Days::new(random.below(28) as u64);
+    /// A child who has not been in care.
+    pub fn new(number: usize, age: u32, random: &mut Random) -> Self {
         let (reference, born) =
             (format!("{}", 7001 + number), FIRST_DAY - Months::new(age * 12 + 5));
         let mut child = Self {
@@ -85,6 +85,13 @@ impl Child {
         };
         let worker = Worker(child.worker);
         child.invented.allocate(worker.team().expect("a team").to_owned(), worker.subject());
+        child
+    }
+
+    pub fn with_history(number: usize, random: &mut Random) -> Self {
+        let (age, months, turns) = HISTORIES[number % HISTORIES.len()];
+        let entered = FIRST_DAY - Months::new(months) - Days::new(random.below(28) as u64);
+        let mut child = Self::new(number, age, random);
         // Every third child has missed the latest review.
         let last = FIRST_DAY - Days::new(if random.below(3) == 0 { 120 } else { 7 });
         let reviews = (0..).map(|count| entered + Days::new(18 + 85 * count));
@@ -95,6 +102,11 @@ impl Child {
         for (day, turn) in [(entered, Turn::Enters)].into_iter().chain(all) {
             child.take(turn, day);
         }
+        child
+    }
+
+    fn invent(number: usize, random: &mut Random) -> Self {
+        let mut child = Self::with_history(number, random);
         child.oddity = match number {
             26 => Some(Oddity::OldOverlap),
             28 => child.reviews.last().map(|on| Oddity::SecondReview(*on + Days::new(3))),

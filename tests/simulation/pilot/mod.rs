@@ -14,6 +14,7 @@ mod rows;
 mod sittings;
 mod steps;
 mod tasks;
+pub mod twins;
 
 use std::collections::BTreeSet;
 
@@ -67,24 +68,10 @@ impl Refusal {
 type Attempt = Result<Value, Refusal>;
 
 pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) -> Report {
-    let runtime =
-        tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
-    runtime.block_on(async {
-        let database = if on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
+    runtime().block_on(async {
         let mut random = Random::of(seed);
-        let office = Office::of(council);
-        let mail = office.mailbox.settings();
-        let mut pilot = Pilot {
-            server: Server::start(council, database, new_clock(), true, &mail).await,
-            today: FIRST_DAY,
-            system: CaseSystem::invent(&mut random),
-            office,
-            random,
-            report: Report::default(),
-            taken: BTreeSet::new(),
-            have_worked: BTreeSet::new(),
-            matched: BTreeSet::new(),
-        };
+        let system = CaseSystem::invent(&mut random);
+        let mut pilot = Pilot::start(council, system, random, on_postgres).await;
         if let Err(fault) = pilot.play(weeks).await {
             pilot.report.add(Problem::Failed, &fault.subject, "", fault.detail);
         }
@@ -92,7 +79,33 @@ pub fn run(council: &'static Council, seed: u64, weeks: u16, on_postgres: bool) 
     })
 }
 
+fn runtime() -> tokio::runtime::Runtime {
+    tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime")
+}
+
 impl Pilot {
+    async fn start(
+        council: &'static Council,
+        system: CaseSystem,
+        random: Random,
+        on_postgres: bool,
+    ) -> Self {
+        let database = if on_postgres { TestDatabase::postgres() } else { TestDatabase::sqlite() };
+        let office = Office::of(council);
+        let mail = office.mailbox.settings();
+        Self {
+            server: Server::start(council, database, new_clock(), true, &mail).await,
+            today: FIRST_DAY,
+            system,
+            office,
+            random,
+            report: Report::default(),
+            taken: BTreeSet::new(),
+            have_worked: BTreeSet::new(),
+            matched: BTreeSet::new(),
+        }
+    }
+
     async fn play(&mut self, weeks: u16) -> Outcome {
         self.office.set_up(&self.server, weeks).await?;
         self.system.import(&self.server).await?;

@@ -12,10 +12,10 @@ use crate::driver::server::{items, text};
 use crate::fault::Outcome;
 use crate::model::staff::Person::{self, Head};
 
-const LISTS: [&str; 6] =
+pub(super) const LISTS: [&str; 6] =
     ["overdue", "missing_data", "questions", "waiting_longest", "not_in_files", "accepted"];
 
-fn reasons(row: &Value) -> impl Iterator<Item = &Value> {
+pub(super) fn reasons(row: &Value) -> impl Iterator<Item = &Value> {
     [&row["reason"]].into_iter().chain(items(&row["furtherReasons"]))
 }
 
@@ -196,6 +196,6 @@ impl Pilot {
     }
 }
 
-fn path_of(list: &str) -> String {
+pub(super) fn path_of(list: &str) -> String {
     format!("/overdue-children?list={list}")
 }

@@ -182,7 +182,7 @@ impl Pilot {
     }
 
     /// `None` if the pilot does not know the operation.
-    async fn do_task(&mut self, owner: Person, row: &Value) -> Outcome<Option<Attempt>> {
+    pub(super) async fn do_task(&mut self, owner: Person, row: &Value) -> Outcome<Option<Attempt>> {
         let task = &row["followUp"];
         let (details, booking) =
             (&task["details"], format!("/bookings/{}", text(&task["bookingId"])));
