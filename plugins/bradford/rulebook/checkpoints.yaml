@@ -22,6 +22,8 @@ clauses:
     topic: checkpoint
     kind: rule
     says: Each statutory review of a child in long-term fostering considers five other routes to permanence.
+    reading: The case system has the minutes of each review, so a review without a form here is only shown as information.
+      A form that leaves out a route is flagged.
     when:
       all:
         - &fostered_for_good
@@ -35,18 +37,15 @@ clauses:
                     - any:
                         - &tracked {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
                         - {fact: last_match_approved_on, known: true}
-        # No return shows what a review considered, so an imported child is asked only once these records have begun.
-        # A match that is history does not begin them.
-        - any:
-            - {fact: records_known_to, absent: true}
-            - {all: [{fact: last_match_approved_on, known: true}, {fact: last_decision_panel_on, known: true}]}
-            - {fact: ways_recorded_on, known: true}
-        - {fact: last_review_on, on_or_after: placement_started_on}
-        - not: {fact: last_review_on, before: match_approved_on}
-    requires:
-      all:
-        - not: {fact: ways_recorded_on, before: last_review_on}
-        - {fact: ways_considered, has_all: [return_home, family_and_friends, child_arrangements, special_guardianship, adoption]}
+        - &reviewed_since
+          all:
+            - {fact: last_review_on, on_or_after: placement_started_on}
+            - not: {fact: last_review_on, before: match_approved_on}
+        - &routes_recorded
+          all:
+            - {fact: ways_considered, absent: false}
+            - not: {fact: ways_recorded_on, before: last_review_on}
+    requires: {fact: ways_considered, has_all: [return_home, family_and_friends, child_arrangements, special_guardianship, adoption]}
     since: last_review_on
     after_care: true
     flag: review_record_incomplete
@@ -232,6 +231,22 @@ rules:
           - child
         returns: {missing: missing_discussions}
     unmet: [{result: missing_discussions, flag: consultation_incomplete, when: {fact: facts_known_to, absent: false}}]
+
+  - clauses: [BRA-CHECKPOINT-02]
+    also: [exceptions, plan_check]
+    concerns: &routes_not_recorded {all: [*fostered_for_good, *reviewed_since, {not: *routes_recorded}]}
+    when: *routes_not_recorded
+    step: once
+    severity: information
+    responsible: independent_reviewing_officer
+    message: No form here says which routes to permanence the last review considered.
+    matter: review_of_permanence
+    next_step: Check the minutes of the review in the case system. If it left out a route, record that here.
+    rule:
+      must_be_recorded:
+        requires: {fact: ways_recorded_on, on_or_after: last_review_on}
+        flag: review_record_incomplete
+        since: last_review_on
 
   - clauses: [BRA-CHECKPOINT-02]
     concerns:

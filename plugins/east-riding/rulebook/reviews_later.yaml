@@ -119,7 +119,10 @@ clauses:
 - id: ERY-CHECKPOINT-03
   at: "List C, item 2 and List D (procedure), step 11"
   says: Each later statutory review reconsiders the permanence plan, and the adoption plan if there is one.
-  reading: This applies from the third review. An adoption plan dated after the review is ignored.
+  reading: >-
+    This applies from the third review. An adoption plan dated after the review is ignored. The case system has the minutes of
+    each review, so a review without a record here is only shown as information. A record that does not say that the review
+    looked at the plan is flagged.
   when: &a_later_review
     all:
       - any:
@@ -156,30 +159,46 @@ clauses:
     # The same for the latest review among a child's records, once there is a plan to look at.
     - &latest_review
       also: [plan_check, exceptions]
-      when: &a_later_review_on_record
+      when:
         all:
-          - { fact: has_recorded_plan, is: true }
-          - { fact: latest_review_on, on_or_after: permanence_plan_on }
-          - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
-          - { fact: permanence_plan_reviewed, absent: true }
+          - &a_later_review_on_record
+            all:
+              - any:
+                  - all: [ { fact: has_recorded_plan, is: true }, { fact: latest_review_on, on_or_after: permanence_plan_on } ]
+                  # A plan from files can lack its day.
+                  - all: [ { fact: has_permanence_plan, is: true }, { fact: permanence_plan_on, absent: true }, { fact: latest_review_on, known: true } ]
+              - any: [ { fact: second_statutory_review_on, absent: true }, { fact: latest_review_on, after: second_statutory_review_on } ]
+              - { fact: permanence_plan_reviewed, absent: true }
+          - &with_its_record { fact: latest_record_on, on_or_after: latest_review_on }
       step: once
       responsible: independent_reviewing_officer
-      message: No record of the latest review says that it looked at the permanence plan again.
+      message: The record of the latest review does not say that it looked at the permanence plan again.
       matter: review_record
       next_step: Review the plan, and enter the record of the review.
-      rule:
+      rule: &plan_reviewed
         must_be_recorded:
           requires: { fact: plan_reviewed_on, on_or_after: latest_review_on }
           flag: permanence_plan_not_reviewed
           since: latest_review_on
     - <<: *latest_review
-      when: { all: [ *a_later_review_on_record, { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
-      message: No record of the latest review says that it looked at the adoption plan again.
-      rule:
+      when: { all: [ *a_later_review_on_record, *with_its_record, &an_adoption_plan { fact: adoption_plan_on, on_or_before: latest_review_on } ] }
+      message: The record of the latest review does not say that it looked at the adoption plan again.
+      rule: &adoption_plan_reviewed
         must_be_recorded:
           requires: { fact: adoption_plan_reviewed_on, on_or_after: latest_review_on }
           flag: adoption_plan_not_reviewed
           since: latest_review_on
+    - &without_record
+      <<: *latest_review
+      when: { all: [ *a_later_review_on_record, { not: *with_its_record } ] }
+      severity: information
+      message: No record here says whether the latest review looked at the permanence plan again.
+      next_step: Check the minutes of the review in the case system. If it left out the plan, record that here.
+      rule: *plan_reviewed
+    - <<: *without_record
+      when: { all: [ *a_later_review_on_record, { not: *with_its_record }, *an_adoption_plan ] }
+      message: No record here says whether the latest review looked at the adoption plan again.
+      rule: *adoption_plan_reviewed
 
 - id: ERY-MEETING-02
   at: "List C, item 2"
