@@ -71,8 +71,8 @@ pub use onto::{Years, onto};
 pub use plans::{PlanReading, PlanText};
 pub use reader::{Batch, Context, Reader, open, open_after, open_mapped};
 pub use refresh::{
-    Declared, Holds, LastRow, Merging, PlanDoubt, Refresh, Trial, is_majority, is_many, is_unusual,
-    remember,
+    Declared, Holds, LastRow, Merging, PlanDoubt, Refresh, SsdPlan, Trial, is_majority, is_many,
+    is_unusual, remember,
 };
 pub use released::{left_care_on, never_ended, open_claiming};
 pub use ssd::complete_from as ssd_complete_from;

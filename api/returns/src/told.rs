@@ -76,6 +76,11 @@ pub(super) fn looked_after(facts: &[SourceFact], answer: bool) -> Option<NaiveDa
     facts.iter().find(|fact| fact.name == "looked_after" && fact.value == answer)?.holds_from
 }
 
+/// Whether a stored row has more than its history.
+pub(super) fn has_facts(row: &[SourceFact]) -> bool {
+    !row.iter().all(SourceFact::is_history)
+}
+
 /// Whether a row says the same as the stored one, apart from the day of its list.
 pub(super) fn is_same((day, stored): (NaiveDate, &[SourceFact]), new: &SourceFacts) -> bool {
     let is_same = |(old, fact): (&SourceFact, &SourceFact)| {
@@ -104,6 +109,8 @@ pub(super) struct Facts {
     pub(super) known: Vec<SourceFact>,
     /// Whether the row is a present care plan whose words say nothing about permanence.
     pub(super) is_temporary_plan: bool,
+    /// The start of a row that is a present care plan.
+    pub(super) plan_started_on: Option<NaiveDate>,
     pub(super) unread: Unread,
 }
 

@@ -32,7 +32,8 @@ pub use measures::{FromAdmission, Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
 pub use state::{CareState, Doubt, Evidence, Involvement, SourceState};
 pub(crate) use timeline::is_adoption_option;
-pub(crate) use timeline::is_same_plan;
+#[doc(hidden)]
+pub use timeline::is_same_plan;
 pub use timeline::{
     About, EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare,
     Timeline,

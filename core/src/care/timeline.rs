@@ -26,7 +26,7 @@ pub(crate) use plans::is_adoption_option;
 pub use plans::{Plan, PlanEntry, PlanSource};
 pub use seen::EarlierSpan;
 pub use subjects::About;
-pub(crate) use subjects::is_same_plan;
+pub use subjects::is_same_plan;
 
 use super::spells::{is_admission, starts_time_in_care};
 use super::state::Reading;

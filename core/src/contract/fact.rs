@@ -17,6 +17,10 @@ macro_rules! names {
 #[doc(hidden)]
 pub const REVOCATION_APPLICATION_ON: &str = "revocation_application_on";
 
+/// The evaluator reads this fact for a repeating deadline.
+#[doc(hidden)]
+pub const UNDATED_PLAN_SEEN_ON: &str = "undated_plan_seen_on";
+
 names! {
     /// Facts about a child that the server derives from its records, or reads itself.
     OF_CHILD:

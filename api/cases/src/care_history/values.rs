@@ -16,8 +16,8 @@ pub const MATCHED_ON: &str = "matchedOn";
 
 /// Stored in place of an option: for special guardianship or child arrangements, for any other plan without a single option, and
 /// for a record which says that there is no plan.
-const ORDER_FOR_CARERS: &str = "special_guardianship_or_child_arrangements";
-const OPEN: &str = "other";
+const ORDER_FOR_CARERS: &str = PlanReading::ORDER_FOR_CARERS;
+const OPEN: &str = PlanReading::OPEN;
 const NO_PLAN: &str = "no_plan";
 
 const OPTIONS: &str = "options";

@@ -278,10 +278,8 @@ impl Child {
         let lists = self.listed.iter().filter(|list| list.source == by);
         let mut facts = BTreeMap::new();
         for list in lists.sorted_by_key(|list| list.known_on) {
-            let holds = list
-                .facts
-                .iter()
-                .filter(|fact| fact.earlier_spans().is_none() && !is_outdated(fact, timeline));
+            let holds =
+                list.facts.iter().filter(|fact| !fact.is_history() && !is_outdated(fact, timeline));
             for fact in holds.filter(|fact| fact.holds_from.is_none_or(|day| day <= as_of)) {
                 let told = Told {
                     value: fact.value.clone(),

@@ -90,6 +90,14 @@ impl Child {
         (since <= accepted_to && !is_kept).then_some(since)
     }
 
+    /// The last day of the SSD extracts that were declared complete for this child.
+    pub fn complete_ssd_to(&self) -> Option<NaiveDate> {
+        [Table::Reviews, Table::PlacedForAdoption]
+            .map(|it| self.complete_to(Teller::Ssd, it))
+            .into_iter()
+            .max()?
+    }
+
     /// The last day up to which an extract has all of the child's records of a kind, which is named by its table in the return.
     pub(crate) fn complete_to(&self, source: Teller, kind: Table) -> Option<NaiveDate> {
         Some(self.coverage.tables.get(kind.in_source(source)?.name())?.to)

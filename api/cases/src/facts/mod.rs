@@ -19,6 +19,7 @@ pub(crate) mod said;
 pub mod service;
 pub mod sheet;
 mod silence;
+mod ssd_plans;
 pub mod stated;
 mod states;
 pub mod store;

@@ -45,9 +45,12 @@ impl Child {
             }
         }
         for list in &self.listed {
-            let Some(mut entry) = of_list(list) else { continue };
-            entry.none_until = none_until;
-            entries.push((list.recorded_at, entry));
+            let mut own = self.ssd_plan_entries(list);
+            if own.is_empty() {
+                own.extend(of_list(list));
+                own.iter_mut().for_each(|entry| entry.none_until = none_until);
+            }
+            entries.extend(own.into_iter().map(|entry| (list.recorded_at, entry)));
         }
         entries.extend(self.events.iter().filter_map(|it| Some((it.created_at, of_event(it)?))));
         let records = self.stored_records();
@@ -148,6 +151,7 @@ impl Sheet<'_> {
         let is_shown = |(name, given): &(String, Settled)| match name.as_str() {
             fact::HAS_PERMANENCE_PLAN => false,
             name if fact::OF_TIMELINE.contains(&name) => self.dictionary.wants(name),
+            fact::PERMANENCE_PLAN_UPDATED_ON if given.by == Teller::Ssd => true,
             name => !given.by.is_import() && !self.is_said(name, &given.told.value),
         };
         let facts = self.plan_facts().into_iter().filter(is_shown);
@@ -156,15 +160,17 @@ impl Sheet<'_> {
             .collect()
     }
 
-    /// Lets the latest entry decide, whatever its source. Where only imports have the plan, the latest import does.
+    /// Lets the latest entry decide, whatever its source. Where only lists have the plan, the latest list does.
     pub(super) fn choose_plan(&mut self) {
         let mut entries = self.timeline.plans().iter().flat_map(|plan| &plan.entries);
-        let has_own = entries.any(|entry| !entry.by.is_import());
+        let has_own = entries.clone().any(|entry| !entry.by.is_import());
+        let is_dated = |it: &PlanEntry| it.by == Teller::Ssd && it.source == PlanSource::Record;
+        let has_days = has_own || (self.timeline.plan().is_some() && entries.any(is_dated));
         let mut facts = self.plan_facts();
         for name in [fact::OPTION, fact::PERMANENCE_PLAN_ON] {
-            match facts.remove(name).filter(|_| has_own) {
+            match facts.remove(name).filter(|_| has_days) {
                 Some(given) => drop(self.settled.insert(name.to_owned(), given)),
-                None if has_own || self.settled.get(name).is_some_and(|it| !it.by.is_import()) => {
+                None if has_days || self.settled.get(name).is_some_and(|it| !it.by.is_import()) => {
                     self.settled.remove(name);
                 }
                 None => {}

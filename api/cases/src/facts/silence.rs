@@ -30,6 +30,8 @@ impl Sheet<'_> {
         let has_every_plan = (complete.is_kept_here() && complete.delivered_to.is_none())
             || self.settled.get(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| !it.by.is_import());
         members.insert(camel(fact::PLANS_COMPLETE), json!(has_every_plan));
+        let undated = self.timeline.plan().filter(|it| it.is_undated());
+        members.extend(undated.map(|it| (camel(fact::UNDATED_PLAN_SEEN_ON), json!(it.started_on))));
         // The council's setting replaces this day. It stays if files take over from a sync.
         let steps_from = match complete.episodes.source {
             Source::Staff => complete.delivered_to,

@@ -170,7 +170,7 @@ impl Child {
             let option = event.details.get("option").and_then(|it| it.as_str());
             event.withdrawn_on.is_none() && !option.is_some_and(|it| is_no_plan(it, vocabulary))
         };
-        self.events.iter().filter(counts).filter_map(|event| {
+        let stored = self.events.iter().filter(counts).filter_map(|event| {
             // A relative needs no date, and counts from the day of the entry.
             let is_person = matches!(
                 CareEventKind::parse(&event.kind),
@@ -184,6 +184,7 @@ impl Child {
             let members = members.map(|(name, value)| (name.clone(), value.clone())).collect();
             let record = Record { kind: RecordKind::CareEvent, date, members };
             Some(record.with("kind", &event.kind).with("ended_on", event.ended_on))
-        })
+        });
+        self.ssd_plan_records().chain(stored)
     }
 }

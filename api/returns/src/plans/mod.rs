@@ -81,6 +81,11 @@ impl PlanTexts {
 }
 
 impl PlanReading {
+    /// The option under which [`Self::OrderForCarers`] is stored.
+    pub const ORDER_FOR_CARERS: &str = "special_guardianship_or_child_arrangements";
+    /// The same for [`Self::Open`].
+    pub const OPEN: &str = "other";
+
     /// Adds the facts of a plan that applies from a day.
     pub(crate) fn add_to(self, facts: &mut Facts, from: Option<NaiveDate>) {
         let (name, value) = match self {

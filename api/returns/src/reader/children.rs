@@ -28,7 +28,7 @@ impl Reader {
         let mut pieces = BTreeMap::new();
         let mut allocations = Allocations::default();
         let (mut names, mut unread) = ([None, None], BTreeSet::new());
-        let mut has_temporary_plan = false;
+        let (mut has_temporary_plan, mut plan_started_on) = (false, None);
         let mut row_ids: BTreeMap<Table, BTreeSet<String>> = BTreeMap::new();
         let legacy = whose.rows.iter().map(|it| cells::reference(it.row.text("PERS_LEGACY_ID")));
         let other_reference = legacy
@@ -50,6 +50,8 @@ impl Reader {
                 let last = self.ledger.last_plans.entry(at.section).or_default();
                 *last = own.max(*last);
                 has_temporary_plan |= record.as_ref().is_some_and(|(_, it)| it.is_temporary_plan);
+                plan_started_on =
+                    plan_started_on.max(record.as_ref().and_then(|it| it.1.plan_started_on));
             }
             if let Some(id) = ssd::row_id(table, &row)
                 && self.ledger.refused.last() != Some(&at)
@@ -93,7 +95,7 @@ impl Reader {
         child.unchecked = whose.unchecked;
         child.places = places;
         child.pieces = pieces;
-        child.has_temporary_plan = has_temporary_plan;
+        (child.has_temporary_plan, child.plan_started_on) = (has_temporary_plan, plan_started_on);
         (child.names, child.unread, child.row_ids) = (names, unread, row_ids);
         child.allocations = allocations.latest();
         child.history.coverage = self.coverage.clone();

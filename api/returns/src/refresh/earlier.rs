@@ -7,7 +7,8 @@ use permanence_core::contract::fact;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::told::{SourceFact, SourceFacts, looked_after};
+use super::plan_history::HISTORY;
+use crate::told::{SourceFact, looked_after};
 use crate::unread::find;
 
 /// The name under which a stored row has its earlier spans.
@@ -21,7 +22,13 @@ impl SourceFact {
         Self { name, value, may_be_earlier: false, holds_from: None, known_on: None }
     }
 
-    /// The spans that earlier lists showed, if this entry of a row holds them. It is then no fact.
+    /// Whether this entry of a row holds what earlier files showed, and is not a fact.
+    #[must_use]
+    pub fn is_history(&self) -> bool {
+        [EARLIER, HISTORY].contains(&self.name.as_ref())
+    }
+
+    /// The spans that earlier lists showed, if this entry of a row holds them.
     #[must_use]
     pub fn earlier_spans(&self) -> Option<Vec<EarlierSpan>> {
         (self.name == EARLIER).then(|| serde_json::from_value(self.value.clone()).ok())?
@@ -107,18 +114,7 @@ pub fn remember(
     new.extend((!spans.is_empty()).then(|| SourceFact::of_earlier_spans(&spans)));
 }
 
-/// The SSD has a new row for each issue of a care plan. With the same option it is the same plan for permanence.
-pub(super) fn keep_start_of_plan(new: &mut SourceFacts, old: &[SourceFact]) {
-    let planned_on = start(old, fact::OPTION);
-    if text(&new.facts, fact::OPTION) == text(old, fact::OPTION)
-        && planned_on.is_some()
-        && planned_on < start(&new.facts, fact::OPTION)
-    {
-        date_plan(&mut new.facts, planned_on);
-    }
-}
-
-fn date_plan(row: &mut [SourceFact], since: Option<NaiveDate>) {
+pub(super) fn date_plan(row: &mut [SourceFact], since: Option<NaiveDate>) {
     let of_plan = [fact::HAS_PERMANENCE_PLAN, fact::OPTION];
     for repeated in row.iter_mut().filter(|it| of_plan.contains(&it.name.as_ref())) {
         repeated.holds_from = since;

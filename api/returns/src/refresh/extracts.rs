@@ -11,6 +11,7 @@ use super::Merging;
 use super::complete::{OF_FACTS, first_replaced};
 use super::losses::watched;
 use super::missing_plans::{PLANS, says_none};
+use super::plan_history::History;
 use crate::dated::{self, Dated};
 use crate::delivered::Piece;
 use crate::episodes;
@@ -122,8 +123,15 @@ impl Merging<'_> {
         let no_plan = (piece.table == PLANS).then(|| self.missing_plan()).flatten();
         let new = self.child.facts.iter().find(|list| list.list == name).or(no_plan.as_ref());
         let Some((written, facts)) = stored else {
-            self.known_to(piece, new?.known_on);
-            return new.cloned();
+            // The start of a care plan that names no option shows later whether its row is new.
+            let has_row = piece.table == PLANS && self.child.plan_started_on.is_some();
+            let empty = || has_row.then(|| SourceFacts::empty(PLANS, delivered));
+            let mut new = new.cloned().or_else(empty)?;
+            if piece.table == PLANS {
+                self.follow_plans(&mut new, None);
+            }
+            self.known_to(piece, new.known_on);
+            return Some(new);
         };
         let before = self.known_before(piece.table, written);
         let in_care_since = told::looked_after(facts, true);
@@ -135,17 +143,20 @@ impl Merging<'_> {
                 && !still_lacks_plan
             {
                 self.known_to(piece, delivered);
-                if facts.is_empty() {
-                    return None;
+                if told::has_facts(facts) {
+                    self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
                 }
-                self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
-                return Some(SourceFacts::empty(piece.table, delivered));
+                let mut empty = SourceFacts::empty(piece.table, delivered);
+                if piece.table == PLANS {
+                    self.follow_plans(&mut empty, Some(History::of(facts, before)));
+                }
+                return (empty.facts != facts).then_some(empty);
             }
             let is_missed = piece.table == Table::AnnexAList8 && in_care_since.is_some();
             self.keep(piece, Some(before), is_missed);
             return None;
         };
-        if no_plan.is_some() && !facts.is_empty() && !says_none(facts) {
+        if no_plan.is_some() && told::has_facts(facts) && !says_none(facts) {
             self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
         }
         let mut new = new.clone();
@@ -154,8 +165,8 @@ impl Merging<'_> {
         }
         if piece.table == Table::AnnexAList8 {
             super::earlier::remember((&mut new.facts, new.known_on), (facts, before));
-        } else if piece.table == Table::SsdClaCarePlan {
-            super::earlier::keep_start_of_plan(&mut new, facts);
+        } else if piece.table == PLANS {
+            self.follow_plans(&mut new, Some(History::of(facts, before)));
         }
         let is_same = told::is_same((written, facts), &new);
         // A child who returned to care has two rows, and the later one may be the one that is lacking.

@@ -9,6 +9,7 @@ mod extracts;
 mod in_care;
 mod losses;
 mod missing_plans;
+mod plan_history;
 mod returns;
 mod trial;
 
@@ -22,6 +23,7 @@ pub use earlier::{LastRow, remember};
 pub(crate) use losses::Losses;
 pub use losses::{is_majority, is_many};
 pub use missing_plans::PlanDoubt;
+pub use plan_history::SsdPlan;
 pub use trial::{Holds, Trial, is_unusual};
 
 use crate::allocation::Allocation;

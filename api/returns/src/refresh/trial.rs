@@ -18,7 +18,7 @@ use crate::intake::Refusal;
 use crate::merge::Child;
 use crate::reader::Reader;
 use crate::report::Rule;
-use crate::told::SourceFact;
+use crate::told::{self, SourceFact};
 
 /// Whether a loss is more than corrections explain: at least two, and more than one in twenty.
 #[must_use]
@@ -164,7 +164,7 @@ impl Trial {
         let facts = |table: Table| stored(table.name()).map(|it| it.1).unwrap_or_default();
         self.plans.add(&self.refresh, child, facts(PLANS));
         for table in OF_FACTS {
-            if !facts(table).is_empty() && !says_none(facts(table)) {
+            if told::has_facts(facts(table)) && !says_none(facts(table)) {
                 self.add_value(child, table, child.facts.iter().any(|it| it.list == table.name()));
             }
         }

@@ -90,6 +90,7 @@ pub(crate) fn care_plan(cells: &mut Cells<'_>) -> Option<Facts> {
     let (reading, text) = (cells.plan(PLAN), cells.text(PLAN));
     facts.is_temporary_plan =
         reading == PlanReading::Silent && !text.is_empty() && !is_unticked(text);
+    facts.plan_started_on = Some(started);
     reading.add_to(&mut facts, Some(started));
     Some(facts)
 }

@@ -26,7 +26,7 @@ pub(crate) fn is_adoption_option(option: &str) -> bool {
 pub enum PlanSource {
     /// The plan itself, as a care event.
     Event,
-    /// A form, a panel's decision, or the date of a plan that was set by name.
+    /// A form, a panel's decision, a plan that SSD extracts showed begin, or the date of a plan that was set by name.
     Record,
     /// A decision to place for adoption. It chooses the option, but is no written plan.
     AdoptionDecision,
@@ -88,6 +88,16 @@ impl Plan {
     /// The latest plan that is a care event. Only these have details.
     pub fn event(&self) -> Option<&PlanEntry> {
         self.entries.iter().rfind(|entry| entry.source == PlanSource::Event)
+    }
+
+    /// Whether no record has the day on which its option was chosen.
+    #[doc(hidden)]
+    pub fn is_undated(&self) -> bool {
+        self.entries.iter().all(|it| it.source == PlanSource::Undated)
+    }
+
+    fn has_ssd_entry(&self, source: PlanSource) -> bool {
+        self.entries.iter().any(|it| it.by == Teller::Ssd && it.source == source)
     }
 
     fn choice(&self) -> Option<&PlanEntry> {
@@ -193,9 +203,17 @@ impl Timeline {
         let Some(plan) = self.plan() else { return BTreeMap::new() };
         let all = || self.plans().iter().flat_map(|plan| &plan.entries);
         // A form or a decision that repeats the plan is no update.
-        let rewritten = all().filter(|entry| entry.source == PlanSource::Event).skip(1).last();
+        let is_typed = |of_ssd: &PlanEntry| {
+            all().any(|it| it.source == PlanSource::Event && it.on == of_ssd.on)
+        };
+        let is_version = |entry: &&PlanEntry| match entry.source {
+            PlanSource::Record => entry.by == Teller::Ssd && !is_typed(entry),
+            source => source == PlanSource::Event,
+        };
+        let rewritten = all().filter(is_version).skip(1).last();
         let changed = plan.entries.first().filter(|it| it.is_written() && self.plans().len() > 1);
-        let first = all().find(|entry| entry.is_written());
+        let written = all().find(|entry| entry.is_written());
+        let first = written.filter(|_| !self.has_lost_first_day());
         let update = rewritten.into_iter().chain(changed.filter(|it| Some(*it) != first));
         let chosen = plan.entries.iter().find(|it| it.source != PlanSource::Undated);
         let with = |name: &str| {
@@ -206,7 +224,7 @@ impl Timeline {
             |it: &PlanEntry| it.details.get("contingency").cloned().unwrap_or(json!([]));
         let contingency = with("contingency").filter(|(_, options)| !options.is_empty());
         let facts = [
-            (fact::HAS_PERMANENCE_PLAN, first.or(chosen).map(|it| (it, json!(true)))),
+            (fact::HAS_PERMANENCE_PLAN, written.or(chosen).map(|it| (it, json!(true)))),
             (fact::PERMANENCE_PLAN_ON, first.map(dated)),
             (fact::PERMANENCE_PLAN_UPDATED_ON, update.max_by_key(|entry| entry.on).map(dated)),
             (fact::OPTION, plan.choice().map(|it| (it, json!(it.option)))),
@@ -221,6 +239,15 @@ impl Timeline {
             Some((name.to_owned(), Settled { by: entry.by, told }))
         };
         facts.into_iter().filter_map(settled).collect()
+    }
+
+    /// Whether the first plan with a day is a change from one that an SSD extract had without a day.
+    fn has_lost_first_day(&self) -> bool {
+        let mut plans = self.plans().iter();
+        let is_written = |plan: &&Plan| plan.entries.iter().any(PlanEntry::is_written);
+        let mut before = plans.clone().take_while(|it| !is_written(it));
+        before.any(|it| it.has_ssd_entry(PlanSource::Undated))
+            && plans.find(is_written).is_some_and(|it| it.has_ssd_entry(PlanSource::Record))
     }
 }
 

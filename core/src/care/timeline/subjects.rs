@@ -40,7 +40,8 @@ impl<'a> About<'a> {
 }
 
 /// Whether two options are one plan.
-pub(crate) fn is_same_plan(one: &str, other: &str) -> bool {
+#[doc(hidden)]
+pub fn is_same_plan(one: &str, other: &str) -> bool {
     one == other || (is_adoption_option(one) && is_adoption_option(other))
 }
 

@@ -1,0 +1,210 @@
+//! Works out a child's plans from one SSD extract after another.
+//!
+//! An extract may have only the active care plan, with the child's latest answers. So only a comparison with the last extract shows
+//! that a plan has begun or changed, and the stored row of the table keeps what the extracts have shown.
+
+use chrono::{Days, Months, NaiveDate};
+use permanence_core::care::{Teller, is_same_plan};
+use permanence_core::contract::fact;
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::Merging;
+use super::earlier::date_plan;
+use super::missing_plans::{PLAN_DUE, PLANS, in_care_since, says_none};
+use crate::delivered::Piece;
+use crate::episodes::left_care_on;
+use crate::plans::PlanReading;
+use crate::told::{SourceFact, SourceFacts};
+use crate::unread::find;
+
+/// The name under which a stored row has its history.
+pub(super) const HISTORY: &str = "plan_history";
+/// An option that is changed back so soon, in the same row, was a mistake.
+const CORRECTED_WITHIN: Days = Days::new(14);
+/// How long after its start a new child's plan may reach the tables.
+const ENTERED_WITHIN: Months = Months::new(1);
+
+/// A time with one option.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct SsdPlan {
+    /// As in a care event; `None` if the row could not be read.
+    pub option: Option<String>,
+    /// Its first day. For a plan that is not dated, the start of the earliest row that had it.
+    pub started_on: NaiveDate,
+    /// Whether an extract showed it begin.
+    pub is_dated: bool,
+    /// The day of the first extract that had it.
+    seen_on: NaiveDate,
+    /// The start of the last row that had it.
+    row_started_on: NaiveDate,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct History {
+    plans: Vec<SsdPlan>,
+    /// The start of the child's last row, even if that named no plan.
+    row_started_on: Option<NaiveDate>,
+}
+
+impl SsdPlan {
+    /// The plans of a stored row in order, if the last of them is the child's present plan.
+    #[must_use]
+    pub fn all_of(row: &[SourceFact]) -> Vec<Self> {
+        let history = History::stored_in(row).filter(|_| present_plan(row).is_some());
+        history.map(|it| it.plans).unwrap_or_default()
+    }
+
+    fn undated(option: Option<String>, row_started_on: NaiveDate, seen_on: NaiveDate) -> Self {
+        Self { option, started_on: row_started_on, is_dated: false, seen_on, row_started_on }
+    }
+
+    fn is_same_as(&self, other: &Self) -> bool {
+        self.option.as_deref().zip(other.option.as_deref()).is_some_and(|(a, b)| is_same_plan(a, b))
+    }
+}
+
+impl History {
+    fn stored_in(row: &[SourceFact]) -> Option<Self> {
+        serde_json::from_value(find(row, HISTORY)?.value.clone()).ok()
+    }
+
+    /// The history of a stored row, which was last true on `known_on`. A row of an earlier version has only its present plan.
+    pub(super) fn of(row: &[SourceFact], known_on: NaiveDate) -> Self {
+        Self::stored_in(row).unwrap_or_else(|| {
+            // Any row that began before that extract may have been in it.
+            let last_row = known_on.pred_opt().unwrap_or(known_on);
+            let (option, started_on) = present_plan(row).unzip();
+            let plan = SsdPlan {
+                row_started_on: last_row,
+                ..SsdPlan::undated(option, started_on.unwrap_or(last_row), known_on)
+            };
+            let plans = Vec::from_iter((!says_none(row)).then_some(plan));
+            Self { plans, row_started_on: Some(last_row) }
+        })
+    }
+
+    /// Adds the plan of an extract's row. `left_on` is the day on which the child last left care.
+    fn follow(&mut self, mut new: SsdPlan, left_on: Option<NaiveDate>) {
+        let row_started_on = new.row_started_on;
+        let is_new_row = Some(row_started_on) > self.row_started_on.replace(row_started_on);
+        let changed_on = if is_new_row { row_started_on } else { new.seen_on };
+        self.take_back_mistakes(&new, is_new_row, changed_on);
+        let floor = self.plans.iter().rev().nth(1).map(|it| it.started_on);
+        let is_of_this_care = |plan: &&mut SsdPlan| {
+            left_on.is_none_or(|left_on| !(plan.started_on..row_started_on).contains(&left_on))
+        };
+        match self.plans.last_mut().filter(is_of_this_care) {
+            Some(last) if last.is_same_as(&new) => {
+                // A new version cannot have begun before the plan was seen, so such a start is a corrected one.
+                let is_of_row = last.is_dated && last.started_on == last.row_started_on;
+                let is_corrected = is_of_row && row_started_on < last.seen_on;
+                if (is_corrected || row_started_on < last.started_on && !last.is_dated)
+                    && Some(row_started_on) > floor
+                {
+                    last.started_on = row_started_on;
+                }
+                (last.option, last.row_started_on) = (new.option, row_started_on);
+            }
+            // Nothing shows whether a row that could not be read had another plan.
+            Some(last) if last.option.is_none() => *last = new,
+            Some(last) if !last.is_dated && changed_on <= last.started_on => *last = new,
+            _ => {
+                (new.started_on, new.is_dated) = (changed_on, true);
+                self.plans.push(new);
+            }
+        }
+    }
+
+    /// Removes the last plans if a new row shows that the child never had them.
+    fn take_back_mistakes(&mut self, new: &SsdPlan, is_new_row: bool, changed_on: NaiveDate) {
+        if let [.., before, last] = self.plans.as_slice()
+            && before.is_same_as(new)
+            && !is_new_row
+        {
+            let is_deleted = last.row_started_on > before.row_started_on
+                && new.row_started_on <= before.row_started_on;
+            let is_recent = last.seen_on.checked_add_days(CORRECTED_WITHIN) >= Some(new.seen_on);
+            if is_deleted || is_recent {
+                self.plans.pop();
+            }
+        }
+        // An extract of the same day, or an older one that was confirmed, replaces what the later ones said.
+        while let Some(last) = self.plans.last().filter(|it| !it.is_same_as(new)) {
+            match last.is_dated {
+                true if last.seen_on >= new.seen_on || last.started_on >= changed_on => {
+                    self.plans.pop();
+                }
+                false if last.seen_on >= new.seen_on => {
+                    self.plans.pop();
+                    self.plans.push(new.clone());
+                    break;
+                }
+                _ => break,
+            }
+        }
+    }
+}
+
+impl Merging<'_> {
+    /// Adds the history to the child's new row, and gives its plan the first day. `history` is that of the stored row.
+    pub(super) fn follow_plans(&self, new: &mut SourceFacts, history: Option<History>) {
+        let is_first = history.is_none();
+        let mut history = history.unwrap_or_default();
+        match present_plan(&new.facts) {
+            Some((option, started_on)) => {
+                let plan = SsdPlan::undated(Some(option), started_on, new.known_on);
+                if is_first && !self.has_just_begun(started_on) {
+                    history = History { plans: vec![plan], row_started_on: Some(started_on) };
+                } else {
+                    history.follow(plan, self.left_care_on());
+                }
+                date_plan(&mut new.facts, history.plans.last().map(|it| it.started_on));
+            }
+            None => {
+                let started_on = self.child.plan_started_on;
+                let unread = started_on.filter(|_| is_first && self.child.unread.contains(&PLANS));
+                history.plans.extend(unread.map(|on| SsdPlan::undated(None, on, new.known_on)));
+                history.row_started_on = started_on.or(history.row_started_on);
+            }
+        }
+        let (name, value) = (HISTORY.into(), json!(history));
+        new.facts.push(SourceFact {
+            name,
+            value,
+            may_be_earlier: false,
+            holds_from: None,
+            known_on: None,
+        });
+    }
+
+    /// Whether a child's first row is a plan that began after the council's first extract.
+    fn has_just_begun(&self, started_on: NaiveDate) -> bool {
+        let Some(last_extract) = Piece::of(PLANS).last_day(&self.refresh.earlier) else {
+            return false;
+        };
+        let due_on = in_care_since(self.child).and_then(|on| on.checked_add_months(PLAN_DUE));
+        let is_entered_late = due_on >= Some(started_on)
+            && started_on.checked_add_months(ENTERED_WITHIN) > Some(last_extract);
+        started_on > last_extract || is_entered_late
+    }
+
+    fn left_care_on(&self) -> Option<NaiveDate> {
+        self.child.history_of(Teller::Ssd)?.episodes.iter().filter_map(left_care_on).max()
+    }
+}
+
+/// The option of a row as a care event has it, and the day from which the row applies.
+fn present_plan(row: &[SourceFact]) -> Option<(String, NaiveDate)> {
+    let since = find(row, fact::HAS_PERMANENCE_PLAN).filter(|it| it.value == true)?.holds_from?;
+    let option = match find(row, fact::OPTION) {
+        Some(option) => option.value.as_str()?,
+        None if find(row, "plan_is_order_for_carers")?.value == true => {
+            PlanReading::ORDER_FOR_CARERS
+        }
+        None => PlanReading::OPEN,
+    };
+    Some((option.to_owned(), since))
+}
