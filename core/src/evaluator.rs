@@ -5,6 +5,7 @@
 
 mod certainty;
 mod compose;
+mod first_day;
 mod follow_ups;
 mod inferred;
 mod last_day;

@@ -8,7 +8,9 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 
 use crate::code::FactName;
-use crate::contract::fact::{LOOKED_AFTER, PLANS_COMPLETE, STEPS_UNKNOWN_UNTIL};
+use crate::contract::fact::{
+    LOOKED_AFTER, PLANS_COMPLETE, STEPS_UNKNOWN_UNTIL, UNDATED_PLAN_SEEN_ON,
+};
 use crate::evaluation::Question;
 use crate::facts::{FactValue, Facts};
 
@@ -42,7 +44,7 @@ pub(super) fn of(question: &Question, reads: &BTreeSet<FactName>) -> Option<Naiv
 
 /// Whether the evaluator itself reads a fact for every rule on due dates and drift.
 pub(crate) fn is_read_for_limits(fact: &FactName) -> bool {
-    [RECORDS, BY_FACT, REVIEWS_KNOWN_TO, STEPS_UNKNOWN_UNTIL, PLANS_COMPLETE]
+    [RECORDS, BY_FACT, REVIEWS_KNOWN_TO, STEPS_UNKNOWN_UNTIL, PLANS_COMPLETE, UNDATED_PLAN_SEEN_ON]
         .contains(&fact.as_str())
 }
 

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::one_rule::{answer, not_applicable};
-use super::{CodedRules, EvaluationError, Part, certainty, unknown};
+use super::{CodedRules, EvaluationError, Part, certainty, first_day, unknown};
 use crate::derived::Deriving;
 use crate::evaluation::{ClauseAnswer, Question};
 use crate::mechanism::Coded;
@@ -108,6 +108,13 @@ impl<'q> Prepared<'q> {
         rule: &'a Rule,
         asked: Asked,
     ) -> Result<Option<Part<'a>>, EvaluationError> {
+        if let Some((question, day)) = first_day::with_start(policy, rule, &self.facts.question) {
+            let mut own =
+                Prepared { facts: Deriving::new(Cow::Owned(question)), by_code: Vec::new() };
+            let mut part = own.run(policy, rule, asked)?;
+            part.iter_mut().for_each(|it| first_day::hide_start(&mut it.said, day));
+            return Ok(part);
+        }
         let given = rule.rule.coded().and_then(|_| self.by_code.pop());
         let facts = &mut self.facts;
         facts.add(policy, &rule.plan.to_run);

@@ -33,7 +33,10 @@ pub(super) fn settle(context: &Context<'_>, rule: &Rule, finding: &mut Finding) 
     let steps = needed.iter().filter(|name| is_step(context, name) && context.is_absent(name));
     let (not_taken, unknown): (Vec<&FactName>, Vec<_>) = steps.partition(|it| is_complete(it));
     let had_doubt = !finding.missing.is_empty();
-    finding.missing.retain(|name| !not_taken.iter().any(|step| step.is_camel(name)));
+    // A deadline without a due date lacks its start, which is not a step that staff have left out.
+    if finding.due_on.is_some() || !matches!(rule.rule, Mechanism::DueDate(_)) {
+        finding.missing.retain(|name| !not_taken.iter().any(|step| step.is_camel(name)));
+    }
     if !finding.missing.is_empty() {
         return;
     }
@@ -96,7 +99,7 @@ fn meeting(rule: &Rule) -> BTreeSet<FactName> {
 fn is_step(context: &Context<'_>, name: &FactName) -> bool {
     let dictionary = context.policy().dictionary();
     dictionary.get(name.as_str()).is_some_and(|fact| has_days(&fact.kind))
-        && *name != fact::REVIEW_ON
+        && ![fact::REVIEW_ON, fact::OPTION_CHOSEN_ON].contains(&name.as_str())
         && !Step::is_progress(name.as_str())
         && !matches!(
             dictionary.vocabulary().supplier(name.as_str()),

@@ -208,7 +208,12 @@ pub fn current_facts<'a>(
             continue;
         };
         if let Some(part) = Part::of(name.as_str()) {
-            let start = first.since.as_ref().and_then(|it| day(&known(it)?));
+            // A hearing says which plan it was about, so it counts for an undated plan too.
+            let of_plan = || timeline.plan().map(|it| it.started_on);
+            let start = first.since.as_ref().and_then(|it| match known(it) {
+                None if *it == fact::OPTION_CHOSEN_ON => of_plan(),
+                known => day(&known?),
+            });
             let told = |value| Told { value, known_on: as_of, may_be_earlier: false };
             facts.extend(
                 hearings.value(part, entries, start).map(|it| (name.to_string(), told(it))),

@@ -2,7 +2,7 @@
 
 use chrono::{Months, NaiveDate};
 
-use super::timescale;
+use super::{Stage, timescale};
 use crate::care::{
     Home, Involvement, LegalStatus, Placement, Plan, PlanEntry, PlanSource, Timeline,
     is_adoption_option,
@@ -169,6 +169,18 @@ impl Course<'_> {
     /// Whether only lists show the child. They have no earlier placements, so a wait may be shorter than it seems.
     pub(super) fn is_only_listed(&self) -> bool {
         self.timeline.in_care().is_none_or(|time| time.episodes.is_empty())
+    }
+
+    /// Whether a stage may have begun after the day that the records give it, because they lack a move or the day of the plan.
+    pub(super) fn may_be_later(&self, stage: Stage) -> bool {
+        let counts_from_plan = match stage {
+            Stage::GoingHome => !self.lives_in(&["with_parents"]),
+            Stage::WaitingForCourt => true,
+            Stage::LookingForFamily | Stage::WaitingForOrder => !self.is_for_adoption(),
+            _ => false,
+        };
+        self.is_only_listed()
+            || (counts_from_plan && self.timeline.plan().is_some_and(Plan::is_undated))
     }
 
     /// The first day of the legal status; for an interim order, of the proceedings. A list alone dates only these two orders.

@@ -153,7 +153,8 @@ impl Practice {
         let mut findings: Vec<Finding> = answers.flat_map(|answer| answer.findings).collect();
         for finding in &mut findings {
             adapt(finding, progress, &wait, &child);
-            finding.message = filled(&finding.message, &question, child.is_only_listed());
+            finding.message =
+                filled(&finding.message, &question, child.may_be_later(progress.stage));
             finding.known_to = facts.date(fact::RECORDS_KNOWN_TO);
         }
         findings.sort_by_key(|it| {
@@ -305,11 +306,11 @@ fn whole_wait(finding: &mut Finding, progress: &Progress, wait: &Wait) -> String
 }
 
 /// In a message, a number in braces stands for its value, and a date for the time since then.
-fn filled(message: &str, question: &Question, is_only_listed: bool) -> String {
+fn filled(message: &str, question: &Question, may_be_later: bool) -> String {
     let bounds = question.facts.list(fact::LOWER_BOUNDS);
     question.facts.iter().fold(message.to_owned(), |message, (name, value)| {
         let words = match value {
-            FactValue::Date(day) if is_only_listed && name == "stage_since" => {
+            FactValue::Date(day) if may_be_later && name == "stage_since" => {
                 format!("up to {}", length(*day, question.as_of))
             }
             FactValue::Date(day) if bounds.contains(&FactValue::Code(name.to_code())) => {

@@ -12,6 +12,7 @@ use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 use super::of_rule::Source;
 use super::work::{Booked, REPORT, Work, Written, is_among};
 use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
+use crate::weekly::undated::PLAN_DAY_UNKNOWN;
 
 const MATCH: &str = "permanent_fostering_match";
 const REVIEW_AFTER_RETURN: &str = "statutory_review_after_return_overdue";
@@ -37,6 +38,9 @@ pub(super) fn choose(
             Some(Action::WriteReport | Action::AcceptDelay(_)) => before_finding(reason, given),
             action => before_review(reason, given).or(action),
         },
+        Part::Unknown if reason.code == PLAN_DAY_UNKNOWN => {
+            given.remedies.of_reason(reason).map(Action::Supply)
+        }
         Part::Unknown if reason.basis == Basis::Records => Some(of_server::of_gap(reason, given)),
         Part::Unknown if reason.code == UNLISTED_PLACEMENT => by_rule(),
         Part::Unknown => given.remedies.of_reason(reason).map(Action::Supply),

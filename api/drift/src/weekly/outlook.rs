@@ -6,6 +6,7 @@ use chrono::NaiveDate;
 use permanence_cases::child::Child;
 use permanence_cases::syncs::{Syncs, Unsent};
 use permanence_core::care::{CareState, Involvement, Timeline};
+use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::evaluator::Extent;
 use permanence_core::rulebook::{Policy, Step};
@@ -25,6 +26,7 @@ use super::service::assess;
 use super::sources::{gap_in_episode, not_in_sync, question};
 use super::store::ReportOn;
 use super::unchecked::{Reach, Unchecked, take_earlier_steps};
+use super::undated;
 use crate::steps::remedy::Remedies;
 
 /// What the law, the policy and the warnings of drift say about a child.
@@ -126,6 +128,7 @@ pub(crate) fn evaluate(
     let wanted = [(Capability::Exceptions, Extent::Findings)];
     let mut now = council.evaluate_several_here(wanted, &now)?.into_iter();
     let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
+    let (needs_day, chosen_on) = (undated::needs_day(policy), camel(fact::OPTION_CHOSEN_ON));
     let seen = asked.into_iter().zip(children).map(|(mut child, Child { case, .. })| {
         let of = |answer: Option<[Answer; 1]>| answer.map(|[it]| it.findings).unwrap_or_default();
         let (mut findings, ahead) = match is_asked(&child) {
@@ -136,6 +139,13 @@ pub(crate) fn evaluate(
         let earlier = take_earlier_steps(&child.now.question, &mut findings);
         let mut unchecked = child.unchecked(&findings, policy);
         unchecked.add_earlier_steps(earlier);
+        let is_named = || findings.iter().any(|it| it.missing.contains(&chosen_on));
+        if needs_day && child.reach.has_later_undated_plan(&child.now.question.facts) && !is_named()
+        {
+            child.of_records.extend(undated::gap(&child.situation));
+        }
+        let is_counted =
+            needs_day && child.reach.has_earlier_undated_plan(&child.now.question.facts);
         let unsent = child.unsent.iter().filter(|it| syncs.asks_about(it));
         child.of_records.extend(unsent.filter_map(|it| not_in_sync(it, &child.situation)));
         findings.extend(
@@ -151,6 +161,7 @@ pub(crate) fn evaluate(
             unseen: progress
                 .iter()
                 .flat_map(|it| Practice::not_checked(it, facts, &timeline, window.as_of))
+                .chain(is_counted.then_some(undated::NOT_CHECKED))
                 .collect(),
             kin: child.kin,
             progress,

@@ -10,10 +10,11 @@ use permanence_core::contract::fact;
 use permanence_core::weekly::{Reason, Situation, long_date};
 use permanence_service::codes::words;
 
+use super::undated::PLAN_DAY_UNKNOWN;
 use crate::steps::remedy::remedy_of_episode;
 
-/// The codes of the gaps in the present episode. They are missing data and no questions, because a whole file may lack the column.
-pub(super) const GAPS_IN_EPISODE: [&str; 2] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN];
+/// The codes of the gaps in the present episode and plan. They are missing data and no questions, because a whole file may lack the column.
+pub(super) const GAPS: [&str; 3] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN, PLAN_DAY_UNKNOWN];
 const LEGAL_STATUS_UNKNOWN: &str = "legal_status_unknown";
 const PLACEMENT_UNKNOWN: &str = "placement_unknown";
 

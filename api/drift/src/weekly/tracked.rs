@@ -11,7 +11,7 @@ use super::outlook::Evaluated;
 use super::picture::picture;
 use super::service::latest_report;
 use super::snapshot::Topic;
-use super::sources::GAPS_IN_EPISODE;
+use super::sources::GAPS;
 use crate::steps::UNLISTED_PLACEMENT;
 use crate::weekly::store::ReportOn;
 
@@ -161,7 +161,7 @@ fn questions(progress: Option<&Progress>, now: &Assessment) -> Vec<Reason> {
     let gaps = now
         .unknown
         .iter()
-        .filter(|it| it.basis == Basis::Records && !GAPS_IN_EPISODE.contains(&it.code.as_str()))
+        .filter(|it| it.basis == Basis::Records && !GAPS.contains(&it.code.as_str()))
         .cloned();
     let unlisted = now.unknown.iter().filter(|it| it.code == UNLISTED_PLACEMENT).map(|it| Reason {
         message: "The child is under 16, in a type of placement that the law does not list. Is it lawful?".to_owned(),

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::facts::complete::Source;
 use permanence_cases::facts::sheet::Sheet;
+use permanence_cases::syncs::is_quiet;
 use permanence_core::care::Teller;
 use permanence_core::code::{camel, snake};
 use permanence_core::contract::fact;
@@ -14,7 +15,9 @@ use permanence_core::mechanism::Mechanism;
 use permanence_core::rulebook::{IfUnknown, Policy, Step};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::weekly::Reason;
-use permanence_core::{Certainty, ClauseId, Code, FactName, Finding, statute};
+use permanence_core::{Certainty, ClauseId, Code, FactName, Facts, Finding, statute};
+
+use super::undated;
 
 const OF_REVIEWS: [&str; 3] =
     [fact::REVIEWS, fact::FIRST_STATUTORY_REVIEW_ON, "short_breaks_reviewed_on"];
@@ -28,8 +31,12 @@ pub(super) struct Reach {
     reviews: bool,
     /// Whether files are the source of the child's episodes.
     is_from_files: bool,
+    /// Whether a complete SSD extract is among these files. Like a sync, it is the council's daily feed.
+    has_complete_extract: bool,
     /// The first day on which the records show the present plan.
     plan_seen_on: Option<NaiveDate>,
+    /// See [`undated::earliest_day`].
+    undated_plan_from: Option<NaiveDate>,
 }
 
 /// What could not be checked for a child.
@@ -53,13 +60,27 @@ impl Reach {
         let has_breaks = sheet.value(fact::SHORT_BREAKS_STARTED_ON).is_some()
             || sheet.value("legal_status").is_some_and(|it| it == "short_breaks");
         let is_from_files = sheet.complete.episodes.source == Source::Files;
+        let extract = sheet.child.complete_ssd_to().zip(sheet.complete.episodes.to);
         Self {
             is_from_files,
+            has_complete_extract: extract.is_some_and(|(on, newest)| !is_quiet(on, newest)),
+            undated_plan_from: undated::earliest_day(&sheet.timeline),
             plan_seen_on: sheet.timeline.plan().map(|it| it.started_on),
             reviews: !(has_breaks && is_in_returns_only),
             plans: sheet.complete.plans.is_some() || !is_from_files,
             matches: listed.any(|it| it.name == fact::MATCHED_ON),
         }
+    }
+
+    /// Whether the child's plan has no day, and is not one of the council's first day.
+    pub(super) fn has_later_undated_plan(self, facts: &Facts) -> bool {
+        undated::is_after_first_day(self.undated_plan_from, facts)
+    }
+
+    /// Whether it is one of that day.
+    pub(super) fn has_earlier_undated_plan(self, facts: &Facts) -> bool {
+        self.undated_plan_from.is_some_and(|on| Some(on) <= facts.date(Step::TRACKED_FROM))
+            && facts.is_absent(fact::OPTION_CHOSEN_ON)
     }
 
     /// `rejected` are the facts with a stored value that cannot be used: those are missing.
@@ -94,6 +115,12 @@ impl Reach {
             }
             let is_shown = match dictionary.vocabulary().supplier(&name) {
                 _ if is_earlier(finding, &name) => false,
+                _ if name == fact::OPTION_CHOSEN_ON
+                    && self.has_later_undated_plan(&question.facts) =>
+                {
+                    true
+                }
+                _ if self.has_complete_extract && Step::is_progress(&name) => true,
                 Some(Supplier::Case | Supplier::CareHistory) => true,
                 Some(Supplier::Plans) if self.plans => true,
                 Some(Supplier::AdoptionList) if self.matches => true,

@@ -68,7 +68,7 @@ const LISTS: &[List] = &[
             long_wait_for_order long_wait_to_go_home long_with_same_carer long_without_permanent_home
             next_episode_missing not_in_office open_without_strict_mode person_unknown
             placement_order_without_plan placement_unknown
-            plan_outside_care plan_past_its_date post_not_held postponed_request_overdue record_after_end_of_care
+            plan_day_unknown plan_outside_care plan_past_its_date post_not_held postponed_request_overdue record_after_end_of_care
             reopened_without_care repeated_moves review_after_end_of_care review_outside_care reviews_within_a_week
             same_carers_unknown short_break_under_order signature_not_counted time_in_care transfer_not_due
             unknown_document unknown_outcome unlisted_placement_under_16 young_child_under_section_20",

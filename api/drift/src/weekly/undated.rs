@@ -1,0 +1,58 @@
+//! A plan that began after the council's first day, on a day that no record has. The policy's clauses on plans cannot start for it,
+//! so the child is named. The undated plans of the first day are only counted.
+
+use chrono::NaiveDate;
+use permanence_core::care::{Teller, Timeline};
+use permanence_core::code::camel;
+use permanence_core::contract::fact;
+use permanence_core::contract::record::RecordKind;
+use permanence_core::rulebook::{Policy, Step};
+use permanence_core::weekly::{Reason, Situation};
+use permanence_core::{Capability, FactName, Facts};
+
+pub(crate) const PLAN_DAY_UNKNOWN: &str = "plan_day_unknown";
+/// As words that can follow "Not checked:".
+pub(super) const NOT_CHECKED: &str = "the policy's time limits for plans whose day is not known";
+
+/// The earliest day on which the child's undated plan is taken to have begun; `None` unless an import has such a plan.
+pub(super) fn earliest_day(timeline: &Timeline) -> Option<NaiveDate> {
+    let (time, (plan, earlier)) = (timeline.in_care()?, timeline.plans().split_last()?);
+    let first = plan.entries.first().filter(|_| plan.is_undated() && plan.ended_on.is_none())?;
+    match first.by {
+        // The day is the start of the row.
+        Teller::Ssd => Some(first.on),
+        // The day is only that of the list.
+        Teller::AnnexA => {
+            let changed_on = earlier.last().and_then(|it| it.ended_on).filter(|on| *on < first.on);
+            let after_none = first.none_until.and_then(|on| on.succ_opt());
+            changed_on.max(after_none).max(Some(time.started_on))
+        }
+        _ => None,
+    }
+}
+
+/// Whether a plan with this [`earliest_day`] began after the council's first day.
+pub(super) fn is_after_first_day(earliest: Option<NaiveDate>, facts: &Facts) -> bool {
+    facts.date(Step::TRACKED_FROM).is_some_and(|first_day| earliest > Some(first_day))
+        && facts.is_absent(fact::OPTION_CHOSEN_ON)
+}
+
+/// Whether a rule on drift needs the day of a plan.
+pub(super) fn needs_day(policy: &Policy) -> bool {
+    let of_plans = policy.rulebook.recorded.iter().filter(|it| {
+        it.from == RecordKind::CareEvent
+            && it.only.get("kind").is_some_and(|it| it == "permanence_plan")
+    });
+    let chosen_on = FactName::new(fact::OPTION_CHOSEN_ON).ok();
+    let mut names = of_plans.filter_map(|it| it.fact.as_ref()).chain(&chosen_on);
+    names.any(|name| policy.capability_reads(Capability::Exceptions, name))
+}
+
+pub(super) fn gap(situation: &Situation) -> Option<Reason> {
+    situation.gap(
+        PLAN_DAY_UNKNOWN,
+        &camel(fact::OPTION_CHOSEN_ON),
+        "The day on which the child's plan was agreed is not known, so the policy's time limits for it cannot be checked.",
+        "Record the plan with its day and its option.",
+    )
+}
