@@ -377,7 +377,8 @@ rules:
         - {any: [{fact: records_known_to, absent: true}, {fact: steps_tracked_from, known: true}]}
         - {fact: permanence_plan_updated_on, known: true}
         - not: {fact: looked_after, is: false}
-        - {fact: option_chosen_on, after: permanence_plan_on}
+        # SSD tables can show a change from a first plan whose day is unknown.
+        - any: [{fact: option_chosen_on, after: permanence_plan_on}, {fact: permanence_plan_on, absent: true}]
         - not: {fact: change_on, on_or_after: option_chosen_on}
     rule:
       must_be_recorded:

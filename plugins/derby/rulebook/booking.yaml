@@ -113,7 +113,7 @@ rules:
         - not: *by_the_bookings
         - &a_match_is_awaited
           all:
-            - { fact: care_plan_agreed_on, known: true }
+            - { fact: match_awaited_from, known: true }
             - not: { fact: option, is_not: permanent_fostering }
             - { fact: match_approved_on, known: false }
             - not:

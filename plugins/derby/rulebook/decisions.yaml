@@ -114,14 +114,14 @@ rules:
         since: decided_on
 
   # A placement that became long-term without the panel. A return does not show what a panel decided, so imported children
-  # are left out.
+  # count only once the council records its steps here.
   - clauses: [DER-ROUTE-04]
     also: [exceptions]
     concerns: &made_long_term
       all:
         - { fact: made_long_term_on, on_or_after: *effective_from }
         - { fact: matched, is: true }
-        - { fact: records_known_to, absent: true }
+        - { any: [{ fact: records_known_to, absent: true }, { fact: steps_tracked_from, known: true }] }
         - { fact: request_type, absent: true }
     when: *made_long_term
     step: once

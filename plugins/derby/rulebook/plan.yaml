@@ -424,7 +424,7 @@ rules:
       any:
         - { fact: sgo_support_plan, absent: false }
         - { fact: documents, absent: false }
-        - all: [{ fact: has_social_worker, absent: false }, { fact: records_known_to, absent: true }]
+        - all: [{ fact: has_social_worker, absent: false }, { fact: steps_unknown_until, absent: false }]
     message: A Special Guardianship Order needs a support plan.
     rule:
       must_be_recorded:

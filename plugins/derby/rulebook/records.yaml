@@ -40,7 +40,14 @@ derived:
   match_awaited_from:
     means: The day on which permanent fostering was agreed, or on which the child left the carers of a decided match.
     first_of:
-      - { when: { fact: last_match_decided_on, on_or_after: care_plan_agreed_on, before: placement_started_on }, fact: placement_started_on }
+      - when:
+          all:
+            - { fact: last_match_decided_on, before: placement_started_on }
+            - any:
+                - { fact: last_match_decided_on, on_or_after: care_plan_agreed_on }
+                # Files do not have the day of an old plan.
+                - all: [{ fact: care_plan_agreed_on, absent: true }, { fact: option, is: permanent_fostering }, { fact: steps_tracked_from, known: true }]
+        fact: placement_started_on
       - care_plan_agreed_on
     if_unknown: ignore
 

@@ -3,7 +3,14 @@
 facts:
   present_plan_on:
     means: The day of the first plan, or of the last change to another option.
-    first_of: [{when: &plan_changed {fact: option_chosen_on, after: permanence_plan_on}, fact: option_chosen_on}, permanence_plan_on]
+    first_of:
+      - when: &plan_changed
+          any:
+            - {fact: option_chosen_on, after: permanence_plan_on}
+            # SSD tables can show a change from a first plan whose day is unknown.
+            - all: [{fact: permanence_plan_on, absent: true}, {fact: permanence_plan_updated_on, known: true}]
+        fact: option_chosen_on
+      - permanence_plan_on
     if_unknown: ignore
   plan_last_recorded_on:
     means: The day of the latest record of the plan.
@@ -84,7 +91,7 @@ clauses:
       all:
         - any:
             - &assessed_first {fact: linked_assessments, on_or_before: plan_last_recorded_on}
-            - all: [{fact: permanence_plan_on, absent: true}, {fact: linked_assessments, on_or_before: as_of}]
+            - all: [&undated {not: {fact: [permanence_plan_on, permanence_plan_updated_on], absent: false}}, {fact: linked_assessments, on_or_before: as_of}]
         - not: &of_a_former_plan
             all: [*plan_changed, {fact: assessment_linked_on, before: {fact: option_chosen_on, offset: -4 weeks}}]
     after_care: true
@@ -109,7 +116,7 @@ clauses:
       # A list gives a plan without its day, so the start of care shows whether it is tracked.
       drift_ends_when:
         all:
-          - {fact: permanence_plan_on, absent: true}
+          - *undated
           - {fact: became_looked_after_on, before: steps_tracked_from}
       step: once
       rule:

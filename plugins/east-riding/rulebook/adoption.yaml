@@ -83,7 +83,7 @@ clauses:
     invitation by the day of the first review that endorses adoption. An invitation from before a review that endorsed another
     plan does not count.
   capability: checkpoints
-  when: { all: [ { fact: option, is: adoption }, { fact: permanence_plan_on, none: false } ] }
+  when: { all: [ { fact: option, is: adoption }, { any: [ { fact: permanence_plan_on, none: false }, { fact: adoption_chosen_on, known: true } ] } ] }
   requires:
     any:
       - { fact: adoption_team_consulted_on, on_or_before: permanence_plan_on }
@@ -111,7 +111,11 @@ clauses:
               any:
                 - { fact: option_endorsed, is_not: adoption }
                 # The review endorsed an earlier plan.
-                - all: [ { fact: permanence_plan_on, on_or_before: endorsing_review_on }, { fact: endorsing_review_on, before: option_chosen_on } ]
+                - all:
+                    - any:
+                        - { fact: permanence_plan_on, on_or_before: endorsing_review_on }
+                        - all: [ { fact: permanence_plan_on, absent: true }, { fact: permanence_plan_updated_on, known: true } ]
+                    - { fact: endorsing_review_on, before: option_chosen_on }
       certain_when: *plan_on_record
       settled_by: [adoption_representative_invited_on]
       step: once
