@@ -111,7 +111,7 @@ impl Child {
             (months(self.reviews.last().map(|on| day(on)), 6), "overdue", "statutory_review"),
             (self.plan().is_none() && self.reviews.len() > 1, "overdue", "permanence_plan"),
             (weeks(self.since("LS", "C1"), 26), "missing_data", "care_proceedings"),
-            (way == Way::Sync && has_no_application, "missing_data", "adoption_application"),
+            (way != Way::Returns && has_no_application, "missing_data", "adoption_application"),
             (council == "somerset" && months(waits_for_adopters, 6), unmatched, "adoption_match"),
             (council == "bradford" && weeks(waits_for_adopters, 26), "overdue", "adoption_match"),
         ];
@@ -140,11 +140,10 @@ async fn first_morning(council: &str, overdue: &[&str]) {
     }
     let [returns, ssd, sync] = mornings.try_into().ok().unwrap();
     for (way, other) in [(Way::Ssd, ssd), (Way::Sync, sync)] {
-        // No file has the application to the court, and a sync cannot say that there is no match. `late_in` has these rows.
+        // Returns only count a late application to the court, and a sync cannot say that there is no match. `late_in` has these rows.
         let is_lacking = |row: &&Row| {
-            way == Way::Sync
-                && (row.2 == "adoption_application"
-                    || (council == "somerset" && row.2 == "adoption_match"))
+            row.2 == "adoption_application"
+                || (way == Way::Sync && council == "somerset" && row.2 == "adoption_match")
         };
         let rows: Vec<&Row> =
             returns.rows.symmetric_difference(&other.rows).filter(|it| !is_lacking(it)).collect();

@@ -7,6 +7,7 @@ mod links;
 #[cfg(unix)]
 mod nightly;
 mod options;
+mod plan_days;
 mod plans;
 mod six_years;
 

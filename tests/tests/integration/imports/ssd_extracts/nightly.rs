@@ -144,14 +144,16 @@ async fn the_documented_script_keeps_the_list_and_fails_aloud() {
     let page = head.get("/overdue-children?pageOne=true").send().await.expect(200);
     assert!(page.text.contains("7004"));
 
+    // The plan arrives, and the policy asks for its panel.
+    let unbooked = [json!(["7004", "Wren", "DER-BOOKING-01"])];
     fill_tables(home, 4);
-    assert_eq!(night(0).await, [Value::Null; 0]);
+    assert_eq!(night(0).await, unbooked);
 
     // The table of plans was not filled, and then it is gone.
     fill_tables(home, 0);
-    assert_eq!(night(3).await, [Value::Null; 0]);
+    assert_eq!(night(3).await, unbooked);
     std::fs::remove_file(home.join("ssd_cla_care_plan")).unwrap();
-    assert_eq!(night(1).await, [Value::Null; 0]);
+    assert_eq!(night(1).await, unbooked);
 
     // The page names only facts that staff can set.
     let section = PAGE.split("\n## ").nth(1).unwrap();

@@ -1,0 +1,173 @@
+//! Which day a plan gets, and what is not a change.
+
+use permanence_api::auth::Role;
+
+use super::{BLANK, FIRST_DAY, FOSTERING, HOME, Pilot, RELATIVES};
+use crate::databases::TestDatabase;
+use crate::on_both_databases;
+use crate::support::{Callers, councils};
+
+const UNDATED: &str = "return_home - - -";
+const CHANGED: &str = "permanent_fostering 2026-02-02 - 2026-02-02";
+
+/// Wren's plan of the first day is to go home, in a row of 3 November.
+async fn pilot(database: &TestDatabase) -> Pilot {
+    let pilot = Pilot::start(database, councils(), "bradford").await;
+    pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
+    assert_eq!(pilot.plan().await, UNDATED);
+    pilot
+}
+
+/// A new row of 2 February has long-term fostering, and arrives two days later.
+async fn changed(database: &TestDatabase) -> Pilot {
+    let pilot = pilot(database).await;
+    pilot.night("2026-02-03", Some(("2025-11-03", HOME))).await;
+    pilot.night("2026-02-04", Some(("2026-02-02", FOSTERING))).await;
+    assert_eq!(pilot.plan().await, CHANGED);
+    pilot
+}
+
+on_both_databases!(
+    async fn an_undo_takes_a_change_back(database: &TestDatabase) {
+        let pilot = changed(database).await;
+        let wrong = pilot.night("2026-03-02", Some(("2026-03-01", RELATIVES))).await;
+        assert_eq!(pilot.plan().await, "family_and_friends 2026-03-01 - 2026-03-01");
+        pilot.by(Role::IntegrationClient).undo_import(&wrong, "It was the test system.").await;
+        assert_eq!(pilot.plan().await, CHANGED);
+        pilot.night("2026-03-03", Some(("2026-02-02", FOSTERING))).await;
+        assert_eq!(pilot.plan().await, CHANGED);
+    }
+
+    async fn a_corrected_start_moves_the_day(database: &TestDatabase) {
+        let pilot = changed(database).await;
+        for (night, start) in [("2026-02-09", "2026-01-19"), ("2026-02-10", "2026-01-29")] {
+            pilot.night(night, Some((start, FOSTERING))).await;
+            assert_eq!(pilot.plan().await, format!("permanent_fostering {start} - {start}"));
+            assert_eq!(pilot.reason("overdue", "BRA-MEETING-12").await.unwrap()["dueOn"], start);
+        }
+    }
+);
+
+#[tokio::test]
+async fn an_option_that_changes_under_an_old_start_has_the_day_of_the_extract() {
+    let pilot = pilot(&TestDatabase::sqlite()).await;
+    pilot.night("2026-01-20", Some(("2026-01-12", HOME))).await;
+    assert_eq!(pilot.plan().await, UNDATED);
+    for night in ["2026-02-02", "2026-02-03"] {
+        pilot.night(night, Some(("2026-01-12", FOSTERING))).await;
+        assert_eq!(pilot.plan().await, CHANGED);
+    }
+}
+
+#[tokio::test]
+async fn a_new_version_or_a_row_without_an_option_is_not_a_change() {
+    let between = [
+        Some(FOSTERING),
+        Some(BLANK),
+        Some("Adoption ruled out"),
+        Some("Time limited assessment"),
+        None,
+    ];
+    for text in between {
+        let pilot = changed(&TestDatabase::sqlite()).await;
+        pilot.night("2026-03-03", text.map(|text| ("2026-03-02", text))).await;
+        pilot.night("2026-03-10", Some(("2026-03-09", FOSTERING))).await;
+        assert_eq!(pilot.plan().await, CHANGED, "{text:?}");
+
+        let pilot = self::pilot(&TestDatabase::sqlite()).await;
+        pilot
+            .night(
+                "2026-03-03",
+                text.filter(|it| *it != FOSTERING).map(|text| ("2026-03-02", text)),
+            )
+            .await;
+        pilot.night("2026-03-10", Some(("2026-03-09", HOME))).await;
+        assert_eq!(pilot.plan().await, UNDATED, "{text:?}");
+        assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None, "{text:?}");
+    }
+}
+
+#[tokio::test]
+async fn a_change_that_the_case_system_takes_back_was_a_mistake() {
+    // The new row is deleted after a month.
+    let pilot = changed(&TestDatabase::sqlite()).await;
+    pilot.night("2026-03-04", Some(("2025-11-03", HOME))).await;
+    assert_eq!(pilot.plan().await, UNDATED);
+    assert_eq!(pilot.reason("overdue", "BRA-MEETING-12").await, None);
+
+    // A wrong tick is corrected within days. After a month it is a second change.
+    for (night, plan) in
+        [("2026-03-12", UNDATED), ("2026-05-11", "return_home 2026-05-11 - 2026-05-11")]
+    {
+        pilot
+            .night(
+                if plan == UNDATED { "2026-03-10" } else { "2026-04-07" },
+                Some(("2025-11-03", FOSTERING)),
+            )
+            .await;
+        pilot.night(night, Some(("2025-11-03", HOME))).await;
+        assert_eq!(pilot.plan().await, plan);
+    }
+}
+
+#[tokio::test]
+async fn a_first_plan_has_its_day_with_or_without_the_declaration() {
+    let first = |on: &str| format!("permanent_fostering {on} {on} -");
+    for is_complete in [true, false] {
+        // Wren comes into care during the pilot, and the plan is entered late.
+        let mut pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "bradford").await;
+        (pilot.entered_on, pilot.is_complete) = ("2026-01-12", is_complete);
+        pilot.night(FIRST_DAY, None).await;
+        pilot.night("2026-02-05", None).await;
+        pilot.night("2026-02-06", Some(("2026-02-02", FOSTERING))).await;
+        assert_eq!(pilot.plan().await, first("2026-02-02"));
+
+        // The form has been there since November, without a tick.
+        let mut pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "bradford").await;
+        pilot.is_complete = is_complete;
+        pilot.night(FIRST_DAY, Some(("2025-11-03", BLANK))).await;
+        pilot.night("2026-02-06", Some(("2025-11-03", FOSTERING))).await;
+        assert_eq!(pilot.plan().await, first("2026-02-06"));
+    }
+}
+
+#[tokio::test]
+async fn a_plan_after_a_row_that_was_never_understood_is_asked_for() {
+    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "derby").await;
+    pilot.night(FIRST_DAY, Some(("2025-11-03", "Adoption ruled out"))).await;
+    pilot.night("2026-02-04", Some(("2026-02-02", FOSTERING))).await;
+    let reason = pilot.reason("missing_data", "plan_day_unknown").await.unwrap();
+    assert_eq!(reason["step"]["kind"], "record_event");
+    assert_eq!(reason["step"]["eventKinds"][0], "permanence_plan");
+    pilot.type_plan("2026-01-26", "permanent_fostering").await;
+    assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None);
+    assert!(pilot.reason("overdue", "DER-BOOKING-01").await.is_some());
+}
+
+#[tokio::test]
+async fn a_plan_that_staff_have_typed_too_counts_once() {
+    for (is_typed_first, typed_on) in
+        [(true, "2026-01-30"), (false, "2026-02-02"), (false, "2026-02-04")]
+    {
+        let [both, typed] = [(); 2].map(|()| TestDatabase::sqlite());
+        let (both, typed) = (
+            Pilot::start(&both, councils(), "dudley").await,
+            Pilot::start(&typed, councils(), "dudley").await,
+        );
+        for (pilot, row) in [(&both, Some(("2026-02-02", FOSTERING))), (&typed, None)] {
+            pilot.night(FIRST_DAY, None).await;
+            pilot.move_to("2026-02-03");
+            if is_typed_first {
+                pilot.type_plan(typed_on, "permanent_fostering").await;
+            }
+            pilot.night("2026-02-04", row).await;
+            if !is_typed_first {
+                pilot.type_plan(typed_on, "permanent_fostering").await;
+            }
+            pilot.night("2026-02-05", row).await;
+        }
+        assert_eq!(both.plan().await, format!("permanent_fostering {typed_on} {typed_on} -"));
+        assert!(!typed.tasks().await.is_empty());
+        assert_eq!(both.tasks().await, typed.tasks().await, "{typed_on}");
+    }
+}
