@@ -29,8 +29,8 @@ export function RecordEvent(): ReactElement {
   return (
     <ChildPage title="Record a review, plan or meeting" operation="createCareEvent">
       <p className="narrow">
-        If your case system keeps reviews or plans, record them there and not here. Do the same for placements and legal
-        statuses. To correct an earlier record, open it in <Link to={`${to}/history`}>the history</Link>.
+        If your case system keeps reviews, plans, placements and legal statuses, record them there, unless a next step
+        has sent you here. To correct an earlier record, open it in <Link to={`${to}/history`}>the history</Link>.
       </p>
       <Choice title="What has happened?" choices={choices("server", RECORDED_KINDS)} empty="">
         {(kind) => form(kind as Api["CareEventKind"])}
