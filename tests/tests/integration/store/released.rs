@@ -108,6 +108,10 @@ const FORMAT_24: Release = Release {
     corrected_last_days: 0,
     ..FORMAT_16
 };
+/// The database of 1.2.0, which 1.3.0 then worked on in the same format. It adds an accepted delay, emergency access with its
+/// task, and a sync with descriptions in place of codes and a match with adopters.
+const RELEASE_1_3: Release =
+    Release { commit: "7cf1a27a", time: "2026-04-16T09:00:00Z", later_work: &[], ..FORMAT_24 };
 
 /// Finds members of `then` that are missing or different in `now`. Additional members are allowed.
 fn lost(then: &Value, now: &Value, at: &str, found: &mut Vec<String>) {
@@ -317,7 +321,7 @@ async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
 #[tokio::test]
 #[ignore = "needs PostgreSQL: run ./test --release"]
 async fn each_upgraded_database_moves_to_postgres() {
-    for release in [FORMAT_1, FORMAT_9, FORMAT_16, FORMAT_19, FORMAT_23, FORMAT_24] {
+    for release in [FORMAT_1, FORMAT_9, FORMAT_16, FORMAT_19, FORMAT_23, FORMAT_24, RELEASE_1_3] {
         let recorded = released::responses(&format!("{}.sqlite", release.commit));
         let read = async |app: &TestApp| {
             let roles = [Role::HeadOfService, Role::IntegrationClient, Role::DataProtectionOfficer];
@@ -461,4 +465,26 @@ async fn a_sync_continues_in_a_database_of_format_24_on_sqlite() {
 #[ignore = "needs PostgreSQL: run ./test --all"]
 async fn a_sync_continues_in_a_database_of_format_24_on_postgres() {
     the_sync_continues(TestDatabase::empty_postgres(), &FORMAT_24, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_database_of_release_1_3_opens_without_loss_on_sqlite() {
+    opens_whole(TestDatabase::empty_sqlite(), &RELEASE_1_3, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_database_of_release_1_3_opens_without_loss_on_postgres() {
+    opens_whole(TestDatabase::empty_postgres(), &RELEASE_1_3, "postgres").await;
+}
+
+#[tokio::test]
+async fn a_sync_continues_in_a_database_of_release_1_3_on_sqlite() {
+    the_sync_continues(TestDatabase::empty_sqlite(), &RELEASE_1_3, "sqlite").await;
+}
+
+#[tokio::test]
+#[ignore = "needs PostgreSQL: run ./test --all"]
+async fn a_sync_continues_in_a_database_of_release_1_3_on_postgres() {
+    the_sync_continues(TestDatabase::empty_postgres(), &RELEASE_1_3, "postgres").await;
 }
