@@ -1,5 +1,6 @@
 //! Reads the files of releases, which are stored with gzip.
 
+use std::collections::BTreeMap;
 use std::fs::{File, read_dir};
 use std::io::read_to_string;
 
@@ -23,6 +24,12 @@ pub fn responses(name: &str) -> Value {
 pub fn sync(commit: &str) -> Value {
     let file = File::open(format!("{DATABASES}/{commit}.sync.json")).expect("it is committed");
     serde_json::from_str(&read_to_string(file).expect("text")).expect("JSON")
+}
+
+/// The SSD tables that a release's database imported last, by the names of their files.
+pub fn tables(name: &str) -> BTreeMap<String, String> {
+    serde_json::from_str(&decompressed(&format!("{DATABASES}/{name}.tables.json.gz")))
+        .expect("JSON")
 }
 
 /// The API description of a release.

@@ -7,6 +7,7 @@ mod migrations;
 mod query_plans;
 mod reads;
 mod released;
+mod released_pilot;
 mod roles;
 mod schema;
 pub(crate) mod statement_counts;
