@@ -2,6 +2,7 @@
 
 mod law_alone;
 mod loading;
+mod released;
 mod reload;
 mod upgraded_decisions;
 mod with_library;
