@@ -69,7 +69,11 @@ impl Wait {
             times.into_iter().flatten().filter(|it| it.ended_on.is_some()).collect();
         let whole = limit("time_in_care");
         let days_until = |day: NaiveDate| days(progress, child, &earlier, day);
-        let due_after = |days: i64| due_on(child, whole?, child.as_of - TimeDelta::days(days));
+        let began_on = began_on(progress, child, &earlier);
+        let due_after = |days: i64| {
+            let since = child.as_of - TimeDelta::days(days);
+            due_on(whole?, child.age_on(began_on.min(since)), since)
+        };
         let mut days = days_until(progress.home_since.unwrap_or(child.as_of));
         let has_lost_one = progress.present.lost_on.is_some() || !earlier.is_empty();
         let home_counts_from =
@@ -106,17 +110,37 @@ fn days(progress: &Progress, child: &Course<'_>, earlier: &[&TimeInCare], to: Na
         let end = time.ended_on.unwrap_or(first_day).min(first_day);
         days_without_home(Some(time), time.started_on, end)
     });
-    // A long-term home counts until the stage in which the child waits again.
-    let at_home = child.long_term_since().max(child.placed_on()).zip(progress.since);
-    let at_home = at_home.filter(|_| child.is_long_term() && progress.home_since.is_none());
+    let at_home = former_home(progress, child);
     let at_home = at_home.map_or(0, |(from, to)| (to - from.max(first_day)).num_days().max(0));
     let now = days_without_home(child.timeline.in_care(), first_day, to);
     before.sum::<i64>() + now.saturating_sub(at_home).max(0)
 }
 
-/// The last day within the limit for a wait that began on a day.
-fn due_on(child: &Course<'_>, limit: Offset, since: NaiveDate) -> Option<NaiveDate> {
-    let quarters = match child.age_on(since).unwrap_or(0) {
+/// The period for which the present long-term placement was a permanent home, if the child waits again there.
+fn former_home(progress: &Progress, child: &Course<'_>) -> Option<(NaiveDate, NaiveDate)> {
+    let period = child.long_term_since().max(child.placed_on()).zip(progress.since);
+    period.filter(|_| child.is_long_term() && progress.home_since.is_none())
+}
+
+/// The first day that counts for the wait.
+fn began_on(progress: &Progress, child: &Course<'_>, earlier: &[&TimeInCare]) -> NaiveDate {
+    let after_homes = |time: Option<&TimeInCare>, from: NaiveDate, last| {
+        let homes = lasting_homes(time).chain(last);
+        homes.fold(from, |day, (start, end)| if start <= day { day.max(end) } else { day })
+    };
+    let before = earlier.iter().find_map(|time| {
+        let day = after_homes(Some(time), time.started_on, None);
+        (Some(day) < time.ended_on).then_some(day)
+    });
+    before.unwrap_or_else(|| {
+        let first_day = progress.in_care_since.unwrap_or(child.as_of);
+        after_homes(child.timeline.in_care(), first_day, former_home(progress, child))
+    })
+}
+
+/// The last day within the limit for a wait that began at an age, and would have begun on `since` without its breaks.
+fn due_on(limit: Offset, age: Option<u32>, since: NaiveDate) -> Option<NaiveDate> {
+    let quarters = match age.unwrap_or(0) {
         ..SCHOOL_AGE => 2,
         SCHOOL_AGE..=10 => 3,
         _ => 4,
@@ -149,11 +173,15 @@ fn state(progress: &Progress, child: &Course<'_>, same_carer: Option<Offset>) ->
 
 /// The days of a period, less those in permanent homes that have ended.
 fn days_without_home(time: Option<&TimeInCare>, from: NaiveDate, to: NaiveDate) -> i64 {
-    let homes =
-        time.into_iter().flat_map(|time| time.placements.iter().filter_map(|it| lasting(time, it)));
+    let homes = lasting_homes(time);
     let at_home: i64 =
         homes.map(|(start, end)| (end.min(to) - start.max(from)).num_days().max(0)).sum();
     ((to - from).num_days() - at_home).max(0)
+}
+
+/// The periods in permanent homes that have ended, the earliest first.
+fn lasting_homes(time: Option<&TimeInCare>) -> impl Iterator<Item = (NaiveDate, NaiveDate)> {
+    time.into_iter().flat_map(|time| time.placements.iter().filter_map(|it| lasting(time, it)))
 }
 
 /// The period for which an earlier placement was a permanent home.
@@ -184,8 +212,9 @@ fn doubtful_days(child: &Course<'_>, limit: Offset) -> i64 {
 
 /// The first day on which proceedings or section 20 passed their limit, if they have ended without a permanent home.
 fn slow_step(child: &Course<'_>, limit: &impl Fn(&str) -> Option<Offset>) -> Option<NaiveDate> {
+    let admitted_at = child.in_care_since().and_then(|on| child.age_on(on)).unwrap_or(0);
     let late_after = |status: &Status| {
-        let limit = match (status.status, child.age_on(status.started_on).unwrap_or(0)) {
+        let limit = match (status.status, admitted_at) {
             (LegalStatus::InterimCareOrder, _) => limit("proceedings"),
             (LegalStatus::Section20, ..SCHOOL_AGE) => {
                 limit("section_20_young").or(limit("section_20"))

@@ -5,8 +5,9 @@ use serde_json::{Value, json};
 
 use super::council::{Workbook, folder_of, report, rows};
 use super::{on, page, references};
+use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers, Day};
+use crate::support::{Callers, Day, id};
 
 /// After the events: the stage, the wait, and the list.
 const CHILDREN: &str = "
@@ -15,6 +16,8 @@ STEP1 | 2015-01-01 | Fostering | 2025-03-02 S C1 U6, 2026-02-20 L C2 U6 | Lookin
 FAST1 | 2015-01-01 | Fostering | 2025-03-02 S C1 U6, 2025-08-20 L C2 U6 | Looking for a family | 1 year |
 SLOW1 | 2024-07-01 | Adoption | 2024-07-02 S V2 U6, 2024-12-20 L C1 U6, 2025-10-01 L E1 U6 | Looking for a family | 1 year 8 months | waits
 BACK3 | 2022-03-01 | Return to family | 2024-04-02 S V2 U6, 2024-09-02 E4A, 2025-01-02 S V2 U6, 2025-06-05 E4A, 2025-10-02 S V2 U6 | Going home | 1 year 3 months | waits
+BACK5 | 2019-09-01 | Fostering | 2024-04-02 S C2 U6, 2024-12-02 E4A, 2025-10-02 S C2 U6 | Looking for a family | 1 year 1 month | waits
+STEP5 | 2020-06-01 | Fostering | 2025-04-02 S C1 U6, 2025-06-10 L V2 U6, 2026-01-20 L C2 U6 | Looking for a family | 11 months | waits
 ADOPT1 | 2021-03-01 | Fostering | 2023-04-03 S E1 U6, 2024-06-03 P E1 A6, 2025-01-06 E11, 2025-12-02 S V2 U6 | Looking for a family | 3 months |
 LOST1 | 2012-01-01 | Fostering | 2023-04-03 S C2 U6, 2023-08-10 T C2 U4, 2026-01-02 P C2 U6 | Looking for a family | 6 months |
 LOST3 | 2018-01-01 | Fostering | 2024-03-02 S C2 U4, 2024-11-04 P C2 U4, 2025-06-02 P C2 U4, 2026-01-02 P C2 U6 | Looking for a family | 2 years | waits
@@ -64,6 +67,59 @@ fn the_setting_moves_the_limit_for_every_age() {
         ["SLOW1", "AGE5", "YEARS10"].map(|it| waiting.contains(&it.to_owned())),
         [true, false, true]
     );
+}
+
+/// Records a child's foster placement. Returns the path of the episode.
+async fn place(day: &Day, case: &str, on: &str, start: &str, placement: &str) -> String {
+    let details = json!({ "start": start, "legalStatus": "C2", "placement": placement });
+    let episode = json!({ "kind": "episode", "startedOn": on, "details": details });
+    let path = format!("/cases/{case}/care-events");
+    format!("{path}/{}", id(&day.post(Role::SocialWorker, &path, &episode).created().await))
+}
+
+async fn end(day: &Day, episode: &str, on: &str) {
+    day.by(Role::SocialWorker).edit(episode, json!({ "endedOn": on })).await.expect(200);
+}
+
+/// The references of the children whose whole wait is too long, each with its due date.
+async fn past_the_limit(day: &Day) -> Vec<String> {
+    let page = page(day, Role::TeamManager, "list=waiting_longest").await;
+    let late = |row: &Value| {
+        let mut all = row["furtherReasons"].as_array()?.iter().chain([&row["reason"]]);
+        let whole = all.find(|it| it["code"] == "long_without_permanent_home")?;
+        Some(format!("{} {}", row["reference"].as_str()?, whole["dueOn"].as_str()?))
+    };
+    page["items"].as_array().unwrap().iter().filter_map(late).collect()
+}
+
+#[tokio::test]
+async fn the_limit_follows_the_age_on_the_first_day_of_the_wait() {
+    let database = TestDatabase::sqlite();
+    let day = on(&database, "2025-12-01").await;
+    let new = |reference| {
+        let case = day.by(Role::PanelAdministrator).case(reference).set("team", "north");
+        case.set("dateOfBirth", "2012-09-01").set("socialWorker", "test-social_worker").id()
+    };
+    // Both came at eight. One waited 19 months for a home, and the other had one at once and lost it at eleven.
+    let (eight, eleven) = (new("EIGHT").await, new("ELEVEN").await);
+    end(&day, &place(&day, &eight, "2020-10-01", "S", "U6").await, "2022-05-01").await;
+    let home = place(&day, &eight, "2022-05-01", "P", "U4").await;
+    end(&day, &place(&day, &eleven, "2020-10-01", "S", "U4").await, "2024-06-03").await;
+    place(&day, &eleven, "2024-06-03", "P", "U6").await;
+    assert!(past_the_limit(&day).await.is_empty());
+
+    let day = on(&database, "2026-01-05").await;
+    end(&day, &home, "2026-01-05").await;
+    place(&day, &eight, "2026-01-05", "P", "U6").await;
+    assert_eq!(past_the_limit(&day).await, ["EIGHT 2026-01-04"]);
+
+    let day = on(&database, "2026-02-02").await;
+    let review = json!({ "kind": "review", "startedOn": "2026-02-02" });
+    day.post(Role::SocialWorker, &format!("/cases/{eight}/care-events"), &review).created().await;
+    assert_eq!(past_the_limit(&day).await, ["EIGHT 2025-12-06"]);
+
+    let day = on(&database, "2026-06-08").await;
+    assert_eq!(past_the_limit(&day).await, ["EIGHT 2025-12-06", "ELEVEN 2026-06-03"]);
 }
 
 /// A fostered child of eight with these plans. Returns the path of the case.
