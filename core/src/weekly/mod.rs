@@ -121,35 +121,39 @@ impl Assessment {
         report: impl Fn(&Finding) -> Option<Reported>,
     ) -> Self {
         let as_of = window.as_of;
+        let is_of_law = |finding: &Finding| reason::basis(finding, as_of) == Basis::Law;
         let mut assessment = Self::default();
         for findings in by_matter(outlook.findings.iter().filter(|it| is_known(it))) {
             let Some(reason) = Reason::of(&findings, as_of) else { continue };
-            // A further limit of the same matter that runs out after the report ends the acceptance.
-            let accepted_until = findings
-                .iter()
-                .filter_map(|finding| report(finding))
-                .max_by_key(|report| (report.on, report.accepted_until))
-                .filter(|report| findings.iter().all(|finding| report.covers(finding)))
-                .and_then(|report| report.accepted_until)
-                .filter(|until| as_of < *until);
+            let mut accepted_until = review_date(findings.iter().copied(), &report);
+            // Only an acceptance of a finding of the law covers one.
+            if reason.basis == Basis::Law {
+                let of_law = findings.iter().copied().filter(|it| is_of_law(it));
+                accepted_until = accepted_until.min(review_date(of_law, &report));
+            }
+            let accepted_until = accepted_until.filter(|until| as_of < *until);
             match accepted_until {
                 Some(_) => assessment.accepted.push(Reason { accepted_until, ..reason }),
                 None => assessment.overdue.push(reason),
             }
         }
-        let others = |groups: Vec<Vec<&Finding>>| -> Vec<Reason> {
-            let reasons = groups.iter().filter_map(|findings| Reason::of(findings, as_of));
-            reasons.filter(|reason| !assessment.is_late(&reason.matter)).collect()
+        // A delay that is accepted under the policy does not hide a coming limit of the law.
+        let is_listed = |finding: &Finding| {
+            let is_same = |it: &&Reason| it.matter == *reason::matter(finding);
+            let accepted = assessment.accepted.iter().find(is_same);
+            assessment.overdue.iter().any(|it| is_same(&it))
+                || accepted.is_some_and(|it| it.basis == Basis::Law || !is_of_law(finding))
         };
         let soon = outlook.ahead.iter().chain(&outlook.findings).filter(|finding| {
             reason::due_on(finding).is_some_and(|due| {
                 let is_open =
                     finding.missing == [Finding::NEWER_DATA] || (is_known(finding) && due >= as_of);
-                is_open && window.is_near(due)
+                is_open && window.is_near(due) && !is_listed(finding)
             })
         });
         // The earliest limit of a matter is the one to meet, whoever sets it.
-        let soon = others(by_matter(soon).into_iter().map(earliest).collect());
+        let soon = by_matter(soon).into_iter().filter_map(|it| Reason::of(&earliest(it), as_of));
+        let soon: Vec<Reason> = soon.collect();
         // A delay under the policy does not settle a question of the law on the same matter.
         let is_asked = |reason: &Reason| {
             let mut late = assessment.overdue.iter().chain(&assessment.accepted);
@@ -203,6 +207,15 @@ impl Assessment {
 
 fn is_known(finding: &Finding) -> bool {
     finding.certainty != Certainty::CannotBeKnown
+}
+
+/// The review date of the latest report on some findings of one matter. A limit that runs out after that report ends it.
+fn review_date<'a>(
+    mut findings: impl Iterator<Item = &'a Finding> + Clone,
+    report: impl Fn(&Finding) -> Option<Reported>,
+) -> Option<NaiveDate> {
+    let latest = findings.clone().filter_map(report).max_by_key(|it| (it.on, it.accepted_until))?;
+    latest.accepted_until.filter(|_| findings.all(|it| latest.covers(it)))
 }
 
 /// The findings that ask for action, grouped by matter.

@@ -126,7 +126,7 @@ pub(super) fn due_on(finding: &Finding) -> Option<NaiveDate> {
     finding.due_on.or_else(|| finding.ran_out_on?.pred_opt().max(finding.since))
 }
 
-fn basis(finding: &Finding, as_of: NaiveDate) -> Basis {
+pub(super) fn basis(finding: &Finding, as_of: NaiveDate) -> Basis {
     let is_law = |id: &ClauseId| statute::on(as_of).is_some_and(|law| law.clause(id).is_some());
     if finding.clauses.iter().any(is_law) { Basis::Law } else { Basis::Policy }
 }

@@ -108,14 +108,47 @@ fn an_accepted_delay_returns_on_its_review_date_or_with_a_further_limit() {
     let report = Reported { on: day("2026-03-02"), accepted_until: Some(day("2026-04-01")) };
     let counts = |findings, as_of| {
         let found = Assessment::of(&outlook(findings), window(as_of), |code| {
-            (*code == "any_plan_01").then_some(report)
+            (*code == "eng_plan_01").then_some(report)
         });
         (found.overdue.len(), found.accepted.len())
     };
-    let both = |law_due| vec![late(POLICY, "plan", "2026-01-01"), late(LAW, "plan", law_due)];
+    let both = |due| vec![late(LAW, "plan", "2026-01-01"), late(POLICY, "plan", due)];
     assert_eq!(counts(both("2026-02-01"), "2026-03-31"), (0, 1));
     assert_eq!(counts(both("2026-02-01"), "2026-04-01"), (1, 0));
     assert_eq!(counts(both("2026-03-10"), "2026-03-31"), (1, 0));
+}
+
+#[test]
+fn only_an_acceptance_under_the_law_covers_a_finding_of_the_law() {
+    let accepted = |on, until| Some(Reported { on: day(on), accepted_until: Some(day(until)) });
+    let until = |policy_due, of_policy, of_law| {
+        let both = vec![late(POLICY, "plan", policy_due), late(LAW, "plan", "2026-01-01")];
+        let found = Assessment::of(&outlook(both), window("2026-03-02"), |code| {
+            if *code == "eng_plan_01" { of_law } else { of_policy }
+        });
+        assert_eq!(found.overdue.len() + found.accepted.len(), 1);
+        found.accepted.first().and_then(|it| it.accepted_until)
+    };
+    let (year, may) = (accepted("2026-02-23", "2027-02-01"), accepted("2026-02-02", "2026-05-01"));
+    assert_eq!(until("2026-01-01", year, None), None);
+    assert_eq!(until("2026-01-01", year, accepted("2026-02-02", "2026-03-02")), None);
+    assert_eq!(until("2026-01-01", year, may), Some(day("2026-05-01")));
+    assert_eq!(until("2026-02-10", None, may), None);
+    assert_eq!(until("2026-02-10", year, may), Some(day("2026-05-01")));
+}
+
+#[test]
+fn an_acceptance_under_the_policy_does_not_hide_a_coming_limit_of_the_law() {
+    let report = Reported { on: day("2026-02-02"), accepted_until: Some(day("2026-06-01")) };
+    let soon = |accepted, report: Option<Reported>| {
+        let ahead = vec![late(LAW, "plan", "2026-03-20"), late(POLICY, "plan", "2026-03-10")];
+        let child = Outlook { ahead, ..outlook(vec![late(accepted, "plan", "2026-01-01")]) };
+        let found = Assessment::of(&child, window("2026-03-02"), |_| report);
+        found.due_soon.iter().map(|it| it.due_on.unwrap()).collect::<Vec<_>>()
+    };
+    assert_eq!(soon(POLICY, Some(report)), [day("2026-03-20")]);
+    assert_eq!(soon(LAW, Some(report)), []);
+    assert_eq!(soon(POLICY, None), []);
 }
 
 #[test]

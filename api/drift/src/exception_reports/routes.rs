@@ -119,8 +119,9 @@ async fn list_exception_reports(
 ///
 /// To accept a delay, send `acceptedUntil`. That needs no signature and no booking. A later report on the same finding without
 /// `acceptedUntil` ends the accepted delay. Accepting a finding on one slow step, such as a long wait for a match, also accepts
-/// the finding on the child's whole wait for a permanent home, and the reverse. If you accept a plan that is late under the
-/// policy, the child returns to the weekly list once the plan is late under the law too.
+/// the finding on the child's whole wait for a permanent home, and the reverse. Only an acceptance of a finding of the law
+/// covers a finding of the law: if you accept a plan that is late under the policy, the child is on the weekly list while the
+/// plan is late under the law too.
 #[op(post "/v1/councils/{council}/cases/{caseId}/exception-reports", tag = "Drift", also(409, 503))]
 async fn create_exception_report(
     who: Authz<scope::ExceptionsWrite>,

@@ -18,7 +18,7 @@ use crate::exceptions::service::{ExceptionFilter, ExceptionQuestion};
 use crate::weekly::caseload::entry::can_be_reported;
 use crate::weekly::notes::latest_review_date;
 use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
-use crate::weekly::store::ACCEPTED_WITH;
+use crate::weekly::store::{ACCEPTED_WITH, is_of_law};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NewReport {
@@ -91,8 +91,10 @@ async fn plan(
             "The finding cannot be confirmed yet. Record the facts that it lists as missing."
         }
     };
+    // A council's rule may use a code of the law. The row of the weekly list is then that of the law.
     let mut finding = found
-        .find(can_be_reported)
+        .filter(can_be_reported)
+        .min_by_key(|it| !is_of_law(&it.clauses))
         .ok_or_else(|| ServiceError::invalid("/code", "no_such_finding", message))?;
     finding.evidence.extend(accepted_with.map(|it| (ACCEPTED_WITH.to_owned(), it)));
     let policy = context.policy(today)?;

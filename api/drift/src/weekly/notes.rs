@@ -32,6 +32,9 @@ pub struct Delay {
     pub reference: String,
     /// The matters of its row.
     pub matters: Vec<Code>,
+    /// Those that were late in law in that row; `None` if it is from a report of version 1.3 or earlier.
+    #[serde(default)]
+    pub of_law: Option<Vec<Code>>,
     pub text: String,
     /// The day of the report in which it was written.
     pub on: NaiveDate,
@@ -66,7 +69,10 @@ impl Carried<'_> {
         let of_delay = |&(delay, held): &(&Delay, Option<&Snapshot>)| -> Vec<ReportOn> {
             let then = listed(held, child).and_then(|it| it.circumstances.clone());
             let dates = Reported { on: delay.on, accepted_until: delay.accepted_until };
-            let report = |it| ReportOn::of_matter(it, dates, then.clone().unwrap_or_default());
+            let report = |matter: &Code| {
+                let is_of_law = delay.of_law.as_ref().map(|it| it.contains(matter));
+                ReportOn::of_matter(matter, is_of_law, dates, then.clone().unwrap_or_default())
+            };
             delay.matters.iter().map(report).collect()
         };
         own.flat_map(of_delay).collect()

@@ -20,7 +20,7 @@ use super::families::Families;
 use super::lists::{Lists, Weekly};
 use super::notes::Carried;
 use super::refused::refused_rows;
-use super::store::{ReportOn, case_ids, merged_since};
+use super::store::{ReportOn, case_ids, is_of_law, merged_since};
 use crate::steps::sight::Sight;
 
 /// Request for the weekly list; an empty filter does not restrict it.
@@ -156,14 +156,22 @@ pub(super) async fn has_open(
 }
 
 pub(crate) fn assess(outlook: &Outlook, window: Window, reports: &[ReportOn]) -> Assessment {
-    Assessment::with_reports(outlook, window, |finding| latest_report(finding, window, reports))
+    let is_under_both = |finding: &Finding| {
+        let mut others = outlook.findings.iter().filter(|it| it.matter == finding.matter);
+        is_of_law(&finding.clauses) && others.any(|it| !is_of_law(&it.clauses))
+    };
+    Assessment::with_reports(outlook, window, |finding| {
+        // If a workbook does not say which of the two it accepted, it counts for the policy alone.
+        let clear = reports.iter().filter(|it| it.is_of_law.is_some() || !is_under_both(finding));
+        latest_report(finding, window, clear)
+    })
 }
 
-pub(super) fn latest_report(
+pub(super) fn latest_report<'a>(
     finding: &Finding,
     window: Window,
-    reports: &[ReportOn],
+    reports: impl IntoIterator<Item = &'a ReportOn>,
 ) -> Option<Reported> {
-    let mut made = reports.iter().filter(|report| report.dates.on <= window.as_of);
+    let mut made = reports.into_iter().filter(|report| report.dates.on <= window.as_of);
     made.find(|report| report.is_about(finding)).map(|report| report.dates)
 }

@@ -60,6 +60,9 @@ pub struct Matter {
     /// `None` in a report of version 1.0, which shows only that the child had some matter of this topic.
     pub name: Option<Code>,
     pub is_accepted: bool,
+    /// Whether it is late in law; `None` in a report of version 1.3 or earlier. Only a workbook has rows to accept.
+    #[serde(skip)]
+    pub is_of_law: Option<bool>,
 }
 
 #[derive(
@@ -99,6 +102,15 @@ impl Snapshot {
         Self { figures: Some(figures), has_all: true, ..snapshot }
     }
 
+    /// Those of a child's matters that were late in law; `None` if the report does not say.
+    #[must_use]
+    pub fn of_law(&self, reference: &str, matters: &[Code]) -> Option<Vec<Code>> {
+        let all = &self.children.get(reference)?.matters;
+        let of_law = all.iter().filter(|it| it.is_of_law == Some(true));
+        let own = of_law.filter_map(|it| it.name.clone()).filter(|it| matters.contains(it));
+        all.iter().all(|it| it.is_of_law.is_some()).then(|| own.collect())
+    }
+
     /// Whether it is from a report of version 1.0.
     #[must_use]
     pub fn lacks_matters(&self) -> bool {
@@ -112,6 +124,7 @@ impl Listed {
             topic,
             name: Some(reason.matter.clone()),
             is_accepted: reason.accepted_until.is_some(),
+            is_of_law: Some(reason.basis == Basis::Law),
         };
         let mut duties = now.overdue.iter().filter(|it| !tracked.is_question(it));
         Self {

@@ -9,7 +9,7 @@ use permanence_cases::merged::MERGED_INTO;
 use permanence_core::care::Coverage;
 use permanence_core::panel::BookingStatus;
 use permanence_core::weekly::{Circumstances, Difference, Progress, Reported};
-use permanence_core::{ClauseId, Code, CouncilCode, Finding};
+use permanence_core::{ClauseId, Code, CouncilCode, Finding, statute};
 use permanence_store::columns::code;
 use permanence_store::coverage::import_coverage_at;
 use permanence_store::ids::{CaseId, ExceptionReportId, ItemId};
@@ -65,6 +65,8 @@ pub struct ReportOn {
     circumstances: Circumstances,
     /// `None` for a note, whose `code` is that of a whole matter.
     about: Option<Topic>,
+    /// Whether it was made on a finding of the law; `None` if it is from a workbook that does not say.
+    pub(super) is_of_law: Option<bool>,
 }
 
 /// What a report keeps of its finding beside the code.
@@ -79,9 +81,14 @@ struct Topic {
 pub(crate) const ACCEPTED_WITH: &str = "acceptedWith";
 
 impl ReportOn {
-    pub(super) fn of_matter(matter: &Code, dates: Reported, circumstances: Circumstances) -> Self {
+    pub(super) fn of_matter(
+        matter: &Code,
+        is_of_law: Option<bool>,
+        dates: Reported,
+        circumstances: Circumstances,
+    ) -> Self {
         let id = ExceptionReportId::generate();
-        Self { id, code: matter.clone(), dates, circumstances, about: None }
+        Self { id, code: matter.clone(), dates, circumstances, about: None, is_of_law }
     }
 
     /// If it accepts a delay: what has happened to the child since, so that it no longer does.
@@ -107,14 +114,24 @@ impl ReportOn {
         self.about.as_ref().and_then(|it| it.matter.as_ref()).unwrap_or(&self.code)
     }
 
-    /// Unrelated clauses can raise findings with the same code.
+    /// A report under the policy is never about a finding of the law, even if they have one code or matter.
     pub(crate) fn is_about(&self, finding: &Finding) -> bool {
+        self.names(finding) && (self.is_of_law != Some(false) || !is_of_law(&finding.clauses))
+    }
+
+    /// Unrelated clauses can raise findings with the same code.
+    fn names(&self, finding: &Finding) -> bool {
         let Some(Topic { clauses, matter }) = &self.about else {
             return self.code == *finding.matter.as_ref().unwrap_or(&finding.code);
         };
         self.code == finding.code
             && (*matter == finding.matter || clauses.iter().any(|id| finding.clauses.contains(id)))
     }
+}
+
+/// Whether a finding with these clauses is one of the law.
+pub(crate) fn is_of_law(clauses: &[ClauseId]) -> bool {
+    statute::on(NaiveDate::MAX).is_some_and(|law| clauses.iter().any(|id| law.clause(id).is_some()))
 }
 
 /// The reports on some cases, the latest first.
@@ -133,7 +150,9 @@ pub async fn reports_on(
         let (dates, about) = (Reported { on, accepted_until }, Topic::deserialize(&finding.0)?);
         let kept = finding.0.get("evidence").and_then(|it| it.get(ACCEPTED_WITH));
         let circumstances = kept.map(Circumstances::deserialize).transpose()?.unwrap_or_default();
-        let report = ReportOn { id, code: code(flag)?, dates, circumstances, about: Some(about) };
+        let is_of_law = Some(is_of_law(&about.clauses));
+        let report =
+            ReportOn { id, code: code(flag)?, dates, circumstances, about: Some(about), is_of_law };
         reports.entry(case_id).or_default().push(report);
     }
     Ok(reports)

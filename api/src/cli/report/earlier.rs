@@ -82,7 +82,7 @@ pub(super) fn data(report: &Report) -> serde_json::Result<String> {
             }
             _ => return None,
         };
-        Some((key.clone(), Value { text: text.to_owned(), on: value.on }))
+        Some((key.clone(), Value { text: text.to_owned(), ..value.clone() }))
     };
     let typed: Vec<(Key, Value)> = report.typed.values.iter().filter_map(shown).collect();
     let whole = typed.iter().filter(|it| it.1.text != WITHHELD).count();
@@ -242,7 +242,8 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
     let figure = |name: &str| usize::try_from(about(name)?.as_i64()?).ok();
     let figures: Option<Vec<usize>> = FIGURES.into_iter().map(figure).collect();
     let figures = figures.and_then(|it| it.try_into().ok());
-    let rows: Vec<_> = sheets.iter().flat_map(|(name, sheet)| cells::rows(name, sheet)).collect();
+    let rows = sheets.iter().flat_map(|(name, sheet)| cells::rows(name, sheet, &snapshot));
+    let rows: Vec<_> = rows.collect();
     let (written, before) = match sheet(MEMORY) {
         Some(sheet) => memory::read(sheet)?,
         None => {
@@ -268,6 +269,7 @@ fn without_matters(on: NaiveDate, named: impl Iterator<Item = (String, Topic)>) 
             topic,
             name: None,
             is_accepted: false,
+            is_of_law: None,
         });
     }
     snapshot

@@ -14,8 +14,8 @@ use permanence_returns::{LastRow, SourceFact};
 use super::typed::cells;
 
 pub(super) const SNAPSHOT: &str = "For next week";
-/// Versions before 1.2 wrote the first five columns, and 1.2 all but the last.
-const HEAD: [&str; 13] = [
+/// Versions before 1.2 wrote the first five columns, 1.2 the first twelve, and 1.3 all but the last.
+const HEAD: [&str; 14] = [
     "Reference",
     "Topic",
     "Matter",
@@ -29,6 +29,7 @@ const HEAD: [&str; 13] = [
     "Lasting home since",
     "Lasting home",
     "Last row of list 8",
+    "Is late in law",
 ];
 const YES: &str = "Yes";
 
@@ -56,6 +57,7 @@ pub(super) fn sheet(snapshot: &Snapshot) -> Sheet {
                 home_since.into(),
                 code(home.as_ref()),
                 last_row.as_ref().into(),
+                matter.and_then(|it| it.is_of_law).map_or("", answer).into(),
             ]
         }));
     }
@@ -75,7 +77,8 @@ pub(super) fn of_sheet(on: NaiveDate, sheet: &Range<Data>) -> Option<Snapshot> {
             continue;
         }
         let (topic, name) = (topic.get_string()?.parse().ok()?, Code::new(name.get_string()?).ok());
-        child.matters.push(Matter { topic, name, is_accepted: is_accepted == YES });
+        let is_of_law = rest.get(8).and_then(Data::get_string).map(|it| it == YES);
+        child.matters.push(Matter { topic, name, is_accepted: is_accepted == YES, is_of_law });
     }
     Some(snapshot)
 }

@@ -11,7 +11,7 @@ use permanence_core::care::{ADULT_AGE, CareState, EndReason};
 use permanence_core::code::snake;
 use permanence_core::rulebook;
 use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
-use permanence_core::{Certainty, Code, Finding, statute};
+use permanence_core::{Certainty, Code, Finding};
 use permanence_returns::LastRow;
 use permanence_service::board::Judged;
 use permanence_service::{CouncilContext, ServiceError};
@@ -26,7 +26,7 @@ use crate::weekly::outlook::{CouncilRecords, Whom, evaluate};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::sources;
 use crate::weekly::steps::Reasons;
-use crate::weekly::store::{ReportOn, reports_on};
+use crate::weekly::store::{ReportOn, is_of_law, reports_on};
 use crate::weekly::tracked::Tracked;
 use crate::weekly::unchecked::Unchecked;
 
@@ -109,12 +109,11 @@ impl Entry {
 
 /// A council's finding that lacks only a fact of the child's progress can be reported too: the report's author knows that fact.
 pub(crate) fn can_be_reported(finding: &Finding) -> bool {
-    let is_law = |id| statute::on(NaiveDate::MAX).is_some_and(|law| law.clause(id).is_some());
     finding.certainty != Certainty::CannotBeKnown
         || (finding.ran_out_on.is_some()
             && finding.missing.iter().all(|it| rulebook::Step::is_progress(&snake(it)))
             && !finding.missing.is_empty()
-            && !finding.clauses.iter().any(is_law))
+            && !is_of_law(&finding.clauses))
 }
 
 pub(super) async fn entries(

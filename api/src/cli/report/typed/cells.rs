@@ -5,6 +5,7 @@ use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_drift::weekly::notes::Delay;
+use permanence_drift::weekly::snapshot::Snapshot;
 use permanence_returns::plain::Dates;
 
 use super::sheets::{LATE, NOT_CARRIED};
@@ -21,6 +22,8 @@ pub(in crate::cli::report) struct Row {
     pub(super) place: String,
     pub reference: String,
     pub(super) matters: Vec<Code>,
+    /// Those that were late in law, if its workbook says so.
+    pub(super) of_law: Option<Vec<Code>>,
     pub(super) note: Option<String>,
     pub(super) until: Option<String>,
     pub(super) who: Option<String>,
@@ -45,6 +48,7 @@ impl Row {
         Some(Delay {
             reference: self.reference.clone(),
             matters: self.matters.clone(),
+            of_law: None,
             text: String::new(),
             on: self.noted_on?,
             accepted_until: Some(self.former_until.as_ref().or(self.until.as_ref())?.parse().ok()?),
@@ -52,7 +56,11 @@ impl Row {
     }
 }
 
-pub(in crate::cli::report) fn rows(name: &str, sheet: &Range<Data>) -> Vec<Row> {
+pub(in crate::cli::report) fn rows(
+    name: &str,
+    sheet: &Range<Data>,
+    snapshot: &Snapshot,
+) -> Vec<Row> {
     let place = |row: &[Data], heading: &str| {
         row.iter().position(|it| {
             it.get_string().is_some_and(|it| it.trim().eq_ignore_ascii_case(heading))
@@ -74,10 +82,12 @@ pub(in crate::cli::report) fn rows(name: &str, sheet: &Range<Data>) -> Vec<Row> 
         let cell = |heading| row.get(place(head, heading)?);
         let [reference, matters] =
             [REFERENCE, MATTER].map(|it| cell(it).map(text).unwrap_or_default());
+        let matters = matters.split(',').filter_map(|it| Code::new(it.trim()).ok()).collect_vec();
         Row {
             place: format!("sheet {name}, row {number}"),
+            of_law: snapshot.of_law(&reference, &matters),
             reference,
-            matters: matters.split(',').filter_map(|it| Code::new(it.trim()).ok()).collect(),
+            matters,
             note: cell(NOTE).map(text),
             until: cell(UNTIL).map(day_or_text),
             who: cell(WHO).map(text),

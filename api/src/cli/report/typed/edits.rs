@@ -1,6 +1,7 @@
 //! Finds what someone has changed in their copy of the workbook.
 
 use chrono::NaiveDate;
+use permanence_core::Code;
 use permanence_drift::weekly::notes::latest_review_date;
 use permanence_returns::reference_key;
 use sha2::{Digest as _, Sha256};
@@ -19,6 +20,8 @@ pub(super) struct Edit {
     pub was: String,
     /// The day of its workbook.
     pub on: NaiveDate,
+    /// The matters that a new date accepts under the law. A changed date accepts those that it did before.
+    pub of_law: Option<Vec<Code>>,
     pub place: String,
     /// Why it cannot be used.
     pub fault: Option<&'static str>,
@@ -44,8 +47,11 @@ pub(super) fn of(copy: &Copy, as_of: NaiveDate) -> Vec<Edit> {
             let fault =
                 row.reference.is_empty().then_some("The row lacks its Reference.").or(fault);
             if text != was || (fault.is_some() && !text.is_empty()) {
+                let key = (row.reference.clone(), field);
+                let written = copy.written.values.get(&key);
                 all.push(Edit {
-                    key: (row.reference.clone(), field),
+                    of_law: written.map_or(&row.of_law, |it| &it.of_law).clone(),
+                    key,
                     text: text.to_owned(),
                     was: was.to_owned(),
                     on: copy.on,

@@ -117,8 +117,12 @@ fn apply(typed: &mut Typed, edits: &[Edit]) {
     }
     let typed_on = edits.iter().map(|it| it.on).max();
     // A delay that is extended still dates from its first acceptance.
-    let first_on = before.map(|it| it.on).filter(|_| matches!(key.1, Field::Until(_)));
+    let is_delay = matches!(key.1, Field::Until(_));
+    let first_on = before.as_ref().map(|it| it.on).filter(|_| is_delay);
+    let of_law = edits.iter().map(|it| &it.of_law).chain(before.iter().map(|it| &it.of_law));
+    let of_law = of_law.flatten().filter(|_| is_delay).cloned();
+    let of_law = of_law.reduce(|one, next| one.into_iter().chain(next).unique().collect());
     if let Some(on) = first_on.or(typed_on).filter(|_| !text.is_empty()) {
-        typed.values.insert(key.clone(), Value { text, on });
+        typed.values.insert(key.clone(), Value { text, on, of_law });
     }
 }

@@ -53,6 +53,9 @@ pub(super) struct Value {
     pub text: String,
     /// The day of the report in which it was typed.
     pub on: NaiveDate,
+    /// For the last day of an accepted delay: [`Delay::of_law`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub of_law: Option<Vec<Code>>,
 }
 
 /// A typed value that is not carried on.
@@ -122,6 +125,7 @@ impl Typed {
             Field::Until(matters) => Some(Delay {
                 reference: reference.clone(),
                 matters: matters.clone(),
+                of_law: until.of_law.clone(),
                 text: self.text(reference, Field::Reason(matters.clone())).to_owned(),
                 on: until.on,
                 accepted_until: until.text.parse().ok(),
@@ -141,10 +145,11 @@ impl Typed {
 
     /// Adds a delay or a note as earlier versions kept them.
     pub(super) fn add_delay(&mut self, delay: &Delay) {
-        let Delay { reference, matters, text, on, accepted_until } = delay;
+        let Delay { reference, matters, of_law, text, on, accepted_until } = delay;
         match accepted_until {
             Some(until) => {
-                self.add(reference, Field::Until(matters.clone()), &until.to_string(), *on);
+                let value = Value { text: until.to_string(), on: *on, of_law: of_law.clone() };
+                self.values.insert((reference.clone(), Field::Until(matters.clone())), value);
                 self.add(reference, Field::Reason(matters.clone()), text, *on);
             }
             None => self.add(reference, Field::Note, text, *on),
@@ -155,7 +160,7 @@ impl Typed {
     pub(super) fn add(&mut self, reference: &str, field: Field, text: &str, on: NaiveDate) {
         let text = all_lines([self.text(reference, field.clone()), text]);
         if !text.is_empty() {
-            self.values.insert((reference.to_owned(), field), Value { text, on });
+            self.values.insert((reference.to_owned(), field), Value { text, on, of_law: None });
         }
     }
 

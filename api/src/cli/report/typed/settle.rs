@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use itertools::Itertools as _;
 use permanence_core::Certainty;
-use permanence_core::weekly::Reason;
+use permanence_core::weekly::{Basis, Reason};
 use permanence_drift::weekly::lists::{Entry, Weekly};
 use permanence_drift::weekly::notes::{Delay, latest_review_date};
 use permanence_drift::weekly::words::why_not_accepted;
@@ -44,6 +44,9 @@ pub(in crate::cli::report) fn settle(typed: &mut Typed, lists: &Weekly) {
         } else if !reasons.is_empty() && reasons.iter().all(|it| it.accepted_until.is_none()) {
             let why = match reasons.iter().all(|it| it.certainty == Certainty::CannotBeKnown) {
                 true => "A gap in the records must be corrected. No delay was accepted.",
+                false if reasons.iter().any(|it| it.basis == Basis::Law) => {
+                    "A time limit of the law has passed, and this date does not cover it. Accept the delay again in the child's row."
+                }
                 false => "This finding cannot be accepted.",
             };
             typed.drop_value(key(Field::Until), why, true);

@@ -78,7 +78,7 @@ pub(super) struct ShortClause {
     flag: Option<Code>,
     /// The message of its finding. Default: `says`.
     message: Option<String>,
-    /// Joins its finding to others of this matter, also those of the law, as one reason with one accepted delay. Default: its own.
+    /// Joins its finding to others of this matter, also those of the law, as one reason. Default: its own.
     matter: Option<Code>,
     /// The severity of its finding.
     #[serde(default)]

@@ -3,6 +3,7 @@
 mod changes;
 mod council;
 mod files;
+mod law_and_policy;
 mod list;
 mod measure;
 mod meeting;
