@@ -23,6 +23,9 @@ impl Update<'_> {
             names.chain(self.child.facts.iter().map(|it| it.list)).collect();
         // This table can say something about a child without a row.
         names.insert(Table::SsdClaCarePlan.name());
+        if stored.iter().any(|it| it.list == Table::SsdClaCarePlan.name() && it.version > 1) {
+            merging.set_plans_rewritten();
+        }
         let mut after = Vec::new();
         for name in names {
             let before = stored.iter().find(|list| list.list == name);

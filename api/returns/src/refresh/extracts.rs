@@ -134,6 +134,8 @@ impl Merging<'_> {
             return Some(new);
         };
         let before = self.known_before(piece.table, written);
+        let changed_on = self.are_plans_rewritten.then_some(written);
+        let history = || History::of(facts, before, changed_on);
         let in_care_since = told::looked_after(facts, true);
         let Some(new) = new else {
             // A table that cannot show a missing plan does not take one back either.
@@ -148,7 +150,7 @@ impl Merging<'_> {
                 }
                 let mut empty = SourceFacts::empty(piece.table, delivered);
                 if piece.table == PLANS {
-                    self.follow_plans(&mut empty, Some(History::of(facts, before)));
+                    self.follow_plans(&mut empty, Some(history()));
                 }
                 return (empty.facts != facts).then_some(empty);
             }
@@ -166,7 +168,7 @@ impl Merging<'_> {
         if piece.table == Table::AnnexAList8 {
             super::earlier::remember((&mut new.facts, new.known_on), (facts, before));
         } else if piece.table == PLANS {
-            self.follow_plans(&mut new, Some(History::of(facts, before)));
+            self.follow_plans(&mut new, Some(history()));
         }
         let is_same = told::is_same((written, facts), &new);
         // A child who returned to care has two rows, and the later one may be the one that is lacking.

@@ -57,6 +57,8 @@ pub struct Merging<'a> {
     unused: BTreeSet<Table>,
     /// Tables of which all of the child's rows are stored.
     complete: BTreeSet<Table>,
+    /// See [`Self::set_plans_rewritten`].
+    are_plans_rewritten: bool,
     issues: Vec<Issue>,
 }
 
@@ -77,6 +79,7 @@ impl Refresh {
             days: BTreeMap::new(),
             unused: BTreeSet::new(),
             complete: BTreeSet::new(),
+            are_plans_rewritten: false,
             issues: Vec::new(),
         }
     }

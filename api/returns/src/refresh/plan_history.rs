@@ -71,15 +71,22 @@ impl History {
         serde_json::from_value(find(row, HISTORY)?.value.clone()).ok()
     }
 
-    /// The history of a stored row, which was last true on `known_on`. A row of an earlier version has only its present plan.
-    pub(super) fn of(row: &[SourceFact], known_on: NaiveDate) -> Self {
+    /// The history of a stored row, which was last true on `known_on`.
+    ///
+    /// A row of an earlier version has only its present plan. `changed_on` is the day of the extract that replaced its first content.
+    pub(super) fn of(
+        row: &[SourceFact],
+        known_on: NaiveDate,
+        changed_on: Option<NaiveDate>,
+    ) -> Self {
         Self::stored_in(row).unwrap_or_else(|| {
             // Any row that began before that extract may have been in it.
             let last_row = known_on.pred_opt().unwrap_or(known_on);
             let (option, started_on) = present_plan(row).unzip();
+            let started_on = changed_on.or(started_on).unwrap_or(last_row);
             let plan = SsdPlan {
                 row_started_on: last_row,
-                ..SsdPlan::undated(option, started_on.unwrap_or(last_row), known_on)
+                ..SsdPlan::undated(option, started_on, started_on)
             };
             let plans = Vec::from_iter((!says_none(row)).then_some(plan));
             Self { plans, row_started_on: Some(last_row) }
@@ -99,11 +106,9 @@ impl History {
         match self.plans.last_mut().filter(is_of_this_care) {
             Some(last) if last.is_same_as(&new) => {
                 // A new version cannot have begun before the plan was seen, so such a start is a corrected one.
-                let is_of_row = last.is_dated && last.started_on == last.row_started_on;
-                let is_corrected = is_of_row && row_started_on < last.seen_on;
-                if (is_corrected || row_started_on < last.started_on && !last.is_dated)
-                    && Some(row_started_on) > floor
-                {
+                let is_corrected =
+                    last.started_on == last.row_started_on && row_started_on < last.seen_on;
+                if is_corrected && Some(row_started_on) > floor {
                     last.started_on = row_started_on;
                 }
                 (last.option, last.row_started_on) = (new.option, row_started_on);
@@ -149,6 +154,11 @@ impl History {
 }
 
 impl Merging<'_> {
+    /// Says that the child's stored row of plans is not the one of their first extract. Call it before [`Self::list`].
+    pub const fn set_plans_rewritten(&mut self) {
+        self.are_plans_rewritten = true;
+    }
+
     /// Adds the history to the child's new row, and gives its plan the first day. `history` is that of the stored row.
     pub(super) fn follow_plans(&self, new: &mut SourceFacts, history: Option<History>) {
         let is_first = history.is_none();

@@ -43,8 +43,16 @@ async fn on(database: &TestDatabase, day: &str) -> Day {
 
 /// Imports the tables of the last extract again, as those of a later day.
 async fn import(day: &Day, extracted_on: &str) -> Value {
-    let file =
-        |(name, content)| json!({ "name": format!("{extracted_on}/{name}"), "content": content });
+    import_with(day, extracted_on, |_, content| content).await
+}
+
+/// The same with a change to each table.
+async fn import_with(
+    day: &Day,
+    extracted_on: &str,
+    change: impl Fn(&str, String) -> String,
+) -> Value {
+    let file = |(name, content): (String, String)| json!({ "name": format!("{extracted_on}/{name}"), "content": change(&name, content) });
     let files: Vec<Value> = released::tables(PILOT).into_iter().map(file).collect();
     let body = json!({ "kind": "ssda903", "complete": true, "storeNames": true, "files": files });
     day.by(Role::IntegrationClient).import(&body).await
@@ -75,4 +83,64 @@ async fn the_next_extract_keeps_every_case_and_its_reference() {
     assert_eq!(cases(&day).await, before);
     let chain = day.get(Role::Auditor, "/audit-chain?compareRecords=true").ok().await;
     assert_eq!(chain["intact"], true, "{chain}");
+}
+
+/// The children whose row on a list has a reason with this code.
+async fn listed(day: &Day, list: &str, code: &str) -> Vec<String> {
+    let mut rows = day.by(Role::HeadOfService).all(&format!("/overdue-children?list={list}")).await;
+    rows.retain(|row| {
+        let further = row["furtherReasons"].as_array().unwrap();
+        further.iter().chain([&row["reason"]]).any(|it| it["code"] == code)
+    });
+    let mut references: Vec<String> = rows.iter().map(|it| text(&it["reference"])).collect();
+    references.sort();
+    references
+}
+
+#[tokio::test]
+async fn the_plans_that_began_before_the_upgrade_are_asked_for_and_no_other() {
+    let database = upgraded().await;
+    for night in [DAY_AFTER_UPGRADE, "2026-10-21"] {
+        let day = on(&database, night).await;
+        import(&day, night).await;
+        assert_eq!(
+            listed(&day, "missing_data", "plan_day_unknown").await,
+            ["13008", "13009", "13010"]
+        );
+        assert_eq!(listed(&day, "overdue", "permanent_fostering_not_booked").await, [""; 0]);
+        day.app.run_jobs().await.unwrap();
+        let tasks = day.by(Role::HeadOfService).all("/tasks").await;
+        assert!(tasks.iter().all(|it| it["followUp"]["caseId"].is_null()), "{tasks:?}");
+    }
+
+    let day = on(&database, "2026-10-22").await;
+    let case = cases(&day).await.into_iter().find(|it| it.0 == "13008").unwrap().1;
+    let plan = json!({ "kind": "permanence_plan", "startedOn": "2026-09-14", "details": { "option": "permanent_fostering" } });
+    day.post(Role::PanelAdministrator, &format!("/cases/{case}/care-events"), plan)
+        .await
+        .expect(201);
+    assert_eq!(listed(&day, "missing_data", "plan_day_unknown").await, ["13009", "13010"]);
+    assert_eq!(listed(&day, "overdue", "permanent_fostering_not_booked").await, ["13008"]);
+}
+
+#[tokio::test]
+async fn a_change_in_the_first_night_has_its_day() {
+    let day = on(&upgraded().await, DAY_AFTER_UPGRADE).await;
+    // The option of 13012 changes in the row of 15 September, which the released program did not keep.
+    let change = |name: &str, content: String| {
+        let row = |row: &str| match name.contains("care_plan") && row.contains("|13012|") {
+            true => row
+                .replace("LTFOST18", "\0")
+                .replace("RETURNEV", "LTFOST18")
+                .replace('\0', "RETURNEV"),
+            false => row.to_owned(),
+        };
+        content.split_inclusive('\n').map(row).collect()
+    };
+    import_with(&day, DAY_AFTER_UPGRADE, change).await;
+    let case = cases(&day).await.into_iter().find(|it| it.0 == "13012").unwrap().1;
+    for (name, value) in [("option", "return_home"), ("optionChosenOn", DAY_AFTER_UPGRADE)] {
+        let fact = day.get(Role::HeadOfService, &format!("/cases/{case}/facts/{name}")).ok().await;
+        assert_eq!(fact["value"], value);
+    }
 }

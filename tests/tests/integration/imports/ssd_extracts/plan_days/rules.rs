@@ -220,7 +220,7 @@ async fn a_plan_of_the_tables_can_be_entered_again_after_its_assessment() {
         pilot.reason("overdue", "DUD-ASSESSMENT-02").await.unwrap()["step"]["kind"],
         "submit_form"
     );
-    let form = json!({ "form": "permanence_assessment", "content": { "assessmentOn": "2026-02-20", "basisOfPlan": true } });
+    let form = json!({ "form": "permanence_assessment", "content": { "assessmentOn": "2026-02-20", "basisOfPlan": true, "elements": [] } });
     let path = format!("/cases/{}/form-submissions", pilot.case_id().await);
     pilot.post(Role::PanelAdministrator, &path, form).await.expect(201);
     assert_eq!(
