@@ -119,7 +119,7 @@ async fn the_limit_follows_the_age_on_the_first_day_of_the_wait() {
     assert_eq!(past_the_limit(&day).await, ["EIGHT 2025-12-06"]);
 
     let day = on(&database, "2026-06-08").await;
-    assert_eq!(past_the_limit(&day).await, ["EIGHT 2025-12-06", "ELEVEN 2026-06-03"]);
+    assert_eq!(past_the_limit(&day).await, ["ELEVEN 2026-06-03", "EIGHT 2025-12-06"]);
 }
 
 /// A fostered child of eight with these plans. Returns the path of the case.
