@@ -18,6 +18,7 @@ REFUSAL = "The provider refuses this request."
 STAFF = {
     "WORKER_ID": ("Sam Birch", ["Permanence.SocialWorker"]),
     "MANAGER_ID": ("Jo Hazel", ["Permanence.TeamManager", "ChildrenInCare1"]),
+    "OFFICER_ID": ("Lee Rush", ["Permanence.IndependentReviewingOfficer"]),
     "CHAIR_ID": ("Rowan Ashdown", ["Permanence.Chair"]),
     "MEMBER_ID": ("Toni Brook", ["Permanence.PanelMember"]),
     "ADMINISTRATOR_ID": ("Alex Reed", ["Permanence.PanelAdministrator"]),

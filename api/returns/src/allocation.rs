@@ -1,4 +1,4 @@
-//! Reads a child's team and social worker from the tables that name them.
+//! Reads a child's team, social worker and reviewing officer from the tables that name them.
 
 use std::collections::BTreeMap;
 
@@ -16,6 +16,8 @@ use super::{cells, dates};
 pub(super) const OPTIONAL: [&str; 2] = ["ALLOCATED_TEAM", "ALLOCATED_WORKER"];
 /// Maximum length of a team or worker in a case.
 const MAX_LENGTH: usize = 200;
+const PROFESSIONAL: &str = "INVO_PROFESSIONAL_ID";
+const ROLE: &str = "INVO_PROFESSIONAL_ROLE_ID";
 const INVOLVED_FROM: &str = "INVO_INVOLVEMENT_START_DATE";
 const INVOLVED_TO: &str = "INVO_INVOLVEMENT_END_DATE";
 
@@ -36,19 +38,35 @@ pub struct Allocation {
 /// The order of the rows of a table: by extract, then open after ended, then by first day.
 type Rank = (Option<CollectionYear>, Option<NaiveDate>, bool, NaiveDate);
 
-/// The latest allocation of one child in each table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Post {
+    Worker,
+    /// The independent reviewing officer.
+    Officer,
+}
+
+/// The latest allocation of one child for each post in each table.
 #[derive(Default)]
-pub(super) struct Allocations(BTreeMap<Table, (Rank, Allocation)>);
+pub(super) struct Allocations(BTreeMap<(Post, Table), (Rank, Allocation)>);
 
 impl Allocations {
     /// Adds a row that was accepted.
     pub(super) fn add(&mut self, table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger) {
+        let post = post(row.text(ROLE)).unwrap_or(Post::Worker);
+        ledger.has_involved_worker |= table == Table::SsdInvolvements && post == Post::Worker;
         let [team, worker, from, to] = match table {
             Table::AnnexAList8 => {
                 ["ALLOCATED_TEAM", "ALLOCATED_WORKER", "DATE_STARTED_TO_BE_LOOKED_AFTER", ""]
             }
+            Table::SsdInvolvements if post == Post::Officer => {
+                // A post that waits for its next holder must not keep the last one.
+                if matches!(row.text(PROFESSIONAL), "" | "-1") {
+                    return;
+                }
+                ["", PROFESSIONAL, INVOLVED_FROM, INVOLVED_TO]
+            }
             Table::SsdInvolvements => {
-                ["INVO_PROFESSIONAL_TEAM", "INVO_PROFESSIONAL_ID", INVOLVED_FROM, INVOLVED_TO]
+                ["INVO_PROFESSIONAL_TEAM", PROFESSIONAL, INVOLVED_FROM, INVOLVED_TO]
             }
             Table::SocialWorkers => ["", "SW_ID", "SW_DECOM", "SW_DEC"],
             Table::CscWorkers => ["", "WORKER_ID", "START_DATE", "END_DATE"],
@@ -68,33 +86,38 @@ impl Allocations {
         });
         let (year, drawn_on) = (ledger.year(at), ledger.drawn_on(at));
         let rank = (year, drawn_on, to.is_none(), from);
-        if self.0.get(&table).is_none_or(|(best, _)| *best < rank) {
+        if self.0.get(&(post, table)).is_none_or(|(best, _)| *best < rank) {
             let on = drawn_on.filter(|_| table == Table::AnnexAList8).or(to).unwrap_or(from);
             let has_ended = to.is_some();
-            self.0.insert(table, (rank, Allocation { table, year, on, has_ended, team, worker }));
+            let allocation = Allocation { table, year, on, has_ended, team, worker };
+            self.0.insert((post, table), (rank, allocation));
         }
     }
 
-    pub(super) fn latest(self) -> Vec<Allocation> {
-        self.0.into_values().map(|(_, allocation)| allocation).collect()
+    /// Those of the social worker, and that of the reviewing officer.
+    pub(super) fn latest(mut self) -> (Vec<Allocation>, Option<Allocation>) {
+        let officer = self.0.remove(&(Post::Officer, Table::SsdInvolvements));
+        (self.0.into_values().map(|(_, it)| it).collect(), officer.map(|(_, it)| it))
     }
 }
 
-/// Checks a row of `ssd_involvements`. It lists all professionals, and only the child's own worker may see the case.
+/// The post of a row of `ssd_involvements`, if it is one that a case names.
+fn post(role: &str) -> Option<Post> {
+    let role = role.to_ascii_lowercase().replace(|c: char| !c.is_ascii_alphanumeric(), "");
+    match role.as_str() {
+        // Since version 1.4.5 the SSD has the codes `CW`, for case worker, and `IRO`.
+        "cw" | "caseworker" | "allocatedworker" | "allocatedcaseworker" => Some(Post::Worker),
+        "allocatedsocialworker" | "socialworker" => Some(Post::Worker),
+        "iro" | "allocatediro" | "reviewingofficer" => Some(Post::Officer),
+        "independentreviewingofficer" | "independentreviewingofficeriro" => Some(Post::Officer),
+        _ => None,
+    }
+}
+
+/// Checks a row of `ssd_involvements`. It lists all professionals, and only the child's own worker and reviewing officer are read.
 pub(super) fn involvement(cells: &mut Cells<'_>) -> Option<Part> {
-    let column = "INVO_PROFESSIONAL_ROLE_ID";
-    let role = cells.text(column).to_ascii_lowercase().replace([' ', '_'], "");
-    // Since version 1.4.5 the SSD has the code `CW`, for case worker.
-    let own = [
-        "cw",
-        "caseworker",
-        "allocatedworker",
-        "allocatedcaseworker",
-        "allocatedsocialworker",
-        "socialworker",
-    ];
-    if !own.contains(&role.as_str()) {
-        return cells.refuse(Rule::RoleNotAllocated, column);
+    if post(cells.text(ROLE)).is_none() {
+        return cells.refuse(Rule::RoleNotAllocated, ROLE);
     }
     let from = cells.required_day(INVOLVED_FROM, Rule::WorkerStartInvalid)?;
     cells.end_of(INVOLVED_TO, from, Rule::WorkerEndInvalid, Rule::WorkerEndFirst)?;

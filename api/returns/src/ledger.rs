@@ -43,6 +43,8 @@ pub(super) struct Ledger {
     pub(super) faulty: BTreeSet<usize>,
     /// For each section of care plans, its last row so far, and whether that stops short or was refused.
     pub(super) last_plans: BTreeMap<usize, (u32, bool)>,
+    /// Whether a row of `ssd_involvements` is about a social worker.
+    pub(super) has_involved_worker: bool,
     /// The number of children with an episode for which a table of an SSD extract has no row.
     pub(super) unlinked: BTreeMap<Table, u32>,
     /// The number of children for whom a table of an SSD extract has a change that their open episode lacks.

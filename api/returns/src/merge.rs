@@ -56,6 +56,8 @@ pub struct Child {
     /// The ids of the rows that replace their stored record, also if they give no new one, as a cancelled review does.
     pub(super) row_ids: BTreeMap<Table, BTreeSet<String>>,
     pub(super) allocations: Vec<Allocation>,
+    /// The latest involvement of a reviewing officer.
+    pub(super) officer: Option<Allocation>,
     /// The given name and the family name, if the sender asked to store them.
     pub names: [Option<String>; 2],
     /// `male`, `female` or `not_known`, from the latest return.

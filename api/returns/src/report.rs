@@ -251,7 +251,7 @@ rules! {
     NamesAbsent = "names_not_in_files", Warning, "The files have no names. They are read from ssd_person, or from a column Name, Forename or Surname in Annex A list 8.";
     NameInvalid = "name_not_usable", Warning, "The name is longer than 200 characters.";
     AllocationInvalid = "allocation_not_usable", Warning, "The team or worker is longer than 200 characters or contains control characters.";
-    RoleNotAllocated = "role_not_allocated_worker", Notice, "The professional's role is not that of the child's allocated worker.";
+    RoleNotAllocated = "role_not_allocated_worker", Notice, "The professional's role is not that of the child's allocated worker or reviewing officer.";
     SexInvalid = "101", Warning, "The code for sex is not valid.";
     BirthInvalid = "102", Error, "The date of birth is not a date.";
     AsylumEndInvalid = "104", Warning, "The day on which asylum-seeking status ends is not a date.";

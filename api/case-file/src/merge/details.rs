@@ -175,7 +175,8 @@ impl Filling<'_> {
         // Without its marks, the next import would take a team from the files for a user's correction.
         let (mut details, other) = (details_of(case)?, details_of(duplicate)?.imported);
         let own = &mut details.imported;
-        for member in ["team", "socialWorker"] {
+        let officer = self.names.iter().any(|it| it == "people").then_some("reviewingOfficer");
+        for member in ["team", "socialWorker"].into_iter().chain(officer) {
             let mut last = own.allocated(member);
             self.one(&format!("{MARK}{member}"), &mut last, &other.allocated(member));
             own.set_allocated(member, last);

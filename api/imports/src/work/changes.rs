@@ -38,7 +38,8 @@ use serde::Serialize;
 use super::counts::Counts;
 use super::disposed;
 use super::matching::Matched;
-use super::particulars::deleted_involvement;
+use super::officer::{OFFICER, officer_of};
+use super::particulars::{WORKER, deleted_involvement};
 use super::standing::{is_in_care, known_to};
 use super::stored::{SOURCES, Stored};
 use crate::report::{Line, of_rule};
@@ -75,6 +76,8 @@ pub(crate) struct Changes {
     pub(crate) case_of: HashMap<String, CaseId>,
     /// Open cases whose child an earlier extract had, and this one lacks.
     pub(crate) absent: Vec<CaseId>,
+    /// Open cases whose reviewing officer is not among the staff.
+    pub(crate) without_officer: Vec<CaseId>,
 }
 
 /// The comparison of one child with its case.
@@ -230,9 +233,10 @@ impl Update<'_> {
             episodes.push((source, self.events(source, &after)?));
         }
         details.imported.complete = merging.complete_tables();
-        let mut allocations = merging.allocations();
+        let (mut allocations, mut officer) = (merging.allocations(), merging.officer());
         if merging.has_all_rows(Table::SsdInvolvements) {
-            allocations.extend(deleted_involvement(&allocations, &details.imported));
+            allocations.extend(deleted_involvement(WORKER, &allocations, &details.imported));
+            officer = officer.or_else(|| deleted_involvement(OFFICER, &[], &details.imported));
         }
         if merging.is_current(Table::SsdPerson) || merging.is_current(Table::AnnexAList8) {
             self.names(&mut details.imported);
@@ -256,6 +260,7 @@ impl Update<'_> {
         }
         self.person(latest, is_in_care(&standings), corrects_birth, imported);
         self.allocate(&allocations, latest, imported);
+        let officer = officer.and_then(|it| self.officer(it, imported));
         let is_newest = known_to.as_ref() >= self.stored.sync_days.values().max();
         let follows_files =
             is_imported(&self.case) || imported.synced.values().any(|it| it.has_stopped);
@@ -286,6 +291,9 @@ impl Update<'_> {
         let has_left_files =
             imported.absence.zip(accepted).is_some_and(|(it, files)| it.since <= files.to);
         details.write(&mut self.case.details);
+        if let Some(officer) = officer {
+            officer.store(&mut self.case);
+        }
         if settles && standings.is_empty() {
             self.settle_care_leaver();
         }
@@ -321,6 +329,7 @@ fn is_updated(old: &Case, new: &Case) -> bool {
     (&old.reference, old.date_of_birth, &old.sex, &old.team, &old.social_worker)
         != (&new.reference, new.date_of_birth, &new.sex, &new.team, &new.social_worker)
         || (&old.given_name, &old.family_name) != (&new.given_name, &new.family_name)
+        || officer_of(old, NaiveDate::MAX) != officer_of(new, NaiveDate::MAX)
         || (old.closed_reason == new.closed_reason && old.closed_on != new.closed_on)
 }
 

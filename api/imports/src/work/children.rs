@@ -53,6 +53,8 @@ pub(crate) struct Children<'a> {
     done: Checkpoint,
     /// Open cases whose child an earlier extract had, and this one lacks.
     pub(super) absent: HashSet<CaseId>,
+    /// Open cases whose reviewing officer is not among the staff.
+    pub(super) without_officer: HashSet<CaseId>,
 }
 
 impl<'a> Children<'a> {
@@ -72,6 +74,7 @@ impl<'a> Children<'a> {
             place: Place::default(),
             done,
             absent: HashSet::new(),
+            without_officer: HashSet::new(),
         }
     }
 
@@ -166,6 +169,7 @@ impl<'a> Children<'a> {
         });
         let (children, changes) = compared.await.map_err(|_| READING)??;
         self.absent.extend(&changes.absent);
+        self.without_officer.extend(&changes.without_officer);
         let cases: Vec<CaseId> = changes.case_of.values().copied().collect();
         self.matcher.seen.extend(&cases);
         Ok(Compared { children, about, cases, count, changes, place: self.place.clone() })

@@ -15,6 +15,7 @@ pub(crate) mod counts;
 mod disposed;
 mod ended;
 mod matching;
+mod officer;
 pub(crate) mod outcome;
 pub mod pace;
 mod particulars;
@@ -213,6 +214,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     }
     for (table, children) in reader.outdated() {
         writer.line(crate::report::outdated(*table, *children)).await?;
+    }
+    if !children.without_officer.is_empty() {
+        writer.line(crate::report::unknown_officers(children.without_officer.len())).await?;
     }
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();

@@ -17,7 +17,7 @@ use super::changes::Update;
 use crate::edits::{is_kept, overrides};
 use crate::report::unknown_worker;
 
-const WORKER: &str = "socialWorker";
+pub(super) const WORKER: &str = "socialWorker";
 
 impl Update<'_> {
     /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
@@ -180,14 +180,8 @@ impl Update<'_> {
             }
             let member =
                 if name == WORKER { &mut self.case.social_worker } else { &mut self.case.team };
-            let sent =
-                |system: &String| imported.last_sent.get(Sender::System(system), name).flatten();
-            let is_of_stopped_sync = imported.synced.keys().any(|it| sent(it) == member.as_ref());
             let value = new.as_ref().and_then(|it| it.value.clone());
-            // The first file is no news, and often has a name in place of the user id.
-            let last = imported.last_sent.get(Sender::Files, name);
-            let is_edited = !is_of_stopped_sync
-                && is_kept(member.as_ref(), last, value.as_ref(), || member.is_some());
+            let is_edited = is_edited(imported, name, member.as_ref(), value.as_ref());
             imported.set_allocated(name, new);
             match is_edited {
                 true => self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(name)),
@@ -232,19 +226,34 @@ impl Update<'_> {
     }
 }
 
+/// Whether the team or a person of a case stays against the value of the files.
+pub(super) fn is_edited(
+    imported: &Imported,
+    member: &str,
+    stored: Option<&String>,
+    new: Option<&String>,
+) -> bool {
+    let sent = |system: &String| imported.last_sent.get(Sender::System(system), member).flatten();
+    let is_of_stopped_sync = imported.synced.keys().any(|it| sent(it) == stored);
+    // The first file is no news, and often has a name in place of the user id.
+    let last = imported.last_sent.get(Sender::Files, member);
+    !is_of_stopped_sync && is_kept(stored, last, new, || stored.is_some())
+}
+
 /// Whether a text can be a user id: it is not a name, and not a registration number as the return has it.
-fn is_user_id(text: &str) -> bool {
+pub(super) fn is_user_id(text: &str) -> bool {
     let number = text.strip_prefix("SW").or(text.strip_prefix("XX"));
     !text.contains([' ', ',']) && !number.is_some_and(|it| it.chars().all(char::is_alphanumeric))
 }
 
-/// The end of the worker's allocation, if it came from `ssd_involvements` and the table no longer has any for the child.
+/// The end of the worker's or the officer's allocation, if it came from `ssd_involvements` and the table no longer has any for the child.
 pub(super) fn deleted_involvement(
+    member: &str,
     allocations: &[Allocation],
     imported: &Imported,
 ) -> Option<Allocation> {
     let table = Table::SsdInvolvements;
-    let last = imported.allocated(WORKER).filter(|it| it.table == table)?;
+    let last = imported.allocated(member).filter(|it| it.table == table)?;
     allocations.iter().all(|it| it.table != table).then_some(Allocation {
         table,
         year: None,

@@ -9,6 +9,7 @@ use permanence_returns::{Holds, Reader, Trial};
 use super::children::{READING, next_batch};
 use super::ended::Ended;
 use super::matching::{Matched, Matcher};
+use super::officer::OFFICER;
 use super::stored::SOURCES;
 use super::writer::Writer;
 
@@ -47,10 +48,17 @@ pub(super) async fn holds(
 fn add(trial: &mut Trial, Matched { child, case, stored, .. }: &Matched, earlier: &Coverage) {
     let details = case.as_ref().and_then(|case| details_of(case).ok());
     let imported = details.unwrap_or_default().imported;
-    let (worker, behind) = (imported.allocated("socialWorker"), imported.known_to);
-    if worker.is_some_and(|it| it.table == Table::SsdInvolvements && it.value.is_some()) {
+    let is_involved = |member| {
+        let last = imported.allocated(member);
+        last.is_some_and(|it| it.table == Table::SsdInvolvements && it.value.is_some())
+    };
+    if is_involved("socialWorker") {
         trial.add_worker(child);
     }
+    if is_involved(OFFICER) {
+        trial.add_officer(child);
+    }
+    let behind = imported.known_to;
     let is_open = case.as_ref().is_some_and(|case| case.status == CaseStatus::Open);
     for source in SOURCES.into_iter().filter(|source| child.is_in(*source)) {
         let history = stored.history(source);

@@ -97,7 +97,7 @@ impl Reader {
         child.pieces = pieces;
         (child.has_temporary_plan, child.plan_started_on) = (has_temporary_plan, plan_started_on);
         (child.names, child.unread, child.row_ids) = (names, unread, row_ids);
-        child.allocations = allocations.latest();
+        (child.allocations, child.officer) = allocations.latest();
         child.history.coverage = self.coverage.clone();
         self.ledger.issues.extend(checks::check(&child.reference, &child.history));
         let list = Some(Piece::of(Table::AnnexAList8));

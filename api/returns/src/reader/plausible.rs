@@ -69,8 +69,7 @@ impl Reader {
                 Rule::ListOlder
             } else if piece.table == Table::SsdInvolvements
                 && section.read > 1
-                && section.used == 0
-                && !self.has_used(piece.table)
+                && !(self.ledger.has_involved_worker && self.has_used(piece.table))
             {
                 Rule::RoleNotAllocated
             } else if section.read > 1 && section.used == 0 {

@@ -113,11 +113,19 @@ impl Merging<'_> {
     /// The allocations that can be trusted. Call it after the histories and the lists.
     #[must_use]
     pub fn allocations(&self) -> Vec<Allocation> {
-        let is_trusted = |it: &&Allocation| {
-            let piece = Piece { table: it.table, year: it.year };
-            !(self.unused.contains(&it.table) || it.has_ended && self.child.doubts.contains(&piece))
-        };
-        self.child.allocations.iter().filter(is_trusted).cloned().collect()
+        self.child.allocations.iter().filter(|it| self.is_trusted(it)).cloned().collect()
+    }
+
+    /// The same for the reviewing officer, who is its `worker`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn officer(&self) -> Option<Allocation> {
+        self.child.officer.clone().filter(|it| self.is_trusted(it))
+    }
+
+    fn is_trusted(&self, it: &Allocation) -> bool {
+        let piece = Piece { table: it.table, year: it.year };
+        !(self.unused.contains(&it.table) || it.has_ended && self.child.doubts.contains(&piece))
     }
 
     /// The tables in which the child is behind after the import, and the issues about it.

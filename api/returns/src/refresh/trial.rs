@@ -53,6 +53,8 @@ pub struct Trial {
     today: NaiveDate,
     tables: BTreeMap<Piece, Balance>,
     losses: BTreeMap<Piece, Losses>,
+    /// They are counted apart from the workers, who are in the same table.
+    officers: Losses,
     plans: MissingPlans,
 }
 
@@ -75,8 +77,8 @@ struct Balance {
 impl Trial {
     #[must_use]
     pub fn new(refresh: Refresh, today: NaiveDate) -> Self {
-        let plans = MissingPlans::default();
-        Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new(), plans }
+        let (officers, plans) = (Losses::default(), MissingPlans::default());
+        Self { refresh, today, tables: BTreeMap::new(), losses: BTreeMap::new(), officers, plans }
     }
 
     /// Adds a child of the files, with its stored history from one source.
@@ -125,12 +127,25 @@ impl Trial {
         self.add_value(child, table, child.allocations.iter().any(|it| it.table == table));
     }
 
-    /// Adds a child who has a stored value from a table of an SSD extract. Values end as a matter of course when a child leaves.
+    /// Adds a child whose stored reviewing officer is from that table.
+    #[doc(hidden)]
+    pub fn add_officer(&mut self, child: &Child) {
+        if self.can_lose_value(child, Table::SsdInvolvements) {
+            self.officers.value(child.officer.is_some());
+        }
+    }
+
+    /// Adds a child who has a stored value from a table of an SSD extract.
     fn add_value(&mut self, child: &Child, table: Table, has_value: bool) {
-        let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
-        if self.refresh.proves_absence(table, child) && last.and_then(left_care_on).is_none() {
+        if self.can_lose_value(child, table) {
             self.losses.entry(Piece::of(table)).or_default().value(has_value);
         }
+    }
+
+    /// Values end as a matter of course when a child leaves.
+    fn can_lose_value(&self, child: &Child, table: Table) -> bool {
+        let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
+        self.refresh.proves_absence(table, child) && last.and_then(left_care_on).is_none()
     }
 
     /// Adds the episodes of a child whose case is open.
@@ -200,7 +215,8 @@ impl Trial {
         if ends_earlier(&beside, seems_newer) {
             return Some(Rule::ExtractOlder.into());
         }
-        let mut losses = self.losses.iter().filter(|(other, _)| is_beside(other));
+        let officers = (&Piece::of(Table::SsdInvolvements), &self.officers);
+        let mut losses = self.losses.iter().chain([officers]).filter(|(other, _)| is_beside(other));
         if let Some(refusal) = losses.find_map(|(other, losses)| losses.reason(other.table)) {
             return Some(refusal);
         }

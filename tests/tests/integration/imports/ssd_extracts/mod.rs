@@ -6,6 +6,7 @@ mod guards;
 mod links;
 #[cfg(unix)]
 mod nightly;
+mod officers;
 mod options;
 mod plan_days;
 mod plans;

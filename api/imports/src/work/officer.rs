@@ -1,0 +1,70 @@
+//! Gives a case the reviewing officer whom `ssd_involvements` names.
+
+use chrono::NaiveDate;
+use permanence_cases::imported::{Allocated, Imported};
+use permanence_cases::record::{Case, CaseStatus};
+use permanence_returns::Allocation;
+use permanence_returns::report::{Action, Rule};
+use permanence_service::case_people::{set_text, text_of};
+
+use super::changes::Update;
+use super::particulars::{is_edited, is_user_id};
+
+/// The name of the post in the API.
+pub(super) const OFFICER: &str = "reviewingOfficer";
+const ROLE: &str = "independent_reviewing_officer";
+
+/// Who has the post from a day on.
+pub(super) struct Holder {
+    user_id: Option<String>,
+    from: NaiveDate,
+}
+
+impl Holder {
+    /// Call it after the details of the case are written, because they contain its people.
+    pub(super) fn store(self, case: &mut Case) {
+        set_text(case, ROLE, self.user_id.as_deref(), self.from, true);
+    }
+}
+
+impl Update<'_> {
+    /// Notes what the extract says, and returns the new holder if the case must change.
+    pub(super) fn officer(
+        &mut self,
+        Allocation { table, on, has_ended, worker, .. }: Allocation,
+        imported: &mut Imported,
+    ) -> Option<Holder> {
+        let text = worker.filter(|_| !imported.is_synced(OFFICER))?;
+        let stored = officer_of(&self.case, self.context.today);
+        let value = if has_ended { None } else { self.user_id(text) };
+        let last = imported.allocated(OFFICER);
+        if value.is_none() && !has_ended {
+            let is_open = self.case.status == CaseStatus::Open;
+            self.changes.without_officer.extend(is_open.then_some(self.case.id));
+            imported.set_allocated(OFFICER, None);
+            // The earlier officer of the extract has handed over, but a user may have named the new one.
+            let has_handed_over = stored.is_some() && last.is_some_and(|it| it.value == stored);
+            return has_handed_over.then_some(Holder { user_id: None, from: on });
+        }
+        let is_edited = is_edited(imported, OFFICER, stored.as_ref(), value.as_ref());
+        if last.is_none_or(|it| it.value != value) {
+            imported.set_allocated(OFFICER, Some(Allocated { value: value.clone(), table, on }));
+        }
+        if is_edited {
+            self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(OFFICER));
+        }
+        (!is_edited && stored != value).then_some(Holder { user_id: value, from: on })
+    }
+
+    /// A case that names an officer takes its tasks and mail from all others, so a number or name that the staff lack is not used.
+    fn user_id(&self, text: String) -> Option<String> {
+        let staff = &self.context.staff;
+        let may_sign_in = is_user_id(&text) && !text.bytes().all(|it| it.is_ascii_digit());
+        let known = staff.find(&text).ok().and_then(|it| it.reference.clone());
+        known.or((may_sign_in || staff.is_empty()).then_some(text))
+    }
+}
+
+pub(super) fn officer_of(case: &Case, day: NaiveDate) -> Option<String> {
+    text_of(case, ROLE, day)
+}
