@@ -233,13 +233,14 @@ impl Format {
         self.list(table, |it| &it.must).find(|name| !columns.contains(*name))
     }
 
-    /// The stored columns of this table that are missing here. Ids are optional.
+    /// The stored columns of this table that are missing here. Ids and estimates are optional.
     pub fn columns_missing(&self, table: Table, columns: &BTreeSet<String>) -> Vec<&str> {
         self.list(table, |it| &it.keep)
             .filter(|name| !columns.contains(*name) && !super::allocation::OPTIONAL.contains(name))
             .filter(|name| !super::annex_a::HINTS.contains(name))
             .filter(|name| {
-                Some(*name) != super::ssd::id_column(table) && *name != "CLAE_REFERRAL_ID"
+                Some(*name) != super::ssd::id_column(table)
+                    && !["CLAE_REFERRAL_ID", super::ssd::ESTIMATED_BIRTH].contains(name)
             })
             .collect()
     }

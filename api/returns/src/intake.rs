@@ -18,6 +18,7 @@ use super::report::{Action, Issue, Rule};
 use super::spool::{self, Spool};
 use super::survey::Survey;
 use crate::child_names::is_name;
+use crate::ssd::ESTIMATED_BIRTH;
 
 mod join;
 mod sheet;
@@ -79,7 +80,7 @@ pub(super) struct Column {
 /// are the same. Names are read too, and stored only on request.
 const COMPARED: [&str; 4] = ["CHILD", "DOB", "PERS_LEGACY_ID", "PL_POST"];
 /// Dates that do not depend on the collection year.
-const OTHER_DATES: [&str; 4] = ["DOB", "MC_DOB", "DUC", "DATE_PERM"];
+const OTHER_DATES: [&str; 5] = ["DOB", "MC_DOB", "DUC", "DATE_PERM", ESTIMATED_BIRTH];
 
 impl Column {
     pub(super) fn is_read(self) -> bool {

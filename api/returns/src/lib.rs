@@ -46,6 +46,7 @@ mod references;
 mod refresh;
 mod released;
 pub mod report;
+mod same_day;
 mod spool;
 mod ssd;
 mod survey;

@@ -3,7 +3,7 @@
 //! An episode is in the return of every year in which it was open; it is identified by the child and its first day. The
 //! later return wins, because it has more recent information. A difference from an earlier return is reported, unless
 //! the episode was still open then and has now ended. If one file has two rows about the same event, the first row
-//! wins.
+//! wins, unless it is [an episode of no length](super::same_day).
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -19,6 +19,7 @@ use super::format::Table;
 use super::ledger::{Ledger, RowAt};
 use super::merge::merged;
 use super::records::Header;
+use super::same_day;
 
 /// The content of one row.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -106,7 +107,8 @@ impl Parts {
         let named: BTreeSet<String> = self.episodes.iter().filter_map(|it| it.2.clone()).collect();
         let has_ids = self.homes.iter().any(|(id, _)| id.is_some());
         let (mut unlinked, mut outdated) = (BTreeSet::new(), BTreeSet::new());
-        let whole = self.episodes.into_iter().map(|(at, mut episode, name)| {
+        let episodes = same_day::combined(self.episodes, ledger);
+        let whole = episodes.into_iter().map(|(at, mut episode, name)| {
             episode.legal_status =
                 episode.legal_status.or_else(|| status_on(&self.statuses, episode.started_on));
             let by_id = self.homes.iter().find(|(id, _)| name.is_some() && *id == name);

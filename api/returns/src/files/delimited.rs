@@ -7,6 +7,7 @@ use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use encoding_rs::{Encoding, WINDOWS_1252};
 
 use super::limits::{Exceeded, MAX_ROW_BYTES, Metered, SheetSize, exceeded};
+use super::unquoted::Unquoted;
 use super::{Input, text};
 use crate::heading;
 use crate::intake::{Intake, Next};
@@ -32,7 +33,7 @@ pub(super) fn read(
         claimed.is_plain || claimed.translation.is_some()
     };
     let separator = separator(input, encoding, is_claimed)?;
-    let lines = text::Lines::new(text::decoded(input, encoding));
+    let lines = Unquoted::new(text::Lines::new(text::decoded(input, encoding)), separator);
     let used = Cell::new(0);
     // The separators and quotation marks of a row count here, but not for its limit.
     let (limit, rule) = (2 * MAX_ROW_BYTES, Rule::RowTooLarge);

@@ -9,6 +9,7 @@ mod merged;
 mod ods;
 mod sheets;
 mod text;
+mod unquoted;
 mod workbook;
 mod xml;
 mod zipped;

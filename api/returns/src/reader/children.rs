@@ -24,6 +24,7 @@ impl Reader {
         self.drop_older_copies(&mut whose.rows);
         self.put_newest_first(&mut whose.rows);
         self.drop_older_versions(&mut whose.rows);
+        ssd::use_estimated_birth(&mut whose.rows, &mut self.ledger);
         let mut rows = Vec::with_capacity(whose.rows.len());
         let mut pieces = BTreeMap::new();
         let mut allocations = Allocations::default();

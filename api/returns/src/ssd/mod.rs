@@ -3,12 +3,14 @@
 //! Episodes, legal statuses and placements are separate tables in it; [`crate::parts`] builds episodes from them. The
 //! tables do not state which period they cover, so a missing row proves nothing unless the sender declares them complete.
 
+mod births;
 mod ids;
 mod permanence;
 
 use chrono::{Months, NaiveDate};
 use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 
+pub(super) use births::{ESTIMATED_BIRTH, use_estimated_birth};
 pub(super) use ids::{Id, Ids};
 pub(super) use permanence::{DAYS as PERMANENCE, PLAN, care_plan, is_cut_plan, permanence};
 
