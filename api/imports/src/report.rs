@@ -252,16 +252,6 @@ pub(crate) fn unknown_worker(reference: &str) -> Line {
     line
 }
 
-/// An SSD extract gives these children a reviewing officer who is not among the council's people.
-pub(crate) fn unknown_officers(children: usize) -> Line {
-    let message = format!(
-        "Children whose reviewing officer is not among the staff, and is therefore not named in the case: {children}. Give each officer's invo_professional_id as their registration number."
-    );
-    let issue = Issue::of_file("", Rule::AllocationInvalid, Action::ValueNotUsed);
-    Line::from(Issue { table: Some(Table::SsdInvolvements), ..issue })
-        .saying("person_unknown", &message)
-}
-
 /// A source still has a record or a text that a redaction has removed.
 pub(crate) fn redacted(reference: &str, field: &str, action: Action) -> Line {
     let message = "A redaction has removed this record, or a text in it, so that was not stored again. Correct the source.";

@@ -10,6 +10,9 @@ use serde_json::Value;
 
 use crate::service::ImportResult;
 
+/// The rule of the notices that are printed with the errors and warnings.
+pub const PRINTED_NOTICE: &str = "legal_status_read";
+
 /// Maximum number of tables listed; the others are only counted.
 const TABLES: usize = 50;
 

@@ -16,7 +16,8 @@ pub enum IssueSeverity {
     Notice,
 }
 
-/// An issue in the report: what was wrong and what was done. Apart from `reference`, it never contains a value from the files.
+/// An issue in the report: what was wrong and what was done. Apart from `reference` and the usual words of a legal status, it
+/// never contains a value from the files.
 #[dto(from(issue: &ImportIssue))]
 pub struct ImportIssueView {
     /// File name; null if the issue is not about a file.

@@ -10,6 +10,7 @@ use super::delivered::Piece;
 use super::format::Table;
 use super::plans::PlanTexts;
 use super::report::{Action, Issue, Rule, Section, Severity};
+use super::ssd::Wordings;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct RowAt {
@@ -32,6 +33,7 @@ pub(super) struct Ledger {
     pub(super) stated: Vec<Option<NaiveDate>>,
     pub(super) issues: Vec<Issue>,
     pub(super) plans: PlanTexts,
+    pub(super) wordings: Wordings,
     pub(super) today: NaiveDate,
     /// Whether the episodes reach beyond today.
     pub(super) is_ahead: bool,

@@ -3,6 +3,7 @@
 
 mod children;
 mod deliveries;
+mod extract;
 mod plausible;
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};

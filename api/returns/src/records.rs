@@ -2,7 +2,7 @@
 //! used is reported and counts as unknown.
 
 use chrono::NaiveDate;
-use permanence_core::care::{CodedValue, CollectionYear, PartialDate, Source, Teller};
+use permanence_core::care::{CodedValue, CollectionYear, LegalStatus, PartialDate, Source, Teller};
 
 use super::annex_a;
 use super::cells;
@@ -177,6 +177,14 @@ impl Cells<'_> {
             _ => {}
         }
         reading
+    }
+
+    /// The legal status in a cell of an SSD extract. Its wording is noted for the report.
+    pub(super) fn legal_status(&mut self, column: &str) -> Option<LegalStatus> {
+        let text = self.row.text(column);
+        let status = annex_a::legal_status(text);
+        self.ledger.wordings.add(text, status);
+        status
     }
 
     fn is_after_year(&self, day: NaiveDate) -> bool {

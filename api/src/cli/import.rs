@@ -7,7 +7,8 @@ use clap::Args;
 use indicatif::ProgressBar;
 use itertools::Itertools as _;
 use permanence_core::care::{CollectionYear, NoCollectionYear};
-use permanence_imports::summary::{Summary, counted, place};
+use permanence_imports::summary::{PRINTED_NOTICE, Summary, counted, place};
+use permanence_returns::format::Table;
 use permanence_returns::report::Rule;
 use serde_json::Value;
 
@@ -124,7 +125,9 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         let path = format!("/v1/councils/{}/imports/{id}/issues", options.council);
         let mut lines = Lines::default();
         let query = "limit=200&severity=error&severity=warning";
-        remote.each(&path, query, |issue| lines.add(issue)).await?;
+        for query in [query, &format!("limit=200&rule={PRINTED_NOTICE}")] {
+            remote.each(&path, query, |issue| lines.add(issue)).await?;
+        }
         for issue in &mut lines.shown {
             name_child(&remote, &options.council, issue).await;
         }
@@ -165,11 +168,14 @@ impl Lines {
         self.rows += usize::from(is("severity", "error") && not_used);
         self.held += usize::from(is("action", "held_back"));
         let is_of_file = issue.get("file").is_some_and(Value::is_string);
+        let is_of_table =
+            issue.get("column").and_then(Value::as_str).and_then(Table::named).is_some()
+                && issue.get("caseId").is_none_or(Value::is_null);
         // An issue about a whole file or import explains many others, so it is always shown.
         if self.shown.len() < MAX_SHOWN
             || is("action", "file_not_used")
             || is("rule", Rule::ManyAbsent.id())
-            || (is_of_file && issue.get("row").is_none_or(Value::is_null))
+            || ((is_of_file || is_of_table) && issue.get("row").is_none_or(Value::is_null))
         {
             self.shown.push(issue);
         } else {

@@ -14,6 +14,7 @@ pub(crate) mod corrections;
 pub(crate) mod counts;
 mod disposed;
 mod ended;
+mod extract;
 mod matching;
 mod officer;
 pub(crate) mod outcome;
@@ -206,17 +207,8 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     if lacks_many && !confirmed {
         writer.line(Issue::of_file("", Rule::ManyAbsent, Action::HeldBack).into()).await?;
     }
-    if let Some((doubt, file)) = reader.plan_doubt() {
-        writer.line(crate::report::plan_doubt(doubt, file)).await?;
-    }
-    for (table, children) in reader.unlinked() {
-        writer.line(crate::report::unlinked(*table, *children)).await?;
-    }
-    for (table, children) in reader.outdated() {
-        writer.line(crate::report::outdated(*table, *children)).await?;
-    }
-    if !children.without_officer.is_empty() {
-        writer.line(crate::report::unknown_officers(children.without_officer.len())).await?;
+    for line in extract::lines(reader, children.without_officer.len()) {
+        writer.line(line).await?;
     }
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();

@@ -173,7 +173,8 @@ const LISTS: &[List] = &[
             file_not_readable file_not_recognised file_not_utf8 file_protected former_reference
             formula_without_value full_sync_needed history_begins_earlier id_of_other_child id_repeated
             import_too_large in_care_again in_the_future last_day_assumed last_day_earlier leavers_implausible
-            left_care legacy_id_used legal_status_not_of_care liberty_order_end_invalid liberty_order_start_invalid
+            left_care legacy_id_used legal_status_not_of_care legal_status_read
+            liberty_order_end_invalid liberty_order_start_invalid
             list_adoption_decision_invalid list_adoption_reversal_invalid list_date_invalid list_end_in_future
             list_end_invalid list_end_without_reason list_legal_status_since_invalid list_legal_status_unknown
             list_older list_placed_invalid list_placement_unknown list_plan_unknown list_provider_unknown

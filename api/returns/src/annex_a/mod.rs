@@ -21,7 +21,7 @@ pub(super) use adoption::{DEPENDENTS as LIST_10, adoption};
 pub(super) use looked_after::{
     DEPENDENTS as LIST_8, HINTS, MOVING_DATES, USUALLY_FILLED, VISITED, looked_after,
 };
-pub(super) use words::{code_by_phrases, legal_status};
+pub(super) use words::{code_by_phrases, is_worded, legal_status, quotable};
 
 use crate::records::Cells;
 use crate::report::{Action, Rule};

@@ -24,6 +24,7 @@ struct Entry {
 #[serde(deny_unknown_fields)]
 struct Words {
     legal_status: Vec<Entry>,
+    legal_words: String,
     placement: Vec<Entry>,
     provider: Vec<Entry>,
     episode_start: Vec<Entry>,
@@ -54,6 +55,30 @@ pub(super) enum Ending {
 
 pub(crate) fn legal_status(text: &str) -> Option<LegalStatus> {
     code(text).or_else(|| LegalStatus::parse(&entry(text, &words().legal_status)?.is).ok())
+}
+
+/// Whether the text of a legal status has no code, so that it is read by its words.
+pub(crate) fn is_worded(text: &str) -> bool {
+    !text.is_empty() && code::<LegalStatus>(text).is_none()
+}
+
+/// The text of a legal status, with `…` for each word that such texts do not usually have.
+pub(crate) fn quotable(text: &str) -> String {
+    let phrases = words().legal_status.iter().flat_map(|it| it.has.iter().chain([&it.not]));
+    let usual = phrases.chain([&words().legal_words]).flat_map(|it| it.split(['|', ' ', '\n']));
+    let is_usual = |word: &str| {
+        // The number of a section, a list letter, or both.
+        let number = word.strip_prefix(|c: char| c.is_ascii_alphabetic()).unwrap_or(word);
+        (number.len() <= 2 && number.bytes().all(|byte| byte.is_ascii_digit()))
+            || usual.clone().any(|it| it.eq_ignore_ascii_case(word))
+    };
+    let runs = text.chars().chunk_by(|c| c.is_alphanumeric());
+    let runs = runs.into_iter().map(|(is_word, run)| (is_word, run.collect::<String>()));
+    let shown = runs.map(|(is_word, run)| match is_word && !is_usual(&run) {
+        true => "…".to_owned(),
+        false => run,
+    });
+    shown.collect()
 }
 
 /// The code in one of the return's code sets that a description stands for.
@@ -185,6 +210,17 @@ mod tests {
             ("b) Full care orders", Some("C2")),
             ("Special Guardianship Order", None),
             ("Ward of Court", None),
+            ("regular occ. acc. by LA S.20(1) CA under 16", Some("V4")),
+            ("Regular occ. acc by LA S20(3) CA 16 & over", Some("V4")),
+            ("S20 - Respite care", Some("V4")),
+            ("Section 20 (short break)", Some("V4")),
+            ("Series of short-term breaks, individual episodes recorded", Some("V3")),
+            ("Single placement acc. by LA S20(1) CA under 16", Some("V2")),
+            ("Section 20, not short breaks", Some("V2")),
+            ("Short breaks under section 17", None),
+            ("Care order, with respite", Some("C2")),
+            ("C.O. Extended S40(5) CA", Some("C2")),
+            ("P.A.C.E Interview (CYP)", Some("J2")),
         ] {
             let found = legal_status(text).map(CodedValue::code);
             assert_eq!(found, expected, "{text}");

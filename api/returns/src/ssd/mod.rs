@@ -6,6 +6,7 @@
 mod births;
 mod ids;
 mod permanence;
+mod wordings;
 
 use chrono::{Months, NaiveDate};
 use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
@@ -13,8 +14,9 @@ use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 pub(super) use births::{ESTIMATED_BIRTH, use_estimated_birth};
 pub(super) use ids::{Id, Ids};
 pub(super) use permanence::{DAYS as PERMANENCE, PLAN, care_plan, is_cut_plan, permanence};
+pub(super) use wordings::{Wording, Wordings};
 
-use crate::annex_a::{born, legal_status};
+use crate::annex_a::born;
 use crate::format::Table;
 use crate::parts::{Home, Part, Since};
 use crate::records::{Cell, Cells, Row};
@@ -112,7 +114,7 @@ fn placement_id(cells: &Cells<'_>, column: &str) -> Option<String> {
 /// A legal status that does not affect whether a child is looked after is ignored.
 pub(super) fn status(cells: &mut Cells<'_>) -> Option<Part> {
     let column = "LEGA_LEGAL_STATUS";
-    let Some(what) = legal_status(cells.text(column)) else {
+    let Some(what) = cells.legal_status(column) else {
         return cells.refuse(Rule::StatusNotOfCare, column);
     };
     let to = "LEGA_LEGAL_STATUS_END_DATE";

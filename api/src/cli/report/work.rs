@@ -17,7 +17,7 @@ use permanence_http::auth::Authenticator;
 use permanence_imports::record::{Import, ImportStatus, IssueFilter};
 use permanence_imports::service;
 use permanence_imports::service::{Arriving, ImportResult, Progress};
-use permanence_imports::summary::counted;
+use permanence_imports::summary::{PRINTED_NOTICE, counted};
 use permanence_imports::work::work_and_list_plans;
 use permanence_os::files::{TEMPORARY_VARIABLE, remove_temporary};
 use permanence_panel::people::names::Names;
@@ -179,6 +179,11 @@ async fn read(
     writeln!(stderr(), "Reading {} ...", counted(files.len(), "file", "files"))?;
     let (import, plans) =
         import(context, upload(context, &files, year, &mapping, declared).await?).await?;
+    let CouncilContext { services, caller, .. } = context;
+    let filter = IssueFilter { rule: vec![PRINTED_NOTICE.to_owned()], ..IssueFilter::default() };
+    for notice in service::list_issues(services, caller, import.id, filter, None, PAGE).await?.0 {
+        writeln!(stderr(), "  The legal status {}", notice.message)?;
+    }
     let mut problems = problems(context, &import).await?;
     // A table of the council's own may have the names.
     problems.retain(|it| it.issue.rule != Rule::NamesAbsent.id());

@@ -1,0 +1,46 @@
+//! The issues about an SSD extract as a whole.
+
+use permanence_returns::Reader;
+use permanence_returns::format::{Format, Table};
+use permanence_returns::report::{Action, Issue, Rule, Severity};
+
+use crate::report::{Line, outdated, plan_doubt, unlinked};
+
+/// Call it after the last child. `without_officer` is the number of children whose reviewing officer is not among the staff.
+pub(super) fn lines(reader: &Reader, without_officer: usize) -> Vec<Line> {
+    let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
+    lines.extend(reader.unlinked().iter().map(|(table, children)| unlinked(*table, *children)));
+    lines.extend(reader.outdated().iter().map(|(table, children)| outdated(*table, *children)));
+    lines.extend((without_officer > 0).then(|| unknown_officers(without_officer)));
+    let wordings = reader.wordings().into_iter();
+    lines.extend(wordings.map(|((text, code), rows)| wording(&text, code, rows)));
+    lines
+}
+
+fn of_table(table: Table, severity: Severity, action: Action) -> Line {
+    Line::from(Issue {
+        table: Some(table),
+        severity,
+        ..Issue::of_file("", Rule::TableUnused, action)
+    })
+}
+
+fn unknown_officers(children: usize) -> Line {
+    let message = format!(
+        "Children whose reviewing officer is not among the staff, and is therefore not named in the case: {children}. Give each officer's invo_professional_id as their registration number."
+    );
+    of_table(Table::SsdInvolvements, Severity::Warning, Action::ValueNotUsed)
+        .saying("person_unknown", &message)
+}
+
+fn wording(text: &str, code: Option<&str>, rows: u32) -> Line {
+    let reading = code.map_or_else(
+        || "is not read as a status of a child in care".to_owned(),
+        |code| format!("is read as {code} ({})", Format::get().label("LS", code).unwrap_or(code)),
+    );
+    let message = format!(
+        "\"{text}\" {reading}. Rows: {rows}. If that is wrong, give its code in a mapping."
+    );
+    of_table(Table::SsdLegalStatus, Severity::Notice, Action::KeptAsItStands)
+        .saying("legal_status_read", &message)
+}
