@@ -24,8 +24,8 @@ def check_records(machine: Machine) -> None:
     for person, expected in {
         "HEAD_ID": ssd.CHILDREN,
         "ADMINISTRATOR_ID": [it for it in ssd.CHILDREN if it != ssd.RESTRICTED],
-        # The restriction leaves only the social worker and the head of service.
-        "OFFICER_ID": [it for it in ssd.CHILDREN if it != ssd.RESTRICTED],
+        # The restricted case names its reviewing officer.
+        "OFFICER_ID": ssd.CHILDREN,
         "MANAGER_ID": ssd.OF_TEAM,
         "WORKER_ID": ssd.OF_WORKER,
         "CHAIR_ID": [ssd.BOOKED],

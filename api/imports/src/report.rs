@@ -211,15 +211,16 @@ pub(crate) fn unlinked(table: Table, children: u32) -> Line {
         .saying("episode_not_linked", &message)
 }
 
-/// A table of an SSD extract has a change that the open episodes of these children lack.
-pub(crate) fn outdated(table: Table, children: u32) -> Line {
+/// A table of an SSD extract has a change that the child's open episode lacks.
+pub(crate) fn outdated(reference: &str, table: Table) -> Line {
     let what = if table == Table::SsdClaPlacement { "placement" } else { "legal status" };
     let name = table.name();
     let message = format!(
-        "Children whose {what} in {name} has changed since their open episode began: {children}. The change is not used until ssd_cla_episodes has an episode that begins with it."
+        "The child's {what} in {name} has changed since the open episode began. The change is not used until ssd_cla_episodes has an episode that begins with it."
     );
     let issue = Issue::of_file("", Rule::ChildNotLinked, Action::ValueNotUsed);
-    Line::from(Issue { table: Some(table), severity: Severity::Warning, ..issue })
+    let child = Some(reference.to_owned());
+    Line::from(Issue { table: Some(table), severity: Severity::Warning, child, ..issue })
         .saying("episode_out_of_date", &message)
 }
 

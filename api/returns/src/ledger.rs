@@ -49,8 +49,8 @@ pub(super) struct Ledger {
     pub(super) has_involved_worker: bool,
     /// The number of children with an episode for which a table of an SSD extract has no row.
     pub(super) unlinked: BTreeMap<Table, u32>,
-    /// The number of children for whom a table of an SSD extract has a change that their open episode lacks.
-    pub(super) outdated: BTreeMap<Table, u32>,
+    /// The tables of an SSD extract with a change that the open episode of the current child lacks.
+    pub(super) outdated: BTreeSet<Table>,
 }
 
 impl Ledger {
@@ -88,11 +88,6 @@ impl Ledger {
     /// Counts a child whose episodes need a row of this table.
     pub(super) fn note_unlinked(&mut self, table: Table) {
         *self.unlinked.entry(table).or_default() += 1;
-    }
-
-    /// Counts a child whose open episode lacks a change in this table.
-    pub(super) fn note_outdated(&mut self, table: Table) {
-        *self.outdated.entry(table).or_default() += 1;
     }
 
     pub(super) fn accept(&mut self, at: &RowAt) {

@@ -49,6 +49,9 @@ pub struct Child {
     pub(super) doubts: BTreeSet<Piece>,
     /// The tables of an SSD extract in which a value of the child was not used.
     pub(super) unread: BTreeSet<Table>,
+    /// The tables of an SSD extract with a change that the open episode lacks.
+    #[doc(hidden)]
+    pub outdated: BTreeSet<Table>,
     /// Whether a present care plan of the child has words that say nothing about permanence.
     pub(super) has_temporary_plan: bool,
     /// The start of the child's latest present care plan, whatever it says.

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Adoption, AdoptionDecision, CareHistory, Episode, LegalStatus, Placement, PreviousPermanence,
-    Provider, Review, Stretch,
+    Adoption, AdoptionDecision, CareHistory, Episode, LegalStatus, Placement, PlacementGroup,
+    PreviousPermanence, Provider, Review, Stretch,
 };
 
 use super::format::Table;
@@ -65,6 +65,21 @@ impl<T> Since<T> {
     }
 }
 
+impl Since<Home> {
+    /// Whether the child has moved here, by `day`, from the placement with which an episode began.
+    fn follows(&self, first: Option<&Self>, started_on: NaiveDate, day: NaiveDate) -> bool {
+        match first {
+            None => self.from > started_on,
+            Some(first) if !first.holds_on(day) => self.from >= first.from,
+            // The end of the first may be missing. A holiday or a stay in hospital does not end it.
+            Some(first) => {
+                let group = self.what.placement.map(Placement::group);
+                self.from > started_on.max(first.from) && group != Some(PlacementGroup::Temporary)
+            }
+        }
+    }
+}
+
 /// The rows of one child in one source, by their content.
 #[derive(Default)]
 pub(super) struct Parts {
@@ -114,8 +129,8 @@ impl Parts {
             let by_id = self.homes.iter().find(|(id, _)| name.is_some() && *id == name);
             let is_free = |id: &String| name.is_none() || !named.contains(id);
             let free = self.homes.iter().filter(|(id, _)| id.as_ref().is_none_or(is_free));
-            let home =
-                by_id.map(|it| &it.1.what).or_else(|| home_on(free.clone(), episode.started_on));
+            let first = by_id.map(|it| &it.1).or_else(|| home_on(free.clone(), episode.started_on));
+            let home = first.map(|it| &it.what);
             if ledger.table(&at) == Some(Table::SsdClaEpisodes) {
                 let lasts = episode.ended_on != Some(episode.started_on);
                 let lacks_home = match name {
@@ -130,8 +145,8 @@ impl Parts {
                     let day = ledger.drawn_on(&at).unwrap_or(ledger.today).max(episode.started_on);
                     let statuses = episode.legal_status.zip(status_on(&self.statuses, day));
                     let has_changed = statuses.is_some_and(|(first, present)| first != present);
-                    let has_moved = by_id.is_some_and(|(_, home)| !home.holds_on(day))
-                        && home_on(free, day).is_some();
+                    let mut present = free.map(|(_, home)| home).filter(|it| it.holds_on(day));
+                    let has_moved = present.any(|it| it.follows(first, episode.started_on, day));
                     outdated.extend(has_changed.then_some(Table::SsdLegalStatus));
                     outdated.extend(has_moved.then_some(Table::SsdClaPlacement));
                 }
@@ -149,7 +164,7 @@ impl Parts {
         });
         let whole = whole.collect();
         unlinked.into_iter().for_each(|table| ledger.note_unlinked(table));
-        outdated.into_iter().for_each(|table| ledger.note_outdated(table));
+        ledger.outdated.append(&mut outdated);
         CareHistory {
             episodes: merged(whole, ledger),
             reviews: merged(self.reviews, ledger),
@@ -174,7 +189,7 @@ fn status_on(statuses: &[Since<LegalStatus>], day: NaiveDate) -> Option<LegalSta
 fn home_on<'a>(
     homes: impl Iterator<Item = &'a (Option<String>, Since<Home>)>,
     day: NaiveDate,
-) -> Option<&'a Home> {
+) -> Option<&'a Since<Home>> {
     let there = homes.map(|(_, home)| home).filter(|home| home.holds_on(day));
-    there.max_by_key(|home| home.from).map(|home| &home.what)
+    there.max_by_key(|home| home.from)
 }

@@ -350,14 +350,6 @@ impl Reader {
         &self.ledger.unlinked
     }
 
-    /// The tables of an SSD extract that have a change which an open episode lacks, each with the number of children. It is
-    /// complete after the last batch.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn outdated(&self) -> &BTreeMap<Table, u32> {
-        &self.ledger.outdated
-    }
-
     /// Each distinct text of a plan in the rows so far.
     #[must_use]
     pub fn plan_texts(&self) -> Vec<crate::PlanText> {

@@ -168,9 +168,9 @@ impl Lines {
         self.rows += usize::from(is("severity", "error") && not_used);
         self.held += usize::from(is("action", "held_back"));
         let is_of_file = issue.get("file").is_some_and(Value::is_string);
-        let is_of_table =
-            issue.get("column").and_then(Value::as_str).and_then(Table::named).is_some()
-                && issue.get("caseId").is_none_or(Value::is_null);
+        let is_of_table = Table::ALL.iter().any(|table| is("column", table.name()))
+            && (issue.get("caseId").is_none_or(Value::is_null)
+                || is("rule", "episode_out_of_date"));
         // An issue about a whole file or import explains many others, so it is always shown.
         if self.shown.len() < MAX_SHOWN
             || is("action", "file_not_used")

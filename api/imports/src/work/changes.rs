@@ -42,7 +42,7 @@ use super::officer::{OFFICER, officer_of};
 use super::particulars::{WORKER, deleted_involvement};
 use super::standing::{is_in_care, known_to};
 use super::stored::{SOURCES, Stored};
-use crate::report::{Line, of_rule};
+use crate::report::{Line, of_rule, outdated};
 use crate::staff::Staff;
 
 /// Context shared by all children of an import.
@@ -107,6 +107,8 @@ impl Changes {
         self.of_case(context, matched, why, |update| {
             update.identify(matched.may_rename)?;
             update.compare()?;
+            let Child { reference, outdated: tables, .. } = update.child;
+            update.changes.lines.extend(tables.iter().map(|table| outdated(reference, *table)));
             let is_first_import = context.refresh.earlier == Coverage::default();
             if update.is_new && !is_first_import && update.case.status == CaseStatus::Open {
                 update.line(Rule::CameIntoCare, Action::KeptAsItStands, None);

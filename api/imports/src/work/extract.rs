@@ -4,13 +4,15 @@ use permanence_returns::Reader;
 use permanence_returns::format::{Format, Table};
 use permanence_returns::report::{Action, Issue, Rule, Severity};
 
-use crate::report::{Line, outdated, plan_doubt, unlinked};
+use crate::report::{Line, plan_doubt, unlinked};
 
 /// Call it after the last child. `without_officer` is the number of children whose reviewing officer is not among the staff.
 pub(super) fn lines(reader: &Reader, without_officer: usize) -> Vec<Line> {
     let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
-    lines.extend(reader.unlinked().iter().map(|(table, children)| unlinked(*table, *children)));
-    lines.extend(reader.outdated().iter().map(|(table, children)| outdated(*table, *children)));
+    lines.extend(reader.unlinked().iter().map(|(table, children)| match table {
+        Table::SsdPermanence => orders_without_row(*children),
+        _ => unlinked(*table, *children),
+    }));
     lines.extend((without_officer > 0).then(|| unknown_officers(without_officer)));
     let wordings = reader.wordings().into_iter();
     lines.extend(wordings.map(|((text, code), rows)| wording(&text, code, rows)));
@@ -23,6 +25,14 @@ fn of_table(table: Table, severity: Severity, action: Action) -> Line {
         severity,
         ..Issue::of_file("", Rule::TableUnused, action)
     })
+}
+
+fn orders_without_row(children: u32) -> Line {
+    let message = format!(
+        "Children with a placement order and no row in ssd_permanence: {children}. Their decisions and matches are missing from the weekly list. The published query for Liquidlogic loses rows: it must compare perm_person_id with pers_legacy_id."
+    );
+    of_table(Table::SsdPermanence, Severity::Warning, Action::KeptAsItStands)
+        .saying("permanence_rows_missing", &message)
 }
 
 fn unknown_officers(children: usize) -> Line {

@@ -76,6 +76,10 @@ impl Reader {
         }
         let mut places: Vec<_> = rows.iter().map(|(at, _)| (at.section, at.row)).collect();
         let mut child = merge::child(rows, &mut self.ledger);
+        child.outdated = std::mem::take(&mut self.ledger.outdated);
+        if !has(Table::SsdPermanence) && self.needs_permanence(&child) {
+            self.ledger.note_unlinked(Table::SsdPermanence);
+        }
         let taken_back = std::mem::take(&mut self.ledger.taken_back);
         places.retain(|place| !taken_back.contains(place));
         let opening = || pieces.keys().map(|it| it.table).filter(|table| table.opens_case());

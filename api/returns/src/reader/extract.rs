@@ -2,8 +2,24 @@
 
 use std::collections::BTreeMap;
 
+use permanence_core::care::{LegalStatus, Teller};
+
 use super::Reader;
+use crate::format::Table;
+use crate::merge::Child;
 use crate::ssd::Wording;
+
+impl Reader {
+    /// Whether the child has a placement order, and the extract should therefore have a row of `ssd_permanence`.
+    pub(super) fn needs_permanence(&self, child: &Child) -> bool {
+        let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
+        let status = last.filter(|it| it.ended_on.is_none()).and_then(|it| it.legal_status);
+        // A refused table has an issue already.
+        let table = self.drafts.iter().find(|it| it.table == Some(Table::SsdPermanence));
+        status == Some(LegalStatus::PlacementOrder)
+            && table.map_or(self.holds.declared.complete, |it| it.refusal.is_none())
+    }
+}
 
 #[doc(hidden)]
 impl Reader {
