@@ -65,9 +65,14 @@ pub struct Imported {
     /// References that users replaced, oldest first. The sources may still use them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub former_references: Vec<String>,
-    /// The other id of a child whose case an SSD extract created. The returns may have this one.
+    /// The child's `pers_legacy_id` in an SSD extract, if that is not the reference, or the id that an import replaced as the
+    /// reference. Staff and the returns may use it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_reference: Option<String>,
+    /// The child's `pers_person_id`, if the reference is their `pers_legacy_id`. It is often a key of the data warehouse, which can
+    /// equal another child's reference, so it never finds a case by itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ssd_person_id: Option<String>,
     /// The systems that send the child with `syncCases`.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub synced: BTreeMap<String, Synced>,

@@ -18,11 +18,12 @@ use super::report::{Action, Issue, Rule};
 use super::spool::{self, Spool};
 use super::survey::Survey;
 use crate::child_names::is_name;
-use crate::ssd::ESTIMATED_BIRTH;
+use crate::ssd::{ESTIMATED_BIRTH, PERSON_ID};
 
 mod join;
 mod sheet;
 
+pub(super) use join::{is_of_people, lacks_people};
 pub(super) use sheet::SheetIntake;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -78,7 +79,7 @@ pub(super) struct Column {
 
 /// Columns that are read although their values are not stored: they identify the child, or show whether two placements
 /// are the same. Names are read too, and stored only on request.
-const COMPARED: [&str; 4] = ["CHILD", "DOB", "PERS_LEGACY_ID", "PL_POST"];
+const COMPARED: [&str; 5] = ["CHILD", "DOB", "PERS_LEGACY_ID", PERSON_ID, "PL_POST"];
 /// Dates that do not depend on the collection year.
 const OTHER_DATES: [&str; 5] = ["DOB", "MC_DOB", "DUC", "DATE_PERM", ESTIMATED_BIRTH];
 
@@ -127,6 +128,8 @@ pub(super) struct Intake<'a> {
     pub(super) budget: Budget,
     /// The rows that are held back; `None` once all files are read.
     linked: Option<Linked>,
+    /// Whether an SSD extract must have `ssd_person`.
+    pub(super) expects_people: bool,
     pub(super) claim: HeadingCheck<'a>,
     /// The sheets whose heading was claimed.
     pub(super) plain: Vec<plain::Sheet>,
@@ -143,6 +146,7 @@ impl<'a> Intake<'a> {
             children: HashSet::new(),
             budget: Budget::default(),
             linked: Some(Linked::default()),
+            expects_people: false,
             claim,
             plain: Vec::new(),
         }
@@ -157,6 +161,7 @@ impl<'a> Intake<'a> {
     }
 
     pub(super) fn sheet<'b>(&'b mut self, file: &str, sheet: Option<&str>) -> SheetIntake<'b, 'a> {
+        self.expects_people |= sheet.is_some_and(is_of_people);
         let name = sheet.map(str::to_owned);
         SheetIntake::new(self, plain::Sheet { file: file.to_owned(), name, ..Default::default() })
     }

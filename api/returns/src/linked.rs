@@ -4,7 +4,7 @@
 //! The rows wait in a temporary file; only the ids that link them are in memory.
 
 use std::borrow::Cow;
-use std::collections::{HashMap, VecDeque};
+use std::collections::{HashMap, HashSet, VecDeque};
 use std::io;
 use std::path::Path;
 
@@ -14,7 +14,7 @@ use super::files::Budget;
 use super::format::Table;
 use super::intake::{Column, text_in};
 use super::spool::{Queue, StoredRow};
-use super::ssd::{Id, Ids};
+use super::ssd::{Cases, ESTIMATED_BIRTH, Id, Ids};
 
 /// Columns that name a period of care.
 const PERIODS: [&str; 4] = ["CLAE_CLA_ID", "CLAP_CLA_ID", "CLAR_CLA_ID", "PERM_CLA_ID"];
@@ -35,6 +35,7 @@ pub(super) struct Linked {
 pub(super) struct Links {
     ids: Ids,
     reference: Id,
+    cases: Cases,
     periods: HashMap<String, Option<String>>,
     /// The person ids for the remaining rows of `ssd_permanence`.
     permanence: VecDeque<Option<String>>,
@@ -57,7 +58,11 @@ impl Linked {
             // A person is found by either id.
             budget.link(child, legacy)?;
             budget.link(legacy, child)?;
-            self.ids.add_person(child, legacy, dates::written(text(&["DOB"])));
+            let born = Some(text(&["DOB"])).filter(|it| !it.is_empty());
+            let born = born.unwrap_or_else(|| text(&[ESTIMATED_BIRTH]));
+            self.ids.add_person(child, legacy, dates::written(born));
+        } else if table == Table::SsdClaEpisodes && cells::is_reference(child) {
+            self.ids.add_in_care(child);
         }
         if table == Table::SsdPermanence {
             budget.link(period, child)?;
@@ -80,11 +85,20 @@ impl Linked {
         budget.wait(size)
     }
 
-    /// The rows, and the links that give each of them this id of its child.
-    pub(super) fn finish(self, reference: Id) -> (Queue, Links) {
+    /// The rows, and the links that give each of them this id of its child. It is `None` if `ssd_person` cannot be used.
+    pub(super) fn finish(self, reference: Option<Id>, cases: Cases) -> (Queue, Links) {
         let Self { ids, waiting, mut periods, permanence } = self;
         let usual = ids.used_in(permanence.iter().map(|(child, _)| child.as_str()));
+        let people: HashSet<String> = match reference {
+            Some(_) => HashSet::new(),
+            None => periods.values().flatten().map(|id| reference_key(id)).collect(),
+        };
         let settle = |(value, period): (String, String)| {
+            // The row may have a legacy id. Given to another child, it would count as deleted.
+            if reference.is_none() {
+                let of_period = periods.get(&period).cloned().flatten();
+                return of_period.or(people.contains(&reference_key(&value)).then_some(value));
+            }
             let child =
                 person_id(&ids, value, periods.get(&period).and_then(Option::as_ref), usual)?;
             if !period.is_empty() && !child.is_empty() {
@@ -93,7 +107,8 @@ impl Linked {
             Some(child)
         };
         let permanence = permanence.into_iter().map(settle).collect();
-        (waiting, Links { ids, reference, periods, permanence })
+        let reference = reference.unwrap_or(Id::Person);
+        (waiting, Links { ids, reference, cases, periods, permanence })
     }
 }
 
@@ -110,7 +125,8 @@ impl Links {
             id = self.periods.get(period).cloned().unwrap_or(Some(id))?;
         }
         if self.reference == Id::Legacy && cells::is_reference(&id) {
-            return self.ids.legacy(&id).map(str::to_owned);
+            let legacy = self.ids.legacy(&id).map(str::to_owned);
+            return legacy.or_else(|| self.ids.is_free(&id, self.cases).then_some(id));
         }
         Some(id)
     }

@@ -31,6 +31,12 @@ pub struct Child {
     pub reference: String,
     /// The child's other id in an SSD extract. It may be the reference that the returns use.
     pub other_reference: Option<String>,
+    /// The child's `pers_person_id` and `pers_legacy_id`.
+    #[doc(hidden)]
+    pub ssd_ids: [Option<String>; 2],
+    /// Whether only an SSD extract without a usable `ssd_person` has the child, so that the reference may be of the wrong kind.
+    #[doc(hidden)]
+    pub is_unidentified: bool,
     /// Whether a return names the child. No case is created for a child who is only in other tables.
     pub opens_case: bool,
     /// What tells the child from another one with the same reference.

@@ -20,7 +20,7 @@ use super::delivered::{Deliveries, Piece};
 use super::drawn;
 use super::files::{self, SourceFile};
 use super::format::{Format, Table};
-use super::intake::{Column, Draft, Intake, Refusal};
+use super::intake::{Column, Draft, Intake, Refusal, lacks_people};
 use super::ledger::{Ledger, RowAt};
 use super::merge::Child;
 use super::onto::Years;
@@ -51,6 +51,8 @@ pub struct Reader {
     /// Hashes of the references in tables of children or episodes.
     children: HashSet<u64>,
     holds: Holds,
+    /// Whether an SSD extract has no usable `ssd_person`.
+    lacks_people: bool,
     deliveries: Deliveries,
     ages: Vec<deliveries::Age>,
     /// The positions of the lists that are older copies of another.
@@ -106,7 +108,7 @@ pub fn open_mapped(
         intake.stated = file.year;
         files::read(file, &mut intake)?;
     }
-    intake.join(cases)?;
+    intake.join(cases, holds.has_legacy_references)?;
     let verdicts = judge(&intake.drafts, context);
     let order = |verdict: &Option<Verdict>| verdict.map_or(Order::DayFirst, |it| it.order);
     let orders: Vec<Order> = verdicts.iter().map(order).collect();
@@ -129,6 +131,7 @@ pub fn open_mapped(
         },
         children: intake.children,
         holds,
+        lacks_people: false,
         deliveries: Deliveries::new(),
         ages: Vec::new(),
         copies,
@@ -141,6 +144,9 @@ pub fn open_mapped(
         reader.add_section(place, verdict);
         reader.drop_empty_columns(place);
     }
+    // A table that waits for a confirmation has linked the ids.
+    reader.lacks_people = lacks_people(&reader.drafts, intake.expects_people)
+        && !reader.holds.held.contains_key(&Piece::of(Table::SsdPerson));
     reader.complete(context);
     Ok(reader)
 }

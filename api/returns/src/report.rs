@@ -206,7 +206,7 @@ rules! {
     CellError = "cell_error", Warning, "The cell contains a spreadsheet error, a duration or a time of day in place of a value.";
     CellMerged = "cell_merged", Warning, "The cell is merged with another column. Give each column its own cell.";
     FormulaWithoutValue = "formula_without_value", Warning, "The formula was saved without its result. Open the workbook and save it again.";
-    LegacyIdUsed = "legacy_id_used", Notice, "The children are known by pers_legacy_id, so it was used as their reference.";
+    LegacyIdUsed = "legacy_id_used", Notice, "The children are known by pers_legacy_id, or the council has no cases yet, so it was used as their reference.";
     ReferenceAssumed = "reference_assumed", Warning, "No child is known by either id, so pers_person_id was used as the reference. A later return with pers_legacy_id changes the references.";
     ChildNotLinked = "child_not_linked", Error, "The tables do not show which child has this id: ssd_person lacks it, or the id or the period of care fits two people.";
     ChildMissing = "child_missing", Error, "The row names no child.";
@@ -237,7 +237,7 @@ rules! {
     ReviewBooked = "review_booked", Warning, "The review is dated after the day of the extract, so it counts as booked and not as held.";
     LastDayAssumed = "last_day_assumed", Notice, "The return has too few records to show when it was produced, and counts as complete up to today. Put the day of the extract into the name of its folder.";
     LastDayEarlier = "last_day_earlier", Warning, "The records of the return end more than four weeks before the day in its name, so it counts only up to its last record.";
-    ReferenceChanged = "reference_changed", Notice, "The case had the child's pers_person_id as its reference, and now has the reference of these files.";
+    ReferenceChanged = "reference_changed", Notice, "The case had the child's other id in ssd_person as its reference, and now has the reference of these files.";
     TableEmpty = "table_empty", Warning, "The table has a heading but no rows, so it replaces nothing. Export it again.";
     TableLags = "table_not_refreshed", Warning, "The last day of the data cannot move until a newer extract of this table is imported.";
     ChildAbsent = "child_not_in_extract", Warning, "An earlier extract had this child, and this one does not. Check the filter of the export, and whether the child has a new reference.";

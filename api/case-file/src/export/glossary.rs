@@ -115,7 +115,7 @@ pub(super) const LABELS: &[(&str, &str)] = &[
     ("endedOn", "end date"), ("statusReason", "reason for its status"), ("withdrawal", "why it was withdrawn"),
     ("form", "name of the council’s form that staff use"), ("people", "people who work with you or care for you"),
     ("maintained", "kept on the agenda"), ("maintainedByChair", "permission to stay on the agenda"), ("movedFrom", "earlier meeting"),
-    ("proForma", "template"), ("wording", "version of the letter"),
+    ("proForma", "template"), ("wording", "version of the letter"), ("ssdPersonId", "your number in the council’s reporting database"),
 ];
 
 /// Members whose name is a good label.

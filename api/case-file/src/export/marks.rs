@@ -34,8 +34,8 @@ const OTHERS: [&str; 12] = [
 
 /// Members of a case with text about the child.
 #[rustfmt::skip]
-pub(super) const OWN: [&str; 8] =
-    ["givenName", "familyName", "childName", "reference", "references", "formerReferences", "otherReference", "id"];
+pub(super) const OWN: [&str; 9] =
+    ["givenName", "familyName", "childName", "reference", "references", "formerReferences", "otherReference", "ssdPersonId", "id"];
 
 /// Members in which a single word is a code, although it is in no list of the council.
 #[rustfmt::skip]

@@ -182,6 +182,7 @@ impl Filling<'_> {
             own.set_allocated(member, last);
         }
         self.one("imported.otherReference", &mut own.other_reference, &other.other_reference);
+        self.one("imported.ssdPersonId", &mut own.ssd_person_id, &other.ssd_person_id);
         if with_days {
             self.one("imported.knownTo", &mut own.known_to, &other.known_to);
             self.one("imported.complete", &mut own.complete, &other.complete);

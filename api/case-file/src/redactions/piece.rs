@@ -128,6 +128,8 @@ pub(super) fn names<'a>(pieces: impl Iterator<Item = &'a Piece>) -> BTreeSet<Str
         let upgraded = last_sent::upgraded(details);
         let sent = upgraded.as_ref().unwrap_or(details).pointer("/imported/lastSent");
         let sent = sent.and_then(Value::as_object).into_iter().flat_map(|it| it.values());
+        let other = details.pointer("/imported/otherReference").and_then(Value::as_str);
+        names.extend(other.filter(|it| it.len() > 3 && *it != REMOVED).map(str::to_owned));
         for members in sent.chain([&case.document]) {
             let member = |name: &str| members.get(name)?.as_str().filter(|it| *it != REMOVED);
             let full = member("givenName").zip(member("familyName"));

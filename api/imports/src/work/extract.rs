@@ -9,6 +9,7 @@ use crate::report::{Line, plan_doubt, unlinked};
 /// Call it after the last child. `without_officer` is the number of children whose reviewing officer is not among the staff.
 pub(super) fn lines(reader: &Reader, without_officer: usize) -> Vec<Line> {
     let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
+    lines.extend(reader.lacks_people().then(no_people));
     lines.extend(reader.unlinked().iter().map(|(table, children)| match table {
         Table::SsdPermanence => orders_without_row(*children),
         _ => unlinked(*table, *children),
@@ -25,6 +26,13 @@ fn of_table(table: Table, severity: Severity, action: Action) -> Line {
         severity,
         ..Issue::of_file("", Rule::TableUnused, action)
     })
+}
+
+fn no_people() -> Line {
+    let message = "The table is empty, refused or missing, so no case was created, and only children whose episodes are stored were updated. Export it again.";
+    let mut line = of_table(Table::SsdPerson, Severity::Error, Action::RowNotUsed);
+    "child_not_used".clone_into(&mut line.text.action);
+    line.saying("people_absent", message)
 }
 
 fn orders_without_row(children: u32) -> Line {

@@ -19,6 +19,7 @@ use permanence_service::Services;
 use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
+use super::other_ids::OtherIds;
 use super::stored::{Stored, next_cases, stored_of};
 use crate::report::{Line, padded_twin, several_cases};
 
@@ -29,8 +30,7 @@ pub(super) struct Matcher<'a> {
     council: CouncilCode,
     /// The current references, by the keys of those that users replaced.
     renamed: HashMap<String, String>,
-    /// The references of cases, by the key of the child's other id in an SSD extract.
-    other_ids: HashMap<String, String>,
+    pub(super) other_ids: OtherIds,
     /// The references that an earlier release stored with padding, by their keys.
     padded: HashMap<String, Vec<String>>,
     /// The references that several cases have, apart from padding.
@@ -66,14 +66,12 @@ impl<'a> Matcher<'a> {
         council: CouncilCode,
     ) -> Result<Self, StoreError> {
         let (mut renamed, mut known, mut after) = (HashMap::new(), Vec::new(), None);
-        let mut other_ids = HashMap::new();
+        let mut other_ids = OtherIds::default();
         while let Some(cases) = next_cases(services, &council, &mut after).await? {
             for case in cases.into_iter().filter(|case| merged_into(case).is_none()) {
                 known.push((case.reference.clone(), case.date_of_birth));
                 let imported = details_of(&case)?.imported;
-                if let Some(id) = &imported.other_reference {
-                    other_ids.insert(reference_key(id), case.reference.clone());
-                }
+                other_ids.add(&case.reference, &imported);
                 for former in imported.former_references {
                     renamed.insert(reference_key(&former), case.reference.clone());
                 }
@@ -95,11 +93,14 @@ impl<'a> Matcher<'a> {
         reader: &mut Reader,
         lines: &mut Vec<Line>,
     ) -> Result<Vec<Matched>, StoreError> {
-        let (found, mut records) = self.load(&children).await?;
+        let (found, mut records) = self.load(&children, |it| reader.names(it)).await?;
         let mut matched = Vec::with_capacity(children.len());
         for (mut child, cases) in children.into_iter().zip(found) {
             let is_unknown = matches!(cases, [Found::None, _]);
-            let (found, has_other_id) = preferred(&child, cases, &mut records);
+            let (mut found, has_other_id) = preferred(&child, cases, &mut records);
+            if child.is_unidentified && !agrees(&child, &found, &mut records) {
+                found = Found::None;
+            }
             let may_rename = has_other_id && is_unknown;
             if matches!(found, Found::Several) {
                 lines.push(several_cases(&child.reference));
@@ -157,7 +158,8 @@ impl<'a> Matcher<'a> {
         &self,
         references: &[String],
     ) -> Result<Vec<Option<Case>>, StoreError> {
-        let search = self.search(references.iter().collect());
+        let search = self
+            .search(references.iter().map(|it| (it, self.other_ids.of_reference(it))).collect());
         let (found, _) = self.services.store.list(search).await?;
         let case = |found: [Found; 2]| match found {
             [Found::Case(case), _] | [Found::None, Found::Case(case)] => Some(*case),
@@ -166,12 +168,15 @@ impl<'a> Matcher<'a> {
         Ok(found.into_iter().map(case).collect())
     }
 
-    /// The case of each child by its reference, and the case that has this reference as its other id.
+    /// The case of each child by its reference, and the case that an id in an SSD extract leads to.
     pub(super) async fn load(
         &self,
         children: &[Child],
+        is_in_files: impl Fn(&str) -> bool,
     ) -> Result<(Vec<[Found; 2]>, HashMap<CaseId, Stored>), StoreError> {
-        let search = self.search(children.iter().map(|child| &child.reference).collect());
+        let references =
+            children.iter().map(|it| (&it.reference, self.other_ids.of_child(it, &is_in_files)));
+        let search = self.search(references.collect());
         let council = self.council.clone();
         let read = async move |conn: &mut Conn| {
             let (found, ids) = search(conn).await?;
@@ -180,15 +185,15 @@ impl<'a> Matcher<'a> {
         self.services.store.list(read).await
     }
 
-    /// A query for the two cases of each reference. It also returns the ids of all cases that it has read.
+    /// A query for the cases of each pair of references. It also returns the ids of all cases that it has read.
     fn search(
         &self,
-        references: Vec<&String>,
+        references: Vec<(&String, Option<&String>)>,
     ) -> impl AsyncFnOnce(&mut Conn) -> Result<Candidates, StoreError> + Send + use<> {
         let council = self.council.clone();
-        let with_others = |reference: &String| {
-            let key = reference_key(reference);
-            (reference.clone(), [&self.renamed, &self.other_ids].map(|it| it.get(&key).cloned()))
+        let with_others = |(reference, other): (&String, Option<&String>)| {
+            let current = self.renamed.get(&reference_key(reference));
+            (reference.clone(), [current.cloned(), other.cloned()])
         };
         let references: Vec<_> = references.into_iter().map(with_others).collect();
         let all = references.iter().flat_map(|(own, others)| others.iter().flatten().chain([own]));
@@ -226,14 +231,15 @@ pub(super) fn preferred(
     [by_reference, by_other_id]: [Found; 2],
     records: &mut HashMap<CaseId, Stored>,
 ) -> (Found, bool) {
-    let mut agrees = |found: &Found| match found {
-        Found::Case(case) => {
-            records.entry(case.id).or_default().identity(case).agrees_with(&child.identity)
-        }
-        Found::None | Found::Several => false,
-    };
-    let has_other_id = agrees(&by_other_id) && !agrees(&by_reference);
+    let has_other_id =
+        agrees(child, &by_other_id, records) && !agrees(child, &by_reference, records);
     (if has_other_id { by_other_id } else { by_reference }, has_other_id)
+}
+
+/// Whether the records show that it is the child's case.
+fn agrees(child: &Child, found: &Found, records: &mut HashMap<CaseId, Stored>) -> bool {
+    let Found::Case(case) = found else { return false };
+    records.entry(case.id).or_default().identity(case).agrees_with(&child.identity)
 }
 
 fn choose(reference: &str, alike: &HashMap<String, Vec<Case>>) -> Found {

@@ -17,6 +17,7 @@ mod ended;
 mod extract;
 mod matching;
 mod officer;
+mod other_ids;
 pub(crate) mod outcome;
 pub mod pace;
 mod particulars;
@@ -80,16 +81,19 @@ const DATABASE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Processes an import that this process has claimed.
 pub async fn work_on(services: &Services, council: CouncilCode, import: Import) {
-    work_and_list_plans(services, council, import).await;
+    work_and_list_plans(services, council, import, Vec::new()).await;
 }
 
-/// The same, and returns the texts of the plans in the files, which are not stored.
+/// The same, and returns the texts of the plans in the files, which are not stored. `references` are those of an
+/// earlier report, and decide like those of cases which id of an SSD extract is used.
 pub async fn work_and_list_plans(
     services: &Services,
     council: CouncilCode,
     import: Import,
+    references: Vec<String>,
 ) -> Vec<PlanText> {
     let mut writer = Writer::new(services, council, import);
+    writer.references = references;
     work(&mut writer).await;
     writer.plan_texts
 }
@@ -226,10 +230,13 @@ async fn open(
     folder: &Folder,
     earlier: &Coverage,
     matcher: &Matcher<'_>,
-    holds: Holds,
+    mut holds: Holds,
 ) -> Result<Reader, Ended> {
+    holds.has_legacy_references = matcher.other_ids.has_legacy_references();
     let (scratch, earlier) = (folder.path().to_owned(), earlier.clone());
-    let (today, cases) = (writer.services.today(), Arc::clone(&matcher.known));
+    let listed = writer.references.iter().map(|it| (it.clone(), None));
+    let cases: Vec<_> = matcher.known.iter().cloned().chain(listed).collect();
+    let today = writer.services.today();
     let (mapping, files) = (writer.progress.request.mapping.clone(), writer.import.files.clone());
     let mut reading = tokio::task::spawn_blocking(move || {
         let files = unpacked(&files, &scratch);

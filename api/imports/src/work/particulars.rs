@@ -1,16 +1,15 @@
-//! Updates the reference, the names, the date of birth, the sex, the team and the worker of a case. The report shows where an edit
-//! overrides the files.
+//! Updates the names, the date of birth, the sex, the team and the worker of a case. The report shows where an edit overrides the
+//! files.
 
 use chrono::NaiveDate;
 use permanence_cases::imported::IMPORT_UNDONE;
-use permanence_cases::imported::{Allocated, Imported, details_of, is_imported};
+use permanence_cases::imported::{Allocated, Imported, is_imported};
 use permanence_cases::last_sent::Sender;
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Allocation, Behind};
-use permanence_store::StoreError;
 use serde_json::{Value, json};
 
 use super::changes::Update;
@@ -20,25 +19,6 @@ use crate::report::unknown_worker;
 pub(super) const WORKER: &str = "socialWorker";
 
 impl Update<'_> {
-    /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
-    pub(super) fn identify(&mut self, may_rename: bool) -> Result<(), StoreError> {
-        if Teller::of(&self.case.source) != Teller::Ssd {
-            return Ok(());
-        }
-        let (child, mut details) = (self.child, details_of(&self.case)?);
-        let imported = &mut details.imported;
-        let is_elsewhere = [Teller::Ssda903, Teller::AnnexA].into_iter().any(|it| child.is_in(it));
-        if may_rename && is_elsewhere && imported.former_references.is_empty() {
-            let former = std::mem::replace(&mut self.case.reference, child.reference.clone());
-            imported.other_reference = Some(former);
-            self.line(Rule::ReferenceChanged, Action::KeptAsItStands, Some("reference"));
-        } else if imported.other_reference.is_none() {
-            imported.other_reference.clone_from(&child.other_reference);
-        }
-        details.write(&mut self.case.details);
-        Ok(())
-    }
-
     /// Updates the names, if the sender asked for them. In a case that a user created, only a missing name is filled in.
     pub(super) fn names(&mut self, imported: &mut Imported) {
         let mut names = [self.case.given_name.take(), self.case.family_name.take()];

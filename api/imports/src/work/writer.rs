@@ -34,6 +34,8 @@ pub(crate) struct Writer<'a> {
     pub(crate) progress: Progress,
     pub(crate) pace: Pace,
     pub(crate) plan_texts: Vec<PlanText>,
+    /// The references of children who are known without a case.
+    pub(crate) references: Vec<String>,
     places: Places,
     statistics_at: u32,
 }
@@ -50,6 +52,7 @@ impl<'a> Writer<'a> {
                 false => Pace::new(MAX_CHILDREN),
             },
             plan_texts: Vec::new(),
+            references: Vec::new(),
             statistics_at: FIRST_STATISTICS,
             import,
         }

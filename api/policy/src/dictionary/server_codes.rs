@@ -180,7 +180,8 @@ const LISTS: &[List] = &[
             list_older list_placed_invalid list_placement_unknown list_plan_unknown list_provider_unknown
             list_review_invalid list_row_older list_stale list_start_invalid lists_differ many_children_leave
             many_children_missing marked_for_removal missing_member name_not_usable names_not_in_files no_children
-            owner_not_worker permanence_rows_missing permission_missing person_left person_other person_unknown placement_changed
+            owner_not_worker people_absent permanence_rows_missing
+            permission_missing person_left person_other person_unknown placement_changed
             plan_assumed plan_is_none plans_absent plans_implausible plans_incomplete
             plans_not_declared quotation_mark_open record_not_in_extract record_withdrawn reference_assumed
             reference_changed removes_many_records required review_booked review_cancelled_not_readable

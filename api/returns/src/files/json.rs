@@ -18,7 +18,7 @@ use super::limits::{MAX_ROW_BYTES, MAX_ROWS, Metered, exceeded, shortened};
 use crate::cells;
 use crate::csc;
 use crate::format::{Format, Table};
-use crate::intake::Intake;
+use crate::intake::{Intake, is_of_people};
 use crate::report::Rule;
 
 /// Maximum length of a member that identifies a child, as JSON. Each row of the child gets a copy.
@@ -61,6 +61,7 @@ struct Tables<'b, 'a> {
 impl Tables<'_, '_> {
     /// Reads the elements of a list, one at a time.
     fn list<'de, A: SeqAccess<'de>>(&mut self, name: &str, mut list: A) -> Result<(), A::Error> {
+        self.intake.expects_people |= is_of_people(name);
         let before = self.used.get();
         while let Some(element) = list.next_element::<Value>()? {
             let done = self.element(shortened(name), element);

@@ -4,29 +4,43 @@ use std::borrow::Cow;
 use std::io;
 
 use chrono::NaiveDate;
+use permanence_core::care::Teller;
 
-use super::{Column, Intake};
+use super::{Column, Draft, Intake};
 use crate::dates::Written;
 use crate::format::Table;
 use crate::linked::Links;
 use crate::report::{Action, Issue, Rule};
 use crate::spool::{self, StoredRow};
-use crate::ssd::Id;
+use crate::ssd::{Cases, Id, PERSON_ID};
 
 impl Intake<'_> {
     /// Call it after all files are read, with the reference and date of birth of each stored case.
-    pub(crate) fn join(&mut self, cases: &[(String, Option<NaiveDate>)]) -> io::Result<()> {
+    pub(crate) fn join(
+        &mut self,
+        cases: &[(String, Option<NaiveDate>)],
+        have_legacy_ids: bool,
+    ) -> io::Result<()> {
         let Some(mut linked) = self.linked.take() else { return Ok(()) };
         for (reference, born) in cases {
             linked.ids.add_known(reference, born.map_or(Written::Blank, Written::Day));
         }
-        let id = linked.ids.used_as_reference();
+        let cases = match have_legacy_ids {
+            true => Cases::WithLegacyIds,
+            false if cases.is_empty() => Cases::None,
+            false => Cases::Other,
+        };
+        let mut refused = self.issues.iter().filter(|it| it.action == Action::FileNotUsed);
+        self.expects_people |= have_legacy_ids || refused.any(|it| is_of_people(&it.file));
+        let has_people = !lacks_people(&self.drafts, self.expects_people);
+        let id = linked.ids.used_as_reference(cases);
         let people = self.drafts.iter().find(|draft| draft.table == Some(Table::SsdPerson));
-        if let Some(people) = people.filter(|_| id != Some(Id::Person)) {
+        if let Some(people) = people.filter(|_| has_people && id != Some(Id::Person)) {
             let rule = if id.is_some() { Rule::LegacyIdUsed } else { Rule::ReferenceAssumed };
             self.issues.push(Issue::of_file(&people.file, rule, Action::KeptAsItStands));
         }
-        let (mut waiting, mut links) = linked.finish(id.unwrap_or(Id::Person));
+        let (mut waiting, mut links) =
+            linked.finish(has_people.then(|| id.unwrap_or(Id::Person)), cases);
         while let Some(block) = waiting.next_block()? {
             for row in spool::rows(&block)? {
                 let section = row.section;
@@ -51,16 +65,35 @@ impl Intake<'_> {
             self.issues.push(issue.in_column("CHILD"));
             return self.check_budget();
         };
-        let is_child = |column: &Option<Column>| column.is_some_and(|it| it.name == "CHILD");
-        let place = draft.columns.iter().position(is_child);
-        let place = place.unwrap_or_else(|| {
-            draft.columns.push(Some(Column::new(table, "CHILD")));
-            draft.columns.len() - 1
-        });
+        let mut place_of = |name: &'static str| {
+            let place = draft.columns.iter().position(|it| it.is_some_and(|it| it.name == name));
+            place.unwrap_or_else(|| {
+                draft.columns.push(Some(Column::new(table, name)));
+                draft.columns.len() - 1
+            })
+        };
+        let place = place_of("CHILD");
+        row.cells.extend((table == Table::SsdPerson).then(|| (place_of(PERSON_ID), row.key)));
         // The row was already counted when it was held back.
         draft.read = draft.read.saturating_sub(1);
         let cells = row.cells.into_iter().map(|(place, text)| (place, Cow::Borrowed(text)));
         let cells: Vec<_> = cells.chain([(place, Cow::Owned(child))]).collect();
         self.record(row.section, row.number, &cells)
     }
+}
+
+/// Whether an SSD extract has a table of people that is empty or refused, or lacks one that `is_expected`.
+pub(crate) fn lacks_people(drafts: &[Draft], is_expected: bool) -> bool {
+    let people = || drafts.iter().filter(|it| it.table == Some(Table::SsdPerson));
+    if people().next().is_none() {
+        return is_expected
+            && drafts.iter().any(|it| it.table.map(Table::source) == Some(Teller::Ssd));
+    }
+    people().any(|it| it.refusal.is_some()) || people().all(|it| it.read == it.not_used)
+}
+
+/// Whether a file, a sheet or a list is named after `ssd_person`. Without a heading, only the name shows that.
+pub(crate) fn is_of_people(name: &str) -> bool {
+    let name = name.rsplit(['/', '\\']).next().unwrap_or(name).to_ascii_lowercase();
+    name.split(|c: char| !c.is_ascii_alphabetic()).any(|word| word == "person")
 }

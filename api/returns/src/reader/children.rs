@@ -31,11 +31,14 @@ impl Reader {
         let (mut names, mut unread) = ([None, None], BTreeSet::new());
         let (mut has_temporary_plan, mut plan_started_on) = (false, None);
         let mut row_ids: BTreeMap<Table, BTreeSet<String>> = BTreeMap::new();
-        let legacy = whose.rows.iter().map(|it| cells::reference(it.row.text("PERS_LEGACY_ID")));
+        let ssd_ids = [ssd::PERSON_ID, "PERS_LEGACY_ID"].map(|column| {
+            let ids = whose.rows.iter().filter_map(|it| ssd::filled(it.row.text(column)));
+            ids.map(cells::reference).rfind(|id| cells::is_reference(id)).map(str::to_owned)
+        });
+        let [_, legacy] = &ssd_ids;
         let other_reference = legacy
-            .filter(|id| cells::is_reference(id))
-            .find(|id| cells::reference_key(id) != cells::reference_key(&whose.reference))
-            .map(str::to_owned);
+            .clone()
+            .filter(|id| cells::reference_key(id) != cells::reference_key(&whose.reference));
         let sections: BTreeSet<usize> = whose.rows.iter().map(|it| it.at.section).collect();
         for Named { at, table, row } in whose.rows {
             let drawn_on = self.ages.get(at.section).and_then(|(_, named)| *named);
@@ -88,14 +91,19 @@ impl Reader {
             && self.years.contains_key(&Table::Episodes);
         let age = child.history.date_of_birth.and_then(|born| self.ledger.today.years_since(born));
         child.is_care_leaver = is_only_named && age >= Some(CARE_LEAVER_AGE);
-        child.opens_case =
-            opening().next().is_some() && !places.is_empty() && !child.is_care_leaver;
+        child.is_unidentified = self.lacks_people
+            && pieces.keys().all(|it| it.table.source() == Teller::Ssd)
+            && !pieces.is_empty();
+        child.opens_case = opening().next().is_some()
+            && !places.is_empty()
+            && !child.is_care_leaver
+            && !child.is_unidentified;
         let refused = self.ledger.refused.iter();
         let refused =
             refused.filter(|at| at.child.as_ref().is_none_or(|it| *it == whose.reference));
         child.doubts = refused.filter_map(|at| self.ledger.piece(at.section)).collect();
         child.reference = whose.reference;
-        child.other_reference = other_reference;
+        (child.other_reference, child.ssd_ids) = (other_reference, ssd_ids);
         child.identity = whose.identity;
         child.unchecked = whose.unchecked;
         child.places = places;
@@ -185,7 +193,9 @@ impl Reader {
 
     /// Excludes a child who has no time in care in the files and no case. Returns the issues for its rows.
     pub fn refuse(&mut self, child: &Child) -> Vec<Issue> {
+        let has_episodes = child.pieces.contains_key(&Piece::of(Table::SsdClaEpisodes));
         self.take_back(child, &child.places, |source| match source {
+            _ if child.is_unidentified && has_episodes => Rule::ChildNotLinked,
             // Data extracts contain children who were never looked after.
             Teller::Ssd | Teller::CscApi => Rule::ChildNotInCare,
             _ if child.is_care_leaver => Rule::ChildNotInCare,

@@ -23,6 +23,12 @@ impl Reader {
 
 #[doc(hidden)]
 impl Reader {
+    /// Whether `ssd_person` is empty or refused, or is absent although the references depend on it.
+    #[must_use]
+    pub const fn lacks_people(&self) -> bool {
+        self.lacks_people
+    }
+
     /// Each wording of a legal status with its code, and its number of rows. It is complete after the last batch.
     #[must_use]
     pub fn wordings(&self) -> BTreeMap<Wording, u32> {

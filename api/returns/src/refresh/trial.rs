@@ -37,6 +37,9 @@ pub struct Holds {
     pub(crate) declared: Declared,
     /// Why a complete extract cannot show a missing plan.
     pub(crate) plan_doubt: Option<PlanDoubt>,
+    /// Whether cases have the `pers_legacy_id` of an SSD extract as their reference, and another `pers_person_id`.
+    #[doc(hidden)]
+    pub has_legacy_references: bool,
 }
 
 impl From<Declared> for Holds {
@@ -193,7 +196,7 @@ impl Trial {
         let judged = judged.filter(|piece| !self.refresh.confirmed && !unusable.contains(piece));
         let held = judged.filter_map(|piece| Some((*piece, self.reason(*piece)?))).collect();
         let plan_doubt = self.plans.doubt(&self.refresh, reader);
-        Holds { held, unusable, faulty, declared: self.refresh.declared, plan_doubt }
+        Holds { held, unusable, faulty, plan_doubt, ..self.refresh.declared.into() }
     }
 
     fn reason(&self, piece: Piece) -> Option<Refusal> {

@@ -12,7 +12,7 @@ use chrono::{Months, NaiveDate};
 use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 
 pub(super) use births::{ESTIMATED_BIRTH, use_estimated_birth};
-pub(super) use ids::{Id, Ids};
+pub(super) use ids::{Cases, Id, Ids, PERSON_ID};
 pub(super) use permanence::{DAYS as PERMANENCE, PLAN, care_plan, is_cut_plan, permanence};
 pub(super) use wordings::{Wording, Wordings};
 

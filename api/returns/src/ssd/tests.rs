@@ -113,7 +113,7 @@ fn the_reference_is_the_id_that_the_return_has_with_the_same_date_of_birth() {
     for (header, reference, line) in [
         ("55,F,17/03/2010\n7001,M,21/02/2021", "55", Some(Rule::LegacyIdUsed)),
         ("7001,F,17/03/2010\n55,M,19/09/2019", "7001", None),
-        ("", "7001", Some(Rule::ReferenceAssumed)),
+        ("", "55", Some(Rule::LegacyIdUsed)),
     ] {
         let header = format!("CHILD,SEX,DOB\n{header}");
         let mut files = [
@@ -150,7 +150,7 @@ fn an_id_that_fits_two_children_is_settled_by_other_rows_or_reported() {
             ("p.csv", PEOPLE),
             ("a.csv", &format!("{PERMANENCE}{rows}")),
         ]);
-        assert_eq!(history(&reading, "7001").adoption_decisions.len(), decisions, "{rows}");
+        assert_eq!(history(&reading, "55").adoption_decisions.len(), decisions, "{rows}");
         assert_eq!(
             reading.issues.iter().any(|issue| issue.rule == Rule::ChildNotLinked),
             is_reported,
@@ -185,7 +185,7 @@ fn rows_that_wait_on_the_disk_find_their_children() {
     let used: Vec<u32> = reading.sections.iter().map(|section| section.used).collect();
     assert_eq!(used, [1_000, 0, 1_000, 1_000, 1_000]);
     for child in 1_000..2_000 {
-        let found = history(&reading, &child.to_string());
+        let found = history(&reading, &format!("9{child}"));
         let reviews = serde_json::to_string(&found.reviews).unwrap();
         let decisions = serde_json::to_string(&found.adoption_decisions).unwrap();
         assert!(reviews.contains(&day(child)) && decisions.contains(&day(child)), "{child}");

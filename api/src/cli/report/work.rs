@@ -139,7 +139,7 @@ pub(in crate::cli) async fn import_and_warn(
     year: Option<CollectionYear>,
 ) -> Result<(), Failure> {
     let Imported { result, problems, .. } =
-        read(context, (paths, &[]), year, None, Declared::default()).await?;
+        read(context, (paths, None), year, None, Declared::default()).await?;
     require_children(&result, &problems)?;
     if !problems.is_empty() {
         let lines = first_problems(&problems).join("\n");
@@ -158,7 +158,7 @@ struct Imported {
 /// Imports the files under `paths`, apart from earlier reports.
 async fn read(
     context: &CouncilContext,
-    (paths, reports): (&[PathBuf], &[PathBuf]),
+    (paths, earlier): (&[PathBuf], Option<&Earlier>),
     year: Option<CollectionYear>,
     mapping: Option<&Path>,
     declared: Declared,
@@ -169,7 +169,7 @@ async fn read(
         })?;
     }
     let mut files = import::files(paths)?;
-    files.retain(|file| !reports.iter().any(|it| is_at(file, it)));
+    files.retain(|file| !earlier.iter().flat_map(|it| &it.files).any(|it| is_at(file, it)));
     let mapping = mapping.map(|path| import::take_mapping(path, &mut files)).transpose()?;
     let mapping: Value = serde_json::from_str(mapping.as_deref().unwrap_or("null"))
         .map_err(|cause| format!("--mapping: the file is not JSON: {cause}"))?;
@@ -177,8 +177,9 @@ async fn read(
         return Err(format!("no CSV, XML, workbook or ZIP files found; {SAMPLE}").into());
     }
     writeln!(stderr(), "Reading {} ...", counted(files.len(), "file", "files"))?;
-    let (import, plans) =
-        import(context, upload(context, &files, year, &mapping, declared).await?).await?;
+    let references = earlier.iter().flat_map(|it| it.snapshot.children.keys()).cloned().collect();
+    let queued = upload(context, &files, year, &mapping, declared).await?;
+    let (import, plans) = import(context, queued, references).await?;
     let CouncilContext { services, caller, .. } = context;
     let filter = IssueFilter { rule: vec![PRINTED_NOTICE.to_owned()], ..IssueFilter::default() };
     for notice in service::list_issues(services, caller, import.id, filter, None, PAGE).await?.0 {
@@ -198,7 +199,7 @@ pub(super) async fn import_table(
 ) -> Result<Vec<Problem>, Failure> {
     let file = FileToSend { name: name.to_owned(), content: Content::Bytes(table), year: None };
     let queued = upload(context, &[file], None, &Value::Null, Declared::default()).await?;
-    problems(context, &import(context, queued).await?.0).await
+    problems(context, &import(context, queued, Vec::new()).await?.0).await
 }
 
 fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), Failure> {
@@ -220,7 +221,7 @@ async fn report(
     }
     let Imported { files, mut result, mut problems, plans } = read(
         context,
-        (&options.paths, earlier.as_ref().map_or(&[], |it| &it.files)),
+        (&options.paths, earlier.as_ref()),
         options.year,
         options.mapping.as_deref(),
         Declared { complete: options.complete, store_names: options.names.is_some() },
@@ -324,11 +325,13 @@ fn with_faults(error: ServiceError) -> Failure {
 async fn import(
     context: &CouncilContext,
     queued: Import,
+    references: Vec<String>,
 ) -> Result<(Import, Vec<PlanText>), Failure> {
     let CouncilContext { services, caller, .. } = context;
     let (id, bar) = (queued.id, ProgressBar::new(0));
     let running = Import { status: ImportStatus::Running, ..queued };
-    let mut work = std::pin::pin!(work_and_list_plans(services, caller.council.clone(), running));
+    let mut work =
+        std::pin::pin!(work_and_list_plans(services, caller.council.clone(), running, references));
     let plans = loop {
         if let Ok(plans) = tokio::time::timeout(Duration::from_millis(200), &mut work).await {
             break plans;

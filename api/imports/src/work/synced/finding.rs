@@ -235,7 +235,7 @@ async fn by_reference(
     }
     let children: Vec<Child> = unknown.iter().map(|it| it.matched.child.clone()).collect();
     let (cases, mut records) =
-        Matcher::new(services, caller.council.clone()).await?.load(&children).await?;
+        Matcher::new(services, caller.council.clone()).await?.load(&children, |_| false).await?;
     for (found, cases) in unknown.into_iter().zip(cases) {
         let child = &found.matched.child;
         match matching::preferred(child, cases, &mut records).0 {

@@ -97,13 +97,15 @@ on_both_databases!(
         let extract = Files::default()
             .with("ssd_person.csv", people, "901,K1,F,2020-06-14\n902,K2,M,2022-10-21\n903,K7,F,2012-01-09\n904,K8,F,2013-02-11\n905,K9,M,2014-03-12\n")
             .with("ssd_cla_episodes.csv", episodes, "901,a,2025-01-13,S,,\n902,b,2025-06-16,S,,\n903,c,2026-04-07,S,,\n904,d,2026-04-07,S,,\n905,e,2026-04-07,S,,\n");
+        // With a case of another child, nothing shows which id the council uses.
+        council.import(&Files::default().with("header.csv", HEADER, "L1,F,2005-05-23\n")).await;
         council.import(&extract.clone().under("2026-06-01")).await.line("reference_assumed");
         assert_eq!(council.import(&good()).await.members("reference_changed").len(), 2);
         assert_eq!(council.import(&extract.under("2026-06-08")).await.changes(), 0);
         let cases = council.list("/cases?sort=reference&").await;
         let references: Vec<_> =
             cases.iter().map(|case| case["reference"].as_str().unwrap()).collect();
-        assert_eq!(references, ["903", "904", "905", "K1", "K2", "K3", "K4"]);
+        assert_eq!(references, ["903", "904", "905", "K1", "K2", "K3", "K4", "L1"]);
     }
 
     async fn a_care_leaver_in_the_header_has_no_open_case(database: &TestDatabase) {

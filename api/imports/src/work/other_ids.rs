@@ -1,0 +1,95 @@
+//! Finds a case by the id of an SSD extract that is not its reference, and notes that id in the case.
+
+use std::collections::HashMap;
+
+use permanence_cases::imported::{Imported, details_of};
+use permanence_cases::merged::duplicates;
+use permanence_core::care::Teller;
+use permanence_returns::report::{Action, Rule};
+use permanence_returns::{Child, reference_key};
+use permanence_store::StoreError;
+
+use super::changes::Update;
+
+/// The references of cases, by the keys of their other ids.
+#[derive(Clone, Default)]
+pub(super) struct OtherIds {
+    by_reference: HashMap<String, String>,
+    by_person_id: HashMap<String, String>,
+}
+
+impl OtherIds {
+    pub(super) fn add(&mut self, reference: &str, imported: &Imported) {
+        let entry = |id: &String| (reference_key(id), reference.to_owned());
+        self.by_reference.extend(imported.other_reference.as_ref().map(entry));
+        self.by_person_id.extend(imported.ssd_person_id.as_ref().map(entry));
+    }
+
+    pub(super) fn has_legacy_references(&self) -> bool {
+        !self.by_person_id.is_empty()
+    }
+
+    /// The reference of the case that has this other reference.
+    pub(super) fn of_reference(&self, other: &str) -> Option<&String> {
+        self.by_reference.get(&reference_key(other))
+    }
+
+    /// The reference under which the child may have a case. Their records must confirm it. `is_in_files` says whether the files have
+    /// a child with a reference.
+    pub(super) fn of_child<'a>(
+        &'a self,
+        child: &'a Child,
+        is_in_files: impl Fn(&str) -> bool,
+    ) -> Option<&'a String> {
+        let [person, _] = &child.ssd_ids;
+        let by_person_id =
+            self.by_person_id.get(&reference_key(person.as_ref().unwrap_or(&child.reference)));
+        let by_reference = self.of_reference(&child.reference);
+        // Twins have one date of birth, and often adjacent ids.
+        let is_free = |it: &&String| !is_in_files(it);
+        match person {
+            Some(_) => {
+                let own =
+                    || child.ssd_ids.iter().flatten().find(is_free).filter(|_| child.opens_case);
+                by_person_id.filter(is_free).or(by_reference).or_else(own)
+            }
+            None if child.is_in(Teller::Ssd) => by_person_id.or(by_reference),
+            None => by_reference.or(by_person_id),
+        }
+    }
+}
+
+impl Update<'_> {
+    /// Remembers the child's other id in an SSD extract, and makes it the reference once another source uses it.
+    pub(super) fn identify(&mut self, may_rename: bool) -> Result<(), StoreError> {
+        let (child, [person, legacy]) = (self.child, &self.child.ssd_ids);
+        let may_rename = may_rename
+            && Teller::of(&self.case.source) == Teller::Ssd
+            && [Teller::Ssda903, Teller::AnnexA].into_iter().any(|it| child.is_in(it));
+        if !may_rename && legacy.is_none() {
+            return Ok(());
+        }
+        let mut details = details_of(&self.case)?;
+        let imported = &mut details.imported;
+        let key = |id: &Option<String>| id.as_deref().map(reference_key);
+        if may_rename && imported.former_references.is_empty() {
+            let former = std::mem::replace(&mut self.case.reference, child.reference.clone());
+            (imported.other_reference, imported.ssd_person_id) = (Some(former), None);
+            self.line(Rule::ReferenceChanged, Action::KeptAsItStands, Some("reference"));
+        } else if legacy.is_some() {
+            let is_reference = key(legacy) == Some(reference_key(&self.case.reference));
+            // A former reference stays, and so does the number of a case whose duplicate the files have.
+            let stays = imported.other_reference.is_some()
+                && (key(&imported.other_reference) == key(person)
+                    || !duplicates(&self.case).is_empty());
+            if !stays {
+                imported.other_reference = legacy.clone().filter(|_| !is_reference);
+            }
+            if is_reference {
+                imported.ssd_person_id = person.clone().filter(|_| key(person) != key(legacy));
+            }
+        }
+        details.write(&mut self.case.details);
+        Ok(())
+    }
+}
