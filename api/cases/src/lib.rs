@@ -31,6 +31,7 @@ pub mod routes_search;
 pub mod service;
 pub mod single;
 pub mod store;
+mod store_other_reference;
 mod store_posts;
 mod store_single;
 pub mod store_synced;

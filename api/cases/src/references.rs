@@ -1,10 +1,12 @@
 //! Finds the case that has a reference, as far as the caller may know.
 
 use permanence_service::{Caller, ServiceError, Services};
+use permanence_store::ids::CaseId;
 use permanence_store::{Conn, StoreError};
 
 use crate::record::Case;
 use crate::store::{case_find_by_reference, case_is_visible};
+use crate::store_other_reference::case_ids_by_other_reference;
 
 /// Gives the error for a reference that is in use the other case's id, if the caller may see that case.
 pub(super) async fn name_duplicate<T>(
@@ -33,4 +35,17 @@ pub(super) async fn with_reference(
         Ok::<_, StoreError>(visible.then_some(case))
     };
     services.store.read(read).await
+}
+
+/// The cases that an SSD extract knows by this number too, also those outside the caller's scope.
+pub(super) async fn aliases(
+    services: &Services,
+    caller: &Caller,
+    reference: Option<String>,
+) -> Result<Vec<CaseId>, ServiceError> {
+    let Some(reference) = reference else { return Ok(Vec::new()) };
+    let council = caller.council.clone();
+    let read =
+        async move |conn: &mut Conn| case_ids_by_other_reference(conn, &council, &reference).await;
+    Ok(services.store.list(read).await?)
 }

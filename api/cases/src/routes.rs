@@ -250,7 +250,7 @@ async fn list_cases(
         );
     }
     let (cases, next) =
-        service::list_with(who.services(), &caller, question, Details::Shown).await?;
+        service::list_with(who.services(), &caller, (question, Vec::new()), Details::Shown).await?;
     listing
         .complete(who.sees_all())
         .page(cases.iter().map(|it| CaseView::from(it).checked(it, &offers)), next)

@@ -8,6 +8,7 @@ use permanence_http::{Json, Listing, Page, Query, Reply, Routes};
 use sha2::{Digest as _, Sha256};
 
 use crate::record::CaseStatus;
+use crate::references::aliases;
 use crate::service;
 use crate::service::CaseQuestion;
 use crate::store::Details;
@@ -36,7 +37,7 @@ pub struct CaseSearch {
     /// Date of birth.
     #[schema(example = "2017-05-04")]
     pub date_of_birth: Option<NaiveDate>,
-    /// The council's reference, in full.
+    /// The council's reference, in full, or the child's `pers_legacy_id` in an imported SSD extract.
     #[rule(len(1, 100))]
     #[schema(example = "CH-20417")]
     pub reference: Option<String>,
@@ -81,8 +82,9 @@ async fn search_cases(
         limit: query.limit,
     };
     let caller = who.caller();
+    let aliases = aliases(who.services(), &caller, body.reference.clone()).await?;
     let (cases, next) =
-        service::list_with(who.services(), &caller, question, Details::Shown).await?;
+        service::list_with(who.services(), &caller, (question, aliases), Details::Shown).await?;
     let offers = CaseOffers::of_list(who.services(), &caller);
     listing.complete(who.sees_all()).page(
         cases.iter().map(|it| CaseView::from(it).checked(it, &offers)),

@@ -223,7 +223,7 @@ pub async fn visible(
 pub(crate) async fn list_with(
     services: &Services,
     caller: &Caller,
-    question: CaseQuestion,
+    (question, aliases): (CaseQuestion, Vec<CaseId>),
     details: Details,
 ) -> Result<(Vec<Case>, Option<CaseCursor>), ServiceError> {
     let CaseQuestion { mut filter, sort, descending, after, limit } = question;
@@ -234,7 +234,8 @@ pub(crate) async fn list_with(
             *reference = case.reference;
         }
         let page = CasePage { sort, descending, after: after.as_ref(), limit: one_more(limit) };
-        case_list_with(conn, &caller.council, &caller.scope, &filter, page, details).await
+        case_list_with(conn, &caller.council, &caller.scope, (&filter, &aliases), page, details)
+            .await
     });
     Ok(whole_page(cases.await?, limit, |last| CaseCursor::at(last, sort)))
 }

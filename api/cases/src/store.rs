@@ -200,14 +200,15 @@ pub async fn case_list(
     filter: &CaseFilter,
     page: CasePage<'_>,
 ) -> Result<Vec<Case>, StoreError> {
-    case_list_with(conn, council, scope, filter, page, Details::All).await
+    case_list_with(conn, council, scope, (filter, &[]), page, Details::All).await
 }
 
+/// `aliases` are the cases that count as having the filter's reference.
 pub(crate) async fn case_list_with(
     conn: &mut Conn,
     council: &CouncilCode,
     scope: &CaseScope,
-    filter: &CaseFilter,
+    (filter, aliases): (&CaseFilter, &[CaseId]),
     page: CasePage<'_>,
     details: Details,
 ) -> Result<Vec<Case>, StoreError> {
@@ -231,7 +232,6 @@ pub(crate) async fn case_list_with(
             .filter_if(!workers.is_empty(), dsl::social_worker.eq_any(workers))
             .filter_if(!filter.team.is_empty(), dsl::team.eq_any(&filter.team))
             .filter_if(!filter.service.is_empty(), dsl::service.eq_any(&filter.service))
-            .filter_some(filter.reference.as_ref(), |it| dsl::reference.eq(it))
             .filter_some(filter.family_name.as_deref().map(prefix), |(from, below)| {
                 dsl::family_name_key.ge(from).and(dsl::family_name_key.lt(below))
             })
@@ -239,6 +239,11 @@ pub(crate) async fn case_list_with(
                 dsl::given_name_key.ge(from).and(dsl::given_name_key.lt(below))
             })
             .filter_some(filter.date_of_birth, |day| dsl::date_of_birth.eq(day));
+        query = match &filter.reference {
+            Some(it) if aliases.is_empty() => query.filter(dsl::reference.eq(it)),
+            Some(it) => query.filter(dsl::reference.eq(it).or(dsl::id.eq_any(aliases))),
+            None => query,
+        };
         if let Some(from) = filter.updated_from {
             // Each change of a record of a case is in the audit trail.
             let changed = audit_events::table

@@ -78,7 +78,7 @@ pub async fn list(
     caller: &Caller,
     question: CaseQuestion,
 ) -> Result<(Vec<Case>, Option<CaseCursor>), ServiceError> {
-    list_with(services, caller, question, Details::All).await
+    list_with(services, caller, (question, Vec::new()), Details::All).await
 }
 
 pub async fn create(
