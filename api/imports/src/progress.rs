@@ -1,6 +1,6 @@
 //! Progress of an import, for clients and for a worker that resumes it.
 
-use permanence_returns::{Child, Declared};
+use permanence_returns::{Child, Declared, LastExtract};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
@@ -36,6 +36,8 @@ pub struct Progress {
     pub(crate) attempts: u32,
     /// The point from which another worker can resume.
     pub(crate) checkpoint: Checkpoint,
+    /// The council's latest large SSD extract. Each import of files passes it on, as it does the coverage, so an undo restores it.
+    pub(crate) last_extract: Option<LastExtract>,
 }
 
 /// What has been written, up to the last transaction.
@@ -87,6 +89,7 @@ impl Progress {
             "childrenDone": done,
             "confirmed": self.confirmed,
             "declared": self.declared,
+            "lastExtract": self.last_extract,
         })
     }
 }

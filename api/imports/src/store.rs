@@ -5,10 +5,10 @@
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
-use permanence_store::coverage::is_not_undone;
+use permanence_store::coverage::{SUCCEEDED, is_not_undone};
 use permanence_store::ids::ImportId;
 use permanence_store::schema::imports;
-use permanence_store::{Conn, Filters as _, StoreError, code_fields, load, row};
+use permanence_store::{Conn, Document, Filters as _, StoreError, code_fields, load, row};
 
 use crate::record::{Import, ImportStatus};
 pub use permanence_store::coverage::import_coverage;
@@ -78,4 +78,21 @@ pub async fn import_latest(
         .order(imports::id.desc())
         .limit(1);
     Ok(load!(conn, latest.select(Import::as_select()))?.pop())
+}
+
+/// The progress of the import that gives a council its coverage.
+pub(crate) async fn import_last_progress(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<Option<serde_json::Value>, StoreError> {
+    let last = imports::table
+        .filter(imports::council.eq(council.as_str()))
+        .filter(imports::system.is_null())
+        .filter(imports::dry_run.eq(false))
+        .filter(imports::status.eq(SUCCEEDED))
+        .filter(is_not_undone())
+        .order(imports::id.desc())
+        .limit(1);
+    let mut rows: Vec<Document> = load!(conn, last.select(imports::progress))?;
+    Ok(rows.pop().map(|it| it.0))
 }

@@ -76,6 +76,8 @@ pub use refresh::{
     is_unusual, remember,
 };
 pub use released::{left_care_on, never_ended, open_claiming};
+#[doc(hidden)]
+pub use ssd::LastExtract;
 pub use ssd::complete_from as ssd_complete_from;
 pub use told::{SourceFact, SourceFacts, reconcile};
 pub use years::YearFrom;

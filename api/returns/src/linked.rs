@@ -14,7 +14,7 @@ use super::files::Budget;
 use super::format::Table;
 use super::intake::{Column, text_in};
 use super::spool::{Queue, StoredRow};
-use super::ssd::{Cases, ESTIMATED_BIRTH, Id, Ids};
+use super::ssd::{Cases, Contents, ESTIMATED_BIRTH, Id, Ids};
 
 /// Columns that name a period of care.
 const PERIODS: [&str; 4] = ["CLAE_CLA_ID", "CLAP_CLA_ID", "CLAR_CLA_ID", "PERM_CLA_ID"];
@@ -23,6 +23,7 @@ const PERIODS: [&str; 4] = ["CLAE_CLA_ID", "CLAP_CLA_ID", "CLAR_CLA_ID", "PERM_C
 #[derive(Default)]
 pub(super) struct Linked {
     pub(super) ids: Ids,
+    pub(super) contents: Contents,
     /// The key of a row is the id of its child, and its last cell is its period of care. Both can be empty.
     waiting: Queue,
     /// The person id for each period of care; `None` if rows of several children name it.
@@ -50,6 +51,8 @@ impl Linked {
         column: impl Fn(&usize) -> Option<Column>,
         (budget, scratch): (&mut Budget, &Path),
     ) -> io::Result<()> {
+        let named = cells.iter().filter_map(|(place, text)| Some((column(place)?.name, &**text)));
+        self.contents.add(table, named);
         let text = |names: &[&str]| cells::reference(text_in(names, cells, &column));
         let (child, period) = (text(&["CHILD"]), text(&PERIODS));
         let period = if cells::is_broken(period) { "" } else { period };
@@ -87,7 +90,7 @@ impl Linked {
 
     /// The rows, and the links that give each of them this id of its child. It is `None` if `ssd_person` cannot be used.
     pub(super) fn finish(self, reference: Option<Id>, cases: Cases) -> (Queue, Links) {
-        let Self { ids, waiting, mut periods, permanence } = self;
+        let Self { ids, waiting, mut periods, permanence, .. } = self;
         let usual = ids.used_in(permanence.iter().map(|(child, _)| child.as_str()));
         let people: HashSet<String> = match reference {
             Some(_) => HashSet::new(),

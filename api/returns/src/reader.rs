@@ -30,6 +30,7 @@ use super::references::{self, Named};
 use super::refresh::Holds;
 use super::report::{Action, Issue, Rule, Section};
 use super::spool::{self, Spool, StoredRow};
+use super::ssd::LastExtract;
 use super::years::{self, Doubt, Part, Verdict};
 
 /// From this number of rows on, a column without any value does not mean that no child has one.
@@ -53,6 +54,8 @@ pub struct Reader {
     holds: Holds,
     /// Whether an SSD extract has no usable `ssd_person`.
     lacks_people: bool,
+    /// The latest large SSD extract with this one, and whether this one has been the same for too long.
+    extract: Option<(LastExtract, bool)>,
     deliveries: Deliveries,
     ages: Vec<deliveries::Age>,
     /// The positions of the lists that are older copies of another.
@@ -108,7 +111,7 @@ pub fn open_mapped(
         intake.stated = file.year;
         files::read(file, &mut intake)?;
     }
-    intake.join(cases, holds.has_legacy_references)?;
+    let digest = intake.join(cases, holds.has_legacy_references)?;
     let verdicts = judge(&intake.drafts, context);
     let order = |verdict: &Option<Verdict>| verdict.map_or(Order::DayFirst, |it| it.order);
     let orders: Vec<Order> = verdicts.iter().map(order).collect();
@@ -132,6 +135,7 @@ pub fn open_mapped(
         children: intake.children,
         holds,
         lacks_people: false,
+        extract: None,
         deliveries: Deliveries::new(),
         ages: Vec::new(),
         copies,
@@ -147,6 +151,9 @@ pub fn open_mapped(
     // A table that waits for a confirmation has linked the ids.
     reader.lacks_people = lacks_people(&reader.drafts, intake.expects_people)
         && !reader.holds.held.contains_key(&Piece::of(Table::SsdPerson));
+    if let Some(digest) = digest {
+        reader.compare_extract(digest);
+    }
     reader.complete(context);
     Ok(reader)
 }

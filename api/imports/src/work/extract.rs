@@ -1,14 +1,28 @@
-//! The issues about an SSD extract as a whole.
+//! Judges an SSD extract as a whole.
 
-use permanence_returns::Reader;
 use permanence_returns::format::{Format, Table};
 use permanence_returns::report::{Action, Issue, Rule, Severity};
+use permanence_returns::{LastExtract, Reader};
+use permanence_store::{Conn, StoreError};
+use serde::Deserialize as _;
 
+use super::writer::Writer;
+use crate::progress::Progress;
 use crate::report::{Line, plan_doubt, unlinked};
+use crate::store::import_last_progress;
+
+/// The council's latest large extract before this import.
+pub(super) async fn last(writer: &Writer<'_>) -> Result<Option<LastExtract>, StoreError> {
+    let council = writer.council.clone();
+    let read = async move |conn: &mut Conn| import_last_progress(conn, &council).await;
+    let progress = writer.services.store.list(read).await?;
+    Ok(progress.and_then(|it| Progress::deserialize(it).ok()?.last_extract))
+}
 
 /// Call it after the last child. `without_officer` is the number of children whose reviewing officer is not among the staff.
 pub(super) fn lines(reader: &Reader, without_officer: usize) -> Vec<Line> {
     let mut lines = Vec::from_iter(reader.plan_doubt().map(|(it, file)| plan_doubt(it, file)));
+    lines.extend(reader.extract().filter(|(_, is_stale)| *is_stale).map(|(it, _)| unchanged(it)));
     lines.extend(reader.lacks_people().then(no_people));
     lines.extend(reader.unlinked().iter().map(|(table, children)| match table {
         Table::SsdPermanence => orders_without_row(*children),
@@ -26,6 +40,15 @@ fn of_table(table: Table, severity: Severity, action: Action) -> Line {
         severity,
         ..Issue::of_file("", Rule::TableUnused, action)
     })
+}
+
+fn unchanged(extract: &LastExtract) -> Line {
+    let (since, to) = (extract.since(), extract.counts_to());
+    let message = format!(
+        "All tables have been the same since {since}, so the last day of the data stays {to}. Check that the SSD is still refreshed. If nothing has changed, confirm the import."
+    );
+    of_table(Table::SsdClaEpisodes, Severity::Warning, Action::HeldBack)
+        .saying("extract_unchanged", &message)
 }
 
 fn no_people() -> Line {

@@ -161,6 +161,7 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     let council = writer.council.clone();
     let coverage = async move |conn: &mut Conn| import_coverage(conn, &council).await;
     let earlier = writer.services.store.list(coverage).await?;
+    writer.progress.last_extract = extract::last(writer).await?;
     let matcher = Matcher::new(writer.services, writer.council.clone()).await?;
     let (has_cases, confirmed) = (!matcher.known.is_empty(), writer.progress.confirmed);
     let declared = writer.progress.declared;
@@ -214,6 +215,9 @@ async fn run(writer: &mut Writer<'_>) -> Result<(), Ended> {
     for line in extract::lines(reader, children.without_officer.len()) {
         writer.line(line).await?;
     }
+    if let Some((extract, _)) = reader.extract() {
+        writer.progress.last_extract = Some(extract.clone());
+    }
     writer.plan_texts = reader.plan_texts();
     let mut sections = reader.sections().to_vec();
     sections.extend(plain::import(writer, &context, reader, sheets).await?);
@@ -233,6 +237,8 @@ async fn open(
     mut holds: Holds,
 ) -> Result<Reader, Ended> {
     holds.has_legacy_references = matcher.other_ids.has_legacy_references();
+    holds.last_extract =
+        writer.progress.last_extract.clone().filter(|_| !writer.progress.confirmed);
     let (scratch, earlier) = (folder.path().to_owned(), earlier.clone());
     let listed = writer.references.iter().map(|it| (it.clone(), None));
     let cases: Vec<_> = matcher.known.iter().cloned().chain(listed).collect();

@@ -169,7 +169,8 @@ const LISTS: &[List] = &[
             column_missing column_required column_twice column_unknown complete_not_used contradiction copy_older
             correction_kept data_redacted date_after_year date_invalid date_of_birth_doubtful date_order_mixed
             date_order_not_known decision_recorded element_too_large episode_not_continued episode_not_linked
-            episode_out_of_date extract_older fact_unknown file_compressed file_empty file_ignored file_is_document file_is_web_page
+            episode_out_of_date extract_older extract_unchanged fact_unknown
+            file_compressed file_empty file_ignored file_is_document file_is_web_page
             file_not_readable file_not_recognised file_not_utf8 file_protected former_reference
             formula_without_value full_sync_needed history_begins_earlier id_of_other_child id_repeated
             import_too_large in_care_again in_the_future last_day_assumed last_day_earlier leavers_implausible

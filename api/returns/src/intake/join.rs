@@ -15,13 +15,15 @@ use crate::spool::{self, StoredRow};
 use crate::ssd::{Cases, Id, PERSON_ID};
 
 impl Intake<'_> {
-    /// Call it after all files are read, with the reference and date of birth of each stored case.
+    /// Call it after all files are read, with the reference and date of birth of each stored case. Returns the
+    /// digest of a large SSD extract.
     pub(crate) fn join(
         &mut self,
         cases: &[(String, Option<NaiveDate>)],
         have_legacy_ids: bool,
-    ) -> io::Result<()> {
-        let Some(mut linked) = self.linked.take() else { return Ok(()) };
+    ) -> io::Result<Option<String>> {
+        let Some(mut linked) = self.linked.take() else { return Ok(None) };
+        let digest = linked.contents.digest(linked.ids.in_care());
         for (reference, born) in cases {
             linked.ids.add_known(reference, born.map_or(Written::Blank, Written::Day));
         }
@@ -48,7 +50,7 @@ impl Intake<'_> {
                     .or_else(|error| self.refuse_oversize(section, error))?;
             }
         }
-        Ok(())
+        Ok(digest)
     }
 
     fn join_row(&mut self, mut row: StoredRow<'_>, links: &mut Links) -> io::Result<()> {

@@ -7,9 +7,24 @@ use permanence_core::care::{LegalStatus, Teller};
 use super::Reader;
 use crate::format::Table;
 use crate::merge::Child;
-use crate::ssd::Wording;
+use crate::ssd::{LastExtract, Wording};
 
 impl Reader {
+    /// Gives an extract that has been the same for too long the last day on which it counted as current.
+    pub(super) fn compare_extract(&mut self, digest: String) {
+        let is_ssd = self.drafts.iter().map(|it| it.table.map(Table::source) == Some(Teller::Ssd));
+        let days = self.ledger.drawn.iter_mut().zip(&mut self.ledger.stated).zip(is_ssd);
+        let days: Vec<_> = days.filter_map(|(days, is_ssd)| is_ssd.then_some(days)).collect();
+        let Some(day) = days.iter().filter_map(|(drawn, _)| **drawn).max() else { return };
+        let (extract, is_stale) = LastExtract::after(self.holds.last_extract.take(), digest, day);
+        if is_stale {
+            for day in days.into_iter().flat_map(|(drawn, stated)| [drawn, stated]).flatten() {
+                *day = extract.counts_to().min(*day);
+            }
+        }
+        self.extract = Some((extract, is_stale));
+    }
+
     /// Whether the child has a placement order, and the extract should therefore have a row of `ssd_permanence`.
     pub(super) fn needs_permanence(&self, child: &Child) -> bool {
         let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
@@ -23,6 +38,12 @@ impl Reader {
 
 #[doc(hidden)]
 impl Reader {
+    /// The council's latest large extract, if the import has one, and whether that has been the same for too long.
+    #[must_use]
+    pub fn extract(&self) -> Option<(&LastExtract, bool)> {
+        self.extract.as_ref().map(|(extract, is_stale)| (extract, *is_stale))
+    }
+
     /// Whether `ssd_person` is empty or refused, or is absent although the references depend on it.
     #[must_use]
     pub const fn lacks_people(&self) -> bool {

@@ -18,6 +18,7 @@ use crate::intake::Refusal;
 use crate::merge::Child;
 use crate::reader::Reader;
 use crate::report::Rule;
+use crate::ssd::LastExtract;
 use crate::told::{self, SourceFact};
 
 /// Whether a loss is more than corrections explain: at least two, and more than one in twenty.
@@ -40,6 +41,9 @@ pub struct Holds {
     /// Whether cases have the `pers_legacy_id` of an SSD extract as their reference, and another `pers_person_id`.
     #[doc(hidden)]
     pub has_legacy_references: bool,
+    /// The extract that an SSD extract must not repeat for long.
+    #[doc(hidden)]
+    pub last_extract: Option<LastExtract>,
 }
 
 impl From<Declared> for Holds {

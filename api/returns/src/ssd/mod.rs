@@ -6,6 +6,7 @@
 mod births;
 mod ids;
 mod permanence;
+mod repeats;
 mod wordings;
 
 use chrono::{Months, NaiveDate};
@@ -14,6 +15,8 @@ use permanence_core::care::{Episode, PreviousPermanence, Review, Stretch};
 pub(super) use births::{ESTIMATED_BIRTH, use_estimated_birth};
 pub(super) use ids::{Cases, Id, Ids, PERSON_ID};
 pub(super) use permanence::{DAYS as PERMANENCE, PLAN, care_plan, is_cut_plan, permanence};
+pub(super) use repeats::Contents;
+pub use repeats::LastExtract;
 pub(super) use wordings::{Wording, Wordings};
 
 use crate::annex_a::born;
