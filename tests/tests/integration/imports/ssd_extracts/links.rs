@@ -3,6 +3,9 @@
 use super::*;
 use crate::on_both_databases;
 
+const MOVED: &str =
+    "The child's placement in ssd_cla_placement has changed since the open episode began";
+
 /// With a table of placements that every episode names. S2 moved when the order was made.
 fn with_placements() -> Extract {
     let mut extract = extract();
@@ -65,15 +68,44 @@ on_both_databases! {
             .replace("S1,V2,2025-12-01,", "S1,V2,2025-12-01,2026-02-20\nS1,C1,2026-02-20,")
             .replace("11.0,c1,2025-12-01,U6,", "11,c1,2025-12-01,U6,2026-02-20\n12,c1,2026-02-20,U3,");
         let expected = [
-            "Children whose legal status in ssd_legal_status has changed since their open episode began: 1",
-            "Children whose placement in ssd_cla_placement has changed since their open episode began: 1",
+            "The child's legal status in ssd_legal_status has changed since the open episode began",
+            MOVED,
         ];
-        assert_eq!(warnings(&council.partial(&changed, 2).await), expected);
+        let report = council.partial(&changed, 2).await;
+        assert_eq!(warnings(&report), expected);
+        assert_eq!(report.line("episode_out_of_date")["caseId"], council.case("S1").await["id"]);
 
         let corrected = changed.replace("2025-12-01,S,,,11", "2025-12-01,S,2026-02-20,X1,11\ne12,S1,c1,2026-02-20,B,,,12");
         assert_eq!(warnings(&council.partial(&corrected, 3).await), [""; 0]);
         let details = &council.events("S1", "episode").await[1]["details"];
         assert_eq!([&details["legalStatus"], &details["placement"]], ["C1", "U3"]);
+    }
+
+    async fn a_move_is_found_without_the_id_or_the_end_of_the_old_placement(database: &TestDatabase) {
+        let council = Council::empty(database, &[]).await;
+        let unended = with_placements().add("placements", "12,c1,2026-02-20,U3,");
+        let unnamed = unended.clone().replace("S,,,11", "S,,,");
+        let ended = unnamed.clone().replace("2025-12-01,U6,", "2025-12-01,U6,2026-02-20");
+        for (day, extract) in (2..).zip([&unended, &unnamed, &ended]) {
+            assert_eq!(warnings(&council.partial(extract, day).await), [MOVED]);
+        }
+        // Neither a stay in hospital nor a planned move is one.
+        for (day, (from, to)) in (5..).zip([("U3", "T1"), ("2026-02-20", "2026-03-30")]) {
+            let extract = unended.clone().replace(from, to);
+            assert_eq!(warnings(&council.partial(&extract, day).await), [""; 0]);
+        }
+
+        council.restrict("S1").await;
+        let report = council.partial(&unended, 7).await;
+        let path = format!("/imports/{}/issues?rule=episode_out_of_date", text(&report.import["id"]));
+        assert!(council.get(Role::DataAnalyst, &path).items().await.is_empty());
+    }
+
+    async fn a_placement_order_without_a_row_of_permanence_is_reported(database: &TestDatabase) {
+        let council = Council::empty(database, &[]).await;
+        let report = council.complete(&extract().without(&["p21", "p31"]), 2).await;
+        assert!(text(&report.line("permanence_rows_missing")["message"]).contains("ssd_permanence: 1."));
+        assert_eq!(council.complete(&extract(), 3).await.problems(), [""; 0]);
     }
 
     async fn a_review_of_a_period_that_two_children_have_is_given_to_neither(database: &TestDatabase) {

@@ -10,7 +10,10 @@ mod officers;
 mod options;
 mod plan_days;
 mod plans;
+mod real_tables;
+mod references;
 mod six_years;
+mod unchanged;
 
 use std::collections::BTreeMap;
 
@@ -120,6 +123,16 @@ impl Report {
         line.unwrap_or_else(|| panic!("no {rule} in {:#?}", self.lines))
     }
 
+    fn has(&self, rule: &str) -> bool {
+        self.lines.iter().any(|line| line["rule"] == rule)
+    }
+
+    /// The rules of its errors and warnings, apart from the columns that these small tables lack.
+    fn problems(&self) -> Vec<String> {
+        let lines = self.lines.iter().filter(|it| it["severity"] != "notice");
+        lines.map(|it| text(&it["rule"])).filter(|rule| rule != "column_missing").collect()
+    }
+
     /// Checks the numbers of care events that were created, changed and withdrawn.
     #[track_caller]
     fn expect(self, events: [u64; 3]) -> Self {
@@ -172,6 +185,12 @@ impl Council {
         self.by(Role::IntegrationClient)
             .undo_import(&report.import, "The export had a filter.")
             .await;
+    }
+
+    async fn restrict(&self, reference: &str) {
+        let path = format!("{}/restriction", self.path(reference).await);
+        let body = json!({ "restricted": true, "reason": "A relative works here." });
+        self.put(Role::HeadOfService, &path, body).if_match("*").await.expect(200);
     }
 
     async fn list(&self, path: &str) -> Vec<Value> {

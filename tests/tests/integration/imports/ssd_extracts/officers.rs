@@ -51,9 +51,10 @@ on_both_databases!(
         let report = council.complete(&handed_over("4201"), 10).await;
         assert_eq!(report.import["result"]["casesUpdated"], 1);
         assert_eq!(council.officers("S4").await, ["iro-kit"]);
-        let rows = council.list("/overdue-children?").await;
+        let kit = council.0.user("bradford", "iro-kit", Role::IndependentReviewingOfficer, &[]);
+        let rows = kit.all("/overdue-children").await;
         let row = rows.iter().find(|it| it["reference"] == "S4").unwrap();
-        assert!(row.to_string().contains("Kit Invented"), "{row:#}");
+        assert_eq!(row["reason"]["responsibleRole"], ROLE);
         council.undo(&report).await;
         assert_eq!(council.officers("S4").await, ["iro-lee"]);
 
@@ -86,7 +87,7 @@ on_both_databases!(
         let staff = STAFF.replace("Sample,", "Sample,4299");
         council.send(vec![json!({ "name": "staff.csv", "content": staff })], &[]).await;
         let report = council.complete(&handed_over("4299"), 5).await;
-        assert!(report.lines.iter().all(|it| it["rule"] != "person_unknown"));
+        assert!(!report.has("person_unknown"));
         assert_eq!(council.officers("S4").await, ["iro-max"]);
     }
 
@@ -97,8 +98,19 @@ on_both_databases!(
 
         let unknown_role = with_officers().replace("Allocated Worker", "KEY");
         let report = council.partial(&unknown_role, 4).await;
-        let is_warning = |it: &&Value| it["severity"] == "warning";
-        let mut warnings = report.lines.iter().filter(is_warning);
-        assert!(warnings.any(|it| it["rule"] == "role_not_allocated_worker"));
+        assert_eq!(report.problems(), ["role_not_allocated_worker"]);
+    }
+
+    async fn only_the_named_officer_sees_a_restricted_child(database: &TestDatabase) {
+        let council = Council::with_officers(database).await;
+        let path = council.path("S4").await;
+        council.restrict("S4").await;
+        let opens = async |user| {
+            let officer = council.0.user("bradford", user, Role::IndependentReviewingOfficer, &[]);
+            officer.get(&path).await.status
+        };
+        assert_eq!([opens("iro-lee").await, opens("iro-kit").await], [200, 404]);
+        council.complete(&handed_over("4201"), 4).await;
+        assert_eq!([opens("iro-lee").await, opens("iro-kit").await], [404, 200]);
     }
 );
