@@ -10,9 +10,9 @@ use permanence_core::tasks::A_WEEK;
 use permanence_core::weekly::{Basis, Progress, Reason, Stage};
 
 use super::of_rule::Source;
+use super::remedy::PLAN_DAY_UNKNOWN;
 use super::work::{Booked, REPORT, Work, Written, is_among};
 use super::{Action, Given, Part, UNLISTED_PLACEMENT, WhyBook, of_server};
-use crate::weekly::undated::PLAN_DAY_UNKNOWN;
 
 const MATCH: &str = "permanent_fostering_match";
 const REVIEW_AFTER_RETURN: &str = "statutory_review_after_return_overdue";

@@ -13,6 +13,9 @@ use permanence_core::{FactName, Finding};
 
 use super::place::Place;
 
+/// The code of the gap that a plan has no day.
+pub(crate) const PLAN_DAY_UNKNOWN: &str = "plan_day_unknown";
+
 type Remedy = (&'static str, Place);
 
 const SYNC_PLANS: Remedy = (
@@ -167,7 +170,7 @@ impl Remedies {
         (sentence, Place::CareEvent(PermanencePlan))
     }
 
-    /// No file has the day on which an option was chosen.
+    /// Files do not have the day of a plan that they have not shown begin.
     fn for_dated_plan(self) -> Remedy {
         match is_synced(self.complete.plans) {
             true => (

@@ -24,7 +24,7 @@ pub(crate) mod store;
 mod store_refused;
 mod tracked;
 pub(crate) mod unchecked;
-pub(crate) mod undated;
+mod undated;
 pub mod views;
 mod views_answer;
 pub(crate) mod views_summary;

@@ -10,8 +10,7 @@ use permanence_core::contract::fact;
 use permanence_core::weekly::{Reason, Situation, long_date};
 use permanence_service::codes::words;
 
-use super::undated::PLAN_DAY_UNKNOWN;
-use crate::steps::remedy::remedy_of_episode;
+use crate::steps::remedy::{PLAN_DAY_UNKNOWN, remedy_of_episode};
 
 /// The codes of the gaps in the present episode and plan. They are missing data and no questions, because a whole file may lack the column.
 pub(super) const GAPS: [&str; 3] = [LEGAL_STATUS_UNKNOWN, PLACEMENT_UNKNOWN, PLAN_DAY_UNKNOWN];

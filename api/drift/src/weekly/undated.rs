@@ -10,7 +10,8 @@ use permanence_core::rulebook::{Policy, Step};
 use permanence_core::weekly::{Reason, Situation};
 use permanence_core::{Capability, FactName, Facts};
 
-pub(crate) const PLAN_DAY_UNKNOWN: &str = "plan_day_unknown";
+use crate::steps::remedy::PLAN_DAY_UNKNOWN;
+
 /// As words that can follow "Not checked:".
 pub(super) const NOT_CHECKED: &str = "the policy's time limits for plans whose day is not known";
 

@@ -326,13 +326,14 @@ async fn a_repeating_meeting_is_first_due_a_whole_period_after_the_first_day() {
 }
 
 #[tokio::test]
-async fn with_ssd_tables_only_a_plan_that_changes_is_asked_for_its_day() {
+async fn with_ssd_tables_only_a_plan_that_changes_has_a_deadline() {
     let database = TestDatabase::sqlite();
     let nights = [
         (FIRST_DAY, [("2025-03-03", "LTFOST18"), ("2025-03-03", "RETURNEV")], &[][..]),
-        ("2026-10-05", [("2026-10-01", "LTFOST18"), ("2026-10-01", "LTFOST18")], &["S2"]),
+        ("2026-10-05", [("2026-10-01", "LTFOST18"), ("2026-10-01", "LTFOST18")], &[]),
+        ("2027-04-05", [("2026-10-01", "LTFOST18"), ("2026-10-01", "LTFOST18")], &["S2"]),
     ];
-    for (day, plans, named) in nights {
+    for (day, plans, overdue) in nights {
         let row =
             |(child, (on, tick))| format!("{child},{on},,\"{{\"\"{tick}\"\": \"\"Y\"\"}}\"\n");
         let plans: String = ["S1", "S2"].into_iter().zip(plans).map(row).collect();
@@ -352,6 +353,7 @@ async fn with_ssd_tables_only_a_plan_that_changes_is_asked_for_its_day() {
         let app = in_anytown(&database, day).await;
         let body = json!({ "kind": "ssd", "complete": true, "files": files });
         app.client("anytown", Role::IntegrationClient).import(&body).await;
-        assert_eq!(listed(&app, "missing_data", "ANY-FOSTERING-01").await, named, "{day}");
+        assert_eq!(listed(&app, "missing_data", "ANY-FOSTERING-01").await, [""; 0], "{day}");
+        assert_eq!(listed(&app, "overdue", "ANY-FOSTERING-01").await, overdue, "{day}");
     }
 }

@@ -5,14 +5,14 @@ use permanence_api::auth::Role;
 use super::{BLANK, FIRST_DAY, FOSTERING, HOME, Pilot, RELATIVES};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers, councils};
+use crate::support::{Callers, own_councils};
 
 const UNDATED: &str = "return_home - - -";
 const CHANGED: &str = "permanent_fostering 2026-02-02 - 2026-02-02";
 
 /// Wren's plan of the first day is to go home, in a row of 3 November.
 async fn pilot(database: &TestDatabase) -> Pilot {
-    let pilot = Pilot::start(database, councils(), "bradford").await;
+    let pilot = Pilot::start(database, own_councils(), "bradford").await;
     pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
     assert_eq!(pilot.plan().await, UNDATED);
     pilot
@@ -115,7 +115,7 @@ async fn a_first_plan_has_its_day_with_or_without_the_declaration() {
     let first = |on: &str| format!("permanent_fostering {on} {on} -");
     for is_complete in [true, false] {
         // Wren comes into care during the pilot, and the plan is entered late.
-        let mut pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "bradford").await;
+        let mut pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "bradford").await;
         (pilot.entered_on, pilot.is_complete) = ("2026-01-12", is_complete);
         pilot.night(FIRST_DAY, None).await;
         pilot.night("2026-02-05", None).await;
@@ -123,7 +123,7 @@ async fn a_first_plan_has_its_day_with_or_without_the_declaration() {
         assert_eq!(pilot.plan().await, first("2026-02-02"));
 
         // The form has been there since November, without a tick.
-        let mut pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "bradford").await;
+        let mut pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "bradford").await;
         pilot.is_complete = is_complete;
         pilot.night(FIRST_DAY, Some(("2025-11-03", BLANK))).await;
         pilot.night("2026-02-06", Some(("2025-11-03", FOSTERING))).await;
@@ -133,7 +133,7 @@ async fn a_first_plan_has_its_day_with_or_without_the_declaration() {
 
 #[tokio::test]
 async fn a_plan_after_a_row_that_was_never_understood_is_asked_for() {
-    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "derby").await;
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "derby").await;
     pilot.night(FIRST_DAY, Some(("2025-11-03", "Adoption ruled out"))).await;
     pilot.night("2026-02-04", Some(("2026-02-02", FOSTERING))).await;
     let reason = pilot.reason("missing_data", "plan_day_unknown").await.unwrap();
@@ -151,8 +151,8 @@ async fn a_plan_that_staff_have_typed_too_counts_once() {
     {
         let [both, typed] = [(); 2].map(|()| TestDatabase::sqlite());
         let (both, typed) = (
-            Pilot::start(&both, councils(), "dudley").await,
-            Pilot::start(&typed, councils(), "dudley").await,
+            Pilot::start(&both, own_councils(), "dudley").await,
+            Pilot::start(&typed, own_councils(), "dudley").await,
         );
         for (pilot, row) in [(&both, Some(("2026-02-02", FOSTERING))), (&typed, None)] {
             pilot.night(FIRST_DAY, None).await;

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::{BLANK, FIRST_DAY, FOSTERING, HOME, Pilot};
 use crate::databases::TestDatabase;
-use crate::support::{Callers, compiled, councils, id};
+use crate::support::{Callers, compiled, id, own_councils};
 
 const RULEBOOK: &str = "
 format: 2
@@ -119,7 +119,7 @@ async fn a_plan_of_annex_a_is_missing_data_until_it_has_a_day_or_its_step_is_tak
 
 #[tokio::test]
 async fn a_change_between_two_lists_is_named_even_if_no_rule_says_so() {
-    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "derby").await;
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "derby").await;
     pilot.list_8("2026-01-07", "Return to family").await;
     assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None);
     pilot.list_8("2026-01-14", "Long term fostering").await;
@@ -147,7 +147,7 @@ async fn a_repeating_clause_counts_a_plan_of_the_first_day_from_that_day() {
 
 #[tokio::test]
 async fn the_plans_of_the_first_day_are_counted_as_not_checked() {
-    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "derby").await;
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "derby").await;
     pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
     let page = pilot.get(Role::HeadOfService, "/overdue-children").ok().await;
     assert!(page.to_string().contains("time limits for plans whose day is not known"), "{page}");
@@ -160,7 +160,7 @@ async fn the_plans_of_the_first_day_are_counted_as_not_checked() {
 
 #[tokio::test]
 async fn a_stage_begins_with_its_plan() {
-    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "derby").await;
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "derby").await;
     pilot.night(FIRST_DAY, Some(("2025-11-03", FOSTERING))).await;
     for night in ["2026-02-06", "2026-03-13"] {
         pilot.night(night, Some(("2026-02-06", HOME))).await;
@@ -174,7 +174,7 @@ async fn a_stage_begins_with_its_plan() {
 
 #[tokio::test]
 async fn the_tasks_of_a_plan_outlast_a_blank_row() {
-    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "dudley").await;
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "dudley").await;
     pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
     pilot.night("2026-02-03", Some(("2026-02-02", FOSTERING))).await;
     let open = pilot.list(&format!("/tasks?caseId={}&", pilot.case_id().await)).await;
@@ -190,7 +190,7 @@ async fn the_tasks_of_a_plan_outlast_a_blank_row() {
 
 #[tokio::test]
 async fn a_review_needs_no_form_but_a_form_that_says_no_is_listed() {
-    let mut pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "east-riding").await;
+    let mut pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "east-riding").await;
     let row = Some(("2025-11-03", FOSTERING));
     pilot.reviews.push("2026-02-02");
     pilot.night(FIRST_DAY, row).await;
@@ -212,7 +212,7 @@ async fn a_review_needs_no_form_but_a_form_that_says_no_is_listed() {
 
 #[tokio::test]
 async fn a_plan_of_the_tables_can_be_entered_again_after_its_assessment() {
-    let pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "dudley").await;
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "dudley").await;
     let row = Some(("2026-02-02", FOSTERING));
     pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
     pilot.night("2026-02-23", row).await;
@@ -234,7 +234,7 @@ async fn a_plan_of_the_tables_can_be_entered_again_after_its_assessment() {
 
 #[tokio::test]
 async fn in_bradford_a_review_needs_no_form_but_a_route_that_is_left_out_is_listed() {
-    let mut pilot = Pilot::start(&TestDatabase::sqlite(), councils(), "bradford").await;
+    let mut pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "bradford").await;
     let row = Some(("2025-11-03", FOSTERING));
     (pilot.placement, pilot.reviews) = ("U4", vec!["2026-02-02"]);
     pilot.night(FIRST_DAY, row).await;
