@@ -16,6 +16,8 @@ const EXPLAINED: [(Lack, &[&str]); 3] = [
             "PRACTICE-FAMILY-FINDING",
             "PRACTICE-FINAL-ORDER",
             "PRACTICE-RETURN-HOME",
+            "DUD-ROUTE-05",
+            "DUD-ROUTE-06",
             "DUD-ROUTE-07",
         ],
     ),
