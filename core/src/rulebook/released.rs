@@ -26,7 +26,9 @@ pub fn recorded_facts<'a>(
 pub(super) fn free_own_names(rulebook: &Rulebook, dictionary: &mut Dictionary) {
     let aliases = rulebook.facts.values().flat_map(|fact| &fact.aliases);
     for name in rulebook.derived.keys().chain(aliases) {
-        if fact::OF_TIMELINE.contains(&name.as_str()) && !rulebook.facts.contains_key(name) {
+        let is_newer =
+            fact::OF_TIMELINE.contains(&name.as_str()) || *name == fact::UNDATED_PLAN_SEEN_ON;
+        if is_newer && !rulebook.facts.contains_key(name) {
             dictionary.remove(name.as_str());
         }
     }

@@ -210,10 +210,11 @@ impl Timeline {
             PlanSource::Record => entry.by == Teller::Ssd && !is_typed(entry),
             source => source == PlanSource::Event,
         };
-        let rewritten = all().filter(is_version).skip(1).last();
+        let lacks_first = self.has_lost_first_day();
+        let rewritten = all().filter(is_version).skip(usize::from(!lacks_first)).last();
         let changed = plan.entries.first().filter(|it| it.is_written() && self.plans().len() > 1);
         let written = all().find(|entry| entry.is_written());
-        let first = written.filter(|_| !self.has_lost_first_day());
+        let first = written.filter(|_| !lacks_first);
         let update = rewritten.into_iter().chain(changed.filter(|it| Some(*it) != first));
         let chosen = plan.entries.iter().find(|it| it.source != PlanSource::Undated);
         let with = |name: &str| {

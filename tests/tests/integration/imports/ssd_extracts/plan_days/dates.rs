@@ -1,6 +1,7 @@
 //! Which day a plan gets, and what is not a change.
 
 use permanence_api::auth::Role;
+use serde_json::json;
 
 use super::{BLANK, FIRST_DAY, FOSTERING, HOME, Pilot, RELATIVES};
 use crate::databases::TestDatabase;
@@ -170,4 +171,16 @@ async fn a_plan_that_staff_have_typed_too_counts_once() {
         assert!(!typed.tasks().await.is_empty());
         assert_eq!(both.tasks().await, typed.tasks().await, "{typed_on}");
     }
+}
+
+#[tokio::test]
+async fn a_change_to_adoption_is_an_update_although_its_decision_came_first() {
+    let pilot = pilot(&TestDatabase::sqlite()).await;
+    pilot.move_to("2026-01-28");
+    let decision = json!({ "kind": "placed_for_adoption", "startedOn": "2026-01-26" });
+    let path = format!("/cases/{}/care-events", pilot.case_id().await);
+    pilot.post(Role::PanelAdministrator, &path, decision).await.expect(201);
+    pilot.night("2026-02-04", Some(("2026-02-02", "Adoption"))).await;
+    assert_eq!(pilot.plan().await, "adoption 2026-01-26 - 2026-02-02");
+    assert!(pilot.reason("overdue", "BRA-MEETING-12").await.is_some());
 }
