@@ -10,6 +10,7 @@ use permanence_cases::store::case_is_visible;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_panel::sittings::texts::{ON_WHOLE_SITTINGS, reads_all_texts};
+use permanence_returns::SsdPlan;
 use permanence_service::audit::kinds;
 use permanence_service::audit::seal::SEAL;
 use permanence_service::rights::Right;
@@ -120,6 +121,12 @@ pub(crate) fn own_document(event: &AuditEvent) -> Result<Option<Value>, StoreErr
                 if let Some(Value::Array(interests)) = entry.pointer_mut("/details/interests") {
                     interests.retain(|interest| interest.get("bookingId") == booking.as_ref());
                 }
+            }
+        }
+        // The next import needs these notes. The timeline shows the plans that follow from them.
+        "source_facts" => {
+            if let Some(Value::Array(facts)) = document.get_mut("facts") {
+                facts.retain(|fact| fact.get("name").is_none_or(|it| it != SsdPlan::ENTRY));
             }
         }
         // These ids lead to a sibling's records.
