@@ -1,71 +1,135 @@
-//! Gives rules and the timeline the plans that SSD extracts showed begin, as they get the plans of a sync.
+//! Gives rules and the timeline the plans of files that have a day, as they get the plans of a sync. That day is from one SSD
+//! extract after another, or staff have set it by name.
 
 use chrono::{Days, Months, NaiveDate};
 use permanence_core::care::{PlanEntry, PlanSource, Teller, is_same_plan};
 use permanence_core::contract::fact;
-use permanence_core::contract::record::{Record, RecordKind};
+use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_returns::SsdPlan;
 use serde_json::{Map, Value};
 
 use super::child::Child;
 use super::record::ListedFacts;
+use super::said::entered_on;
 use crate::care_history::kinds::CareEventKind;
+use crate::care_history::record::CareEvent;
 
 /// A care event is the same record as a plan of the tables if it is dated from this long before it ...
 const TYPED_BEFORE: Months = Months::new(3);
 /// ... to this long after it. A later one is a new version.
 const TYPED_AFTER: Days = Days::new(7);
 
+/// A plan of the SSD's tables.
+struct Tabled<'a> {
+    /// It has the earlier of the two days.
+    entry: PlanEntry,
+    /// The same plan as a care event.
+    typed: Option<&'a CareEvent>,
+}
+
 impl Child {
-    /// The entries of a stored row of plans; none unless one of its plans has a day.
-    pub(super) fn ssd_plan_entries(&self, list: &ListedFacts) -> Vec<PlanEntry> {
-        self.ssd_plans(list).into_iter().map(|(entry, _)| entry).collect()
+    /// The plans of a list in order. Without one that has a day, it is only the present plan.
+    pub(super) fn entries_of_list(&self, list: &ListedFacts) -> Vec<PlanEntry> {
+        match self.tabled(list) {
+            all if all.is_empty() => Vec::from_iter(present_entry(list)),
+            all => all.into_iter().map(|it| it.entry).collect(),
+        }
+    }
+
+    pub(super) fn has_dated_ssd_plan(&self) -> bool {
+        self.listed.iter().any(|list| SsdPlan::all_of(&list.facts).iter().any(|it| it.is_dated))
+    }
+
+    /// The undated plan that the files had when staff set the day of its option, with that day.
+    pub(super) fn plan_dated_by_name(&self) -> Option<PlanEntry> {
+        let said = self.said.iter().find(|it| it.name == fact::OPTION_CHOSEN_ON)?;
+        let (on, entered_on) = (day(&said.value)?, entered_on(said));
+        let of_list = |list: &ListedFacts| match SsdPlan::all_of(&list.facts) {
+            all if all.is_empty() => {
+                let is_meant =
+                    |it: &PlanEntry| it.source == PlanSource::Undated && it.on <= entered_on;
+                present_entry(list).filter(is_meant).map(|it| (it.on, it.option))
+            }
+            all => {
+                let meant = all.into_iter().rfind(|it| it.seen_on <= entered_on);
+                meant.filter(|it| !it.is_dated).map(|it| (it.seen_on, it.option))
+            }
+        };
+        let (_, option) = self.listed.iter().filter_map(of_list).max()?;
+        Some(PlanEntry::new(PlanSource::Record, Teller::Api, on, option.as_deref()))
     }
 
     /// The plans with a day as care events, apart from those that are one already.
-    pub(super) fn ssd_plan_records(&self) -> impl Iterator<Item = Record> {
-        self.listed.iter().flat_map(|list| {
-            let plans = self.ssd_plans(list);
-            let ends = plans.iter().skip(1).map(|(next, _)| Some(next.on)).chain([None]);
-            let own = plans.iter().zip(ends).filter(|((_, is_only_record), _)| *is_only_record);
-            let records = own.map(|((plan, _), ended_on)| {
-                Record { kind: RecordKind::CareEvent, date: plan.on, members: Map::new() }
-                    .with("kind", CareEventKind::PermanencePlan.as_str())
-                    .with(fact::OPTION, &plan.option)
-                    .with("ended_on", ended_on)
-            });
-            records.collect::<Vec<_>>()
-        })
+    pub(super) fn listed_plan_records(&self) -> impl Iterator<Item = Record> {
+        let plans: Vec<Tabled<'_>> = self.listed.iter().flat_map(|it| self.tabled(it)).collect();
+        let own =
+            plans.iter().filter(|it| it.entry.source == PlanSource::Record && it.typed.is_none());
+        let by_name = self.plan_dated_by_name();
+        let record = |plan: &PlanEntry| {
+            let later =
+                plans.iter().map(|it| &it.entry).filter(|it| it.source == PlanSource::Record);
+            Record { kind: RecordKind::CareEvent, date: plan.on, members: Map::new() }
+                .with("kind", CareEventKind::PermanencePlan.as_str())
+                .with(fact::OPTION, &plan.option)
+                .with("ended_on", later.map(|it| it.on).find(|on| *on > plan.on))
+        };
+        by_name.iter().chain(own.map(|it| &it.entry)).map(record).collect::<Vec<_>>().into_iter()
     }
 
-    /// Each plan, and whether only the tables have its day. The day of a care event with the same plan comes first.
-    fn ssd_plans(&self, list: &ListedFacts) -> Vec<(PlanEntry, bool)> {
-        let plans = SsdPlan::all_of(&list.facts);
-        let mut all: Vec<(PlanEntry, bool)> = Vec::new();
+    /// The day of the plan that an event repeats. Work that was done for that plan then counts for the event too.
+    pub(super) fn day_of_repeated_plan(&self, event: &CareEvent) -> Option<NaiveDate> {
+        let lists = self.listed.iter().filter(|_| is_plan(event));
+        let mut plans = lists.flat_map(|it| self.tabled(it));
+        plans.find(|it| it.typed.is_some_and(|it| it.id == event.id)).map(|it| it.entry.on)
+    }
+
+    /// The plans of a stored row; none unless one of them has a day.
+    fn tabled(&self, list: &ListedFacts) -> Vec<Tabled<'_>> {
+        let (plans, mut all) = (SsdPlan::all_of(&list.facts), Vec::<Tabled<'_>>::new());
         if plans.iter().all(|it| !it.is_dated) {
             return all;
         }
         for plan in &plans {
-            let typed_on = self.typed_on(plan, all.last().map(|(before, _)| before.on));
+            let typed = self.typed(plan, all.last().map(|before| before.entry.on));
             let source = if plan.is_dated { PlanSource::Record } else { PlanSource::Undated };
-            let on = typed_on.unwrap_or(plan.started_on);
-            let entry = PlanEntry::new(source, Teller::Ssd, on, plan.option.as_deref());
-            all.push((entry, plan.is_dated && typed_on.is_none()));
+            let on = typed
+                .and_then(|it| it.started_on)
+                .map_or(plan.started_on, |on| on.min(plan.started_on));
+            all.push(Tabled {
+                entry: PlanEntry::new(source, Teller::Ssd, on, plan.option.as_deref()),
+                typed,
+            });
         }
         all
     }
 
-    fn typed_on(&self, plan: &SsdPlan, after: Option<NaiveDate>) -> Option<NaiveDate> {
+    fn typed(&self, plan: &SsdPlan, after: Option<NaiveDate>) -> Option<&CareEvent> {
         let (option, on) = (plan.option.as_deref().filter(|_| plan.is_dated)?, plan.started_on);
         let near = on.checked_sub_months(TYPED_BEFORE)?..=on.checked_add_days(TYPED_AFTER)?;
         let same = self.events.iter().filter(|event| {
             let typed = event.details.get(fact::OPTION).and_then(Value::as_str);
-            event.kind == CareEventKind::PermanencePlan.as_str()
+            is_plan(event)
+                && event.started_on.is_some_and(|day| near.contains(&day) && Some(day) > after)
                 && event.ended_on.is_none_or(|end| end > on)
                 && typed.is_some_and(|it| is_same_plan(it, option))
         });
-        same.filter_map(|it| it.started_on)
-            .filter(|day| near.contains(day) && Some(*day) > after)
-            .min()
+        same.min_by_key(|it| it.started_on)
     }
+}
+
+fn is_plan(event: &CareEvent) -> bool {
+    event.kind == CareEventKind::PermanencePlan.as_str()
+}
+
+fn present_entry(list: &ListedFacts) -> Option<PlanEntry> {
+    let get = |name: &str| list.facts.iter().find(|it| it.name == name);
+    let on = get(fact::HAS_PERMANENCE_PLAN).filter(|it| it.value == true)?.holds_from?;
+    let is_decided = get(fact::SHOBPA_DECISION_ON).and_then(|it| day(&it.value)) == Some(on);
+    let source = if is_decided { PlanSource::AdoptionDecision } else { PlanSource::Undated };
+    Some(PlanEntry::new(
+        source,
+        list.source,
+        on,
+        get(fact::OPTION).and_then(|it| it.value.as_str()),
+    ))
 }

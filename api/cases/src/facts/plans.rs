@@ -11,7 +11,7 @@ use permanence_core::option::PermanenceOption;
 use permanence_returns::PlanReading;
 use serde_json::{Value, json};
 
-use super::record::{CaseFact, FROM_TABLE, ListedFacts};
+use super::record::{CaseFact, FROM_TABLE};
 use super::said::entered_on;
 use super::sheet::Sheet;
 use crate::care_history::kinds::CareEventKind;
@@ -45,13 +45,13 @@ impl Child {
             }
         }
         for list in &self.listed {
-            let mut own = self.ssd_plan_entries(list);
-            if own.is_empty() {
-                own.extend(of_list(list));
-                own.iter_mut().for_each(|entry| entry.none_until = none_until);
-            }
-            entries.extend(own.into_iter().map(|entry| (list.recorded_at, entry)));
+            let own = self.entries_of_list(list).into_iter();
+            entries.extend(own.map(|mut entry| {
+                entry.none_until = none_until;
+                (list.recorded_at, entry)
+            }));
         }
+        entries.extend(self.plan_dated_by_name().map(|entry| (DateTime::UNIX_EPOCH, entry)));
         entries.extend(self.events.iter().filter_map(|it| Some((it.created_at, of_event(it)?))));
         let records = self.stored_records();
         entries.extend(
@@ -97,19 +97,6 @@ fn of_event(event: &CareEvent) -> Option<PlanEntry> {
     let mut entry = PlanEntry::new(source, Teller::of(&event.source), event.started_on?, option);
     (entry.ended_on, entry.details) = (event.ended_on, event.details.clone());
     Some(entry)
-}
-
-fn of_list(list: &ListedFacts) -> Option<PlanEntry> {
-    let get = |name: &str| list.facts.iter().find(|it| it.name == name);
-    let on = get(fact::HAS_PERMANENCE_PLAN).filter(|it| it.value == true)?.holds_from?;
-    let is_decided = get(fact::SHOBPA_DECISION_ON).and_then(|it| day(&it.value)) == Some(on);
-    let source = if is_decided { PlanSource::AdoptionDecision } else { PlanSource::Undated };
-    Some(PlanEntry::new(
-        source,
-        list.source,
-        on,
-        get(fact::OPTION).and_then(|it| it.value.as_str()),
-    ))
 }
 
 /// A record is a plan if it gives the option or the date of one: as a field of a form, or through the rulebook's `recorded`.
@@ -163,9 +150,9 @@ impl Sheet<'_> {
     /// Lets the latest entry decide, whatever its source. Where only lists have the plan, the latest list does.
     pub(super) fn choose_plan(&mut self) {
         let mut entries = self.timeline.plans().iter().flat_map(|plan| &plan.entries);
-        let has_own = entries.clone().any(|entry| !entry.by.is_import());
-        let is_dated = |it: &PlanEntry| it.by == Teller::Ssd && it.source == PlanSource::Record;
-        let has_days = has_own || (self.timeline.plan().is_some() && entries.any(is_dated));
+        let has_own = entries.any(|entry| !entry.by.is_import());
+        let is_tabled = self.timeline.plan().is_some() && self.child.has_dated_ssd_plan();
+        let has_days = has_own || is_tabled;
         let mut facts = self.plan_facts();
         for name in [fact::OPTION, fact::PERMANENCE_PLAN_ON] {
             match facts.remove(name).filter(|_| has_days) {
@@ -180,6 +167,10 @@ impl Sheet<'_> {
         // A rulebook with its own definition may read a yes as "made in time, on an unknown day".
         let is_shared = self.dictionary.get(name) == self.dictionary.vocabulary().facts().get(name);
         match facts.remove(name) {
+            // The stored row has the latest plan, which may have begun after the day of the question.
+            _ if !has_own && is_tabled && !self.settled.contains_key(name) => {
+                self.conclude_from(Teller::Ssd, name, json!(true))
+            }
             _ if !has_own => {}
             None if self.timeline.plan().is_none() => self.conclude(name, json!(false)),
             Some(_) if is_shared || !self.settled.contains_key(fact::PERMANENCE_PLAN_ON) => {

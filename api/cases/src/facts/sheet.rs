@@ -191,8 +191,13 @@ impl<'a> Sheet<'a> {
 
     /// Sets what follows from the council's own records as they are today.
     pub(super) fn conclude(&mut self, name: &str, value: Value) {
+        self.conclude_from(Teller::Api, name, value);
+    }
+
+    /// The same for the records of any source.
+    pub(super) fn conclude_from(&mut self, by: Teller, name: &str, value: Value) {
         let told = Told { value, known_on: self.as_of, may_be_earlier: false };
-        self.settled.insert(name.to_owned(), Settled { by: Teller::Api, told });
+        self.settled.insert(name.to_owned(), Settled { by, told });
     }
 
     /// The value that applies.

@@ -177,7 +177,11 @@ impl Child {
                 Some(CareEventKind::ConnectedPerson | CareEventKind::Sibling)
             );
             let entered = is_person.then(|| local_day(event.created_at));
-            let date = event.started_on.or(event.ended_on).or(entered)?;
+            let date = self
+                .day_of_repeated_plan(event)
+                .or(event.started_on)
+                .or(event.ended_on)
+                .or(entered)?;
             // A rulebook cannot select by the notes of an import.
             let details = event.details.as_object().into_iter().flatten();
             let members = details.filter(|(name, _)| *name != SOURCE);
@@ -185,6 +189,6 @@ impl Child {
             let record = Record { kind: RecordKind::CareEvent, date, members };
             Some(record.with("kind", &event.kind).with("ended_on", event.ended_on))
         });
-        self.ssd_plan_records().chain(stored)
+        self.listed_plan_records().chain(stored)
     }
 }

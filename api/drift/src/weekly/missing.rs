@@ -121,7 +121,9 @@ impl MissingFact {
                 means,
                 "Import Annex A list 8 or a complete SSD extract with the permanence plans, or record the plan. In a sync, send every plan, and declare the plans complete.",
             ),
-            fact::OPTION_CHOSEN_ON => (means, "Record the plan with its day and its option."),
+            fact::OPTION_CHOSEN_ON => {
+                (means, "Record the plan with its day and its option, or fill in that day.")
+            }
             fact::MATCHED_ON | fact::SHOBPA_DECISION_ON => (
                 means,
                 "Import Annex A list 10 or an SSD extract, or record the day on the case. In a sync, send the decision for adoption with the day of the match.",

@@ -80,7 +80,7 @@ impl Reach {
     /// Whether it is one of that day.
     pub(super) fn has_earlier_undated_plan(self, facts: &Facts) -> bool {
         self.undated_plan_from.is_some_and(|on| Some(on) <= facts.date(Step::TRACKED_FROM))
-            && facts.is_absent(fact::OPTION_CHOSEN_ON)
+            && facts.date(fact::OPTION_CHOSEN_ON).is_none()
     }
 
     /// `rejected` are the facts with a stored value that cannot be used: those are missing.

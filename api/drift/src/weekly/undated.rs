@@ -35,7 +35,7 @@ pub(super) fn earliest_day(timeline: &Timeline) -> Option<NaiveDate> {
 /// Whether a plan with this [`earliest_day`] began after the council's first day.
 pub(super) fn is_after_first_day(earliest: Option<NaiveDate>, facts: &Facts) -> bool {
     facts.date(Step::TRACKED_FROM).is_some_and(|first_day| earliest > Some(first_day))
-        && facts.is_absent(fact::OPTION_CHOSEN_ON)
+        && facts.date(fact::OPTION_CHOSEN_ON).is_none()
 }
 
 /// Whether a rule on drift needs the day of a plan.
