@@ -134,6 +134,11 @@ impl Merging<'_> {
             return Some(new);
         };
         let before = self.known_before(piece.table, written);
+        if piece.table == PLANS && self.awaits_option(facts, before, delivered) {
+            self.line(PLANS, Rule::RecordAbsent, Action::StoredDataKept);
+            self.keep(piece, Some(before), false);
+            return None;
+        }
         let changed_on = self.are_plans_rewritten.then_some(written);
         let history = || History::of(facts, before, changed_on);
         let in_care_since = told::looked_after(facts, true);

@@ -20,7 +20,7 @@ use crate::unread::find;
 
 /// The name under which a stored row has its history.
 pub(super) const HISTORY: &str = "plan_history";
-/// An option that is changed back so soon, in the same row, was a mistake.
+/// An option that is changed back so soon, in the same row, was a mistake. A row may lack its option for as long.
 const CORRECTED_WITHIN: Days = Days::new(14);
 /// How long after its start a new child's plan may reach the tables.
 const ENTERED_WITHIN: Months = Months::new(1);
@@ -36,7 +36,7 @@ pub struct SsdPlan {
     /// Whether an extract showed it begin.
     pub is_dated: bool,
     /// The day of the first extract that had it.
-    seen_on: NaiveDate,
+    pub seen_on: NaiveDate,
     /// The start of the last row that had it.
     row_started_on: NaiveDate,
 }
@@ -47,9 +47,15 @@ pub(super) struct History {
     plans: Vec<SsdPlan>,
     /// The start of the child's last row, even if that named no plan.
     row_started_on: Option<NaiveDate>,
+    /// The last plan that was taken for a mistake, and the day on which it was.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    taken_back: Option<(SsdPlan, NaiveDate)>,
 }
 
 impl SsdPlan {
+    /// The name of the entry of a stored row that has them.
+    pub const ENTRY: &str = HISTORY;
+
     /// The plans of a stored row in order, if the last of them is the child's present plan.
     #[must_use]
     pub fn all_of(row: &[SourceFact]) -> Vec<Self> {
@@ -89,7 +95,7 @@ impl History {
                 ..SsdPlan::undated(option, started_on, started_on)
             };
             let plans = Vec::from_iter((!says_none(row)).then_some(plan));
-            Self { plans, row_started_on: Some(last_row) }
+            Self { plans, row_started_on: Some(last_row), taken_back: None }
         })
     }
 
@@ -98,7 +104,16 @@ impl History {
         let row_started_on = new.row_started_on;
         let is_new_row = Some(row_started_on) > self.row_started_on.replace(row_started_on);
         let changed_on = if is_new_row { row_started_on } else { new.seen_on };
-        self.take_back_mistakes(&new, is_new_row, changed_on);
+        // If that plan comes back soon, the mistake was to take it back.
+        let is_back = |(plan, on): &mut (SsdPlan, NaiveDate)| {
+            plan.is_same_as(&new)
+                && plan.row_started_on <= row_started_on
+                && is_recent(*on, new.seen_on)
+        };
+        match self.taken_back.take_if(is_back) {
+            Some((plan, _)) => self.plans.push(plan),
+            None => self.take_back_mistakes(&new, is_new_row, changed_on),
+        }
         let floor = self.plans.iter().rev().nth(1).map(|it| it.started_on);
         let is_of_this_care = |plan: &&mut SsdPlan| {
             left_on.is_none_or(|left_on| !(plan.started_on..row_started_on).contains(&left_on))
@@ -119,6 +134,7 @@ impl History {
             _ => {
                 (new.started_on, new.is_dated) = (changed_on, true);
                 self.plans.push(new);
+                self.taken_back = None;
             }
         }
     }
@@ -131,9 +147,8 @@ impl History {
         {
             let is_deleted = last.row_started_on > before.row_started_on
                 && new.row_started_on <= before.row_started_on;
-            let is_recent = last.seen_on.checked_add_days(CORRECTED_WITHIN) >= Some(new.seen_on);
-            if is_deleted || is_recent {
-                self.plans.pop();
+            if is_deleted || is_recent(last.seen_on, new.seen_on) {
+                self.taken_back = self.plans.pop().map(|plan| (plan, new.seen_on));
             }
         }
         // An extract of the same day, or an older one that was confirmed, replaces what the later ones said.
@@ -167,7 +182,7 @@ impl Merging<'_> {
             Some((option, started_on)) => {
                 let plan = SsdPlan::undated(Some(option), started_on, new.known_on);
                 if is_first && !self.has_just_begun(started_on) {
-                    history = History { plans: vec![plan], row_started_on: Some(started_on) };
+                    (history.plans, history.row_started_on) = (vec![plan], Some(started_on));
                 } else {
                     history.follow(plan, self.left_care_on());
                 }
@@ -190,6 +205,21 @@ impl Merging<'_> {
         });
     }
 
+    /// Whether the stored plan stays, although the child's row names none. A worker may not have filled in a new version yet.
+    pub(super) fn awaits_option(
+        &self,
+        stored: &[SourceFact],
+        known_on: NaiveDate,
+        delivered: NaiveDate,
+    ) -> bool {
+        self.child.plan_started_on.is_some()
+            && self.child.facts.iter().all(|it| it.list != PLANS.name())
+            && !self.child.unread.contains(&PLANS)
+            && present_plan(stored).is_some()
+            && is_recent(known_on, delivered)
+            && !self.refresh.confirmed
+    }
+
     /// Whether a child's first row is a plan that began after the council's first extract.
     fn has_just_begun(&self, started_on: NaiveDate) -> bool {
         let Some(last_extract) = Piece::of(PLANS).last_day(&self.refresh.earlier) else {
@@ -204,6 +234,10 @@ impl Merging<'_> {
     fn left_care_on(&self) -> Option<NaiveDate> {
         self.child.history_of(Teller::Ssd)?.episodes.iter().filter_map(left_care_on).max()
     }
+}
+
+fn is_recent(day: NaiveDate, today: NaiveDate) -> bool {
+    day.checked_add_days(CORRECTED_WITHIN) >= Some(today)
 }
 
 /// The option of a row as a care event has it, and the day from which the row applies.

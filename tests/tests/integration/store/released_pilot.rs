@@ -121,6 +121,13 @@ async fn the_plans_that_began_before_the_upgrade_are_asked_for_and_no_other() {
         .expect(201);
     assert_eq!(listed(&day, "missing_data", "plan_day_unknown").await, ["13009", "13010"]);
     assert_eq!(listed(&day, "overdue", "permanent_fostering_not_booked").await, ["13008"]);
+
+    // Staff can also fill in the day.
+    let case = cases(&day).await.into_iter().find(|it| it.0 == "13010").unwrap().1;
+    let path = format!("/cases/{case}/facts/optionChosenOn");
+    day.by(Role::PanelAdministrator).put(&path, json!({ "value": "2026-09-21" })).success().await;
+    assert_eq!(listed(&day, "missing_data", "plan_day_unknown").await, ["13009"]);
+    assert_eq!(listed(&day, "overdue", "permanent_fostering_not_booked").await, ["13008", "13010"]);
 }
 
 #[tokio::test]

@@ -85,7 +85,7 @@ async fn a_breach_that_comes_to_light_needs_its_own_acceptance() {
 }
 
 #[tokio::test]
-async fn the_laws_limit_is_due_soon_although_the_policys_delay_is_accepted() {
+async fn a_limit_of_the_law_is_due_soon_although_a_delay_under_the_policy_is_accepted() {
     let database = TestDatabase::sqlite();
     let day = somerset(&database, "2026-03-02").await;
     let case = without_match(&day, "2025-06-20").await;

@@ -6,7 +6,7 @@ use serde_json::json;
 use super::{BLANK, FIRST_DAY, FOSTERING, HOME, Pilot, RELATIVES};
 use crate::databases::TestDatabase;
 use crate::on_both_databases;
-use crate::support::{Callers, own_councils};
+use crate::support::{Callers, id, own_councils};
 
 const UNDATED: &str = "return_home - - -";
 const CHANGED: &str = "permanent_fostering 2026-02-02 - 2026-02-02";
@@ -140,37 +140,82 @@ async fn a_plan_after_a_row_that_was_never_understood_is_asked_for() {
     let reason = pilot.reason("missing_data", "plan_day_unknown").await.unwrap();
     assert_eq!(reason["step"]["kind"], "record_event");
     assert_eq!(reason["step"]["eventKinds"][0], "permanence_plan");
+    let path = format!("/cases/{}/facts/optionChosenOn", pilot.case_id().await);
+    pilot.by(Role::PanelAdministrator).put(&path, json!({ "value": null })).success().await;
+    assert!(pilot.reason("missing_data", "plan_day_unknown").await.is_some());
     pilot.type_plan("2026-01-26", "permanent_fostering").await;
     assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None);
     assert!(pilot.reason("overdue", "DER-BOOKING-01").await.is_some());
 }
 
 #[tokio::test]
-async fn a_plan_that_staff_have_typed_too_counts_once() {
-    for (is_typed_first, typed_on) in
-        [(true, "2026-01-30"), (false, "2026-02-02"), (false, "2026-02-04")]
+async fn a_plan_that_staff_typed_first_keeps_their_day_and_its_finished_tasks() {
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "dudley").await;
+    pilot.night(FIRST_DAY, None).await;
+    pilot.move_to("2026-02-02");
+    pilot.type_plan("2026-01-30", "permanent_fostering").await;
+    let left = pilot.complete("allocate_family_finder").await;
+    pilot.night("2026-02-04", Some(("2026-02-03", FOSTERING))).await;
+    assert_eq!(pilot.plan().await, "permanent_fostering 2026-01-30 2026-01-30 -");
+    assert_eq!(pilot.tasks().await, left);
+}
+
+#[tokio::test]
+async fn neither_a_typed_copy_nor_a_wrong_tick_brings_back_a_finished_task() {
+    let row = Some(("2026-03-04", FOSTERING));
+    for (council, task) in
+        [("dudley", "allocate_family_finder"), ("east-riding", "endorse_permanence_plan")]
     {
-        let [both, typed] = [(); 2].map(|()| TestDatabase::sqlite());
-        let (both, typed) = (
-            Pilot::start(&both, own_councils(), "dudley").await,
-            Pilot::start(&typed, own_councils(), "dudley").await,
-        );
-        for (pilot, row) in [(&both, Some(("2026-02-02", FOSTERING))), (&typed, None)] {
-            pilot.night(FIRST_DAY, None).await;
-            pilot.move_to("2026-02-03");
-            if is_typed_first {
-                pilot.type_plan(typed_on, "permanent_fostering").await;
-            }
-            pilot.night("2026-02-04", row).await;
-            if !is_typed_first {
-                pilot.type_plan(typed_on, "permanent_fostering").await;
-            }
-            pilot.night("2026-02-05", row).await;
-        }
-        assert_eq!(both.plan().await, format!("permanent_fostering {typed_on} {typed_on} -"));
-        assert!(!typed.tasks().await.is_empty());
-        assert_eq!(both.tasks().await, typed.tasks().await, "{typed_on}");
+        let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), council).await;
+        pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
+        pilot.night("2026-03-05", row).await;
+        let left = pilot.complete(task).await;
+
+        pilot.night("2026-03-09", Some(("2026-03-04", HOME))).await;
+        pilot.night("2026-03-11", row).await;
+        assert_eq!(pilot.plan().await, "permanent_fostering 2026-03-04 - 2026-03-04");
+        assert_eq!(pilot.tasks().await, left, "{council}");
+
+        pilot.type_plan("2026-03-09", "permanent_fostering").await;
+        pilot.night("2026-03-12", row).await;
+        assert!(pilot.plan().await.starts_with("permanent_fostering 2026-03-04 -"));
+        assert_eq!(pilot.tasks().await, left, "{council}");
     }
+}
+
+#[tokio::test]
+async fn a_blank_row_keeps_the_plan_for_two_weeks() {
+    let pilot = changed(&TestDatabase::sqlite()).await;
+    for night in ["2026-02-10", "2026-02-18"] {
+        let import = pilot.night(night, Some(("2026-02-09", BLANK))).await;
+        assert_eq!(pilot.plan().await, CHANGED);
+        assert_eq!(pilot.reason("overdue", "ENG-PLAN-01").await, None);
+        let issues = pilot.list(&format!("/imports/{}/issues?", id(&import))).await;
+        assert!(issues.iter().any(|it| it["rule"] == "record_not_in_extract"), "{issues:?}");
+    }
+    pilot.night("2026-02-19", Some(("2026-02-09", BLANK))).await;
+    assert!(pilot.reason("overdue", "ENG-PLAN-01").await.is_some());
+    pilot.night("2026-02-20", Some(("2026-02-09", FOSTERING))).await;
+    assert_eq!(pilot.plan().await, CHANGED);
+}
+
+#[tokio::test]
+async fn the_old_plan_lasts_until_a_row_begins() {
+    let pilot = pilot(&TestDatabase::sqlite()).await;
+    pilot.night("2026-01-28", Some(("2026-02-02", FOSTERING))).await;
+    assert_eq!(pilot.plan().await, UNDATED);
+    assert_eq!(pilot.reason("missing_data", "ENG-PLAN-01").await, None);
+    pilot.night("2026-02-02", Some(("2026-02-02", FOSTERING))).await;
+    assert_eq!(pilot.plan().await, CHANGED);
+}
+
+#[tokio::test]
+async fn the_export_has_the_plans_without_the_notes_of_the_import() {
+    let pilot = changed(&TestDatabase::sqlite()).await;
+    let path = format!("/cases/{}/export", pilot.case_id().await);
+    let export = pilot.get(Role::HeadOfService, &path).await.expect(200).text;
+    assert!(export.contains("permanent_fostering") && export.contains("return_home"), "{export}");
+    assert!(!export.contains("plan_history"), "{export}");
 }
 
 #[tokio::test]

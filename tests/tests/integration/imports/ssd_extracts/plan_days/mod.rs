@@ -135,12 +135,24 @@ impl Pilot {
             .cloned()
     }
 
-    /// The codes of Wren's open tasks.
+    /// The codes of Wren's open tasks, apart from the one that chases a late task.
     async fn tasks(&self) -> Vec<String> {
         let tasks = self.list(&format!("/tasks?caseId={}&", self.case_id().await)).await;
         let mut all: Vec<String> = tasks.iter().map(|it| text(&it["followUp"]["code"])).collect();
+        all.retain(|code| code != "overdue");
         all.sort();
         all
+    }
+
+    /// The administrator completes one of Wren's tasks. Returns the codes of the others.
+    async fn complete(&self, code: &str) -> Vec<String> {
+        let open = self.list(&format!("/tasks?caseId={}&", self.case_id().await)).await;
+        let task = open.iter().find(|it| it["followUp"]["code"] == code).unwrap();
+        let path = format!("/follow-ups/{}/completion", text(&task["followUp"]["id"]));
+        self.post(Role::PanelAdministrator, &path, json!({})).if_match("*").ok().await;
+        let left = self.tasks().await;
+        assert!(!left.iter().any(|it| it == code), "{left:?}");
+        left
     }
 
     /// The administrator enters Wren's plan as a care event.

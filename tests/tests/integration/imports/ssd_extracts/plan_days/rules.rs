@@ -124,8 +124,10 @@ async fn a_change_between_two_lists_is_named_even_if_no_rule_says_so() {
     assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None);
     pilot.list_8("2026-01-14", "Long term fostering").await;
     assert!(pilot.reason("missing_data", "plan_day_unknown").await.is_some());
-    pilot.type_plan("2026-01-12", "permanent_fostering").await;
+    let path = format!("/cases/{}/facts/optionChosenOn", pilot.case_id().await);
+    pilot.by(Role::PanelAdministrator).put(&path, json!({ "value": "2026-01-12" })).success().await;
     assert_eq!(pilot.reason("missing_data", "plan_day_unknown").await, None);
+    assert!(pilot.reason("overdue", "DER-BOOKING-01").await.is_some());
 }
 
 #[tokio::test]
@@ -177,13 +179,9 @@ async fn the_tasks_of_a_plan_outlast_a_blank_row() {
     let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "dudley").await;
     pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
     pilot.night("2026-02-03", Some(("2026-02-02", FOSTERING))).await;
-    let open = pilot.list(&format!("/tasks?caseId={}&", pilot.case_id().await)).await;
-    let done = open.iter().find(|it| it["followUp"]["code"] == "allocate_family_finder").unwrap();
-    let path = format!("/follow-ups/{}/completion", id(&done["followUp"]));
-    pilot.post(Role::PanelAdministrator, &path, json!({})).if_match("*").ok().await;
-    let tasks = pilot.tasks().await;
-    assert_eq!(tasks.len(), open.len() - 1);
+    let tasks = pilot.complete("allocate_family_finder").await;
     pilot.night("2026-02-10", Some(("2026-02-09", BLANK))).await;
+    assert_eq!(pilot.tasks().await, tasks);
     pilot.night("2026-02-11", Some(("2026-02-09", FOSTERING))).await;
     assert_eq!(pilot.tasks().await, tasks);
 }
