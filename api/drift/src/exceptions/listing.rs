@@ -214,7 +214,7 @@ fn admit(
     let report = entry.reports.iter().find(|report| report.is_about(finding)).filter(|report| {
         let is_due = report.dates.accepted_until.is_some_and(|day| day <= question.as_of)
             || report.overtaken_by(entry.tracked.progress.as_ref(), question.as_of).is_some();
-        report.dates.covers(finding)
+        report.dates_for(finding).covers(finding)
             && !is_due
             && !entry.judged.findings.iter().any(|other| succeeds(other, finding, report.dates.on))
     });

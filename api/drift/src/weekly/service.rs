@@ -173,5 +173,5 @@ pub(super) fn latest_report<'a>(
     reports: impl IntoIterator<Item = &'a ReportOn>,
 ) -> Option<Reported> {
     let mut made = reports.into_iter().filter(|report| report.dates.on <= window.as_of);
-    made.find(|report| report.is_about(finding)).map(|report| report.dates)
+    made.find(|report| report.is_about(finding)).map(|report| report.dates_for(finding))
 }

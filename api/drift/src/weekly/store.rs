@@ -71,10 +71,11 @@ pub struct ReportOn {
 
 /// What a report keeps of its finding beside the code.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
-#[serde(default)]
+#[serde(default, rename_all = "camelCase")]
 struct Topic {
     clauses: Vec<ClauseId>,
     matter: Option<Code>,
+    ran_out_on: Option<NaiveDate>,
 }
 
 /// The member of a finding's evidence in which a report that accepts a delay keeps the child's circumstances.
@@ -119,9 +120,16 @@ impl ReportOn {
         self.names(finding) && (self.is_of_law != Some(false) || !is_of_law(&finding.clauses))
     }
 
+    /// Its dates for a finding. A missing booking is listed before its limit runs out, and a report on it then counts from that day.
+    pub(crate) fn dates_for(&self, finding: &Finding) -> Reported {
+        let own = self.about.as_ref().and_then(|it| it.ran_out_on);
+        let same = own.filter(|day| finding.ran_out_on == Some(*day));
+        Reported { on: same.map_or(self.dates.on, |day| day.max(self.dates.on)), ..self.dates }
+    }
+
     /// Unrelated clauses can raise findings with the same code.
     fn names(&self, finding: &Finding) -> bool {
-        let Some(Topic { clauses, matter }) = &self.about else {
+        let Some(Topic { clauses, matter, .. }) = &self.about else {
             return self.code == *finding.matter.as_ref().unwrap_or(&finding.code);
         };
         self.code == finding.code

@@ -252,3 +252,24 @@ async fn in_bradford_a_review_needs_no_form_but_a_route_that_is_left_out_is_list
         .expect(201);
     assert_eq!(pilot.listed("BRA-CHECKPOINT-02").await, Some(("overdue", json!("2026-02-02"))));
 }
+
+#[tokio::test]
+async fn a_missing_booking_can_be_accepted_before_its_panel_sits() {
+    let pilot = Pilot::start(&TestDatabase::sqlite(), own_councils(), "derby").await;
+    let row = Some(("2026-03-04", FOSTERING));
+    pilot.night(FIRST_DAY, Some(("2025-11-03", HOME))).await;
+    pilot.night("2026-03-05", row).await;
+    assert_eq!(pilot.listed("DER-BOOKING-01").await, Some(("overdue", json!("2026-03-25"))));
+    let report = json!({
+        "code": "permanent_fostering_not_booked", "reasons": "No carers yet.", "plan": "Search.", "acceptedUntil": "2026-05-01",
+    });
+    let path = format!("/cases/{}/exception-reports", pilot.case_id().await);
+    pilot.post(Role::HeadOfService, &path, report).await.expect(201);
+    for (night, list) in
+        [("2026-03-06", "accepted"), ("2026-04-01", "accepted"), ("2026-05-01", "overdue")]
+    {
+        pilot.night(night, row).await;
+        assert!(pilot.reason(list, "DER-BOOKING-01").await.is_some(), "{night}");
+        assert_eq!(pilot.listed("DER-BOOKING-01").await.is_some(), list == "overdue", "{night}");
+    }
+}
