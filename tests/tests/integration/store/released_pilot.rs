@@ -151,3 +151,27 @@ async fn a_change_in_the_first_night_has_its_day() {
         assert_eq!(fact["value"], value);
     }
 }
+
+#[tokio::test]
+async fn the_table_of_missing_facts_dates_a_plan() {
+    let day = on(&upgraded().await, DAY_AFTER_UPGRADE).await;
+    import(&day, DAY_AFTER_UPGRADE).await;
+    let table =
+        day.get(Role::HeadOfService, "/overdue-children?fillIn=true").await.expect(200).text;
+    let mut reader = csv::Reader::from_reader(table.as_bytes());
+    let mut filled = csv::Writer::from_writer(Vec::new());
+    let heading = reader.headers().unwrap().clone();
+    filled.write_record(&heading).unwrap();
+    for row in reader.records().map(Result::unwrap) {
+        let is_answered = &row[0] == "13009" && &row[1] == "optionChosenOn";
+        let cells = heading.iter().zip(&row);
+        let cells =
+            cells.map(|(name, it)| if is_answered && name == "value" { "28/09/2026" } else { it });
+        filled.write_record(cells).unwrap();
+    }
+    let content = String::from_utf8(filled.into_inner().unwrap()).unwrap();
+    let files = [json!({ "name": "missing.csv", "content": content })];
+    day.by(Role::IntegrationClient).import_files(&files).await;
+    assert_eq!(listed(&day, "missing_data", "plan_day_unknown").await, ["13008", "13010"]);
+    assert_eq!(listed(&day, "overdue", "permanent_fostering_not_booked").await, ["13009"]);
+}
