@@ -60,7 +60,7 @@ pub struct Child {
     pub outdated: BTreeSet<Table>,
     /// Whether a present care plan of the child has words that say nothing about permanence.
     pub(super) has_temporary_plan: bool,
-    /// The start of the child's latest present care plan, whatever it says.
+    /// The start of the child's latest present care plan, even if it names no option.
     pub(super) plan_started_on: Option<NaiveDate>,
     /// The ids of the rows that replace their stored record, also if they give no new one, as a cancelled review does.
     pub(super) row_ids: BTreeMap<Table, BTreeSet<String>>,

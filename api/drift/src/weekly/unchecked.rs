@@ -74,13 +74,12 @@ impl Reach {
 
     /// Whether the child's plan has no day, and is not one of the council's first day.
     pub(super) fn has_later_undated_plan(self, facts: &Facts) -> bool {
-        undated::is_after_first_day(self.undated_plan_from, facts)
+        undated::is_after_first_day(self.undated_plan_from, facts) == Some(true)
     }
 
     /// Whether it is one of that day.
     pub(super) fn has_earlier_undated_plan(self, facts: &Facts) -> bool {
-        self.undated_plan_from.is_some_and(|on| Some(on) <= facts.date(Step::TRACKED_FROM))
-            && facts.date(fact::OPTION_CHOSEN_ON).is_none()
+        undated::is_after_first_day(self.undated_plan_from, facts) == Some(false)
     }
 
     /// `rejected` are the facts with a stored value that cannot be used: those are missing.

@@ -32,10 +32,11 @@ pub(super) fn earliest_day(timeline: &Timeline) -> Option<NaiveDate> {
     }
 }
 
-/// Whether a plan with this [`earliest_day`] began after the council's first day.
-pub(super) fn is_after_first_day(earliest: Option<NaiveDate>, facts: &Facts) -> bool {
-    facts.date(Step::TRACKED_FROM).is_some_and(|first_day| earliest > Some(first_day))
-        && facts.date(fact::OPTION_CHOSEN_ON).is_none()
+/// Whether a plan with this [`earliest_day`] began after the council's first day; `None` if the plan has a day, or the council
+/// has no first day.
+pub(super) fn is_after_first_day(earliest: Option<NaiveDate>, facts: &Facts) -> Option<bool> {
+    let earliest = earliest.filter(|_| facts.date(fact::OPTION_CHOSEN_ON).is_none())?;
+    Some(earliest > facts.date(Step::TRACKED_FROM)?)
 }
 
 /// Whether a rule on drift needs the day of a plan.

@@ -7,7 +7,7 @@ use permanence_core::contract::fact;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::plan_history::HISTORY;
+use super::plan_history::SsdPlan;
 use crate::told::{SourceFact, looked_after};
 use crate::unread::find;
 
@@ -25,7 +25,7 @@ impl SourceFact {
     /// Whether this entry of a row holds what earlier files showed, and is not a fact.
     #[must_use]
     pub fn is_history(&self) -> bool {
-        [EARLIER, HISTORY].contains(&self.name.as_ref())
+        [EARLIER, SsdPlan::ENTRY].contains(&self.name.as_ref())
     }
 
     /// The spans that earlier lists showed, if this entry of a row holds them.

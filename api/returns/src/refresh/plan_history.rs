@@ -18,8 +18,6 @@ use crate::plans::PlanReading;
 use crate::told::{SourceFact, SourceFacts};
 use crate::unread::find;
 
-/// The name under which a stored row has its history.
-pub(super) const HISTORY: &str = "plan_history";
 /// An option that is changed back so soon, in the same row, was a mistake. A row may lack its option for as long.
 const CORRECTED_WITHIN: Days = Days::new(14);
 /// How long after its start a new child's plan may reach the tables.
@@ -54,7 +52,7 @@ pub(super) struct History {
 
 impl SsdPlan {
     /// The name of the entry of a stored row that has them.
-    pub const ENTRY: &str = HISTORY;
+    pub const ENTRY: &str = "plan_history";
 
     /// The plans of a stored row in order, if the last of them is the child's present plan.
     #[must_use]
@@ -74,7 +72,7 @@ impl SsdPlan {
 
 impl History {
     fn stored_in(row: &[SourceFact]) -> Option<Self> {
-        serde_json::from_value(find(row, HISTORY)?.value.clone()).ok()
+        serde_json::from_value(find(row, SsdPlan::ENTRY)?.value.clone()).ok()
     }
 
     /// The history of a stored row, which was last true on `known_on`.
@@ -153,17 +151,12 @@ impl History {
         }
         // An extract of the same day, or an older one that was confirmed, replaces what the later ones said.
         while let Some(last) = self.plans.last().filter(|it| !it.is_same_as(new)) {
-            match last.is_dated {
-                true if last.seen_on >= new.seen_on || last.started_on >= changed_on => {
-                    self.plans.pop();
-                }
-                false if last.seen_on >= new.seen_on => {
-                    self.plans.pop();
-                    self.plans.push(new.clone());
-                    break;
-                }
-                _ => break,
+            let is_dated = last.is_dated;
+            if last.seen_on < new.seen_on && !(is_dated && last.started_on >= changed_on) {
+                break;
             }
+            self.plans.pop();
+            self.plans.extend((!is_dated).then(|| new.clone()));
         }
     }
 }
@@ -195,7 +188,7 @@ impl Merging<'_> {
                 history.row_started_on = started_on.or(history.row_started_on);
             }
         }
-        let (name, value) = (HISTORY.into(), json!(history));
+        let (name, value) = (SsdPlan::ENTRY.into(), json!(history));
         new.facts.push(SourceFact {
             name,
             value,
