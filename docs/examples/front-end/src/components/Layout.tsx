@@ -17,6 +17,7 @@ const MENU = [
 ];
 
 export function Layout(): ReactElement {
+  const { accessibilityStatement } = session.config;
   return (
     <>
       <header>
@@ -51,6 +52,14 @@ export function Layout(): ReactElement {
       <main className="govuk-width-container" id="content" tabIndex={-1}>
         <Visit key={useLocation().key} />
       </main>
+      {accessibilityStatement && (
+        <footer className="govuk-width-container footer">
+          {/* Leaving this page would lose its drafts. */}
+          <a href={accessibilityStatement} target="_blank" rel="noreferrer">
+            Accessibility statement (opens in a new tab)
+          </a>
+        </footer>
+      )}
     </>
   );
 }

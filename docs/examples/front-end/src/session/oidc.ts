@@ -68,13 +68,14 @@ async function readConfig(): Promise<Config> {
   const response = await fetch("/config.json", { cache: "no-cache" });
   const config: Partial<Config> | null = await response.json().catch(() => null);
   if (!config) throw new Error("The file config.json is missing, or is not JSON. Tell your IT service.");
-  const { council, provider, idleMinutes = 1 } = config;
+  const { council, provider, idleMinutes = 1, accessibilityStatement } = config;
   const checks = {
     council,
     "provider.authority": provider?.authority,
     "provider.clientId": provider?.clientId,
     "provider.scope": provider?.scope,
     idleMinutes: idleMinutes > 0,
+    accessibilityStatement: !accessibilityStatement || /^(https?:\/\/|\/)/.test(accessibilityStatement),
   };
   const wrong = Object.entries(checks).find(([, value]) => !value);
   if (wrong) throw new Error(`The file config.json has no valid "${wrong[0]}". Tell your IT service.`);

@@ -6,6 +6,8 @@ export interface Config {
   council: string;
   provider: { authority: string; clientId: string; scope: string };
   idleMinutes?: number;
+  /** An http or https address, or a path that begins with a slash. */
+  accessibilityStatement?: string;
 }
 
 /** The sign-in of one user. */
