@@ -11,6 +11,7 @@ const EXTENSIONS: Record<string, string> = {
   "image/jpeg": ".jpg",
   "image/png": ".png",
   "image/tiff": ".tiff",
+  "text/csv": ".csv",
   "text/plain": ".txt",
 };
 

@@ -4,6 +4,7 @@ import { api, body } from "../../api/client";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { ChildRows } from "../../components/ChildRows";
+import { Download } from "../../components/Download";
 import { Page } from "../../components/Page";
 import { count, day, prose } from "../../format";
 
@@ -58,6 +59,17 @@ export function WeeklyList(): ReactElement {
               ),
           )}
         </nav>
+      )}
+      {list === "missing_data" && (
+        <p>
+          <Download path="/overdue-children?fillIn=true" name="missing" mediaType="text/csv">
+            Download the table of missing facts (CSV)
+          </Download>
+          <span className="quiet">
+            It has children's names. Fill in the column “value”, give the file to the person who runs imports, and then
+            delete it.
+          </span>
+        </p>
       )}
       {items.length === 0 && (
         <p>
