@@ -13,7 +13,7 @@ export interface Way {
 type Ids = Partial<Record<"caseId" | "bookingId" | "sittingId" | "exceptionReportId", string | null>>;
 
 /** By operation: the name of the link, the permission that it needs, and its address. */
-const SCREENS: Record<string, [name: string, permission: string, address: string]> = {
+const SCREENS: Partial<Record<Api["Operation"], [name: string, permission: Api["Permission"], address: string]>> = {
   appointMember: ["Appoint a member", "panel.manage", "/members/new"],
   approveSittingMinutes: ["Read the minutes", "panel.record", "/sittings/{sittingId}/minutes"],
   closeCase: ["Close the case", "cases.write", "/children/{caseId}/status"],
@@ -44,15 +44,15 @@ const SCREENS: Record<string, [name: string, permission: string, address: string
 };
 
 /** The screen of an operation, if it has one and the user may use it. */
-function wayOf(operation: string | null | undefined, ids: Ids, isAllowed = false): Way | undefined {
-  const screen = SCREENS[operation ?? ""];
+function wayOf(operation: Api["Operation"] | null, ids: Ids, isAllowed = false): Way | undefined {
+  const screen = operation && SCREENS[operation];
   if (!screen) return undefined;
   const [name, permission, address] = screen;
   const to = address.replace(/\{(\w+)\}/, (gap, id: keyof Ids) => ids[id] ?? gap);
   return (isAllowed || can(permission)) && !to.includes("{") ? { to, name } : undefined;
 }
 
-export function hasScreen(operation: string): boolean {
+export function hasScreen(operation: Api["Operation"]): boolean {
   return operation in SCREENS;
 }
 

@@ -10,7 +10,7 @@ const [me, council, lists] = await Promise.all([
 
 export { council, me };
 
-export function can(permission: string): boolean {
+export function can(permission: Api["Permission"]): boolean {
   return me.permissions.some((held) => held.permission === permission);
 }
 

@@ -14,7 +14,7 @@ const MENU = [
   { to: "/sittings", name: "Sittings", permission: "panel.read" },
   { to: "/members", name: "Panel members", permission: "panel.read" },
   { to: "/access", name: "Access to cases", permission: "access.manage" },
-];
+] as const;
 
 export function Layout(): ReactElement {
   const { accessibilityStatement } = session.config;

@@ -6,7 +6,7 @@ import { Answers } from "../forms/Answers";
 import { drafts } from "../forms/drafts";
 
 export interface Offers {
-  operations: string[];
+  operations: Api["Operation"][];
   notOffered?: Api["UnofferedOperation"][] | null;
 }
 
@@ -17,7 +17,7 @@ export function Offered({
   children,
 }: {
   by: Offers;
-  operation: string;
+  operation: Api["Operation"];
   children: ReactNode;
 }): ReactNode {
   const { pathname } = useLocation();

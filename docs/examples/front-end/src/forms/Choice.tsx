@@ -18,19 +18,26 @@ export function preselected(address: string): string | undefined {
   return chosen.get(address);
 }
 
-interface Props {
+interface Props<Code extends string> {
   title: string;
-  choices: Choices;
+  choices: Choices<Code>;
   /** Tells apart a screen's further questions from its first. */
   name?: string;
   /** The answer to begin with. */
-  suggested?: string;
+  suggested?: NoInfer<Code>;
   /** What to say if there is nothing to choose. */
   empty: ReactNode;
-  children(code: string): ReactNode;
+  children(code: Code): ReactNode;
 }
 
-export function Choice({ title, choices, name = "", suggested, empty, children }: Props): ReactElement {
+export function Choice<Code extends string>({
+  title,
+  choices,
+  name = "",
+  suggested,
+  empty,
+  children,
+}: Props<Code>): ReactElement {
   const id = useId();
   const address = useLocation().pathname + name;
   const [answer, setAnswer] = useState(chosen.get(address));

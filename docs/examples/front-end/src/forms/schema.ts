@@ -1,10 +1,11 @@
 // Builds the JSON Schema of a form that the server does not supply, and reads the forms that it does.
 import type { RJSFSchema } from "@rjsf/utils";
+import type { Api } from "../api/types";
 import { inWords } from "../format";
 
 export type Schema = RJSFSchema;
 export type Values = Record<string, unknown>;
-export type Choices = [code: string, label: string][];
+export type Choices<Code extends string = string> = [code: Code, label: string][];
 
 export const text = (title: string, description?: string): Schema => ({ type: "string", title, description });
 export const longText = (title: string, description?: string): Schema => ({
@@ -85,8 +86,8 @@ export function defaultsOf(schema: Schema): Values {
 
 /** The form that a record offers for an operation. */
 export function formFor(
-  forms: { operation: string; schema: Values }[] | null | undefined,
-  operation: string,
+  forms: Api["OperationForm"][] | null | undefined,
+  operation: Api["Operation"],
 ): Schema | undefined {
   return forms?.find((form) => form.operation === operation)?.schema;
 }

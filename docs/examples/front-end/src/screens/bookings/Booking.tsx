@@ -16,7 +16,6 @@ import { Papers } from "./Papers";
 export function Booking(): ReactElement {
   const view = useBooking();
   const { booking, dates, findings, notOffered } = view;
-  const offers = (operation: string): boolean => booking.operations.includes(operation);
   const whyNoDecision = notOffered.find(({ operation }) => operation === "recordDecision")?.reason;
   return (
     <Page title="Booking" heading={label("request_types", booking.requestType)} caption={nameOf(booking.child)}>
@@ -41,36 +40,36 @@ export function Booking(): ReactElement {
           ]}
         />
         <ul className="govuk-list side">
-          {offers("recordRecommendation") && (
+          {booking.operations.includes("recordRecommendation") && (
             <li>
               <Button to="recommendation" isMain>
                 Record the recommendation
               </Button>
             </li>
           )}
-          {offers("recordDecision") && (
+          {booking.operations.includes("recordDecision") && (
             <li>
               <Button to="decision" isMain>
                 Record the decision
               </Button>
             </li>
           )}
-          {offers("recordLegalAdvice") && (
+          {booking.operations.includes("recordLegalAdvice") && (
             <li>
               <Link to="legal-advice">Record legal advice</Link>
             </li>
           )}
-          {offers("overridePaperworkRemoval") && (
+          {booking.operations.includes("overridePaperworkRemoval") && (
             <li>
               <Link to="put-back">Put back on the agenda</Link>
             </li>
           )}
-          {offers("moveBooking") && (
+          {booking.operations.includes("moveBooking") && (
             <li>
               <Link to="move">Move to another sitting</Link>
             </li>
           )}
-          {(offers("withdrawBooking") || offers("deferBooking")) && (
+          {(booking.operations.includes("withdrawBooking") || booking.operations.includes("deferBooking")) && (
             <li>
               <Link to="take-off">Take off the agenda</Link>
             </li>

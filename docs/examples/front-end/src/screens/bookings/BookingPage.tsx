@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
 import { label } from "../../api/council";
 import { useBooking } from "../../api/read";
+import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
@@ -12,7 +13,7 @@ export function BookingPage({
   children,
 }: {
   title: string;
-  operation?: string;
+  operation?: Api["Operation"];
   children: ReactNode;
 }): ReactElement {
   const { id, booking, notOffered } = useBooking();

@@ -10,7 +10,7 @@ import { BookingPage } from "./BookingPage";
 import { paperName } from "./Papers";
 import { useUpload } from "./useUpload";
 
-const WAYS: Choices = [
+const WAYS: Choices<Api["Operation"]> = [
   ["uploadPaperFile", "Replace its file. The earlier file stays in the record."],
   ["withdrawPaper", "Withdraw it: it was sent by mistake, or is about another child."],
 ];

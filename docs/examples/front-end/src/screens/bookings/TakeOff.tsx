@@ -8,7 +8,7 @@ import { type Choices, longText, object } from "../../forms/schema";
 import { BookingPage } from "./BookingPage";
 
 const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
-const WAYS: Choices = [
+const WAYS: Choices<Api["Operation"]> = [
   ["deferBooking", "Put it off to a later sitting"],
   ["withdrawBooking", "Withdraw it: the panel no longer needs to hear it"],
 ];
@@ -18,7 +18,7 @@ export function TakeOff(): ReactElement {
   const to = `/bookings/${bookingId}`;
   const offered = WAYS.filter(([operation]) => booking.operations.includes(operation));
 
-  function form(operation: string): ReactElement {
+  function form(operation: Api["Operation"]): ReactElement {
     async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
       const path = operation === "deferBooking" ? "/bookings/{bookingId}/deferral" : "/bookings/{bookingId}/withdrawal";
       await api.POST(path, { params: { path: { bookingId }, header }, body });

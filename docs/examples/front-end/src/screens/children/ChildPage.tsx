@@ -1,5 +1,6 @@
 import type { ReactElement, ReactNode } from "react";
 import { useCase } from "../../api/read";
+import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
@@ -11,7 +12,7 @@ export function ChildPage({
   children,
 }: {
   title: string;
-  operation?: string;
+  operation?: Api["Operation"];
   children: ReactNode;
 }): ReactElement {
   const child = useCase();

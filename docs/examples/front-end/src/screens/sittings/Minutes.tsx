@@ -40,7 +40,6 @@ function Start(): ReactElement {
 
 function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
   const { id, sittingId, status, operations, approvedOn, sentTo } = view.minutes;
-  const offers = (operation: string): boolean => operations.includes(operation);
   const text = `/sittings/${sittingId}/minutes/text`;
   const hasRestrictedPart = view.entries.some(({ restricted, privileged }) => restricted || privileged);
   const roles = (codes: string[]): string => codes.map((code) => label("roles", code)).join(", ");
@@ -61,14 +60,14 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
         />
         <ul className="govuk-list side">
           {status === "draft" && !view.sentToChairOn && !can("panel.decide") && <SendToChair sittingId={sittingId} />}
-          {offers("approveSittingMinutes") && (
+          {operations.includes("approveSittingMinutes") && (
             <li>
               <Button to="approve" isMain={can("panel.decide")}>
                 Approve the minutes
               </Button>
             </li>
           )}
-          {offers("distributeMinutes") && (
+          {operations.includes("distributeMinutes") && (
             <li>
               <Button to="send" isMain>
                 Send out the minutes
@@ -87,12 +86,12 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
               </Download>
             </li>
           )}
-          {offers("updateMinutes") && (
+          {operations.includes("updateMinutes") && (
             <li>
               <Link to={text}>Write the opening and closing</Link>
             </li>
           )}
-          {offers("draftMinutes") && (
+          {operations.includes("draftMinutes") && (
             <li>
               <Link to="correct">Correct the minutes</Link>
             </li>
@@ -107,7 +106,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
             {entry.childName}: {label("request_types", entry.requestType)}
           </h2>
           <Entry entry={entry} />
-          {offers("updateMinutes") && (
+          {operations.includes("updateMinutes") && (
             <p>
               <WayLink
                 way={{ to: `${text}/${entry.bookingId}`, name: "Write what was said" }}

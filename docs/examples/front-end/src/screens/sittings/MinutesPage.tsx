@@ -8,7 +8,7 @@ interface Props {
   title: string;
   /** The child whose part the form changes. */
   about?: string;
-  operation: string;
+  operation: Api["Operation"];
   /** The form, for the minutes and the address of their screen. */
   children(view: Api["MinutesView"], address: string): ReactNode;
 }

@@ -30,7 +30,6 @@ export function Sitting(): ReactElement {
   const id = useId();
   const detail = useSitting(id);
   const { sitting, attendance } = detail;
-  const offers = (operation: string): boolean => sitting.operations.includes(operation);
   return (
     <Page
       title="Sitting"
@@ -63,7 +62,7 @@ export function Sitting(): ReactElement {
           ]}
         />
         <ul className="govuk-list side">
-          {offers("recordAttendance") && (
+          {sitting.operations.includes("recordAttendance") && (
             <li>
               {attendance.length === 0 ? (
                 <Button to="attendance" isMain>
@@ -74,8 +73,14 @@ export function Sitting(): ReactElement {
               )}
             </li>
           )}
-          <li>{offers("draftMinutes") ? <Button to="minutes">Minutes</Button> : <Link to="minutes">Minutes</Link>}</li>
-          {offers("updateSitting") && (
+          <li>
+            {sitting.operations.includes("draftMinutes") ? (
+              <Button to="minutes">Minutes</Button>
+            ) : (
+              <Link to="minutes">Minutes</Link>
+            )}
+          </li>
+          {sitting.operations.includes("updateSitting") && (
             <li>
               <Link to="change">Move or cancel the sitting</Link>
             </li>

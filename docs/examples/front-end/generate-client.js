@@ -1,0 +1,33 @@
+// Writes the types of the API to src/api/schema.d.ts. Usage: generate-client.js URL_OR_FILE_OF_THE_DESCRIPTION
+//
+// The description declares codes, operations and permissions as strings, so that a new one breaks no client. Here they
+// become unions of today's names, so that the compiler finds a wrong one. A later server can still send others.
+import { readFile, writeFile } from "node:fs/promises";
+import openapiTS, { astToString, COMMENT_HEADER } from "openapi-typescript";
+
+const source = process.argv[2];
+if (!source) throw new Error("Name the API description, such as http://127.0.0.1:8080/openapi-grouped.json.");
+const text = /^https?:/.test(source) ? await (await fetch(source)).text() : await readFile(source, "utf8");
+const description = JSON.parse(text.replaceAll('"x-extensible-enum":', '"enum":'));
+
+const operations = Object.values(description.paths)
+  .flatMap((path) => Object.values(path))
+  .filter(({ operationId }) => operationId);
+const required = operations.flatMap(({ security = [] }) => security.flatMap(Object.values).flat());
+const { schemas } = description.components;
+schemas.Operation = { type: "string", enum: operations.map(({ operationId }) => operationId) };
+// No operation requires the last one: it only adds to a response.
+schemas.Permission = { type: "string", enum: [...new Set([...required, "minutes.privileged.read"])] };
+
+const operation = { $ref: "#/components/schemas/Operation" };
+for (const { properties } of Object.values(schemas)) {
+  if (properties?.operations) properties.operations.items = operation;
+}
+schemas.NextStep.properties.operation = { oneOf: [operation, { type: "null" }] };
+schemas.OperationForm.properties.operation = operation;
+schemas.TaskView.properties.nextOperation = operation;
+schemas.UnofferedOperation.properties.operation = operation;
+schemas.HeldPermission.properties.permission = { $ref: "#/components/schemas/Permission" };
+
+const types = await openapiTS(description, { defaultNonNullable: false });
+await writeFile(new URL("src/api/schema.d.ts", import.meta.url), COMMENT_HEADER + astToString(types));
