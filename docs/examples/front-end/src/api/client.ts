@@ -4,14 +4,14 @@ import { lock } from "../session/lock";
 import { session } from "../session/session";
 import { Refusal } from "./refusal";
 import type { paths } from "./schema";
-import type { CouncilPaths, ListPage } from "./types";
+import type { Client, CouncilPaths, ListPage } from "./types";
 
 const REQUEST_TIMEOUT_MS = 120_000;
 const serverUrl = (session.config.api ?? "").replace(/\/$/, "");
 
 export const councilUrl = `${serverUrl}/v1/councils/${session.config.council}`;
-export const server = createClient<paths>({ baseUrl: serverUrl, fetch: send });
-export const api = createClient<CouncilPaths>({ baseUrl: councilUrl, fetch: send });
+export const server = createClient<paths>({ baseUrl: serverUrl, fetch: send }) as Client<paths>;
+export const api = createClient<CouncilPaths>({ baseUrl: councilUrl, fetch: send }) as Client<CouncilPaths>;
 
 /** The body of a response. */
 export async function body<Body>(call: Promise<{ data?: Body }>): Promise<Body> {

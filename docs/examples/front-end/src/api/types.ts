@@ -1,4 +1,5 @@
 // `npm run client` generates schema.d.ts from the API description.
+import type { FetchResponse, MaybeOptionalInit } from "openapi-fetch";
 import type { components, paths } from "./schema";
 
 /** The records of the API, such as `Api["TaskView"]`. */
@@ -16,6 +17,20 @@ type WithoutCouncil<Operation> = Operation extends { parameters: infer All exten
   : Operation;
 
 type PathOf<Ids> = keyof Ids extends never ? { path?: never } : { path: Ids };
+
+/** The library's own type accepts a parameter or a field that the request does not have. This one refuses it. */
+export type Client<Paths extends Record<keyof Paths, object>> = {
+  [Method in "get" | "post" | "put" | "patch" | "delete" as Uppercase<Method>]: <Path extends PathsWith<Paths, Method>>(
+    path: Path,
+    ...request: Arguments<MaybeOptionalInit<Paths[Path], Method & keyof Paths[Path]>>
+  ) => Promise<FetchResponse<Paths[Path][Method & keyof Paths[Path]] & object, object, `${string}/${string}`>>;
+};
+
+type PathsWith<Paths, Method extends string> = {
+  [Path in keyof Paths]: Paths[Path] extends Record<Method, object> ? Path : never;
+}[keyof Paths];
+
+type Arguments<Request> = undefined extends Request ? [request?: Request] : [request: Request];
 
 export interface ListPage<Item> {
   items: Item[];

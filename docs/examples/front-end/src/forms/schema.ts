@@ -25,10 +25,19 @@ export function anyOf(title: string, choices: Choices): Schema {
   return { type: "array", title, uniqueItems: true, items: oneOf(title, choices) };
 }
 
-/** A form, or a group of fields. A field that is `false` is left out. */
-export function object(fields: Record<string, Schema | false>, required: string[] = []): Schema {
+/** Questions for some fields of a request. A field that is `false` is left out. */
+export type Fields<Body> = { [Name in keyof Body]?: Schema | false };
+
+/** It has no real field, so a call that does not name its request's type fails to compile. */
+type Unnamed = { nameTheTypeOfTheRequest: never };
+
+/** A form, or a group of fields, such as `object<Api["ChangeReason"]>({ reason: text("Reason") })`. */
+export function object<Body = Unnamed>(
+  fields: NoInfer<Fields<Body>>,
+  required: NoInfer<keyof Body & string>[] = [],
+): Schema {
   const entries = Object.entries(fields).filter(([, field]) => field);
-  return { type: "object", properties: Object.fromEntries(entries), required };
+  return { type: "object", properties: Object.fromEntries(entries) as Record<string, Schema>, required };
 }
 
 export function fieldsOf(schema: Schema | undefined): Record<string, Schema> {
@@ -51,8 +60,8 @@ export function choiceOf(schema: Schema | undefined, value: unknown): string | u
 }
 
 /** The form without the fields that its screen fills in. */
-export function without(schema: Schema, ...names: string[]): Schema {
-  const kept = Object.entries(fieldsOf(schema)).filter(([name]) => !names.includes(name));
+export function without<Body = Unnamed>(schema: Schema, ...names: NoInfer<keyof Body>[]): Schema {
+  const kept = Object.entries(fieldsOf(schema)).filter(([name]) => !names.some((one) => one === name));
   return { ...schema, properties: Object.fromEntries(kept) };
 }
 

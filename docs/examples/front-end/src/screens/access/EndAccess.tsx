@@ -8,7 +8,7 @@ import { longText, object } from "../../forms/schema";
 import { AccessPage, useRestriction } from "./AccessPage";
 import { kindOf, useNames } from "./entries";
 
-const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
+const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Reason") }, ["reason"]);
 
 export function EndAccess(): ReactElement {
   const { part: accessId = "" } = useParams();

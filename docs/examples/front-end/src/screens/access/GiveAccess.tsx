@@ -37,7 +37,7 @@ export function GiveAccess(): ReactElement {
   function form(way: string): ReactElement {
     const loan = way === "read" || way === "write" ? way : undefined;
     const excluded = way === "exclude";
-    const schema = object(
+    const schema = object<Answers>(
       {
         person: oneOf("Member of staff", staff, HINTS[way]),
         userId: text("User id, if the person is not in that list"),
@@ -53,7 +53,7 @@ export function GiveAccess(): ReactElement {
         throw mistake("/person", "Choose a member of staff, or type a user id below, but not both.");
       const untilAt = answers.untilAt && new Date(`${answers.untilAt}T23:59:59`).toJSON();
       if (untilAt === null) throw mistake("/untilAt", "The year must have four digits.");
-      const grant = { person, untilAt, loan, excluded, reason: answers.reason };
+      const grant: Api["CaseAccessGrant"] = { person, untilAt, loan, excluded, reason: answers.reason };
       const params = { path: { caseId }, header };
       const saved = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
       if (excluded && saved.person === me.subject)

@@ -5,7 +5,7 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 import { AccessPage, useRestriction } from "./AccessPage";
 
-const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
+const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Reason") }, ["reason"]);
 
 export function Restrict(): ReactElement {
   const { caseId, etag, restricted } = useRestriction();

@@ -6,10 +6,10 @@ import { Page } from "../../components/Page";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object, text } from "../../forms/schema";
 
-const SCHEMA = object({ reference: text("The child's reference"), reason: longText("What is the emergency?") }, [
-  "reference",
-  "reason",
-]);
+const SCHEMA = object<Api["EmergencyAccess"]>(
+  { reference: text("The child's reference"), reason: longText("What is the emergency?") },
+  ["reference", "reason"],
+);
 
 async function save(answers: Api["EmergencyAccess"], header: Guards): Promise<Saved> {
   try {

@@ -14,7 +14,9 @@ const WAYS: Choices<Api["Operation"]> = [
   ["uploadPaperFile", "Replace its file. The earlier file stays in the record."],
   ["withdrawPaper", "Withdraw it: it was sent by mistake, or is about another child."],
 ];
-const WITHDRAWAL = object({ reason: longText("Reason", "Do not name another child.") }, ["reason"]);
+const WITHDRAWAL = object<Api["PaperWithdrawal"]>({ reason: longText("Reason", "Do not name another child.") }, [
+  "reason",
+]);
 
 export function CorrectPaper(): ReactElement {
   const { part } = useParams();

@@ -21,7 +21,7 @@ export function MoveBooking(): ReactElement {
       : target
         ? `The policy suggests ${day(target.on)}.`
         : undefined;
-  const schema = object(
+  const schema = object<Api["Relocation"]>(
     {
       sittingId: oneOf(
         "Sitting",

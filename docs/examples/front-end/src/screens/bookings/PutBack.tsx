@@ -7,7 +7,7 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object, oneOf } from "../../forms/schema";
 import { BookingPage } from "./BookingPage";
 
-const SCHEMA = object(
+const SCHEMA = object<Api["RemovalOverride"]>(
   {
     requestedBy: oneOf("Who asked for it?", choices("roles")),
     decidedBy: oneOf("In which post was it agreed?", choices("roles")),

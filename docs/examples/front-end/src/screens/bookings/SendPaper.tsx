@@ -6,13 +6,15 @@ import { mistake, Refusal } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { type Choices, object, oneOf, type Schema, text, without } from "../../forms/schema";
+import { type Choices, type Fields, object, oneOf, type Schema, text, without } from "../../forms/schema";
 import { BookingPage } from "./BookingPage";
 import { paperName } from "./Papers";
 import { useUpload } from "./useUpload";
 
-const PLACE = text("Where the paper is kept, if you send no file", "For example, its reference in your case system.");
-const ANY_PAPER = object({ document: oneOf("Paper", choices("documents")) }, ["document"]);
+const PLACE = {
+  reference: text("Where the paper is kept, if you send no file", "For example, its reference in your case system."),
+} satisfies Fields<Api["PaperSubmission"]>;
+const ANY_PAPER = object<Api["PaperSubmission"]>({ document: oneOf("Paper", choices("documents")) }, ["document"]);
 
 export function SendPaper(): ReactElement {
   const { checklist } = useBooking();
@@ -22,7 +24,7 @@ export function SendPaper(): ReactElement {
     const schema = checklist.find(({ document }) => document === code)?.schema;
     const isOnlyChoice = schema && !code.includes("|");
     return isOnlyChoice ? (
-      <Paper code={code} schema={without(schema, "document")} />
+      <Paper code={code} schema={without<Api["PaperSubmission"]>(schema, "document")} />
     ) : (
       <Paper code={code} schema={schema ?? ANY_PAPER} />
     );
@@ -44,14 +46,14 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
   // An approval is about a paper that is already in.
   const awaits = checklist.find(({ document }) => document === code)?.awaits;
   const isApproval = Boolean(awaits);
-  const schema = { ...form, properties: { ...form.properties, ...(!isApproval && { reference: PLACE }) } };
+  const schema = { ...form, properties: { ...form.properties, ...(!isApproval && PLACE) } };
 
   // If the upload fails, the same idempotency key makes the next attempt return the same paper.
   async function save(answers: Partial<Api["PaperSubmission"]>, header: Guards): Promise<Saved> {
     if (!isApproval && !file.hasFile && !answers.reference) {
       throw mistake("/reference", "Choose a file, or say where the panel can read the paper.");
     }
-    const submission = { document: code, ...answers };
+    const submission: Api["PaperSubmission"] = { document: code, ...answers };
     const { papers } = await body(
       api.POST("/bookings/{bookingId}/papers", { params: { path: { bookingId }, header }, body: submission }),
     );

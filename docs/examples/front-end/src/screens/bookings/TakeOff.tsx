@@ -7,7 +7,7 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, longText, object } from "../../forms/schema";
 import { BookingPage } from "./BookingPage";
 
-const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
+const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Reason") }, ["reason"]);
 const WAYS: Choices<Api["Operation"]> = [
   ["deferBooking", "Put it off to a later sitting"],
   ["withdrawBooking", "Withdraw it: the panel no longer needs to hear it"],

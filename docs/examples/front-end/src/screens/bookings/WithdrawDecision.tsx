@@ -8,7 +8,7 @@ import { nameOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 
-const SCHEMA = object({ reason: longText("What was wrong?") }, ["reason"]);
+const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("What was wrong?") }, ["reason"]);
 
 export function WithdrawDecision(): ReactElement {
   const path = { decisionId: useId() };

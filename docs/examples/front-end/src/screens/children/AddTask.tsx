@@ -9,7 +9,7 @@ import { ChildPage } from "./ChildPage";
 export function AddTask(): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
-  const schema = object(
+  const schema = object<Api["ActionCreation"]>(
     {
       description: longText("What is to be done?"),
       dueOn: date("Due on"),

@@ -7,11 +7,13 @@ import { Offered } from "../../components/Offered";
 import { day, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { type Choices, fieldsOf, formFor, type Schema, without } from "../../forms/schema";
+import { type Choices, type Fields, fieldsOf, formFor, without } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 const ALONE = "alone";
-const SAME_CARERS: Schema = { type: "boolean", title: "Is the request about the same carers for both children?" };
+const SIBLINGS = {
+  sameCarers: { type: "boolean", title: "Is the request about the same carers for both children?" },
+} satisfies Fields<Api["BookingCreate"]>;
 
 export function Book(): ReactElement {
   // A panel without a list of its own hears every type of request.
@@ -87,8 +89,13 @@ function Sittings({ requestType }: { requestType: string }): ReactElement {
 function Details(request: Pick<Api["BookingCreate"], "requestType" | "sittingId" | "withBookingId">): ReactElement {
   const caseId = useId();
   const { sitting, forms, notOffered } = useSitting(request.sittingId);
-  const form = without(formFor(forms, "createBooking") ?? {}, "caseId", "sittingId", "requestType");
-  const schema = request.withBookingId ? { ...form, properties: { sameCarers: SAME_CARERS, ...fieldsOf(form) } } : form;
+  const form = without<Api["BookingCreate"]>(
+    formFor(forms, "createBooking") ?? {},
+    "caseId",
+    "sittingId",
+    "requestType",
+  );
+  const schema = request.withBookingId ? { ...form, properties: { ...SIBLINGS, ...fieldsOf(form) } } : form;
 
   async function save(answers: Api["BookingCreate"], header: Guards): Promise<Saved> {
     const { id, booking } = await body(

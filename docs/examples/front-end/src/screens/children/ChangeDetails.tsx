@@ -15,7 +15,7 @@ export function ChangeDetails(): ReactElement {
   // The case may name staff who have no record.
   const named = child.people.flatMap(({ person }): Choices => (person ? [[person, person]] : []));
   const staff = [...new Map([...named, ...useStaff()])];
-  const person = object(
+  const person = object<Api["CasePersonEntry"]>(
     {
       role: oneOf("Role", [
         ...new Map([
@@ -29,7 +29,7 @@ export function ChangeDetails(): ReactElement {
     },
     ["role"],
   );
-  const schema = object({
+  const schema = object<Api["CaseUpdate"]>({
     givenName: text("First name"),
     familyName: text("Family name"),
     dateOfBirth: date("Date of birth"),

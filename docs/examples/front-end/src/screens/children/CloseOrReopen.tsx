@@ -6,7 +6,7 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
-const SCHEMA = object({ reason: longText("Reason") }, ["reason"]);
+const SCHEMA = object<Api["CaseClose"]>({ reason: longText("Reason") }, ["reason"]);
 
 export function CloseOrReopen(): ReactElement {
   const { id: caseId, etag, status } = useCase();

@@ -9,7 +9,7 @@ import { Form, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
-const SCHEMA = object({ reason: longText("Why are the records right?") }, ["reason"]);
+const SCHEMA = object<Api["RecordsConfirm"]>({ reason: longText("Why are the records right?") }, ["reason"]);
 const QUESTIONS = "/weekly-list?list=questions";
 
 export function ConfirmRecords(): ReactElement {

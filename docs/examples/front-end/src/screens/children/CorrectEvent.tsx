@@ -18,7 +18,7 @@ export function CorrectEvent(): ReactElement {
     body(api.GET("/cases/{caseId}/care-events/{careEventId}", { params: { path } })),
   );
   const to = `/children/${path.caseId}/history`;
-  const schema = object({ ...fieldsOf(EVENTS[event.kind]), withdrawnOn }, ["startedOn"]);
+  const schema = object<Api["CareEventUpdate"]>({ ...fieldsOf(EVENTS[event.kind]), withdrawnOn }, ["startedOn"]);
   const stored = answersOf(schema, event);
 
   async function save(answers: Api["CareEventUpdate"], header: Guards): Promise<Saved> {

@@ -9,7 +9,7 @@ import { date, longText, object, oneOf, text } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 const isForAnother = !can("panel.decide");
-const SCHEMA = object(
+const SCHEMA = object<Api["UrgentDecisionRecord"]>(
   {
     outcome: oneOf("What was decided?", choices("outcomes")),
     rationale: longText("Reasons for the decision"),
@@ -18,7 +18,7 @@ const SCHEMA = object(
     decidedBy: oneOf("Post of the person who decided", choices("roles")),
     onBehalfOf: isForAnother && text("Name of the person who decided"),
   },
-  ["outcome", "rationale", ...(isForAnother ? ["decidedBy", "onBehalfOf"] : [])],
+  isForAnother ? ["outcome", "rationale", "decidedBy", "onBehalfOf"] : ["outcome", "rationale"],
 );
 
 export function DecideUrgently(): ReactElement {

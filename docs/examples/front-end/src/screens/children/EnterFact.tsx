@@ -9,6 +9,8 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object, type Schema, simplest, tick } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
+type Answers = Api["CaseFactPut"] & { isNone: boolean };
+
 export function EnterFact(): ReactElement {
   const caseId = useId();
   const wanted = preselected(useLocation().pathname);
@@ -48,7 +50,7 @@ function Value({ fact }: { fact: Api["FactDescription"] }): ReactElement {
     body(api.GET("/cases/{caseId}/facts/{fact}", { params: { path } })).catch(nullOn(404)),
   );
   const value: Schema = { ...simplest(fact.schema), title: fact.label, description: fact.meaning };
-  const schema = object(
+  const schema = object<Answers>(
     {
       value,
       isNone: tick("There is none, or it has not happened"),
@@ -58,16 +60,13 @@ function Value({ fact }: { fact: Api["FactDescription"] }): ReactElement {
     ["value"],
   );
 
-  async function save(
-    { isNone, ...answers }: Api["CaseFactPut"] & { isNone: boolean },
-    guards: Guards,
-  ): Promise<Saved> {
+  async function save({ isNone, ...answers }: Answers, guards: Guards): Promise<Saved> {
     const header = current ? guards : {};
     const none = value.type === "array" ? [] : null;
     const hasAnswer = Array.isArray(answers.value) ? answers.value.length > 0 : answers.value !== undefined;
     if (hasAnswer && isNone) throw mistake("/isNone", "Clear this box or the answer above it.");
     if (!hasAnswer && !isNone) throw mistake("/value", "Give an answer, or tick that there is none.");
-    const change = { ...answers, value: isNone ? none : answers.value };
+    const change: Api["CaseFactPut"] = { ...answers, value: isNone ? none : answers.value };
     const { warnings } = await body(
       api.PUT("/cases/{caseId}/facts/{fact}", { params: { path, header }, body: change }),
     );

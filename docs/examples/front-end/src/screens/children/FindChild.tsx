@@ -11,7 +11,7 @@ import { day, nameOf } from "../../format";
 import { date, isBlank, object, text, type Values } from "../../forms/schema";
 import { SchemaForm } from "../../forms/SchemaForm";
 
-const SCHEMA = object({
+const SCHEMA = object<Api["CaseSearch"]>({
   familyName: text("Family name"),
   givenName: text("First name"),
   reference: text("Reference"),

@@ -23,7 +23,7 @@ export function Report(): ReactElement {
   const signatures = report.signatures.map(({ role, name, signedAt }) =>
     joined([label("roles", role), name, day(signedAt)]),
   );
-  const schema = object(
+  const schema = object<Api["ExceptionReportSign"]>(
     {
       role: { ...oneOf("Sign as", choices("roles", awaited)), default: awaited.length === 1 ? awaited[0] : undefined },
       name: me.roles.includes("panel_administrator") && text("Who signed, if you record it for them"),

@@ -46,13 +46,13 @@ export function Tracker(): ReactElement {
 function Add({ section }: { section: Section }): ReactElement {
   const caseId = useId();
   const to = `/children/${caseId}`;
-  const schema = object(
+  const schema = object<Api["TrackerEntryRecord"]>(
     { lead: section.lead.length > 1 && oneOf("Who leads", choices("roles", section.lead)), content: section.schema },
     ["lead"],
   );
 
   async function save(answers: Api["TrackerEntryRecord"], header: Guards): Promise<Saved> {
-    const body = { ...answers, tracker: section.tracker, section: section.section };
+    const body: Api["TrackerEntryRecord"] = { ...answers, tracker: section.tracker, section: section.section };
     await api.POST("/cases/{caseId}/tracker-entries", { params: { path: { caseId }, header }, body });
     return { to, message: "The child is on the tracker." };
   }

@@ -6,19 +6,26 @@ import type { Api } from "../../api/types";
 import { prose } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
-import { date, longText, object } from "../../forms/schema";
+import { date, type Fields, longText, object } from "../../forms/schema";
 import { ChildPage } from "./ChildPage";
 
 /** An overdue step, or a long wait. */
 type Delay = Api["Finding"] | NonNullable<Api["CaseOverview"]["otherReasons"]>[number];
 
-const FIELDS = { reasons: longText("Why is there a delay?"), plan: longText("What will be done, and by when?") };
+const FIELDS: Fields<Api["ExceptionReportCreate"]> = {
+  reasons: longText("Why is there a delay?"),
+  plan: longText("What will be done, and by when?"),
+};
 const acceptedUntil = date(
   "Accept the delay until",
   "The child is off the overdue list until this date, at most a year ahead.",
 );
-const REPORT = object(FIELDS, ["reasons", "plan"]);
-const ACCEPTANCE = object({ ...FIELDS, acceptedUntil }, ["reasons", "plan", "acceptedUntil"]);
+const REPORT = object<Api["ExceptionReportCreate"]>(FIELDS, ["reasons", "plan"]);
+const ACCEPTANCE = object<Api["ExceptionReportCreate"]>({ ...FIELDS, acceptedUntil }, [
+  "reasons",
+  "plan",
+  "acceptedUntil",
+]);
 
 /** A manager accepts a delay with a report that has a date. */
 export function WriteReport({ accepts }: { accepts?: boolean }): ReactElement {
@@ -38,7 +45,7 @@ export function WriteReport({ accepts }: { accepts?: boolean }): ReactElement {
   function form(finding: Delay): ReactElement {
     async function save(answers: Api["ExceptionReportCreate"], header: Guards): Promise<Saved> {
       if (accepts && !answers.acceptedUntil) throw mistake("/acceptedUntil", "Give a date.");
-      const report = { ...answers, code: finding.code, clause: finding.clauses[0] };
+      const report: Api["ExceptionReportCreate"] = { ...answers, code: finding.code, clause: finding.clauses[0] };
       const { id } = await body(
         api.POST("/cases/{caseId}/exception-reports", { params: { path: { caseId }, header }, body: report }),
       );

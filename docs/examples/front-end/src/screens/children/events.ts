@@ -1,10 +1,16 @@
 import { can, choices, me } from "../../api/council";
-import { anyOf, date, longText, object, oneOf, type Schema, text } from "../../forms/schema";
+import type { Api } from "../../api/types";
+import { anyOf, date, type Fields, longText, object, oneOf, type Schema, text } from "../../forms/schema";
+
+type Details = Api["CareEventDetails"];
 
 const note = longText("Note");
 
-function event(title: string, details: Record<string, Schema>, required: string[] = []): Schema {
-  return object({ startedOn: date(title), details: object({ ...details, note }, required) }, ["startedOn"]);
+function event(title: string, details: Fields<Details>, required: (keyof Details)[] = []): Schema {
+  return object<Api["CareEventCreate"]>(
+    { startedOn: date(title), details: object<Details>({ ...details, note }, required) },
+    ["startedOn"],
+  );
 }
 
 /** The events that staff record here. Episodes of care come from the case system. */

@@ -15,7 +15,7 @@ export function AppointMember(): ReactElement {
 
   function form(panel: string): ReactElement {
     const posts = choices("roles", postsOf(panel));
-    const schema = object(
+    const schema = object<Api["MemberAppoint"]>(
       {
         role: oneOf("Post", posts),
         personRef: oneOf("Member of staff", staff, "They can then sign in to read the panel's papers."),

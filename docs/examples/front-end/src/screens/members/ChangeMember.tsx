@@ -12,7 +12,7 @@ import { TERM } from "./term";
 export function ChangeMember(): ReactElement {
   const path = { memberId: useId() };
   const member = useRead("member", () => body(api.GET("/members/{memberId}", { params: { path } })));
-  const schema = object(
+  const schema = object<Api["MemberUpdate"]>(
     { name: text("Name"), personRef: oneOf("Member of staff", useStaff()), ...TERM, fromOn: date("First day") },
     ["name", "fromOn"],
   );

@@ -7,7 +7,7 @@ import { date, object, text } from "../../forms/schema";
 import { Gaps } from "./Gaps";
 import { MinutesPage } from "./MinutesPage";
 
-const SCHEMA = object(
+const SCHEMA = object<Api["SittingMinutesApproval"]>(
   {
     onBehalfOf: !can("panel.decide") && text("Name of the chair who approved them"),
     approvedOn: date("Date of the approval, if not today"),

@@ -13,11 +13,11 @@ const WAYS: Choices = [
   ["change", "Change its date, time or place"],
   ["cancel", "Cancel it. Its children then need another sitting."],
 ];
-const CHANGE = object(
+const CHANGE = object<Api["SittingUpdate"]>(
   { heldOn: date("Date"), ...ARRANGEMENTS, reason: longText("Reason", "A new date needs a reason.") },
   ["heldOn"],
 );
-const CANCEL = object({ reason: longText("Reason") }, ["reason"]);
+const CANCEL = object<Api["SittingUpdate"]>({ reason: longText("Reason") }, ["reason"]);
 
 export function ChangeSitting(): ReactElement {
   const { id: sittingId, etag, sitting, notOffered } = useSitting(useId());

@@ -5,7 +5,7 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 import { MinutesPage } from "./MinutesPage";
 
-const SCHEMA = object({ reason: longText("What needs correcting?") }, ["reason"]);
+const SCHEMA = object<Api["MinutesDraft"]>({ reason: longText("What needs correcting?") }, ["reason"]);
 
 export function CorrectMinutes(): ReactElement {
   return (

@@ -19,8 +19,8 @@ const panel =
     "Panel",
     council.panels.map(({ code, label }) => [code, label]),
   );
-const ONE = object({ panel, heldOn: date("Date"), ...ARRANGEMENTS }, ["panel", "heldOn"]);
-const PERIOD = object(
+const ONE = object<Api["SittingCreate"]>({ panel, heldOn: date("Date"), ...ARRANGEMENTS }, ["panel", "heldOn"]);
+const PERIOD = object<Api["SittingCreate"]>(
   {
     panel,
     from: date("From"),

@@ -29,7 +29,7 @@ function Recipients({ view, to }: { view: Api["MinutesView"]; to: string }): Rea
     .flatMap((field) => (partOf(field, "")?.oneOf ?? []) as { const: string }[])
     .map((choice) => choice.const);
   const roles = choices("roles", [...required, ...suggested, ...minutes.sentTo, "social_worker", "team_manager"]);
-  const schema = object(
+  const schema = object<Api["MinutesDistribution"]>(
     {
       sentTo: { ...anyOf("Who gets the minutes?", roles), default: required },
       distributedOn: date("Date, if not today"),

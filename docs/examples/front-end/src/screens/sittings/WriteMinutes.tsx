@@ -8,8 +8,8 @@ import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, fieldsOf, longText, object, type Values } from "../../forms/schema";
 import { MinutesPage } from "./MinutesPage";
 
-const GENERAL = object({ opening: longText("Opening"), closing: longText("Closing") });
-const ABOUT_CHILD = object({
+const GENERAL = object<Api["MinutesUpdate"]>({ opening: longText("Opening"), closing: longText("Closing") });
+const ABOUT_CHILD = object<Api["MinutesItemUpdate"]>({
   discussion: longText("What was said"),
   privileged:
     can("minutes.privileged.read") && longText("Legally privileged text", "It is printed only in the restricted part."),
@@ -42,7 +42,7 @@ function Part({
   async function save(answers: Values, header: Guards): Promise<Saved> {
     // Null removes a text that the user has emptied.
     const texts = Object.fromEntries(Object.keys(fieldsOf(schema)).map((name) => [name, answers[name] ?? null]));
-    const body = entry ? { entries: [{ bookingId: entry.bookingId, ...texts }] } : texts;
+    const body: Api["MinutesUpdate"] = entry ? { entries: [{ bookingId: entry.bookingId, ...texts }] } : texts;
     await api.PATCH("/minutes/{minutesId}", { params: { path: { minutesId: view.id }, header }, body });
     return { to, message: "The minutes are saved." };
   }

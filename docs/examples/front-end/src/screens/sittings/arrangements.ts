@@ -1,4 +1,5 @@
-import { number, text, time } from "../../forms/schema";
+import type { Api } from "../../api/types";
+import { type Fields, number, text, time } from "../../forms/schema";
 
 /** The fields that a new sitting and a changed one share. */
 export const ARRANGEMENTS = {
@@ -6,4 +7,4 @@ export const ARRANGEMENTS = {
   endTime: time("Ends at"),
   location: text("Place"),
   capacity: number("Largest number of children"),
-};
+} satisfies Fields<Api["SittingCreate" | "SittingUpdate"]>;

@@ -8,7 +8,7 @@ import { joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
 
-const SCHEMA = object({ reason: longText("Why is the task no longer needed?") }, ["reason"]);
+const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why is the task no longer needed?") }, ["reason"]);
 
 export function CancelTask(): ReactElement {
   const task = useTask();

@@ -11,7 +11,10 @@ import { date, object, oneOf } from "../../forms/schema";
 export function ChangeTask(): ReactElement {
   const task = useTask();
   const to = `/follow-ups/${task.id}`;
-  const schema = object({ assigneeRef: oneOf("Give the task to", useStaff()), remindOn: date("Send a reminder on") });
+  const schema = object<Api["FollowUpUpdate"]>({
+    assigneeRef: oneOf("Give the task to", useStaff()),
+    remindOn: date("Send a reminder on"),
+  });
 
   async function save(body: Api["FollowUpUpdate"], header: Guards): Promise<Saved> {
     await api.PATCH("/follow-ups/{followUpId}", { params: { path: { followUpId: task.id }, header }, body });

@@ -22,7 +22,13 @@ export function WriteLetter(): ReactElement {
     <Page title="Write the letter" caption={nameOf(task)} back={[to, "Task"]}>
       <p>The letter already has the decision and its date. You can add your own words.</p>
       <Offered by={task.followUp} operation="draftLetter">
-        <Form schema={object({ text, facts })} etag={task.etag} button="Save the letter" cancel={to} save={save} />
+        <Form
+          schema={object<Api["LetterDraft"]>({ text, facts })}
+          etag={task.etag}
+          button="Save the letter"
+          cancel={to}
+          save={save}
+        />
       </Offered>
     </Page>
   );
