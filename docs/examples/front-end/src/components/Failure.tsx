@@ -5,6 +5,8 @@ interface Props {
   isWholePage?: boolean;
   /** Reads the screen again. */
   retry?: () => void;
+  /** What else the user can do, below the button. */
+  help?: ReactNode;
   children: ReactNode;
 }
 
@@ -17,7 +19,7 @@ export class Failure extends Component<Props, { error?: Error }> {
   }
 
   override render(): ReactNode {
-    const { isWholePage, retry, children } = this.props;
+    const { isWholePage, retry, help, children } = this.props;
     if (!this.state.error) return children;
     const message = <p role="alert">{this.state.error.message}</p>;
     if (!isWholePage && !retry) return message;
@@ -28,6 +30,7 @@ export class Failure extends Component<Props, { error?: Error }> {
         <button className="govuk-button" onClick={retry ?? (() => location.assign("/"))}>
           Try again
         </button>
+        {help}
       </>
     );
     return isWholePage ? (

@@ -1,7 +1,15 @@
 import { lazy, type ReactElement, Suspense, useState } from "react";
+import { Failure } from "../components/Failure";
 import { Heading } from "../components/Heading";
 import { signOut, unlock, useIsLocked, watch } from "./lock";
 import { session } from "./session";
+
+const NOT_SIGNED_IN = "You are not signed in. Check your connection, allow pop-ups for this site, and try again.";
+const UNPROVEN =
+  "The sign-in service did not ask you to prove who you are, so the screen stays hidden. Sign out, and then sign in. If this happens again, tell your IT service.";
+
+const account =
+  session.account && session.account !== session.name ? `${session.name} (${session.account})` : session.name;
 
 const App = lazy(() => import("../App"));
 
@@ -16,28 +24,46 @@ export default function SignedIn(): ReactElement {
       {isLocked && <Locked />}
       <div hidden={isLocked}>
         {session.Banner && <session.Banner />}
-        <Suspense>
-          <App />
-        </Suspense>
+        <Failure isWholePage help={<WrongAccount />}>
+          <Suspense>
+            <App />
+          </Suspense>
+        </Failure>
       </div>
     </>
   );
 }
 
+function WrongAccount(): ReactElement {
+  return (
+    <>
+      <p>You are signed in as {account}. To use another account, sign out.</p>
+      <button className="govuk-button govuk-button--secondary" onClick={signOut}>
+        Sign out
+      </button>
+    </>
+  );
+}
+
 function Locked(): ReactElement {
-  const [hasFailed, setFailed] = useState(false);
+  const [failure, setFailure] = useState("");
+  const signInAgain = (): Promise<void> =>
+    unlock().then(
+      (isProven) => setFailure(isProven ? "" : UNPROVEN),
+      () => setFailure(NOT_SIGNED_IN),
+    );
   return (
     <main className="govuk-width-container govuk-main-wrapper">
       <Heading>Sign in again to continue</Heading>
-      <p>The screen is hidden because you were away, or your sign-in has ended.</p>
+      <p>The screen is hidden because you were away, or your sign-in has ended. You were signed in as {account}.</p>
       <p>What you have typed is kept, as long as you do not close or reload this page.</p>
-      {hasFailed && (
+      {failure && (
         <p className="govuk-error-message" role="alert">
-          You are not signed in. Check your connection, allow pop-ups for this site, and try again.
+          {failure}
         </p>
       )}
       <div className="govuk-button-group">
-        <button className="govuk-button" onClick={() => unlock().catch(() => setFailed(true))}>
+        <button className="govuk-button" onClick={signInAgain}>
           Sign in again
         </button>
         <button className="govuk-button govuk-button--secondary" onClick={signOut}>

@@ -1,14 +1,13 @@
 // Locks the screen until the same user has signed in again. The page stays in memory, with its drafts.
 import { useSyncExternalStore } from "react";
 import { drafts } from "../forms/drafts";
+import { isIdle, noteInput } from "./idle";
 import { session } from "./session";
 
-const IDLE_TIMEOUT_MS = (session.config.idleMinutes ?? 15) * 60_000;
 const changes = new EventTarget();
 const otherTabs = new BroadcastChannel("signed-out");
 
 let unlocked: Promise<void> | undefined;
-let lastInputAt = Date.now();
 
 /** Resolves when the user has signed in again. */
 export function lock(): Promise<void> {
@@ -20,11 +19,16 @@ export function lock(): Promise<void> {
   return unlocked;
 }
 
-export async function unlock(): Promise<void> {
-  if (!(await session.signInAgain())) return leave("/");
-  unlocked = undefined;
-  lastInputAt = Date.now();
-  changes.dispatchEvent(new Event("unlock"));
+/** Returns false if the provider did not ask the user to prove who they are. */
+export async function unlock(): Promise<boolean> {
+  const outcome = await session.signInAgain();
+  if (outcome === "another user") leave("/");
+  if (outcome === "same user") {
+    unlocked = undefined;
+    noteInput();
+    changes.dispatchEvent(new Event("unlock"));
+  }
+  return outcome !== "unproven";
 }
 
 export function useIsLocked(): boolean {
@@ -40,15 +44,15 @@ export async function signOut(): Promise<void> {
 
 /** Starts to watch for a time without input, and for a sign-out in another tab. */
 export function watch(): void {
-  // Timers stop while a laptop sleeps, so the clock decides.
-  const check = (): void => void (Date.now() - lastInputAt > IDLE_TIMEOUT_MS && lock());
-  const noteInput = (): void => {
+  const check = (): void => void (isIdle() && lock());
+  const onInput = (): void => {
     check();
-    lastInputAt = Date.now();
+    // Anyone can move the mouse over a locked screen.
+    if (!unlocked) noteInput();
   };
   setInterval(check, 1000);
   for (const type of ["keydown", "pointerdown", "pointermove", "wheel", "input"]) {
-    addEventListener(type, noteInput, { capture: true, passive: true });
+    addEventListener(type, onInput, { capture: true, passive: true });
   }
   otherTabs.addEventListener("message", () => leave("/signed-out"));
   // The Back button can restore a page from the browser's memory after its user has signed out.

@@ -1,9 +1,17 @@
 // Signs in with OpenID Connect: the authorisation code flow with PKCE. The tokens stay in memory.
-import { InMemoryWebStorage, type User, UserManager, WebStorageStateStore } from "oidc-client-ts";
+import {
+  ErrorResponse,
+  ErrorTimeout,
+  InMemoryWebStorage,
+  type User,
+  UserManager,
+  WebStorageStateStore,
+} from "oidc-client-ts";
+import { acceptProof, demandProof, isProofDemanded } from "./proof";
 import type { Config, Session } from "./types";
 
-/** This key in the browser's storage makes the provider ask for the password, so that a reload cannot end a lock. */
-const MUST_PROVE = "mustProveIdentity";
+/** The error codes with which a provider refuses a request, such as `invalid_grant`. Other codes are its own faults. */
+const REFUSAL = /^(access|invalid|unauthorized|unsupported)_|_required$/;
 
 /** The page is being replaced, so there is nothing to show. */
 const leaving = new Promise<never>(() => undefined);
@@ -18,6 +26,8 @@ export async function start(): Promise<Session> {
     post_logout_redirect_uri: `${location.origin}/signed-out`,
     userStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }),
     automaticSilentRenew: false,
+    // Otherwise the library removes `auth_time`.
+    filterProtocolClaims: false,
     requestTimeoutInSeconds: 30,
   });
   const user = location.pathname === "/signed-out" ? null : await signIn(manager).catch(explain);
@@ -29,20 +39,21 @@ export async function start(): Promise<Session> {
     try {
       return (await manager.signinSilent())?.access_token;
     } catch (error) {
-      // A lost connection is not the end of the sign-in.
-      if (error instanceof TypeError) throw error;
+      if (isOutage(error)) throw error;
       return undefined;
     }
   }
 
   async function forget(): Promise<void> {
-    localStorage.setItem(MUST_PROVE, "yes");
+    demandProof();
     await manager.removeUser();
   }
 
   return {
     config,
     name: user && (user.profile.name ?? user.profile.preferred_username ?? ""),
+    account: user?.profile.preferred_username,
+    userId: user?.profile.sub,
     async token() {
       const current = await manager.getUser();
       return current?.expired ? undefined : current?.access_token;
@@ -51,9 +62,11 @@ export async function start(): Promise<Session> {
     renew: () => (renewal ??= renew().finally(() => (renewal = undefined))),
     forget,
     async signInAgain() {
-      const { profile } = await manager.signinPopup({ prompt: "login", popupAbortOnClose: false });
-      localStorage.removeItem(MUST_PROVE);
-      return profile.sub === user?.profile.sub;
+      const login_hint = user?.profile.preferred_username;
+      const { profile } = await manager.signinPopup({ prompt: "login", login_hint, popupAbortOnClose: false });
+      if (acceptProof(profile)) return profile.sub === user?.profile.sub ? "same user" : "another user";
+      await manager.removeUser();
+      return "unproven";
     },
     async signOut() {
       const idToken = (await manager.getUser())?.id_token;
@@ -87,7 +100,7 @@ async function signIn(manager: UserManager): Promise<User> {
     await manager.clearStaleState();
     await manager.signinRedirect({
       state: location.pathname + location.search,
-      prompt: localStorage.getItem(MUST_PROVE) ? "login" : undefined,
+      prompt: isProofDemanded() ? "login" : undefined,
       redirectMethod: "replace",
     });
     return leaving;
@@ -97,12 +110,26 @@ async function signIn(manager: UserManager): Promise<User> {
   const user = await manager.signinCallback(answer);
   // A pop-up has passed the answer to the page that opened it.
   if (!user) return leaving;
-  localStorage.removeItem(MUST_PROVE);
+  // Without tokens, the first request locks the screen.
+  if (!acceptProof(user.profile)) await manager.removeUser();
   history.replaceState(null, "", location.origin + String(user.state));
   return user;
 }
 
+/** A lost connection, a timeout or a fault of the provider. None of them ends the sign-in. */
+function isOutage(error: unknown): boolean {
+  if (error instanceof ErrorResponse) return !REFUSAL.test(error.error ?? "");
+  // The library has a response's status only in its message, and omits it for a proxy's error page.
+  return (
+    error instanceof TypeError ||
+    error instanceof ErrorTimeout ||
+    /\(5\d\d\)|Invalid response Content-Type/.test(String(error))
+  );
+}
+
 function explain(error: Error): never {
+  // The provider has refused the account, so the next attempt must let the user choose another.
+  if (error instanceof ErrorResponse && error.error === "access_denied") demandProof();
   const cause = error instanceof TypeError ? "The sign-in service cannot be reached" : error.message;
   throw new Error(`You could not be signed in. If this happens again, tell your IT service: ${cause}`, {
     cause: error,

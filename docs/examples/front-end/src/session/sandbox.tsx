@@ -22,7 +22,7 @@ export async function start(): Promise<Session> {
     token,
     renew: token,
     forget: async () => undefined,
-    signInAgain: async () => true,
+    signInAgain: async () => "same user",
     signOut: async () => location.replace("/signed-out"),
     Banner: () => <Controls sandbox={sandbox} role={role} />,
   };
