@@ -5,12 +5,15 @@ import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { fillIn } from "./front-end/fill.mjs";
-import { EXAMPLE, launchChromium, fromChecks } from "./front-end/tools.mjs";
+import { fillIn } from "../../docs/examples/front-end/tests/support/fill.js";
+import { EXAMPLE, launchChromium } from "../../docs/examples/front-end/tests/support/tools.js";
 
+// The packages of the checks are in the working directory, not beside this file.
+const fromChecks = createRequire(`${process.cwd()}/`);
 const program = process.argv[2];
 const COUNCILS = ["bradford", "derby", "dudley", "east-riding", "somerset"];
 const [BOOKED_ON, TODAY] = ["2026-03-02", "2026-04-30"];

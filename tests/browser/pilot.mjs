@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createInterface } from "node:readline";
-import { launchChromium } from "./front-end/tools.mjs";
-import { User } from "./front-end/user.mjs";
+import { launchChromium } from "../../docs/examples/front-end/tests/support/tools.js";
+import { User } from "../../docs/examples/front-end/tests/support/user.js";
 
 const [origin, issuer, sittingDay, screenshots] = process.argv.slice(2);
 

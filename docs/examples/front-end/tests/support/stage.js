@@ -1,37 +1,27 @@
 // A sandbox, a provider, the example's production build and a browser.
-// @ts-check
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { startProvider } from "./provider.mjs";
-import { serveSite } from "./site.mjs";
-import { EXAMPLE, launchChromium, listen } from "./tools.mjs";
-import { User } from "./user.mjs";
+import { startProvider } from "./provider.js";
+import { serveSite } from "./site.js";
+import { launchChromium, listen, onPath } from "./tools.js";
+import { User } from "./user.js";
 
 /**
- * The sandbox's options for a council's code, a rulebook's file, or "tutorial": the rulebook that docs/rulebook.md builds.
- * @type {(policy: string, folder: string) => string[]}
- */
-function optionsFor(policy, folder) {
-  if (policy.endsWith(".yaml")) return ["--rulebook", policy];
-  if (policy !== "tutorial") return ["--council", policy];
-  const blocks = readFileSync(join(EXAMPLE, "../../rulebook.md"), "utf8").matchAll(/^```yaml anytown.yaml\n(.*?)^```/gms);
-  writeFileSync(join(folder, "anytown.yaml"), Array.from(blocks, ([, block]) => block).join(""));
-  return ["--rulebook", "anytown.yaml"];
-}
-
-/**
- * @param {string} program
- * @param {string} policy
+ * @param {string} policy A council's code, or a rulebook's file.
  * @param {string[]} options More options of the sandbox.
  */
-export async function startStage(program, policy, ...options) {
+export async function startStage(policy, ...options) {
+  const choice = policy.endsWith(".yaml") ? ["--rulebook", resolve(policy)] : ["--council", policy];
   const folder = mkdtempSync(join(tmpdir(), "front-end-"));
-  const sandbox = spawn(program, ["sandbox", "--port", "0", ...optionsFor(policy, folder), ...options], { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
+  const sandbox = spawn(onPath("permanence"), ["sandbox", "--port", "0", ...choice, ...options], {
+    cwd: folder,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   const ended = once(sandbox, "exit");
   process.on("exit", () => sandbox.kill());
   for await (const line of createInterface({ input: sandbox.stdout })) if (line.includes("Ctrl-C")) break;
@@ -44,7 +34,10 @@ export async function startStage(program, policy, ...options) {
 
   /** @type {(address: string, init: RequestInit) => Promise<any>} */
   async function send(address, init) {
-    const response = await fetch(address, { ...init, headers: { "Content-Type": "application/json", ...init.headers } });
+    const response = await fetch(address, {
+      ...init,
+      headers: { "Content-Type": "application/json", ...init.headers },
+    });
     const answer = await response.json();
     assert(response.ok, `${init.method} ${address}: ${JSON.stringify(answer)}`);
     return answer;
@@ -54,10 +47,15 @@ export async function startStage(program, policy, ...options) {
     provider,
     /** Sends a request to the API, without the browser. @type {(role: string, method: string, path: string, body?: object) => Promise<any>} */
     call: (role, method, path, body) =>
-      send(api + path, { method, body: JSON.stringify(body), headers: { Authorization: `Bearer ${tokens[role]}`, ...(method !== "GET" && { "If-Match": "*" }) } }),
+      send(api + path, {
+        method,
+        body: JSON.stringify(body),
+        headers: { Authorization: `Bearer ${tokens[role]}`, ...(method !== "GET" && { "If-Match": "*" }) },
+      }),
     description: () => send(`${url}/openapi-grouped.json`, { method: "GET" }),
     /** @type {(day: string) => Promise<void>} */
-    moveClock: (day) => send(`${url}/sandbox/clock`, { method: "POST", body: JSON.stringify({ to: `${day}T15:00:00Z` }) }),
+    moveClock: (day) =>
+      send(`${url}/sandbox/clock`, { method: "POST", body: JSON.stringify({ to: `${day}T15:00:00Z` }) }),
     /** Opens a path below the council's in a new browser profile. @type {(role: string, path?: string) => Promise<User>} */
     signIn: (role, path) => User.signIn(browser, { origin, issuer: provider.issuer, council }, role, path),
     async reset() {

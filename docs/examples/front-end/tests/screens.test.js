@@ -1,18 +1,17 @@
 // Opens every screen of the example, with work and without children, inspects it, and saves its form.
-// Usage: screens.mjs PROGRAM [FOLDER]. The folder gets two pictures of each screen.
-// @ts-check
+// If the variable PICTURES names a folder, it gets two pictures of each screen.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { inspect } from "./inspect.mjs";
-import { startStage } from "./stage.mjs";
-import { EXAMPLE } from "./tools.mjs";
+import { inspect } from "./support/inspect.js";
+import { startStage } from "./support/stage.js";
+import { EXAMPLE } from "./support/tools.js";
 
 /** @typedef {Awaited<ReturnType<typeof startStage>>} Stage */
-/** @typedef {import("./user.mjs").User} User */
+/** @typedef {import("./support/user.js").User} User */
 
-const [program, folder] = process.argv.slice(2);
+const folder = process.env.PICTURES;
 const ADMINISTRATOR = "panel_administrator";
 const TODAY = "2026-03-02";
 const UUID = /[0-9a-f-]{36}/;
@@ -62,7 +61,11 @@ async function saveAll(user, start, messages) {
 
 /** Corrects the date of a review, removes its note, and then withdraws it. @type {(user: User, call: Stage["call"], caseId: string) => Promise<void>} */
 async function correctReview(user, call, caseId) {
-  const { id } = await call(ADMINISTRATOR, "POST", `/cases/${caseId}/care-events`, { kind: "review", startedOn: "2026-02-11", details: { note: "Wrong." } });
+  const { id } = await call(ADMINISTRATOR, "POST", `/cases/${caseId}/care-events`, {
+    kind: "review",
+    startedOn: "2026-02-11",
+    details: { note: "Wrong." },
+  });
   const stored = () => call(ADMINISTRATOR, "GET", `/cases/${caseId}/care-events/${id}`);
   await visit(user, `/children/${caseId}/event/${id}`);
   await user.main.getByLabel("Date of the review").fill("2026-02-12");
@@ -91,20 +94,34 @@ async function visitChildren({ call, signIn }) {
   await visitAll(user, "", ["/tasks", "/all-tasks", "/weekly-list", "/nowhere", report]);
   await user.main.getByLabel("Who signed").fill("Toni Brook");
   await save(user, /report is signed/);
-  await saveAll(user, child, { "/details": /saved/, "/book": /booked/, "/event": /recorded/, "/task": /added/, "/form": /saved/, "/tracker": /on the tracker/ });
+  await saveAll(user, child, {
+    "/details": /saved/,
+    "/book": /booked/,
+    "/event": /recorded/,
+    "/task": /added/,
+    "/form": /saved/,
+    "/tracker": /on the tracker/,
+  });
   await saveAll(user, child, { "/tracker": /updated/ });
   await visit(user, "/weekly-list?list=missing_data");
   await user.follow(/^Enter: /);
   await saveAll(user, new URL(user.page.url()).pathname.replace("/bradford", ""), { "": /fact is saved/ });
   await visit(user, new URL(user.page.url()).pathname.replace("/bradford", ""), "-with-fact");
   await user.follow(/^Change: /);
-  assert.equal(await user.main.locator("input[type=date]").first().inputValue(), TODAY, "the saved fact cannot be changed");
+  assert.equal(
+    await user.main.locator("input[type=date]").first().inputValue(),
+    TODAY,
+    "the saved fact cannot be changed",
+  );
   await visitAll(user, child, ["", "/history"]);
   await visit(user, `/children/${rows[1].caseId}/accept`);
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
   await save(user, /delay is accepted/);
   await correctReview(user, call, caseId);
-  await visit(user, `/form-submissions/${(await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items[0].id}`);
+  await visit(
+    user,
+    `/form-submissions/${(await call(ADMINISTRATOR, "GET", `/cases/${caseId}/form-submissions`)).items[0].id}`,
+  );
   await visit(user, "/children");
   await user.press("Search");
   await user.main.getByRole("table").waitFor();
@@ -120,7 +137,14 @@ async function visitPanel({ call, signIn, moveClock }) {
   const decided = await first("/bookings?status=decided");
   const listed = await first("/bookings?status=listed");
   const user = await signIn(ADMINISTRATOR);
-  await visitAll(user, "", ["/sittings", "/members", held, `${held}/minutes`, `/bookings/${listed.id}`, "/members/new"]);
+  await visitAll(user, "", [
+    "/sittings",
+    "/members",
+    held,
+    `${held}/minutes`,
+    `/bookings/${listed.id}`,
+    "/members/new",
+  ]);
   await user.main.getByLabel("Member of staff").selectOption({ index: 1 });
   await save(user, /appointed/);
   await saveAll(user, "", { "/sittings/new": /1 sitting/, [`/members/${(await first("/members")).id}`]: /changed/ });
@@ -128,21 +152,33 @@ async function visitPanel({ call, signIn, moveClock }) {
   await visit(user, `/bookings/${listed.id}/paper`);
   await user.main.getByLabel("Where the paper is kept").fill("Case system, document 12");
   await save(user, /recorded/);
-  await visit(user, `/bookings/${listed.id}/paper/${(await call(ADMINISTRATOR, "GET", `/bookings/${listed.id}`)).papers[0].id}`);
+  await visit(
+    user,
+    `/bookings/${listed.id}/paper/${(await call(ADMINISTRATOR, "GET", `/bookings/${listed.id}`)).papers[0].id}`,
+  );
   await saveAll(user, `/sittings/${listed.sittingId}`, { "/change": /changed/ });
   await visit(user, `/sittings/${listed.sittingId}/attendance`);
   await visit(user, `${held}/attendance`, "-recorded");
   await visit(user, `/bookings/${decided.id}`, "-decided");
   const letter = `/follow-ups/${(await first("/tasks?kind=letter")).id}`;
   await visit(user, letter, "-unwritten");
-  assert.equal(await user.main.getByRole("button").count(), 0, "a letter without an addressee can be downloaded or sent");
+  assert.equal(
+    await user.main.getByRole("button").count(),
+    0,
+    "a letter without an addressee can be downloaded or sent",
+  );
   await saveAll(user, letter, { "/letter": /saved/, "/change": /changed/, "": /sent/ });
   await saveAll(user, `/follow-ups/${(await first("/tasks?code=visit_child")).id}`, { "/cancel": /dropped/ });
   await user.open(`${held}/minutes`);
   await user.follow("Send the draft to the chair");
   await save(user, /with the chair/);
   await saveAll(user, `${held}/minutes`, { [`/text/${decided.id}`]: /saved/ });
-  await saveAll(user, `${held}/minutes`, { "/text": /saved/, "/approve": /approved/, "/send": /sent/, "/correct": /new draft/ });
+  await saveAll(user, `${held}/minutes`, {
+    "/text": /saved/,
+    "/approve": /approved/,
+    "/send": /sent/,
+    "/correct": /new draft/,
+  });
 
   const chair = await signIn("panel_chair");
   await saveAll(chair, `/decisions/${decided.decisionId}`, { "/withdraw": /withdrawn/ });
@@ -166,7 +202,8 @@ async function visitAccess({ call, signIn }) {
   const [{ caseId, reference }] = (await call("social_worker", "GET", "/overdue-children")).items;
   const access = `/access/${caseId}`;
   /** @type {(role: string) => Promise<boolean>} */
-  const sees = async (role) => (await call(role, "GET", "/cases?limit=200")).items.some((/** @type {{ id: string }} */ it) => it.id === caseId);
+  const sees = async (role) =>
+    (await call(role, "GET", "/cases?limit=200")).items.some((/** @type {{ id: string }} */ it) => it.id === caseId);
   const head = await signIn("head_of_service");
   /** @type {(way: string, userId: string) => Promise<void>} */
   const name = async (way, userId) => {
@@ -205,7 +242,10 @@ async function visitAccess({ call, signIn }) {
   await user.main.getByLabel("The child's reference").fill("mistyped");
   await user.main.getByLabel("What is the emergency?").fill("The court sits today.");
   await user.press("Open the case");
-  await user.page.locator(".govuk-error-summary").getByText(/No case that you may open/).waitFor();
+  await user.page
+    .locator(".govuk-error-summary")
+    .getByText(/No case that you may open/)
+    .waitFor();
   await user.main.getByLabel("The child's reference").fill(reference);
   await save(user, /for 24 hours/);
   assert(user.page.url().endsWith(caseId));
@@ -235,29 +275,34 @@ async function visitAccess({ call, signIn }) {
 
 test("each screen is accessible, fits a phone and shows no codes", async (context) => {
   await context.test("for children", async (context) => {
-    const stage = await startStage(program, "bradford");
+    const stage = await startStage("bradford");
     context.after(() => stage.stop());
     await visitChildren(stage);
   });
 
   await context.test("for a panel with work in progress", async (context) => {
-    const stage = await startStage(program, "derby", "--with-work");
+    const stage = await startStage("derby", "--with-work");
     context.after(() => stage.stop());
     await visitPanel(stage);
   });
 
   await context.test("for a restricted case", async (context) => {
-    const stage = await startStage(program, "derby");
+    const stage = await startStage("derby");
     context.after(() => stage.stop());
     await visitAccess(stage);
   });
 
   await context.test("with a new council", async (context) => {
-    const { call, signIn, stop } = await startStage(program, "tutorial", "--children", "0");
+    const { call, signIn, stop } = await startStage(join(EXAMPLE, "tests/support/new-council.yaml"), "--children", "0");
     context.after(stop);
     const user = await signIn(ADMINISTRATOR);
     for (const path of ["/tasks", "/weekly-list", "/sittings", "/members"]) await visit(user, path, "-empty");
-    const child = await call(ADMINISTRATOR, "POST", "/cases", { reference: "CH-1", givenName: "Wren", familyName: "Example", dateOfBirth: "2016-05-04" });
+    const child = await call(ADMINISTRATOR, "POST", "/cases", {
+      reference: "CH-1",
+      givenName: "Wren",
+      familyName: "Example",
+      dateOfBirth: "2016-05-04",
+    });
     await visit(user, `/children/${child.id}`, "-empty");
     const events = [
       { kind: "episode", startedOn: "2026-01-05", details: { start: "S", legalStatus: "C2", placement: "U6" } },
@@ -271,10 +316,20 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
     await save(user, /confirmed/);
     assert.match(await user.main.innerText(), /Questions \(0\)/);
 
-    const { id: sittingId } = await call(ADMINISTRATOR, "POST", "/sittings", { panel: "fostering_panel", heldOn: TODAY });
-    const booking = await call(ADMINISTRATOR, "POST", "/bookings", { caseId: child.id, sittingId, requestType: "carer_approval" });
+    const { id: sittingId } = await call(ADMINISTRATOR, "POST", "/sittings", {
+      panel: "fostering_panel",
+      heldOn: TODAY,
+    });
+    const booking = await call(ADMINISTRATOR, "POST", "/bookings", {
+      caseId: child.id,
+      sittingId,
+      requestType: "carer_approval",
+    });
     const members = (await call(ADMINISTRATOR, "GET", "/members?panel=fostering_panel")).items;
-    await call(ADMINISTRATOR, "PUT", `/sittings/${sittingId}/attendance`, { present: [], membersPresent: members.map((/** @type {{ id: string }} */ it) => it.id) });
+    await call(ADMINISTRATOR, "PUT", `/sittings/${sittingId}/attendance`, {
+      present: [],
+      membersPresent: members.map((/** @type {{ id: string }} */ it) => it.id),
+    });
     await visit(user, `/bookings/${booking.id}/recommendation`);
     await save(user, /recommendation is recorded/);
     await visit(user, `/children/${child.id}/decision`);
@@ -287,7 +342,14 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
     await user.leave();
   });
 
-  const routes = Array.from(readFileSync(join(EXAMPLE, "src/App.tsx"), "utf8").matchAll(/path="([^"*]+)"/g), ([, route]) => route);
+  const routes = Array.from(
+    readFileSync(join(EXAMPLE, "src/App.tsx"), "utf8").matchAll(/path="([^"*]+)"/g),
+    ([, route]) => route,
+  );
   assert(routes.length > 30, "the routes were not read");
-  assert.deepEqual(routes.filter((route) => !seen.has(route)), [], "these screens were not inspected");
+  assert.deepEqual(
+    routes.filter((route) => !seen.has(route)),
+    [],
+    "these screens were not inspected",
+  );
 });

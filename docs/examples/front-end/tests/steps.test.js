@@ -1,21 +1,26 @@
-// Each kind of step on the weekly list has a link to its screen, or says how it is taken. Usage: steps.mjs PROGRAM
-// @ts-check
+// Each kind of step on the weekly list has a link to its screen, or says how it is taken.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startStage } from "./stage.mjs";
+import { startStage } from "./support/stage.js";
 
 const ROLE = "head_of_service";
 
 test("each kind of step leads to its screen, whatever its sentence says", async (context) => {
-  const stage = await startStage(process.argv[2], "bradford", "--with-work");
+  const stage = await startStage("bradford", "--with-work");
   context.after(() => stage.stop());
   /** @type {(path: string) => Promise<any>} */
   const first = async (path) => (await stage.call(ROLE, "GET", path)).items[0];
   const list = await stage.call("social_worker", "GET", "/overdue-children");
   const [row] = list.items;
   const { findingCode } = row.reason.step;
-  const [closed, booking, form, section] = await Promise.all(["/cases?status=closed", "/bookings?status=listed", "/forms?about=case", "/tracker-sections"].map(first));
-  const report = await stage.call("social_worker", "POST", `/cases/${row.caseId}/exception-reports`, { code: findingCode, reasons: "Invented.", plan: "Invented." });
+  const [closed, booking, form, section] = await Promise.all(
+    ["/cases?status=closed", "/bookings?status=listed", "/forms?about=case", "/tracker-sections"].map(first),
+  );
+  const report = await stage.call("social_worker", "POST", `/cases/${row.caseId}/exception-reports`, {
+    code: findingCode,
+    reasons: "Invented.",
+    plan: "Invented.",
+  });
   const facts = [{ name: "proceedingsExtendedTo", label: "Proceedings extended to" }];
   const requestTypes = [booking.requestType];
 
@@ -28,8 +33,14 @@ test("each kind of step leads to its screen, whatever its sentence says", async 
     reopen_case: [{ operation: "reopenCase" }, "Reopen the case"],
     close_case: [{ operation: "closeCase" }, "Close the case"],
     complete_task: [{ operation: "listTasks" }, "Child"],
-    record_tracker_entry: [{ operation: "recordTrackerEntry", tracker: section.tracker }, "Add to a tracker, or update it"],
-    update_tracker_entry: [{ operation: "updateTrackerEntry", tracker: section.tracker }, "Add to a tracker, or update it"],
+    record_tracker_entry: [
+      { operation: "recordTrackerEntry", tracker: section.tracker },
+      "Add to a tracker, or update it",
+    ],
+    update_tracker_entry: [
+      { operation: "updateTrackerEntry", tracker: section.tracker },
+      "Add to a tracker, or update it",
+    ],
     write_report: [{ operation: "createExceptionReport" }, "Write an exception report"],
     sign_report: [{ operation: "signOffExceptionReport", exceptionReportId: report.id }, "Exception report"],
     accept_delay: [{ operation: "createExceptionReport" }, "Accept the delay"],
@@ -50,10 +61,33 @@ test("each kind of step leads to its screen, whatever its sentence says", async 
   kinds.of_a_later_server = [{ operation: "doSomethingNew" }, /These pages have no form/];
 
   // No council's records have every kind at once, so the test changes the step of a real row.
-  const blank = { facts: [], forms: [], eventKinds: [], requestTypes: [], taskCodes: [], operation: null, tracker: null, bookingId: null, exceptionReportId: null };
+  const blank = {
+    facts: [],
+    forms: [],
+    eventKinds: [],
+    requestTypes: [],
+    taskCodes: [],
+    operation: null,
+    tracker: null,
+    bookingId: null,
+    exceptionReportId: null,
+  };
   const items = Object.entries(kinds).map(([kind, [fields]]) => {
-    const step = { ...blank, findingCode, kind, text: "Do it.", responsibleRole: "team_manager", canAcceptDelay: false, ...fields };
-    return { ...row, caseId: kind === "reopen_case" ? closed.id : row.caseId, furtherReasons: [], reason: { ...row.reason, step } };
+    const step = {
+      ...blank,
+      findingCode,
+      kind,
+      text: "Do it.",
+      responsibleRole: "team_manager",
+      canAcceptDelay: false,
+      ...fields,
+    };
+    return {
+      ...row,
+      caseId: kind === "reopen_case" ? closed.id : row.caseId,
+      furtherReasons: [],
+      reason: { ...row.reason, step },
+    };
   });
   const user = await stage.signIn(ROLE);
   await user.page.route("**/overdue-children?*", (route) => route.fulfill({ json: { ...list, items } }));

@@ -1,19 +1,18 @@
-// Signs in at a real OpenID provider with PKCE, to a server that trusts that provider's own tokens. Usage: sign-in.mjs PROGRAM
-// @ts-check
+// Signs in at a real OpenID provider with PKCE, to a server that trusts that provider's own tokens.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
-import { startProvider } from "./provider.mjs";
-import { serveSite } from "./site.mjs";
-import { launchChromium, listen } from "./tools.mjs";
-import { User } from "./user.mjs";
+import { startProvider } from "./support/provider.js";
+import { serveSite } from "./support/site.js";
+import { launchChromium, listen, onPath } from "./support/tools.js";
+import { User } from "./support/user.js";
 
-const program = process.argv[2];
+const program = onPath("permanence");
 
 /** @type {(context: import("node:test").TestContext, issuer: string) => Promise<string>} */
 async function startServer(context, issuer) {
@@ -22,7 +21,6 @@ async function startServer(context, issuer) {
     PERMANENCE__MODE: "development",
     PERMANENCE__STRICT: "true",
     PERMANENCE__SERVER__PORT: "0",
-    PERMANENCE__PLUGINS__FOLDER: dirname(program),
     PERMANENCE__AUTH__ISSUERS: `[{issuer = "${issuer}", algorithms = ["RS256"], councils = ["derby"], roles = {"Permanence.Panel" = "panel_administrator"}}]`,
   };
   execFileSync(program, ["migrate"], { cwd, env, stdio: "pipe" });
@@ -55,7 +53,10 @@ test("a mail's link survives the sign-in, and an expired token is renewed withou
 
   const user = await User.signIn(browser, site, "Permanence.Panel", "/members/new");
   assert.equal(user.page.url(), `${origin}/derby/members/new`);
-  assert.match(user.addresses.find((it) => it.startsWith(`${provider.issuer}/auth?`)) ?? "", /code_challenge_method=S256/);
+  assert.match(
+    user.addresses.find((it) => it.startsWith(`${provider.issuer}/auth?`)) ?? "",
+    /code_challenge_method=S256/,
+  );
   await user.choose("Post", "IRO representative");
   await user.main.getByLabel("Name, if").fill("Toni Brook");
 

@@ -1,8 +1,7 @@
 // One member of staff at a browser, who uses only the keyboard for links and buttons.
-// @ts-check
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { fillIn } from "./fill.mjs";
+import { fillIn } from "./fill.js";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -32,14 +31,19 @@ export class User {
     });
     context.on("request", (request) => {
       this.addresses.push(request.url());
-      if (![site.origin, site.issuer].includes(new URL(request.url()).origin)) this.faults.push(`a request for ${request.url()}`);
+      if (![site.origin, site.issuer].includes(new URL(request.url()).origin))
+        this.faults.push(`a request for ${request.url()}`);
     });
     page.on("framenavigated", (frame) => this.addresses.push(frame.url()));
   }
 
   /** @type {(browser: import("playwright-core").Browser, site: Site, role: string, path?: string) => Promise<User>} */
   static async signIn(browser, site, role, path) {
-    const context = await browser.newContext({ locale: "en-GB", timezoneId: "Europe/London", viewport: { width: 1200, height: 800 } });
+    const context = await browser.newContext({
+      locale: "en-GB",
+      timezoneId: "Europe/London",
+      viewport: { width: 1200, height: 800 },
+    });
     context.setDefaultTimeout(STEP_TIMEOUT_MS);
     const user = new User(await context.newPage(), site);
     await user.page.goto(path ? `${site.origin}/${site.council}${path}` : site.origin, { waitUntil: "commit" });
@@ -56,7 +60,10 @@ export class User {
 
   /** Follows a link, and waits for its screen. @param {string | RegExp | Locator} link */
   async follow(link) {
-    const found = typeof link === "string" || link instanceof RegExp ? this.page.getByRole("link", { name: link, exact: true }) : link;
+    const found =
+      typeof link === "string" || link instanceof RegExp
+        ? this.page.getByRole("link", { name: link, exact: true })
+        : link;
     await this.#toNextScreen(() => found.first().press("Enter"));
   }
 
@@ -101,7 +108,12 @@ export class User {
   async save(button) {
     const form = await this.main.locator("form").elementHandle();
     await this.main.getByRole("button", { name: button, exact: true }).press("Enter");
-    await this.page.waitForFunction((old) => !old?.isConnected || (document.querySelector(".govuk-error-summary") && !old.querySelector("[aria-disabled=true]")), form);
+    await this.page.waitForFunction(
+      (old) =>
+        !old?.isConnected ||
+        (document.querySelector(".govuk-error-summary") && !old.querySelector("[aria-disabled=true]")),
+      form,
+    );
     await this.settled();
     assert.deepEqual(await this.page.locator(".govuk-error-summary li").allInnerTexts(), [], `"${button}" was refused`);
     return this.page.locator(".govuk-notification-banner__heading").innerText();

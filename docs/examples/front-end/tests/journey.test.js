@@ -1,18 +1,25 @@
 // Staff with one role each take a child from an overdue row to approved minutes and a letter, on different days, in the browser alone.
-// Usage: journey.mjs PROGRAM POLICY... A policy is a council's code, a rulebook's file, or "tutorial".
-// @ts-check
+// The variable POLICIES has councils' codes or rulebooks' files, separated by commas.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
-import { startStage } from "./stage.mjs";
+import { startStage } from "./support/stage.js";
 
 /** @typedef {Awaited<ReturnType<typeof startStage>>} Stage */
 /** @typedef {{ panel: { code: string, label: string }, request: string, outcome: string, hasLetter: boolean }} Matter */
 
-const [program, ...policies] = process.argv.slice(2);
+const policies = (process.env.POLICIES || "derby").split(",");
 const ADMINISTRATOR = "panel_administrator";
 /** The sitting is the first from its date. The numbers are days after the sitting. */
-const DAYS = { start: "2026-03-02", papers: "2026-03-04", advice: "2026-03-05", sitting: "2026-03-23", minutes: 1, signing: 2, letter: 3 };
+const DAYS = {
+  start: "2026-03-02",
+  papers: "2026-03-04",
+  advice: "2026-03-05",
+  sitting: "2026-03-23",
+  minutes: 1,
+  signing: 2,
+  letter: 3,
+};
 const NO_PLAN = "statutory_permanence_plan_overdue";
 const ACTION = "Visit the aunt.";
 const CARER = "Robin Heath";
@@ -20,7 +27,8 @@ const DISCUSSION = "The carer described the last year.";
 const FURTHER_TEXT = "Thank you for coming.";
 
 /** @type {(pdf: { content: Buffer }) => string} */
-const textOf = ({ content }) => execFileSync("pdftotext", ["-", "-"], { input: content, encoding: "utf8" }).replace(/\s+/g, " ");
+const textOf = ({ content }) =>
+  execFileSync("pdftotext", ["-", "-"], { input: content, encoding: "utf8" }).replace(/\s+/g, " ");
 
 /** @type {(day: string, days: number) => string} */
 const after = (day, days) => new Date(Date.parse(day) + days * 86_400_000).toISOString().slice(0, 10);
@@ -39,9 +47,16 @@ async function findMatter({ call }) {
       const { outcomes } = await call(ADMINISTRATOR, "POST", "/evaluations/decision", { facts: { requestType } });
       const outcome = outcomes.find((/** @type {any} */ it) => it.favourable && !it.recommendationFirst);
       if (!outcome) continue;
-      const followUp = await call(ADMINISTRATOR, "POST", "/evaluations/follow-up", { facts: { requestType, outcome: outcome.code } });
+      const followUp = await call(ADMINISTRATOR, "POST", "/evaluations/follow-up", {
+        facts: { requestType, outcome: outcome.code },
+      });
       const request = requests.find((/** @type {any} */ it) => it.code === requestType).label;
-      matters.push({ panel, request, outcome: outcome.label, hasLetter: JSON.stringify(followUp).includes('"kind":"letter"') });
+      matters.push({
+        panel,
+        request,
+        outcome: outcome.label,
+        hasLetter: JSON.stringify(followUp).includes('"kind":"letter"'),
+      });
     }
   }
   return matters.find((it) => it.hasLetter) ?? matters[0];
@@ -49,10 +64,25 @@ async function findMatter({ call }) {
 
 /** The sandbox's children are imported, so their rows end in the case system. This child's records are kept here. @type {(stage: Stage) => Promise<string>} */
 async function addChild({ call }) {
-  const details = { reference: "CH-1", givenName: "Wren", familyName: "Example", dateOfBirth: "2016-05-04", socialWorker: "social_worker", team: "north" };
+  const details = {
+    reference: "CH-1",
+    givenName: "Wren",
+    familyName: "Example",
+    dateOfBirth: "2016-05-04",
+    socialWorker: "social_worker",
+    team: "north",
+  };
   const { id } = await call(ADMINISTRATOR, "POST", "/cases", details);
-  const episode = { kind: "episode", startedOn: "2025-09-01", details: { start: "S", legalStatus: "C2", placement: "U6" } };
-  for (const event of [episode, { kind: "review", startedOn: "2025-09-22" }, { kind: "review", startedOn: "2025-12-15" }]) {
+  const episode = {
+    kind: "episode",
+    startedOn: "2025-09-01",
+    details: { start: "S", legalStatus: "C2", placement: "U6" },
+  };
+  for (const event of [
+    episode,
+    { kind: "review", startedOn: "2025-09-22" },
+    { kind: "review", startedOn: "2025-12-15" },
+  ]) {
     await call(ADMINISTRATOR, "POST", `/cases/${id}/care-events`, event);
   }
   return "Wren Example";
@@ -60,11 +90,15 @@ async function addChild({ call }) {
 
 /** The social worker ends a child's overdue row, names the carer and books the child. @type {(stage: Stage, matter: Matter) => Promise<string>} */
 async function book(stage, { panel, request }) {
-  const sittings = (await stage.call(ADMINISTRATOR, "GET", `/sittings?panel=${panel.code}&heldFrom=${DAYS.sitting}`)).items;
+  const sittings = (await stage.call(ADMINISTRATOR, "GET", `/sittings?panel=${panel.code}&heldFrom=${DAYS.sitting}`))
+    .items;
   const heldOn = new Date(sittings[0].heldOn).toLocaleDateString("en-GB", { dateStyle: "long", timeZone: "UTC" });
   const child = await addChild(stage);
   const worker = await stage.signIn("social_worker");
-  const overdue = async () => (await stage.call(ADMINISTRATOR, "GET", "/exceptions?limit=200")).items.some((/** @type {any} */ it) => it.reference === "CH-1" && it.finding.code === NO_PLAN);
+  const overdue = async () =>
+    (await stage.call(ADMINISTRATOR, "GET", "/exceptions?limit=200")).items.some(
+      (/** @type {any} */ it) => it.reference === "CH-1" && it.finding.code === NO_PLAN,
+    );
   assert(await overdue(), "the child has no overdue plan");
   const row = worker.main.getByRole("row").filter({ hasText: child });
   await worker.follow(row.getByRole("link", { name: /^(Record|Fill in): / }));
@@ -90,7 +124,7 @@ async function book(stage, { panel, request }) {
   return child;
 }
 
-/** Signs in, and opens the child's booking by a search. @type {(stage: Stage, role: string, child: string, matter: Matter) => Promise<import("./user.mjs").User>} */
+/** Signs in, and opens the child's booking by a search. @type {(stage: Stage, role: string, child: string, matter: Matter) => Promise<import("./support/user.js").User>} */
 async function openBooking(stage, role, child, { request }) {
   const user = await stage.signIn(role);
   await user.follow("Find a child");
@@ -109,7 +143,9 @@ async function sendPapers(stage, child, matter) {
   for (let left = await missing.count(); left > 0; left--) {
     await worker.follow(missing.getByRole("link", { name: /^Send/ }));
     await worker.fillIn(DAYS.papers);
-    await worker.main.getByLabel("File", { exact: true }).setInputFiles({ name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("An invented paper.") });
+    await worker.main
+      .getByLabel("File", { exact: true })
+      .setInputFiles({ name: "notes.txt", mimeType: "text/plain", buffer: Buffer.from("An invented paper.") });
     assert.equal(await worker.save("Send the paper"), "The paper and its file are saved.");
   }
   assert.equal(await missing.count(), 0);
@@ -128,7 +164,10 @@ async function decide(stage, child, matter, sitting, day) {
   await stage.moveClock(day);
   const administrator = await stage.signIn(ADMINISTRATOR, sitting);
   await administrator.follow("Record attendance");
-  const members = await administrator.main.getByRole("group", { name: "Members who are present" }).getByRole("checkbox").all();
+  const members = await administrator.main
+    .getByRole("group", { name: "Members who are present" })
+    .getByRole("checkbox")
+    .all();
   for (const member of members) {
     assert(!(await member.isChecked()), "a member is marked present at the start");
     await member.press("Space");
@@ -190,17 +229,19 @@ async function sendLetter(stage, child, { hasLetter }, sitting, day) {
     await administrator.fillIn(day);
     assert.equal(await administrator.save("Mark as sent"), "The letter is recorded as sent.");
   } else {
-    const tasks = (await stage.call(ADMINISTRATOR, "GET", `/tasks?sittingId=${sitting.split("/").at(-1)}&kind=action`)).items;
-    await administrator.follow(tasks.find((/** @type {any} */ it) => it.followUp.decisionId && it.nextOperation === "completeTask").title);
+    const tasks = (await stage.call(ADMINISTRATOR, "GET", `/tasks?sittingId=${sitting.split("/").at(-1)}&kind=action`))
+      .items;
+    await administrator.follow(
+      tasks.find((/** @type {any} */ it) => it.followUp.decisionId && it.nextOperation === "completeTask").title,
+    );
     assert.equal(await administrator.save("Mark as done"), "The task is done.");
   }
   await administrator.leave();
 }
 
-assert(policies.length > 0, "name a council or a rulebook");
 for (const policy of policies) {
   test(`${policy}: from an overdue row to approved minutes and a letter`, async (context) => {
-    const stage = await startStage(program, policy);
+    const stage = await startStage(policy);
     context.after(() => stage.stop());
     const matter = await findMatter(stage);
     context.diagnostic(`${matter.request}: ${matter.outcome}${matter.hasLetter ? "" : " (the policy has no letter)"}`);

@@ -1,10 +1,9 @@
 // Serves the production build of the example as the manual's nginx does: under the strict content security policy, with the API beside it.
-// @ts-check
 import { existsSync, readFileSync } from "node:fs";
 import { request as forward } from "node:http";
 import { extname, join } from "node:path";
-import { CLIENT_ID } from "./provider.mjs";
-import { EXAMPLE } from "./tools.mjs";
+import { CLIENT_ID } from "./provider.js";
+import { EXAMPLE } from "./tools.js";
 
 const API = "/permanence";
 export const BUILD = process.env.FRONT_END_BUILD ?? join(EXAMPLE, "dist");
@@ -12,15 +11,18 @@ export const BUILD = process.env.FRONT_END_BUILD ?? join(EXAMPLE, "dist");
 /** @type {Record<string, string>} */
 const MEDIA_TYPES = { ".css": "text/css", ".html": "text/html", ".js": "text/javascript", ".svg": "image/svg+xml" };
 
-/** The tests use the policy of the manual's nginx. */
-const POLICY = readFileSync(join(EXAMPLE, "../../deployment.md"), "utf8").match(/add_header Content-Security-Policy "(.+)"/)?.[1] ?? "default-src 'none'";
+const POLICY = readFileSync(join(EXAMPLE, "content-security-policy.txt"), "utf8").trim();
 
 /**
  * @param {import("node:http").Server} server
  * @param {{ url: string, council: string, issuer: string }} settings `url` is that of the API's server.
  */
 export function serveSite(server, { url, council, issuer }) {
-  const config = { api: API, council, provider: { authority: issuer, clientId: CLIENT_ID, scope: "openid profile access" } };
+  const config = {
+    api: API,
+    council,
+    provider: { authority: issuer, clientId: CLIENT_ID, scope: "openid profile access" },
+  };
   server.on("request", (request, response) => {
     const path = new URL(request.url ?? "/", url).pathname;
     if (path.startsWith(`${API}/`)) {

@@ -1,20 +1,19 @@
-// The example loses nothing that was typed, and leaves nothing of a child in the browser. Usage: safety.mjs PROGRAM
-// @ts-check
+// The example loses nothing that was typed, and leaves nothing of a child in the browser.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, beforeEach, describe, test } from "node:test";
-import { inspect } from "./inspect.mjs";
-import { BUILD } from "./site.mjs";
-import { startStage } from "./stage.mjs";
-import { logIn } from "./user.mjs";
+import { inspect } from "./support/inspect.js";
+import { BUILD } from "./support/site.js";
+import { startStage } from "./support/stage.js";
+import { logIn } from "./support/user.js";
 
-/** @typedef {import("./user.mjs").User} User */
+/** @typedef {import("./support/user.js").User} User */
 
 const ADMINISTRATOR = "panel_administrator";
 const TYPED = 'Visit the aunt. <img src="/planted.png"> **soon**';
 const LOCKED = { name: "Sign in again to continue" };
-const stage = await startStage(process.argv[2], "derby", "--with-work");
+const stage = await startStage("derby", "--with-work");
 
 /** @type {(path: string) => Promise<any[]>} */
 const list = async (path) => (await stage.call(ADMINISTRATOR, "GET", path)).items;
@@ -59,9 +58,15 @@ describe("the example front end", () => {
     await description(user).fill("");
     await user.page.getByLabel("Due on").fill("2026-04-10");
     await user.press("Add the task");
-    await user.page.locator(".govuk-error-summary:focus").getByRole("link", { name: /^What is to be done/ }).press("Enter");
+    await user.page
+      .locator(".govuk-error-summary:focus")
+      .getByRole("link", { name: /^What is to be done/ })
+      .press("Enter");
     await description(user).and(user.page.locator(":focus[aria-invalid=true]")).waitFor();
-    assert.match(await user.page.locator(`[id="${await description(user).getAttribute("aria-describedby")}"]`).innerText(), /required/);
+    assert.match(
+      await user.page.locator(`[id="${await description(user).getAttribute("aria-describedby")}"]`).innerText(),
+      /required/,
+    );
     assert.equal(await user.page.getByLabel("Due on").inputValue(), "2026-04-10");
     await inspect(user.page, "a refused form");
     await description(user).fill(TYPED);
@@ -128,7 +133,11 @@ describe("the example front end", () => {
 
   test("renews a token that the server refuses, without leaving the page", async () => {
     const user = await typing();
-    await user.page.route("**/actions", (route) => route.continue({ headers: { ...route.request().headers(), authorization: "Bearer expired" } }), { times: 1 });
+    await user.page.route(
+      "**/actions",
+      (route) => route.continue({ headers: { ...route.request().headers(), authorization: "Bearer expired" } }),
+      { times: 1 },
+    );
     await user.press("Add the task");
     await assertSavedOnce(user);
     assert.equal(stage.provider.grants.at(-1), "refresh_token");
@@ -151,18 +160,35 @@ describe("the example front end", () => {
     await user.follow(/^Send: /);
     await user.press("Send the paper");
     assert.match(await problem(user), /Choose a file, or say where/);
-    await user.page.getByLabel("File", { exact: true }).setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer: Buffer.from([0, 1, 2]) });
+    await user.page
+      .getByLabel("File", { exact: true })
+      .setInputFiles({ name: "a.pdf", mimeType: "application/pdf", buffer: Buffer.from([0, 1, 2]) });
     await user.press("Send the paper");
     await user.main.getByText(/its file is not/).waitFor();
     const network = await user.page.context().newCDPSession(user.page);
     await network.send("Network.enable");
-    await network.send("Network.emulateNetworkConditions", { offline: false, latency: 0, downloadThroughput: -1, uploadThroughput: 1000 });
-    await user.page.getByLabel("File", { exact: true }).setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.alloc(300_000, "a") });
+    await network.send("Network.emulateNetworkConditions", {
+      offline: false,
+      latency: 0,
+      downloadThroughput: -1,
+      uploadThroughput: 1000,
+    });
+    await user.page
+      .getByLabel("File", { exact: true })
+      .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.alloc(300_000, "a") });
     await user.press("Send the paper");
     await user.page.getByRole("progressbar", { name: "Upload" }).waitFor();
-    await network.send("Network.emulateNetworkConditions", { offline: false, latency: 0, downloadThroughput: -1, uploadThroughput: -1 });
+    await network.send("Network.emulateNetworkConditions", {
+      offline: false,
+      latency: 0,
+      downloadThroughput: -1,
+      uploadThroughput: -1,
+    });
     await user.main.getByText("The paper and its file are saved.").waitFor();
-    assert.deepEqual((await papers()).slice(before).map((/** @type {any} */ it) => it.files[0].size), [300_000]);
+    assert.deepEqual(
+      (await papers()).slice(before).map((/** @type {any} */ it) => it.files[0].size),
+      [300_000],
+    );
     await user.leave();
   });
 
@@ -172,7 +198,9 @@ describe("the example front end", () => {
     const before = await papers();
     const user = await stage.signIn(ADMINISTRATOR, `/bookings/${booking.id}/paper/${before[0].id}`);
     await user.main.getByRole("radio", { name: /^Replace/ }).press("Space");
-    await user.page.getByLabel("File", { exact: true }).setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("Wrong.") });
+    await user.page
+      .getByLabel("File", { exact: true })
+      .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("Wrong.") });
     await user.save("Replace the file");
     assert.deepEqual([(await papers()).length, (await papers())[0].files.length], [before.length, 1]);
     await user.follow(/^Replace or withdraw: /);
@@ -196,14 +224,23 @@ describe("the example front end", () => {
 
   test("does not give a removed attendee's interest to the next one", async () => {
     const [{ id: bookingId, sittingId }] = await list("/bookings?status=listed");
-    const [first, second] = (await list("/members")).map(({ id, role }) => ({ memberId: id, role, capacity: "member" }));
+    const [first, second] = (await list("/members")).map(({ id, role }) => ({
+      memberId: id,
+      role,
+      capacity: "member",
+    }));
     const interests = [{ bookingId, interest: "Knows the carer.", standsDown: true }];
-    await stage.call(ADMINISTRATOR, "PUT", `/sittings/${sittingId}/attendance`, { present: [{ ...first, interests }, second] });
+    await stage.call(ADMINISTRATOR, "PUT", `/sittings/${sittingId}/attendance`, {
+      present: [{ ...first, interests }, second],
+    });
     const user = await stage.signIn(ADMINISTRATOR, `/sittings/${sittingId}/attendance`);
     await user.press("Remove number 1");
     await user.save("Save the attendance");
     const { attendance } = await stage.call(ADMINISTRATOR, "GET", `/sittings/${sittingId}`);
-    assert.deepEqual(attendance.map((/** @type {any} */ it) => [it.memberId, it.interests]), [[second.memberId, []]]);
+    assert.deepEqual(
+      attendance.map((/** @type {any} */ it) => [it.memberId, it.interests]),
+      [[second.memberId, []]],
+    );
     await user.leave();
   });
 
@@ -225,10 +262,28 @@ describe("the example front end", () => {
     await user.follow(name);
     await user.follow(/^Enter: /);
     await user.page.getByLabel("Note").fill(TYPED);
-    const stored = await user.page.evaluate(async () => [{ ...localStorage }, { ...sessionStorage }, await indexedDB.databases(), await caches.keys()]);
+    const stored = await user.page.evaluate(async () => [
+      { ...localStorage },
+      { ...sessionStorage },
+      await indexedDB.databases(),
+      await caches.keys(),
+    ]);
     assert.deepEqual(stored, [{}, {}, [], []]);
-    const traces = JSON.stringify([titles, user.addresses, await user.page.evaluate(() => history.state), await user.page.context().cookies()]);
-    for (const secret of [child.givenName, child.familyName, child.reference, child.reason.code, "permanence_plan", "aunt", "planted"]) {
+    const traces = JSON.stringify([
+      titles,
+      user.addresses,
+      await user.page.evaluate(() => history.state),
+      await user.page.context().cookies(),
+    ]);
+    for (const secret of [
+      child.givenName,
+      child.familyName,
+      child.reference,
+      child.reason.code,
+      "permanence_plan",
+      "aunt",
+      "planted",
+    ]) {
       assert(!new RegExp(`\\b${secret}\\b`).test(traces), `the browser has kept "${secret}"`);
     }
     await user.leave();
@@ -287,6 +342,7 @@ describe("the example front end", () => {
   test("has no code for the sandbox in its production build", () => {
     const scripts = readdirSync(join(BUILD, "assets")).filter((it) => it.endsWith(".js"));
     assert(scripts.length > 0);
-    for (const script of scripts) assert.doesNotMatch(readFileSync(join(BUILD, "assets", script), "utf8"), /\/sandbox|Move the clock/);
+    for (const script of scripts)
+      assert.doesNotMatch(readFileSync(join(BUILD, "assets", script), "utf8"), /\/sandbox|Move the clock/);
   });
 });

@@ -1,14 +1,13 @@
-// Staff do what the sandbox's own rows say, and book siblings together. Usage: rows.mjs PROGRAM
-// @ts-check
+// Staff do what the sandbox's own rows say, and book siblings together.
 import assert from "node:assert/strict";
 import { after, beforeEach, test } from "node:test";
-import { startStage } from "./stage.mjs";
+import { startStage } from "./support/stage.js";
 
 const MANAGER = "team_manager";
 const WORKER = "social_worker";
 const REQUEST = "Permanent fostering match";
 
-const stage = await startStage(process.argv[2], "bradford", "--with-work");
+const stage = await startStage("bradford", "--with-work");
 after(() => stage.stop());
 beforeEach(() => stage.reset());
 
@@ -23,7 +22,10 @@ test("each link of a row opens a form", async () => {
     await user.open(`/weekly-list?list=${list}`);
     for (const name of new Set(await links.allInnerTexts())) {
       await user.follow(links.filter({ hasText: name }));
-      assert((await user.main.locator("form, select, input").count()) > 0, `${list}, ${name}: ${await user.main.innerText()}`);
+      assert(
+        (await user.main.locator("form, select, input").count()) > 0,
+        `${list}, ${name}: ${await user.main.innerText()}`,
+      );
       await user.open(`/weekly-list?list=${list}`);
       followed++;
     }
@@ -33,13 +35,21 @@ test("each link of a row opens a form", async () => {
 });
 
 test("a long wait leaves the list once a manager accepts it", async () => {
-  const row = (await rowsOf("waiting_longest")).find(({ reason }) => reason.step.canAcceptDelay || reason.step.kind === "accept_delay");
+  const row = (await rowsOf("waiting_longest")).find(
+    ({ reason }) => reason.step.canAcceptDelay || reason.step.kind === "accept_delay",
+  );
   const user = await stage.signIn(MANAGER, "/weekly-list?list=waiting_longest");
-  await user.follow(user.main.getByRole("row", { name: row.reference }).getByRole("link", { name: "Accept the delay" }));
+  await user.follow(
+    user.main.getByRole("row", { name: row.reference }).getByRole("link", { name: "Accept the delay" }),
+  );
   await user.main.getByLabel("Accept the delay until").fill("2026-06-01");
   await user.fillIn("2026-06-01");
   assert.equal(await user.save("Accept the delay"), "The delay is accepted.");
-  assert(!(await rowsOf("waiting_longest")).some(({ caseId, reason }) => caseId === row.caseId && reason.code === row.reason.code));
+  assert(
+    !(await rowsOf("waiting_longest")).some(
+      ({ caseId, reason }) => caseId === row.caseId && reason.code === row.reason.code,
+    ),
+  );
   await user.leave();
 });
 
@@ -47,7 +57,14 @@ test("a social worker books a child together with a sibling", async () => {
   const user = await stage.signIn(WORKER);
   const bookings = [];
   for (const givenName of ["Wren", "Lark"]) {
-    const details = { reference: givenName, givenName, familyName: "Example", dateOfBirth: "2016-05-04", socialWorker: WORKER, team: "north" };
+    const details = {
+      reference: givenName,
+      givenName,
+      familyName: "Example",
+      dateOfBirth: "2016-05-04",
+      socialWorker: WORKER,
+      team: "north",
+    };
     const { id } = await stage.call("panel_administrator", "POST", "/cases", details);
     await user.open(`/children/${id}/book`);
     await user.choose("What is the panel asked to consider?", REQUEST);

@@ -1,7 +1,6 @@
 // Checks one screen: WCAG 2.2 AA as far as axe can tell, the keyboard, a width of 360 pixels, and words in place of codes.
-// @ts-check
 import assert from "node:assert/strict";
-import { fromChecks } from "./tools.mjs";
+import axe from "axe-core";
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -20,16 +19,30 @@ export async function inspect(page, name, picture) {
   if (picture) await page.screenshot({ path: `${picture}.png`, fullPage: true });
   await page.setViewportSize(PHONE);
   if (picture) await page.screenshot({ path: `${picture}-360.png`, fullPage: true });
-  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width, `${name} is too wide for a phone`);
+  assert.equal(
+    await page.evaluate(() => document.documentElement.scrollWidth),
+    PHONE.width,
+    `${name} is too wide for a phone`,
+  );
   await page.setViewportSize(wide);
 
-  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(fromChecks("axe-core").source);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
   /** @type {{ id: string, nodes: { html: string }[] }[]} */
-  const violations = await page.evaluate(`axe.run({ runOnly: ${JSON.stringify(RULES)}, resultTypes: ["violations"], preload: false }).then((it) => it.violations)`);
-  assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], `${name}: axe found violations`);
+  const violations = await page.evaluate(
+    `axe.run({ runOnly: ${JSON.stringify(RULES)}, resultTypes: ["violations"], preload: false }).then((it) => it.violations)`,
+  );
+  assert.deepEqual(
+    violations.map((it) => `${it.id}: ${it.nodes[0].html}`),
+    [],
+    `${name}: axe found violations`,
+  );
 
   const words = await page.getByRole("main").innerText();
-  assert.doesNotMatch(words, /\b\d{4}-\d\d-\d\d\b|\bundefined\b|\bnull\b|\[object|\b[a-z]+(_[a-z]|[A-Z])/, `${name} shows a code or an unwritten date`);
+  assert.doesNotMatch(
+    words,
+    /\b\d{4}-\d\d-\d\d\b|\bundefined\b|\bnull\b|\[object|\b[a-z]+(_[a-z]|[A-Z])/,
+    `${name} shows a code or an unwritten date`,
+  );
   assert.deepEqual(await missedByTab(page), [], `${name}: the Tab key misses controls, or does not mark them`);
 }
 
@@ -37,8 +50,14 @@ export async function inspect(page, name, picture) {
 async function missedByTab(page) {
   const waiting = await page.evaluateHandle(() => {
     const heading = /** @type {HTMLElement} */ (document.querySelector("h1"));
-    const controls = [...document.querySelectorAll("main :is(a, button, input:not([type=radio]), select, textarea, summary)")];
-    const left = new Set(controls.filter((it) => it.checkVisibility() && heading.compareDocumentPosition(it) & Node.DOCUMENT_POSITION_FOLLOWING));
+    const controls = [
+      ...document.querySelectorAll("main :is(a, button, input:not([type=radio]), select, textarea, summary)"),
+    ];
+    const left = new Set(
+      controls.filter(
+        (it) => it.checkVisibility() && heading.compareDocumentPosition(it) & Node.DOCUMENT_POSITION_FOLLOWING,
+      ),
+    );
     heading.focus();
     document.onkeyup = () => {
       const focused = /** @type {Element} */ (document.activeElement);
@@ -49,7 +68,11 @@ async function missedByTab(page) {
     return left;
   });
   const size = () => waiting.evaluate((left) => left.size);
-  for (let presses = await size(), last = Infinity; presses > 0 && presses < last; last = presses, presses = await size()) {
+  for (
+    let presses = await size(), last = Infinity;
+    presses > 0 && presses < last;
+    last = presses, presses = await size()
+  ) {
     const radioGroups = await page.locator("fieldset:has([type=radio])").count();
     for (let press = 0; press < presses + radioGroups + MAX_STOPS_IN_CONTROL; press++) await page.keyboard.press("Tab");
   }

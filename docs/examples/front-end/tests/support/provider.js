@@ -1,10 +1,10 @@
 // An OpenID provider on loopback for staff, made with the package `oidc-provider`. Each user's name is their role.
-// @ts-check
 import { generateKeyPairSync } from "node:crypto";
 import { text } from "node:stream/consumers";
-import { listen, fromChecks } from "./tools.mjs";
+// @ts-expect-error The package has no types.
+import OpenIdProvider from "oidc-provider";
+import { listen } from "./tools.js";
 
-const { default: OpenIdProvider } = await import(fromChecks.resolve("oidc-provider"));
 const HOUR = 3600;
 
 export const CLIENT_ID = "front-end";
@@ -48,8 +48,13 @@ export async function startProvider(site, sandboxTokens) {
     ttl: { AccessToken: HOUR / 6, IdToken: HOUR, RefreshToken: HOUR, Session: HOUR, Grant: HOUR, Interaction: HOUR },
     clientBasedCORS: (/** @type {unknown} */ _, /** @type {string} */ origin) => origin === site,
     issueRefreshToken: () => true,
-    findAccount: (/** @type {unknown} */ _, /** @type {string} */ sub) => ({ accountId: sub, claims: () => ({ sub, name: "Robin Invented" }) }),
-    extraTokenClaims: (/** @type {unknown} */ _, /** @type {{ accountId: string }} */ token) => ({ roles: [token.accountId] }),
+    findAccount: (/** @type {unknown} */ _, /** @type {string} */ sub) => ({
+      accountId: sub,
+      claims: () => ({ sub, name: "Robin Invented" }),
+    }),
+    extraTokenClaims: (/** @type {unknown} */ _, /** @type {{ accountId: string }} */ token) => ({
+      roles: [token.accountId],
+    }),
     async loadExistingGrant(/** @type {any} */ { oidc }) {
       const grant = new provider.Grant({ clientId: CLIENT_ID, accountId: oidc.session.accountId });
       grant.addOIDCScope("openid profile");
@@ -62,11 +67,18 @@ export async function startProvider(site, sandboxTokens) {
       resourceIndicators: {
         defaultResource: () => "urn:permanence",
         useGrantedResource: () => true,
-        getResourceServerInfo: () => ({ scope: "access", audience: "permanence", accessTokenFormat: "jwt", jwt: { sign: { alg: "RS256" } } }),
+        getResourceServerInfo: () => ({
+          scope: "access",
+          audience: "permanence",
+          accessTokenFormat: "jwt",
+          jwt: { sign: { alg: "RS256" } },
+        }),
       },
       rpInitiatedLogout: {
         logoutSource(/** @type {{ body: string }} */ context, /** @type {string} */ form) {
-          context.body = page(`${form}<button form="op.logoutForm" name="logout" value="yes">Yes, sign me out</button>`);
+          context.body = page(
+            `${form}<button form="op.logoutForm" name="logout" value="yes">Yes, sign me out</button>`,
+          );
         },
       },
     },
@@ -76,7 +88,8 @@ export async function startProvider(site, sandboxTokens) {
     await next();
     if (context.path !== "/token" || !context.body?.access_token) return;
     const type = context.oidc.params.grant_type;
-    if (type === "refresh_token" && !state.refreshes) return Object.assign(context, { status: 400, body: { error: "invalid_grant" } });
+    if (type === "refresh_token" && !state.refreshes)
+      return Object.assign(context, { status: 400, body: { error: "invalid_grant" } });
     state.grants.push(type);
     if (sandboxTokens) context.body.access_token = sandboxTokens[context.oidc.account.accountId];
   });
