@@ -1,5 +1,6 @@
-// For development only: takes a role's token from the sandbox, in place of a sign-in.
+// Takes a role's token from the sandbox, in place of a sign-in. It is not in the production build.
 import { type FormEvent, type ReactElement, useState } from "react";
+import "./sandbox.css";
 import type { Session } from "./types";
 
 interface Sandbox {
