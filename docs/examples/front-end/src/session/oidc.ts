@@ -10,6 +10,8 @@ import {
 import { acceptProof, demandProof, isProofDemanded } from "./proof";
 import type { Config, Session } from "./types";
 
+const TIMEOUT_SECONDS = 30;
+
 /** The error codes with which a provider refuses a request, such as `invalid_grant`. Other codes are its own faults. */
 const REFUSAL = /^(access|invalid|unauthorized|unsupported)_|_required$/;
 
@@ -28,7 +30,7 @@ export async function start(): Promise<Session> {
     automaticSilentRenew: false,
     // Otherwise the library removes `auth_time`.
     filterProtocolClaims: false,
-    requestTimeoutInSeconds: 30,
+    requestTimeoutInSeconds: TIMEOUT_SECONDS,
   });
   const user = location.pathname === "/signed-out" ? null : await signIn(manager).catch(explain);
   let renewal: Promise<string | undefined> | undefined;
@@ -37,7 +39,8 @@ export async function start(): Promise<Session> {
     // Without a refresh token the library would try a hidden frame, which browsers block.
     if (!(await manager.getUser())?.refresh_token) return undefined;
     try {
-      return (await manager.signinSilent())?.access_token;
+      // The library does not apply its own setting of the timeout to a renewal.
+      return (await manager.signinSilent({ silentRequestTimeoutInSeconds: TIMEOUT_SECONDS }))?.access_token;
     } catch (error) {
       if (isOutage(error)) throw error;
       return undefined;
