@@ -34,6 +34,16 @@ test("each link of a row opens a form", async () => {
   await user.leave();
 });
 
+test("the list of missing data has a table to fill in", async () => {
+  const [{ reference }] = await rowsOf("missing_data");
+  const user = await stage.signIn(MANAGER, "/weekly-list?list=missing_data");
+  const { name, content } = await user.download("Download the table of missing facts (CSV)");
+  assert.equal(name, "missing.csv");
+  assert.match(content.toString(), /^\uFEFF?reference,fact,label,expectedForm,value,/);
+  assert(content.includes(`\n${reference},`));
+  await user.leave();
+});
+
 test("a long wait leaves the list once a manager accepts it", async () => {
   const row = (await rowsOf("waiting_longest")).find(
     ({ reason }) => reason.step.canAcceptDelay || reason.step.kind === "accept_delay",

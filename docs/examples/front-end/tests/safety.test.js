@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, beforeEach, describe, test } from "node:test";
 import { inspect } from "./support/inspect.js";
-import { BUILD } from "./support/site.js";
+import { BUILD, STATEMENT } from "./support/site.js";
 import { startStage } from "./support/stage.js";
 import { logIn } from "./support/user.js";
 
@@ -32,15 +32,6 @@ async function typing() {
   await description(user).fill(TYPED);
   return user;
 }
-
-/** @type {(user: User, role: string) => Promise<void>} */
-async function signInAgain(user, role) {
-  const [popup] = await Promise.all([user.page.context().waitForEvent("page"), user.press("Sign in again")]);
-  await logIn(popup, role);
-}
-
-/** Moves the page's clock on, without any input. @type {(user: User, minutes: number) => Promise<void>} */
-const wait = (user, minutes) => user.page.clock.setSystemTime(Date.now() + minutes * 60_000);
 
 /** @type {(user: User) => Promise<void>} */
 async function assertSavedOnce(user) {
@@ -146,9 +137,9 @@ describe("the example front end", () => {
   test("asks for a new sign-in when the refresh token has expired too, and then saves", async () => {
     const user = await typing();
     stage.provider.refreshes = false;
-    await wait(user, 11);
+    await user.wait(11);
     await user.press("Add the task");
-    await signInAgain(user, "social_worker");
+    await user.signInAgain("social_worker");
     await assertSavedOnce(user);
   });
 
@@ -262,13 +253,14 @@ describe("the example front end", () => {
     await user.follow(name);
     await user.follow(/^Enter: /);
     await user.page.getByLabel("Note").fill(TYPED);
-    const stored = await user.page.evaluate(async () => [
+    const [local, ...others] = await user.page.evaluate(async () => [
       { ...localStorage },
       { ...sessionStorage },
       await indexedDB.databases(),
       await caches.keys(),
     ]);
-    assert.deepEqual(stored, [{}, {}, [], []]);
+    assert.match(JSON.stringify(local), /^{"lastInputAt:social_worker":"\d+"}$/);
+    assert.deepEqual(others, [{}, [], []]);
     const traces = JSON.stringify([
       titles,
       user.addresses,
@@ -289,6 +281,23 @@ describe("the example front end", () => {
     await user.leave();
   });
 
+  test("links to the accessibility statement in a new tab, so that the draft stays", async () => {
+    const user = await typing();
+    const link = user.page.getByRole("contentinfo").getByRole("link", { name: /^Accessibility statement/ });
+    assert.deepEqual([await link.getAttribute("href"), await link.getAttribute("target")], [STATEMENT, "_blank"]);
+    await user.leave();
+  });
+
+  test("refuses an accessibility statement that is not a web address", async () => {
+    const user = await stage.signIn("social_worker");
+    await user.page.route("**/config.json", async (route) => {
+      const config = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...config, accessibilityStatement: "file:///statement.html" } });
+    });
+    await user.page.reload();
+    assert.match(await user.page.getByRole("alert").innerText(), /no valid "accessibilityStatement"/);
+  });
+
   test("reads only the records of the screen", async () => {
     const user = await typing();
     const reads = user.addresses.flatMap((it) => it.match(/\/v1\/councils\/derby\/([^?]+)/)?.[1] ?? []);
@@ -297,24 +306,24 @@ describe("the example front end", () => {
 
   test("hides the screen after a time without input, and keeps the draft for the same user", async () => {
     const user = await typing();
-    await wait(user, 16);
+    await user.wait(16);
     await user.page.getByRole("heading", LOCKED).waitFor();
     assert.doesNotMatch(await user.page.locator("body").innerText(), new RegExp(child.familyName));
     assert(await description(user).isHidden());
     await inspect(user.page, "the lock");
-    await signInAgain(user, "social_worker");
+    await user.signInAgain("social_worker");
     await user.press("Add the task");
     await assertSavedOnce(user);
   });
 
   test("gives neither a reload nor another user the locked screen", async () => {
     const user = await typing();
-    await wait(user, 16);
+    await user.wait(16);
     await user.page.getByRole("heading", LOCKED).waitFor();
     const tab = await user.page.context().newPage();
     await tab.goto(user.page.url(), { waitUntil: "commit" });
     await tab.getByRole("button", { name: "Log in" }).waitFor();
-    await signInAgain(user, "team_manager");
+    await user.signInAgain("team_manager");
     await user.page.getByRole("heading", { name: "My work" }).waitFor();
     await user.open(`/children/${child.caseId}/task`);
     assert.equal(await description(user).inputValue(), "");
@@ -340,9 +349,9 @@ describe("the example front end", () => {
   });
 
   test("has no code for the sandbox in its production build", () => {
-    const scripts = readdirSync(join(BUILD, "assets")).filter((it) => it.endsWith(".js"));
-    assert(scripts.length > 0);
-    for (const script of scripts)
-      assert.doesNotMatch(readFileSync(join(BUILD, "assets", script), "utf8"), /\/sandbox|Move the clock/);
+    const files = readdirSync(join(BUILD, "assets"));
+    assert(files.length > 0);
+    for (const file of files)
+      assert.doesNotMatch(readFileSync(join(BUILD, "assets", file), "utf8"), /sandbox|Move the clock/i);
   });
 });

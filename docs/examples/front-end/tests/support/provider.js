@@ -16,8 +16,15 @@ const page = (content) => `<!doctype html><title>Provider</title><link rel="icon
  * @typedef {object} Provider
  * @property {string} issuer
  * @property {string[]} grants The type of each grant for which it has issued tokens.
+ * @property {string} [hint] The `login_hint` of the last sign-in.
  * @property {boolean} refreshes Whether it accepts refresh tokens.
+ * @property {number} backdatesSeconds How long ago a user who logs in seems to have done so.
+ * @property {"with auth_time" | "without auth_time"} [ignoresPrompt] Whether it ignores `prompt`, as Entra ID may.
+ * @property {{ status: number, type: string, body: string }} [outage] Its response to each request for tokens.
  */
+
+/** The settings of a provider that works well. */
+export const HEALTHY = { refreshes: true, backdatesSeconds: 0, ignoresPrompt: undefined, outage: undefined };
 
 /**
  * The provider refuses a request without PKCE.
@@ -28,7 +35,7 @@ const page = (content) => `<!doctype html><title>Provider</title><link rel="icon
 export async function startProvider(site, sandboxTokens) {
   const { server, origin: issuer } = await listen();
   /** @type {Provider} */
-  const state = { issuer, grants: [], refreshes: true };
+  const state = { issuer, grants: [], ...HEALTHY };
   const key = generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" });
   const provider = new OpenIdProvider(issuer, {
     jwks: { keys: [{ ...key, kid: "test-1", use: "sig", alg: "RS256" }] },
@@ -43,14 +50,16 @@ export async function startProvider(site, sandboxTokens) {
       },
     ],
     pkce: { required: () => true },
-    claims: { openid: ["sub"], profile: ["name"] },
+    claims: { openid: ["sub"], profile: ["name", "preferred_username"] },
     conformIdTokenClaims: false,
     ttl: { AccessToken: HOUR / 6, IdToken: HOUR, RefreshToken: HOUR, Session: HOUR, Grant: HOUR, Interaction: HOUR },
     clientBasedCORS: (/** @type {unknown} */ _, /** @type {string} */ origin) => origin === site,
     issueRefreshToken: () => true,
+    // Otherwise a second tab's sign-in would end the first tab's refresh token.
+    expiresWithSession: () => false,
     findAccount: (/** @type {unknown} */ _, /** @type {string} */ sub) => ({
       accountId: sub,
-      claims: () => ({ sub, name: "Robin Invented" }),
+      claims: () => ({ sub, name: "Robin Invented", preferred_username: `${sub.replaceAll("_", ".")}@example.org` }),
     }),
     extraTokenClaims: (/** @type {unknown} */ _, /** @type {{ accountId: string }} */ token) => ({
       roles: [token.accountId],
@@ -84,7 +93,18 @@ export async function startProvider(site, sandboxTokens) {
     },
   });
   provider.use(async (/** @type {any} */ context, /** @type {() => Promise<void>} */ next) => {
-    if (context.path.startsWith("/interaction/")) return logIn(provider, context);
+    if (context.path.startsWith("/interaction/")) return logIn(provider, context, state.backdatesSeconds);
+    if (context.path === "/token" && state.outage) {
+      context.set("Access-Control-Allow-Origin", site);
+      return Object.assign(context, state.outage);
+    }
+    if (context.path === "/auth") {
+      state.hint = context.query.login_hint;
+      const { prompt: _, ...query } = context.query;
+      // The package sends auth_time only if the request has prompt=login or max_age.
+      if (state.ignoresPrompt)
+        context.query = { ...query, ...(state.ignoresPrompt === "with auth_time" && { max_age: 24 * HOUR }) };
+    }
     await next();
     if (context.path !== "/token" || !context.body?.access_token) return;
     const type = context.oidc.params.grant_type;
@@ -97,13 +117,14 @@ export async function startProvider(site, sandboxTokens) {
   return state;
 }
 
-/** @type {(provider: any, context: any) => Promise<void>} */
-async function logIn(provider, context) {
+/** @type {(provider: any, context: any, secondsAgo: number) => Promise<void>} */
+async function logIn(provider, context, secondsAgo) {
   if (context.method === "GET") {
     context.body = page('<form method="post"><label>User <input name="user"></label><button>Log in</button></form>');
     return;
   }
   const accountId = new URLSearchParams(await text(context.req)).get("user");
+  const login = { accountId, ts: Math.floor(Date.now() / 1000) - secondsAgo };
   context.status = 303;
-  context.redirect(await provider.interactionResult(context.req, context.res, { login: { accountId } }));
+  context.redirect(await provider.interactionResult(context.req, context.res, { login }));
 }

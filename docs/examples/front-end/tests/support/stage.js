@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
-import { startProvider } from "./provider.js";
+import { HEALTHY, startProvider } from "./provider.js";
 import { serveSite } from "./site.js";
 import { launchChromium, listen, onPath } from "./tools.js";
 import { User } from "./user.js";
@@ -30,6 +30,7 @@ export async function startStage(policy, ...options) {
   const { server, origin } = await listen();
   const provider = await startProvider(origin, tokens);
   serveSite(server, { url, council, issuer: provider.issuer });
+  const site = { origin, issuer: provider.issuer, council };
   const browser = await launchChromium();
 
   /** @type {(address: string, init: RequestInit) => Promise<any>} */
@@ -44,6 +45,8 @@ export async function startStage(policy, ...options) {
   }
 
   return {
+    url,
+    browser,
     provider,
     /** Sends a request to the API, without the browser. @type {(role: string, method: string, path: string, body?: object) => Promise<any>} */
     call: (role, method, path, body) =>
@@ -57,10 +60,10 @@ export async function startStage(policy, ...options) {
     moveClock: (day) =>
       send(`${url}/sandbox/clock`, { method: "POST", body: JSON.stringify({ to: `${day}T15:00:00Z` }) }),
     /** Opens a path below the council's in a new browser profile. @type {(role: string, path?: string) => Promise<User>} */
-    signIn: (role, path) => User.signIn(browser, { origin, issuer: provider.issuer, council }, role, path),
+    signIn: (role, path) => User.signIn(browser, site, role, path),
     async reset() {
       for (const context of browser.contexts()) await context.close();
-      provider.refreshes = true;
+      Object.assign(provider, HEALTHY);
       await send(`${url}/sandbox/reset`, { method: "POST" });
     },
     async stop() {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { fillIn } from "./fill.js";
 
+/** @typedef {import("playwright-core").Browser} Browser */
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
 /** @typedef {{ origin: string, issuer: string, council: string }} Site */
@@ -37,8 +38,8 @@ export class User {
     page.on("framenavigated", (frame) => this.addresses.push(frame.url()));
   }
 
-  /** @type {(browser: import("playwright-core").Browser, site: Site, role: string, path?: string) => Promise<User>} */
-  static async signIn(browser, site, role, path) {
+  /** Opens the site in a new browser profile. @type {(browser: Browser, site: Site, path?: string) => Promise<User>} */
+  static async arrive(browser, site, path) {
     const context = await browser.newContext({
       locale: "en-GB",
       timezoneId: "Europe/London",
@@ -47,10 +48,27 @@ export class User {
     context.setDefaultTimeout(STEP_TIMEOUT_MS);
     const user = new User(await context.newPage(), site);
     await user.page.goto(path ? `${site.origin}/${site.council}${path}` : site.origin, { waitUntil: "commit" });
+    return user;
+  }
+
+  /** @type {(browser: Browser, site: Site, role: string, path?: string) => Promise<User>} */
+  static async signIn(browser, site, role, path) {
+    const user = await User.arrive(browser, site, path);
     await logIn(user.page, role);
     await user.page.getByRole("navigation", { name: "Menu" }).waitFor();
     await user.settled();
     return user;
+  }
+
+  /** Ends a lock in the provider's window. @param {string} role */
+  async signInAgain(role) {
+    const [popup] = await Promise.all([this.page.context().waitForEvent("page"), this.press("Sign in again")]);
+    await logIn(popup, role);
+  }
+
+  /** Sets the browser's clock to so many minutes from now, without any input. @param {number} minutes */
+  wait(minutes) {
+    return this.page.clock.setSystemTime(Date.now() + minutes * 60_000);
   }
 
   /** Waits until the screen has all its content. */
