@@ -20,6 +20,7 @@ const FILES: [(&str, &str); 9] = [
     ("rulebook/council.yaml", RULEBOOK),
 ];
 const RULEBOOK: &str = include_str!("../../../../plugins/sdk/template/council.yaml.txt");
+const LAW_ONLY: &str = include_str!("../../../../plugins/sdk/template/law.yaml.txt");
 
 /// The folder of a new plugin that has the SDK, and the crate in it that the plugin uses.
 const SDK_FOLDER: &str = "sdk";
@@ -28,6 +29,11 @@ const SDK_CRATE: &str = "sdk/permanence-plugin";
 /// A small rulebook to start from.
 pub fn rulebook(council: &CouncilCode) -> String {
     fill_in(RULEBOOK, council, Path::new(""))
+}
+
+/// A rulebook that a council can use as it is: the law, and one panel without rules of its own.
+pub fn law_only(council: &CouncilCode) -> String {
+    fill_in(LAW_ONLY, council, Path::new(""))
 }
 
 /// Creates a plugin for a council in a new folder. It uses the SDK at a path, by default that of this checkout.

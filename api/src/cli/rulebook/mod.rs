@@ -36,6 +36,9 @@ enum Command {
     New {
         /// Code of the council, such as `anytown`
         code: CouncilCode,
+        /// Leave out the example policy: only the law and one ordinary panel, for use with real children
+        #[arg(long)]
+        law_only: bool,
     },
     /// Report mistakes, try each clause on invented children, and run the examples and stories
     ///
@@ -99,7 +102,7 @@ enum Command {
 /// Runs one of the commands.
 pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     match &options.command {
-        Command::New { code } => new(code, out),
+        Command::New { code, law_only } => new(code, *law_only, out),
         Command::Check(options) => check::run(options, out),
         Command::Explain { file, page: true, .. } => officers_page(&read(file)?, out),
         Command::Explain { file, clause, on, .. } => {
@@ -139,15 +142,21 @@ fn counted(count: usize, noun: &str) -> String {
     }
 }
 
-fn new(code: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
-    let text = template::rulebook(code);
+fn new(code: &CouncilCode, is_law_only: bool, out: &mut impl Write) -> Result<(), Failure> {
+    let (text, next) = match is_law_only {
+        true => (
+            template::law_only(code),
+            "Check your council's name in it, then run: permanence rulebook build",
+        ),
+        false => (
+            template::rulebook(code),
+            "Put your policy into it, then run: permanence rulebook check",
+        ),
+    };
     let path = format!("{code}.yaml");
     let mut file = File::create_new(&path).map_err(|cause| format!("{path}: {cause}"))?;
     file.write_all(text.as_bytes())?;
-    Ok(writeln!(
-        out,
-        "Wrote {path}. Put your policy into it, then run: permanence rulebook check {path}"
-    )?)
+    Ok(writeln!(out, "Wrote {path}. {next} {path}")?)
 }
 
 fn explain(

@@ -325,3 +325,48 @@ async fn councils_are_added_and_each_fault_leaves_the_rules_in_service() {
     home.list(&[&anytown, &otherton, &changed]);
     server.refuses("has changed; restart the server").await;
 }
+
+#[tokio::test]
+async fn bookings_and_decisions_under_the_law_alone_survive_the_policy() {
+    let home = Home::new();
+    home.succeeds("rulebook new anytown --law-only", &[]);
+    let deploy = || {
+        let printed = home.succeeds("rulebook build anytown.yaml", &[]);
+        home.write("permanence.toml", printed.split_once("configuration:").unwrap().1);
+    };
+    deploy();
+    let database = TestDatabase::sqlite();
+    let server = home.serve(&database, &[]);
+    let list = LIST_8
+        .replace("Type\n", "Type,Date of Latest Statutory Review\n")
+        .replace("U4\n", "U4,01/06/2025\n");
+    let files = [json!({ "name": "list 8 2026-03-02.csv", "content": list })];
+    server.by(Role::IntegrationClient).import_files(files).await;
+    let findings = server.read("/exceptions").await.to_string();
+    assert!(findings.contains("ENG-") && !findings.contains("PERMANENCE-PANEL"), "{findings}");
+
+    let sitting = server.sitting("permanence_panel", "2026-03-02").await;
+    let mut bookings = Vec::new();
+    for (reference, request) in
+        [("CH-1", "permanent_fostering_match"), ("CH-2", "permanence_plan_tracking")]
+    {
+        let case = server.by(Role::HeadOfService).case(reference).id().await;
+        bookings.push(server.book(&case, &sitting, request).await);
+    }
+    server.decide(&bookings[0], "agreed").await;
+    let decisions = server.read("/decisions").await;
+
+    let policy = "    quorum: [{ at_least: quorum_size }]\n    hears: { permanence_plan_tracking: [] }\n\
+        values:\n  quorum_size: { initially: 0, 2026-04-01: 3 }\n\
+        clauses:\n  - { id: ANY-PLAN-01, at: section 3, says: The panel hears each child., effective_from: 2026-04-01, per: time_in_care,\n\
+        \x20     due: { within: 4 calendar_months, met_by: { heard_at: permanence_panel } }, responsible: social_worker }\n";
+    home.write(
+        "anytown.yaml",
+        std::fs::read_to_string(home.path("anytown.yaml")).unwrap() + policy,
+    );
+    deploy();
+    server.reloads().await;
+    assert_eq!(server.read("/decisions").await, decisions);
+    assert_eq!(server.read(&bookings[0]).await["requestType"], "permanent_fostering_match");
+    server.decide(&bookings[1], "deferred").await;
+}

@@ -1,0 +1,59 @@
+//! Deletes the files that the service has moved to `imported/`, some days after their import.
+
+use std::io::ErrorKind;
+use std::path::Path;
+use std::{fs, io};
+
+use chrono::Days;
+use permanence_cases::retention::has_any_hold;
+use permanence_core::CouncilCode;
+use permanence_service::Services;
+use permanence_store::clock::Clock;
+use permanence_store::ids::ImportId;
+use permanence_store::{Conn, StoreError};
+
+use super::files::{self, remove_below};
+use super::report::REPORT;
+use crate::record::Import;
+use crate::store::import_get;
+
+/// Deletes the files and the reports of the imports that began at least `days` ago and have ended.
+pub(super) async fn expire(
+    services: &Services,
+    council: &CouncilCode,
+    done: &Path,
+    days: u16,
+) -> Result<(), StoreError> {
+    let entries = match fs::read_dir(done) {
+        Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(()),
+        entries => entries?,
+    };
+    // A file can have rows about any child.
+    if has_any_hold(services, council).await? {
+        return Ok(());
+    }
+    let mut outcome = Ok(());
+    for entry in entries {
+        let entry = entry?;
+        let id = entry.file_name().to_str().and_then(|name| name.parse::<ImportId>().ok());
+        let Some(id) = id.filter(|_| entry.path().join(REPORT).exists()) else { continue };
+        let read = async |conn: &mut Conn| import_get(conn, council, id).await;
+        let Some(import) = services.store.read(read).await? else { continue };
+        let day = Clock::Fixed(import.created_at).today();
+        if day.checked_add_days(Days::new(days.into())).is_some_and(|end| end <= services.today()) {
+            // A file that cannot be deleted does not keep the others.
+            outcome = outcome.and(remove(done, Path::new(&entry.file_name()), &import));
+        }
+    }
+    Ok(outcome?)
+}
+
+fn remove(done: &Path, folder: &Path, import: &Import) -> io::Result<()> {
+    for file in &import.files {
+        remove_below(done, &folder.join(&file.name))?;
+    }
+    for marker in files::list(&done.join(folder))?.iter().filter(|it| it.marker().is_some()) {
+        remove_below(done, &folder.join(&marker.name))?;
+    }
+    remove_below(done, &folder.join(REPORT))
+}

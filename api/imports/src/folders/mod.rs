@@ -1,0 +1,261 @@
+//! Imports files from watched folders, for case management systems that can only write files on a schedule.
+//!
+//! The files in a folder are imported together once nothing has changed between two scans.
+//! They are then moved to `imported/<import id>` or deleted, and `report.txt` is added there when the import has ended.
+//! With `keep_days` all that is deleted later.
+//! No state is lost on a restart: the same files give the same import.
+
+mod expiry;
+mod files;
+mod report;
+
+use std::collections::HashMap;
+use std::fs::File;
+use std::io::Read as _;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+use std::{fs, io, thread};
+
+use permanence_core::CouncilCode;
+use permanence_returns::Declared;
+use permanence_service::config::ImportFolder;
+use permanence_service::{Caller, Creation, Fault, Idempotent, ServiceError, Services};
+use permanence_store::StoreError;
+use permanence_store::audit::record::Actor;
+use permanence_store::ids::ImportId;
+use tokio::sync::oneshot;
+
+use self::expiry::expire;
+use self::files::{DONE, Marker, ScannedFile};
+use self::report::{REPORT, Report};
+use crate::record::ImportStatus;
+use crate::service::{self, Arriving};
+
+const LOG_TARGET: &str = "permanence_api::imports::folders";
+
+/// The caller recorded in the audit trail for these imports.
+pub const ACTOR: &str = "system:import_folder";
+/// `permanence-export` leaves this in the folder while its last run has imported nothing.
+pub const EXPORT_FAILED: &str = ".export-failed";
+const CHUNK: usize = 256 << 10;
+const MAX_MAPPING_BYTES: u64 = 1 << 20;
+
+/// The report of an import from this watched folder.
+#[must_use]
+pub fn report_file(folder: &Path, import: ImportId) -> PathBuf {
+    folder.join(DONE).join(import.to_string()).join(REPORT)
+}
+
+/// The thread that scans the folders; it stops when this value is dropped.
+#[derive(Debug)]
+pub struct Watcher {
+    _running: oneshot::Sender<()>,
+}
+
+impl Watcher {
+    /// Starts the thread. Folders can be on a slow network drive, so requests must not wait for them.
+    pub fn start(
+        services: Services,
+        folders: Vec<ImportFolder>,
+        every: Duration,
+    ) -> io::Result<Self> {
+        let (running, mut ended) = oneshot::channel::<()>();
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        thread::Builder::new().name("import folders".to_owned()).spawn(move || {
+            runtime.block_on(async {
+                let mut folders: Vec<Folder> =
+                    folders.into_iter().map(|it| Folder::new(it, &services)).collect();
+                loop {
+                    for folder in &mut folders {
+                        folder.scan(&services.latest()).await;
+                    }
+                    if tokio::time::timeout(every, &mut ended).await.is_ok() {
+                        return;
+                    }
+                }
+            });
+        })?;
+        Ok(Self { _running: running })
+    }
+}
+
+/// A folder and its content at the last scan.
+#[derive(Debug)]
+struct Folder {
+    council: CouncilCode,
+    path: PathBuf,
+    declared: Declared,
+    keeps_files: bool,
+    keep_days: Option<u16>,
+    seen: Vec<ScannedFile>,
+    /// Files that the server has read and not yet moved or deleted, and the folder of their import.
+    taken: Option<(Vec<ScannedFile>, PathBuf)>,
+    /// Imports whose report has not been written yet, with their folder.
+    open: HashMap<ImportId, PathBuf>,
+}
+
+impl Folder {
+    fn new(folder: ImportFolder, services: &Services) -> Self {
+        let open = unreported(&folder.path.join(DONE));
+        let declared = Declared { complete: folder.complete, store_names: folder.store_names };
+        let keeps_files = !services.access.report_only.contains(&folder);
+        let ImportFolder { council, path, keep_days, .. } = folder;
+        Self {
+            council,
+            path,
+            declared,
+            keeps_files,
+            keep_days,
+            seen: Vec::new(),
+            taken: None,
+            open,
+        }
+    }
+
+    async fn scan(&mut self, services: &Services) {
+        let actor = Actor { id: ACTOR.to_owned(), role: None };
+        let caller = Caller { actor, operation: "createImport", ..Caller::of_jobs(&self.council) };
+        let outcome = self.take_files(services, &caller).await;
+        services.failures().note_scan(&self.path, outcome.is_err());
+        if let Err(cause) = outcome {
+            self.warn("files in an import folder not imported; the next scan will retry", &cause);
+        }
+        if let Err(cause) = self.report(services, &caller).await {
+            self.warn("report of an import folder not written; the next scan will retry", &cause);
+        }
+        if let Some(days) = self.keep_days
+            && let Err(cause) = expire(services, &self.council, &self.path.join(DONE), days).await
+        {
+            self.warn(
+                "expired files of an import folder not deleted; the next scan will retry",
+                &cause.into(),
+            );
+        }
+    }
+
+    fn warn(&self, what: &str, cause: &ServiceError) {
+        tracing::warn!(target: LOG_TARGET, council = %self.council, error = cause as &dyn std::error::Error, "{what}");
+    }
+
+    async fn take_files(
+        &mut self,
+        services: &Services,
+        caller: &Caller,
+    ) -> Result<(), ServiceError> {
+        // Files that cannot be removed must not be imported again at each scan.
+        self.clear_away()?;
+        let found = files::list(&self.path).map_err(StoreError::from)?;
+        if found != self.seen || found.iter().all(|it| it.marker().is_some()) {
+            self.seen = found;
+            return Ok(());
+        }
+        self.import(services, caller).await?;
+        Ok(self.clear_away()?)
+    }
+
+    /// Imports the files found by the last scan.
+    async fn import(&mut self, services: &Services, caller: &Caller) -> Result<(), ServiceError> {
+        // Without this folder the import could get no report.
+        fs::create_dir_all(self.path.join(DONE)).map_err(StoreError::from)?;
+        let mut arriving = Arriving::begin(services, caller)?;
+        let new_id = arriving.id;
+        // The files of the earlier import are gone, so their sender cannot see that these are the same.
+        (arriving.declared, arriving.again) = (self.declared, !self.keeps_files);
+        let is_dry = self.seen.iter().any(|it| it.marker() == Some(Marker::DryRun));
+        let sent = send(&self.path, &self.seen, &mut arriving).await;
+        let made = async {
+            let (arriving, hash) = arriving.unless_failed(sent).await?;
+            service::create_of(services, caller, arriving, hash, is_dry, Idempotent::unkeyed())
+                .await
+        };
+        let (id, faults) = match made.await {
+            Ok(Creation::New(import)) => (import.id, None),
+            Ok(Creation::Again(_)) => return Ok(()),
+            Err(ServiceError::Invalid(faults)) => (new_id, Some(faults)),
+            Err(cause) => return Err(cause),
+        };
+        let done = self.path.join(DONE).join(id.to_string());
+        self.taken = Some((std::mem::take(&mut self.seen), done.clone()));
+        fs::create_dir_all(&done).map_err(StoreError::from)?;
+        match faults {
+            Some(faults) => report::write_refusal(&done, id, &faults)?,
+            None => drop(self.open.insert(id, done)),
+        }
+        Ok(())
+    }
+
+    /// Moves the files that were read to the folder of their import, or deletes them. One that has changed since is a new file.
+    fn clear_away(&mut self) -> Result<(), StoreError> {
+        let Some((taken, done)) = &self.taken else { return Ok(()) };
+        for file in files::list(&self.path)?.iter().filter(|it| taken.contains(it)) {
+            if self.keeps_files {
+                let to = done.join(&file.name);
+                fs::create_dir_all(to.parent().unwrap_or(done))?;
+                fs::rename(self.path.join(&file.name), &to)?;
+            } else {
+                files::remove_below(&self.path, &file.name)?;
+            }
+        }
+        self.taken = None;
+        Ok(())
+    }
+
+    /// Writes the reports of imports that have ended.
+    async fn report(&mut self, services: &Services, caller: &Caller) -> Result<(), ServiceError> {
+        for (id, folder) in self.open.clone() {
+            let import = &service::get(services, caller, id).await?.import;
+            if matches!(import.status, ImportStatus::Succeeded | ImportStatus::Failed) {
+                Report { services, caller, import, has_files: self.keeps_files }
+                    .write(&folder)
+                    .await?;
+                self.open.remove(&id);
+            }
+        }
+        Ok(())
+    }
+}
+
+async fn send(
+    base: &Path,
+    files: &[ScannedFile],
+    arriving: &mut Arriving,
+) -> Result<String, ServiceError> {
+    let mut chunk = vec![0; CHUNK];
+    for file in files {
+        let content = || File::open(base.join(&file.name)).map_err(StoreError::from);
+        match file.marker() {
+            Some(Marker::Confirm) => arriving.confirmed = true,
+            Some(Marker::DryRun) => {}
+            Some(Marker::Mapping) => arriving.map(&mapping(content()?)?)?,
+            None => {
+                arriving.file(file.name.display().to_string(), None).await?;
+                let mut content = content()?;
+                while let count @ 1.. = content.read(&mut chunk).map_err(StoreError::from)? {
+                    arriving.write(chunk.get(..count).unwrap_or_default()).await?;
+                }
+            }
+        }
+    }
+    arriving.complete().await
+}
+
+fn mapping(file: File) -> Result<serde_json::Value, ServiceError> {
+    let mut bytes = Vec::new();
+    file.take(MAX_MAPPING_BYTES).read_to_end(&mut bytes).map_err(StoreError::from)?;
+    serde_json::from_slice(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes)).map_err(
+        |cause| {
+            let message =
+                format!("This is not JSON: see line {}, column {}.", cause.line(), cause.column());
+            ServiceError::Invalid(vec![Fault::new("/mapping", "wrong_type", message)])
+        },
+    )
+}
+
+/// Finds imports without a report, which remain if the server was restarted before it was written.
+fn unreported(done: &Path) -> HashMap<ImportId, PathBuf> {
+    let entries = fs::read_dir(done).into_iter().flatten().flatten();
+    entries
+        .filter(|entry| !entry.path().join(REPORT).exists())
+        .filter_map(|entry| Some((entry.file_name().to_str()?.parse().ok()?, entry.path())))
+        .collect()
+}
